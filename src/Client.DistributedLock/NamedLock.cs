@@ -12,7 +12,7 @@ namespace Ocf.Client.DistributedLock;
 /// Implements the exclusive, read, write and upgradeable locks of DistributedLock.Core for one name, as modes of Ocf's
 /// lock manager.
 /// </summary>
-internal sealed class NamedLock(ILockScope locks, string name, ProviderRules options)
+internal sealed class NamedLock(ILockScope locks, string name, ProviderOptions options)
     : IDistributedLock, IDistributedUpgradeableReaderWriterLock
 {
     /// <summary>

@@ -8,9 +8,9 @@ namespace Ocf.Client.DistributedLock;
 internal sealed class NamedSemaphore : IDistributedSemaphore
 {
     private readonly IClusterSemaphore _semaphore;
-    private readonly ProviderRules _options;
+    private readonly ProviderOptions _options;
 
-    public NamedSemaphore(ILockScope locks, string name, int maxCount, ProviderRules options)
+    public NamedSemaphore(ILockScope locks, string name, int maxCount, ProviderOptions options)
     {
         Name = NamedLock.SafeName(name, reservedCharacters: "#");
         MaxCount = maxCount;

@@ -12,17 +12,17 @@ public sealed class OcfDistributedLockHandle : IDistributedLockUpgradeableHandle
     private readonly ulong _permitToken;
     private readonly CancellationTokenSource _lost = new();
     private readonly CancellationTokenRegistration _lostRegistration;
-    private readonly ProviderRules _options;
+    private readonly ProviderOptions _options;
     private bool _isDisposed;
 
-    internal OcfDistributedLockHandle(ILockHold hold, ProviderRules options)
+    internal OcfDistributedLockHandle(ILockHold hold, ProviderOptions options)
     {
         _hold = hold;
         _options = options;
         _lostRegistration = hold.Lost.Register(_lost.Cancel);
     }
 
-    internal OcfDistributedLockHandle(IHold permit, ProviderRules options)
+    internal OcfDistributedLockHandle(IHold permit, ProviderOptions options)
     {
         _hold = permit;
         _options = options;

@@ -22,7 +22,7 @@ public sealed class OcfDistributedSynchronizationProvider(ILockScope locks)
     /// </summary>
     public bool StrictChecks { get; init; }
 
-    private ProviderRules Options => new(ReleaseOnCollection, StrictChecks);
+    private ProviderOptions Options => new(ReleaseOnCollection, StrictChecks);
 
     /// <inheritdoc/>
     public IDistributedLock CreateLock(string name) => new NamedLock(_locks, name, Options);

@@ -13,7 +13,7 @@ internal static class TimedAttempts
 
     /// <summary>Repeats an attempt until it succeeds or the timeout expires.</summary>
     /// <param name="attempt">Makes one attempt with the given timeout; null means no limit.</param>
-    /// <param name="timeout">The result of <see cref="ProviderRules.ValidateTimeout"/>.</param>
+    /// <param name="timeout">The result of <see cref="ProviderOptions.ValidateTimeout"/>.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <returns>False after the timeout.</returns>
     public static async Task<bool> RunAsync(

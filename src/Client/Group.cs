@@ -277,7 +277,7 @@ public sealed class Group : IGroup
     /// </summary>
     private bool TryAnswerStateRequest(GroupEvent groupEvent)
     {
-        if (groupEvent is not StateAsked request) return false;
+        if (groupEvent is not StateRequested request) return false;
         // Send in the background: the state goes in parts, which are confirmed while the client keeps reading.
         if (_getState is not null) _ = SendStateAsync(request, _getState());
         return true;
@@ -298,7 +298,7 @@ public sealed class Group : IGroup
         }
     }
 
-    private async Task SendStateAsync(StateAsked request, ReadOnlyMemory<byte> state)
+    private async Task SendStateAsync(StateRequested request, ReadOnlyMemory<byte> state)
     {
         try
         {

@@ -20,7 +20,7 @@ internal static class RetiredTags
         select familyAndNumber[0] * KernelNames.FamilySize + familyAndNumber[1]);
 
     /// <summary>Returns a build error for each type whose tag is retired, or is used by an earlier type.</summary>
-    public static IEnumerable<Fault> FindDuplicates(IEnumerable<Generated> types, string retired)
+    public static IEnumerable<Fault> FindDuplicates(IEnumerable<GeneratedType> types, string retired)
     {
         var ownersByTag = retired.Split([' '], StringSplitOptions.RemoveEmptyEntries)
             .ToDictionary(int.Parse, _ => "a type that is gone");

@@ -15,7 +15,7 @@ public sealed class WireGenerator : IIncrementalGenerator
         var types = context.SyntaxProvider.ForAttributeWithMetadataName(
             KernelNames.Wire,
             (node, _) => node is TypeDeclarationSyntax,
-            (attributeContext, _) => Generated.From((INamedTypeSymbol)attributeContext.TargetSymbol));
+            (attributeContext, _) => GeneratedType.From((INamedTypeSymbol)attributeContext.TargetSymbol));
         context.RegisterSourceOutput(types, (output, type) =>
         {
             foreach (var fault in type.Faults) output.ReportDiagnostic(fault.ToDiagnostic());

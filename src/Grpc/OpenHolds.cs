@@ -18,7 +18,7 @@ internal sealed record Grant(
 /// </summary>
 internal sealed class OpenHolds
 {
-    private readonly ConcurrentDictionary<ulong, Open> _holdsById = new();
+    private readonly ConcurrentDictionary<ulong, OpenHold> _holdsById = new();
 
     /// <summary>
     /// Registers a grant, sends its hold to the client, and waits. Returns when the client releases the hold, and
@@ -29,7 +29,7 @@ internal sealed class OpenHolds
         // Use a random id. Libraries reconnect silently, so with a counter a late Release could end a hold of the new
         // connection. The lowest bit is set because zero would mean that the field is absent.
         var id = BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))) | 1;
-        var hold = new Open(grant);
+        var hold = new OpenHold(grant);
         _holdsById[id] = hold;
         using var cancelledOrLost = CancellationTokenSource.CreateLinkedTokenSource(callCancellation, grant.Lost);
         try
@@ -79,11 +79,11 @@ internal sealed class OpenHolds
     private static RpcException HoldLostError() => Statuses.ToRpcException(
         StatusCode.Aborted, "the hold is lost: its node has ended, hangs or has no majority, or it was taken away");
 
-    private Open GetHold(ulong id) => _holdsById.GetValueOrDefault(ProtoConverter.Required(id, "id"))
+    private OpenHold GetHold(ulong id) => _holdsById.GetValueOrDefault(ProtoConverter.Required(id, "id"))
         ?? throw Statuses.ToRpcException(
             StatusCode.Aborted, "this connection has no such hold: it was lost or released");
 
-    private sealed record Open(Grant Grant)
+    private sealed record OpenHold(Grant Grant)
     {
         public TaskCompletionSource Released { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 

@@ -10,7 +10,7 @@ internal sealed class OpenTakes
 {
     private const int MaxEarlyWithdrawals = 256;
 
-    private readonly Dictionary<ulong, Open> _pendingById = [];
+    private readonly Dictionary<ulong, PendingCall> _pendingById = [];
 
     /// <summary>
     /// The ids of withdrawals that arrived before their <c>Take</c>. That can happen because calls run on separate
@@ -22,7 +22,7 @@ internal sealed class OpenTakes
     /// <param name="runCall">Runs the call. A withdrawal cancels its token.</param>
     public async Task RunAsync(ulong id, Func<CancellationToken, Task> runCall)
     {
-        var pending = new Open(
+        var pending = new PendingCall(
             new CancellationTokenSource(),
             new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
         lock (_pendingById)
@@ -53,7 +53,7 @@ internal sealed class OpenTakes
     /// </summary>
     public async Task WithdrawAsync(ulong id, CancellationToken stop)
     {
-        Open? pending;
+        PendingCall? pending;
         lock (_pendingById)
         {
             if (!_pendingById.TryGetValue(id, out pending))
@@ -71,5 +71,5 @@ internal sealed class OpenTakes
     private static RpcException WithdrawnError() =>
         Statuses.ToRpcException(StatusCode.Cancelled, "the client has withdrawn the take");
 
-    private sealed record Open(CancellationTokenSource Withdrawal, TaskCompletionSource Ended);
+    private sealed record PendingCall(CancellationTokenSource Withdrawal, TaskCompletionSource Ended);
 }

@@ -57,7 +57,7 @@ public sealed class EarlierRelease(string commit)
     /// <summary>The release with which the nodes of a scenario begin; null if they begin with this program.</summary>
     public static EarlierRelease? Of(Scenario scenario)
     {
-        var oldestLevel = Upgrade.LevelsOf(scenario).Oldest;
+        var oldestLevel = Upgrade.GetProtocolLevels(scenario).Oldest;
         return oldestLevel < ProtocolLevel.Newest ? Of(oldestLevel) : null;
     }
 

@@ -6,19 +6,19 @@ using Ocf.Scenarios;
 namespace Ocf.Lab;
 
 /// <summary>Carries out the actions of a scenario's steps on the lab's real processes, cables and switches.</summary>
-internal sealed class LabActs(LabCluster lab) : IActs
+internal sealed class LabActs(LabCluster lab) : IFaultInjector
 {
-    public Cables Cables => lab.Network.Cables;
+    public NetworkLinks Cables => lab.Network.Cables;
 
-    public OperatorIntent Intents => lab.Truth.Intents;
+    public OperatorIntent OperatorIntent => lab.Truth.Intents;
 
     public IClusterEditor Editor { get; } = new EditedCluster(lab.Cluster, lab.Changes.Apply, lab.Changes.Kill);
 
-    public IRecoveryActs Recovery => lab.Recovery;
+    public IRecoveryCommands Recovery => lab.Recovery;
 
     public void CancelProcedure(NodeId at) => throw Unsupported(Act.RemoveNode);
 
-    public void Run(Changes.ProcedureKind procedure, NodeId node) =>
+    public void RunProcedure(Changes.ProcedureKind procedure, NodeId node) =>
         throw Unsupported(procedure == Changes.ProcedureKind.RotateKey ? Act.RotateKey : Act.RemoveNode);
 
     public void Kill(NodeId node, string reason)
@@ -32,11 +32,11 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public void CutPower(NodeId node, string reason, bool keepsUnsynced) => lab.CutPower(node, reason);
 
-    public void GivePower(NodeId node, SpanDistribution? bootsIn)
+    public void PowerOn(NodeId node, SpanDistribution? bootTime)
     {
         lab.Truth.Booting += node;
-        if (bootsIn is null) Boot();
-        else lab.Loop.After(lab.RandomSource.DrawTime(bootsIn), Boot);
+        if (bootTime is null) Boot();
+        else lab.Loop.After(lab.RandomSource.DrawTime(bootTime), Boot);
 
         void Boot()
         {
@@ -61,14 +61,14 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public void SnapshotDisk(NodeId node) => throw new InvariantViolation("the lab takes no snapshots");
 
-    public void ReplaceDisk(NodeId node, Action done, DiskFaultKind how = DiskFaultKind.Replaced)
+    public void ReplaceDisk(NodeId node, Action onDone, DiskFaultKind kind = DiskFaultKind.Replaced)
     {
         if (lab[node].DaemonProcessId != 0) Kill(node, "is stopped for a new disk");
         lab[node].ReplaceDisk();
-        if (how == DiskFaultKind.Reinstalled) new RevisionFile(lab.ClusterFileOf(lab[node])).Write(default);
+        if (kind == DiskFaultKind.Reinstalled) new RevisionFile(lab.ClusterFileOf(lab[node])).Write(default);
         lab.Truth.RecordDiskReplaced(node);
         lab.Report(node, new PartChanged(MachinePart.Disk, "has an empty disk in the place of the old one"));
-        done();
+        onDone();
     }
 
     public Action BreakSwitch(int device, DeviceFault fault) => lab.Switches.InjectFault(device, fault);
@@ -90,7 +90,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
     }
 
     /// <summary>Acts on a resource behind the cluster's back, by editing the state files of its agent.</summary>
-    public void ByHand(NodeId node, int resource, HandAction action)
+    public void RunManualAction(NodeId node, int resource, ManualAction action)
     {
         if (!lab[node].HasPower) return;
         lab.Truth.MarkBroken(resource);
@@ -99,28 +99,28 @@ internal sealed class LabActs(LabCluster lab) : IActs
         foreach (var each in active)
         {
             // A stop ends the instance on this node, and a move ends those on all others.
-            var mustStop = each == node ? action == HandAction.Stop : action == HandAction.Move;
+            var mustStop = each == node ? action == ManualAction.Stop : action == ManualAction.Move;
             if (!mustStop) continue;
             File.Delete(lab[each].ToHostPath(file));
             lab.Truth.Resource(resource).Stopped(each, lab.Truth.Now);
         }
 
-        if (action == HandAction.Stop) return;
+        if (action == ManualAction.Stop) return;
         // Only an active instance can change its role, and only an inactive one can be started.
-        var changesRole = action is HandAction.Promote or HandAction.Demote;
+        var changesRole = action is ManualAction.Promote or ManualAction.Demote;
         if (active.Contains(node) == changesRole)
-            LabAgents.SetRole(lab[node].ToHostPath(file), isPromoted: action == HandAction.Promote);
+            LabAgents.SetRole(lab[node].ToHostPath(file), isPromoted: action == ManualAction.Promote);
     }
 
-    public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default)
+    public void SendCommand(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default)
     {
         if (lab.Pacemaker is { } pacemaker) pacemaker.Operator.Command(action, node, subject, lifetime);
         else lab.Operator.Command(action, node, subject, lifetime);
     }
 
-    public void Command(NodeId node, Message command) => lab.Operator.Command(node, command);
+    public void SendCommand(NodeId node, Message command) => lab.Operator.Command(node, command);
 
-    public void Ask(NodeId node, ClientRequest request, Action<ClientAnswer?> then)
+    public void SendRequest(NodeId node, ClientRequest request, Action<ClientAnswer?> onAnswer)
     {
         // First tell the checkers about the requests that change what they expect: a reported failure of a resource,
         // and an operator's confirmation that a node is off.
@@ -128,13 +128,13 @@ internal sealed class LabActs(LabCluster lab) : IActs
             lab.Truth.MarkBroken(lab.Cluster.FindResource(report.Resource));
         if (request is FenceNode { IsOff: true, Life: not null } confirmation
             && lab.Cluster.FindNode(confirmation.Node) is { } target && !lab[target].HasPower)
-            lab.Truth.Fencing.Confirm(target);
-        if (lab.Pacemaker is { } pacemaker) pacemaker.Operator.Ask(node, request, then);
-        else new LabCall(then).Send(lab.Clients, node, request);
+            lab.Truth.Fencing.RecordOperatorConfirmation(target);
+        if (lab.Pacemaker is { } pacemaker) pacemaker.Operator.Ask(node, request, onAnswer);
+        else new LabCall(onAnswer).Send(lab.Clients, node, request);
     }
 
     /// <summary>Returns a number that changes both when the node's daemon starts and when it ends.</summary>
-    public int IncarnationOf(NodeId node) => 2 * lab[node].Incarnation + (lab[node].DaemonProcessId == 0 ? 1 : 0);
+    public int GetIncarnation(NodeId node) => 2 * lab[node].Incarnation + (lab[node].DaemonProcessId == 0 ? 1 : 0);
 
     public bool IsHealthy(NodeId node) => lab[node].DaemonProcessId != 0 && !lab[node].IsPaused;
 
@@ -144,22 +144,22 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public void KillAgent(NodeId node) => throw Unsupported(Act.KillAgent);
 
-    public Action AtOtherSites(RivalAct act) => throw Unsupported(Act.OtherSites);
+    public Action ActAtOtherSites(OtherSiteAction act) => throw Unsupported(Act.OtherSites);
 
-    public Action CopyCluster(CopyKind how) => throw Unsupported(Act.CopyCluster);
+    public Action CopyCluster(ClusterCopyKind kind) => throw Unsupported(Act.CopyCluster);
 
     public Action BreakDatabase(NodeSet nodes, int resource, DatabaseFault fault) =>
         throw Unsupported(Act.BreakDatabase);
 
-    public void OrderDatabase(int resource, DatabaseGoal? goal) => throw Unsupported(Act.OrderDatabase);
+    public void SetDatabaseGoal(int resource, DatabaseGoal? goal) => throw Unsupported(Act.OrderDatabase);
 
     public void Suspend(NodeId node) => throw Unsupported(Act.SuspendMachine);
 
     public void Wake(NodeId node) => throw Unsupported(Act.SuspendMachine);
 
-    public void Slow(NodeId node, SpanDistribution? takes) => throw Unsupported(Act.SlowMachine);
+    public void SlowDown(NodeId node, SpanDistribution? latency) => throw Unsupported(Act.SlowMachine);
 
-    public void SetClock(NodeId node, TimeSpan by) => throw Unsupported(Act.SetClock);
+    public void SetClock(NodeId node, TimeSpan offset) => throw Unsupported(Act.SetClock);
 
     public long DriftClock(NodeId node, long ppm) => throw Unsupported(Act.DriftClock);
 
@@ -167,7 +167,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public void ThawClock(NodeId node) => throw Unsupported(Act.FreezeClock);
 
-    public void SetDisk(NodeId node, DiskFaultKind how, SpanDistribution takes) => throw Unsupported(Act.SlowDisk);
+    public void SetDiskFault(NodeId node, DiskFaultKind kind, SpanDistribution latency) => throw Unsupported(Act.SlowDisk);
 
     public void Upgrade(NodeId node) => lab[node].Installed = lab.UpgradeTarget;
 

@@ -45,7 +45,7 @@ internal sealed class LabAgents
             Path.Combine(agents, RecorderAgent),
             CreateWrapperScript($"calls={CallLog}\n{LabScripts.ReadEmbedded("recorder.sh")}"));
         // A scenario can replace the agent of a resource, so each also exists under a second name.
-        foreach (var agent in Directory.GetFiles(agents)) File.Copy(agent, agent + Aliases.Replaced);
+        foreach (var agent in Directory.GetFiles(agents)) File.Copy(agent, agent + ResourceAliases.ReplacedSuffix);
         LabScripts.Install(Path.Combine(FenceFolder, "fence_ocf_lab"), LabScripts.ReadEmbedded("fence_ocf_lab.pl"));
         File.WriteAllText(ActionLog, "");
     }
@@ -146,7 +146,7 @@ internal sealed class LabAgents
     public Action InjectFault(NodeSet nodes, AgentFault fault)
     {
         var action = fault.Action.Word();
-        var faultWord = fault.How switch
+        var faultWord = fault.Kind switch
         {
             ResourceFaultKind.Hang => "hang",
             ResourceFaultKind.Slow => "slow",
@@ -160,7 +160,7 @@ internal sealed class LabAgents
         {
             var subject = $"{_lab.Cluster.NameOf(node)}.{_lab.Cluster.Resources[fault.Resource].Id}";
             var path = Path.Combine(FaultFolder, $"{subject}.{action}.{recurrence}{_faultFileCount++}");
-            var duration = _lab.RandomSource.DrawTime(fault.Takes);
+            var duration = _lab.RandomSource.DrawTime(fault.Duration);
             var seconds = duration.TotalSeconds.ToString("0.000", CultureInfo.InvariantCulture);
             File.WriteAllText(path, $"{faultWord} {fault.ExitCode} {seconds}\n");
             files.Add(path);

@@ -7,12 +7,12 @@ namespace Ocf.Lab;
 /// <param name="onAnswer">Receives the answer, or null if none will come.</param>
 internal sealed class LabCall(Action<ClientAnswer?> onAnswer) : IClient
 {
-    private IClientLink? _link;
+    private IClientConnection? _link;
 
     public void Send(LabClients clients, NodeId node, ClientRequest request)
     {
         _link = clients.Connect(node, this);
-        _link.Ask(call: 1, request);
+        _link.Send(call: 1, request);
     }
 
     public void OnAnswer(ClientAnswer answer, bool isLast)
@@ -21,5 +21,5 @@ internal sealed class LabCall(Action<ClientAnswer?> onAnswer) : IClient
         onAnswer(answer);
     }
 
-    public void Ended() => onAnswer(null);
+    public void OnEnded() => onAnswer(null);
 }

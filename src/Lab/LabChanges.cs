@@ -35,7 +35,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
 
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
-        if (_pending is { Attempts: 0 }) lab.Report(node: null, CommandStory.FileReplaced);
+        if (_pending is { Attempts: 0 }) lab.Report(node: null, CommandTimelineEntries.FileReplaced);
         _pending = new Wish(edited, change, Attempts: 0);
         if (!IsBusy) StartNextChange();
     }
@@ -52,7 +52,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     /// Returns a comment that pads the file of a long change. It is random, so that compression does not remove it.
     /// </summary>
     private static string CreatePadding(ClusterChange change) =>
-        change.IsLong ? $"# {Convert.ToBase64String(RandomNumberGenerator.GetBytes(change.Length / 4 * 3))}\n" : "";
+        change.HasLongComment ? $"# {Convert.ToBase64String(RandomNumberGenerator.GetBytes(change.CommentBytes / 4 * 3))}\n" : "";
 
     private void StartNextChange()
     {
@@ -102,7 +102,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         var isRefused = lab.Pacemaker is not null
             || result.Error.Contains("nothing was changed", StringComparison.Ordinal);
         lab.Report(
-            node: null, isRefused ? CommandStory.NoEffect(Command, reason) : CommandStory.InDoubt(Command, reason));
+            node: null, isRefused ? CommandTimelineEntries.NoEffect(Command, reason) : CommandTimelineEntries.InDoubt(Command, reason));
         // Retry, unless a newer change is waiting by now.
         if (pending.Attempts + 1 < MaxAttempts) _pending ??= pending with { Attempts = pending.Attempts + 1 };
         else Failure = $"a change of the configuration was not applied: {reason}";
@@ -120,11 +120,11 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
             pending.Change with { Removed = null, IsReversed = false, Devices = [], Alias = null, Groups = [] };
         lab.Cluster = indexPreservingChange.AppliedTo(pending.Edited);
         if (_removedGroup is { } previouslyRemoved && lab.Cluster.Groups[previouslyRemoved].Started)
-            lab.Truth.Intents.Add(OperatorAction.Enable, node: default, previouslyRemoved, overtakes: false);
+            lab.Truth.Intents.RecordCommand(OperatorAction.Enable, node: default, previouslyRemoved, racesEarlierCommand: false);
         _removedGroup = pending.Change.Removed;
         lab.Truth.HasDeletedResource = _removedGroup is not null;
         if (_removedGroup is { } removedGroup)
-            lab.Truth.Intents.Add(OperatorAction.Disable, node: default, removedGroup, overtakes: false);
+            lab.Truth.Intents.RecordCommand(OperatorAction.Disable, node: default, removedGroup, racesEarlierCommand: false);
     }
 
     private static string LastLine(string text) => text.Trim().Split('\n')[^1];

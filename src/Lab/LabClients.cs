@@ -8,7 +8,7 @@ namespace Ocf.Lab;
 /// Runs the workloads' clients against the local sockets of real nodes. All run on the lab's thread, so the checkers
 /// see each request before the node does, and each answer after the node has sent it.
 /// </summary>
-internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
+internal sealed class LabClients(LabCluster lab) : IClientEnvironment, IDisposable
 {
     private readonly List<LabLink> _links = [];
     private ulong _lastSession;
@@ -27,16 +27,16 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
 
     public IChoices Choices => lab.Choices;
 
-    public void Wake(long delay, IWorker worker) => lab.Loop.After(new TimeSpan(delay), worker.OnWake);
+    public void ScheduleWake(long delay, ITimerTarget worker) => lab.Loop.After(new TimeSpan(delay), worker.OnWake);
 
-    public NodeId? DrawRunning(RandomSource random)
+    public NodeId? PickRunningNode(RandomSource random)
     {
         LabNode[] running =
             [.. lab.Nodes.Where(node => Cluster.MemberNodes.Contains(node.Id) && lab.Truth.IsListening(node.Id))];
         return running.Length == 0 ? null : random.OneOf(running).Id;
     }
 
-    public IClientLink Connect(NodeId node, IClient client)
+    public IClientConnection Connect(NodeId node, IClient client)
     {
         var link = new LabLink(lab[node], ++_lastSession, client, ReportWrongAnswer);
         link.Open();
@@ -44,7 +44,7 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
         return link;
     }
 
-    public void Note(NodeId node, ProgramTalked talked) => ClientEvents.Add(new RaisedEvent(node, talked));
+    public void RecordExchange(NodeId node, ProgramTalked exchange) => ClientEvents.Add(new RaisedEvent(node, exchange));
 
     public List<EntryHolder> HoldersOf(string key)
     {
@@ -54,7 +54,7 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
         return holders;
     }
 
-    public void ReportWrongAnswer(string offence) => FirstWrongAnswer ??= offence;
+    public void ReportWrongAnswer(string description) => FirstWrongAnswer ??= description;
 
     /// <summary>A real run has no trace.</summary>
     public void Trace(string line)

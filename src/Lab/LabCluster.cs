@@ -38,7 +38,7 @@ internal sealed class LabCluster : IDisposable
         Rest = new LabRestTracker(this);
         Network = new LabNetwork(shell, Cluster, scenario.Network, OnCablesChanged);
         var installed = LabProgram.InitialFor(scenario);
-        UpgradeTarget = LabProgram.Current with { NewestLevel = Upgrade.LevelsOf(scenario).Newest };
+        UpgradeTarget = LabProgram.Current with { NewestLevel = Upgrade.GetProtocolLevels(scenario).Newest };
         Nodes = [.. Cluster.Nodes.Select((node, i) => new LabNode(
             new NodeId((byte)i), node.Name, shell, Network.Plug, Path.Combine(folder, "nodes", node.Name), installed)
         {

@@ -36,7 +36,7 @@ public static class LabLimits
         // The lab can only drop packets, so all other properties of a link must have their defaults.
         if (network.Default with { Loss = default, DropLarger = 0 } != LinkQuality.Default)
             refusals.Add($"{scenario.FileName}:{network.Line}: 'default' of 'network' {NotForReal}: {shapingReason}");
-        foreach (var rule in network.Links.Where(rule => ChangeLink.NeedsOf(rule.Change) == Act.ShapeLinks))
+        foreach (var rule in network.Links.Where(rule => ChangeLink.GetRequiredCapability(rule.Change) == Act.ShapeLinks))
             refusals.Add($"{scenario.FileName}:{rule.Line}: this link of 'network' {NotForReal}: {shapingReason}");
         if (scenario.Cluster.AllNodes != NodeSet.FirstNodes(scenario.Cluster.AllNodes.Count))
             refusals.Add($"{scenario.FileName}: a 'number' {NotForReal}: the lab numbers its machines itself");
@@ -74,12 +74,12 @@ public static class LabLimits
     private static void CheckSteps(Scenario scenario, bool isComparison, List<string> refusals)
     {
         foreach (var step in scenario.Steps)
-            foreach (var transition in Transition.In(step.Trigger.When))
+            foreach (var transition in Transition.FindReferencedBy(step.Trigger.When))
                 refusals.Add(
                     $"{scenario.FileName}:{step.Line}: '{transition.Name}' {NotForReal}: a lab does not see each step "
                     + "of its nodes");
         foreach (var step in scenario.Steps)
-            foreach (var verb in step.Verb.Parts(scenario.Cluster))
+            foreach (var verb in step.Verb.GetParts(scenario.Cluster))
                 foreach (var reason in ReasonsAgainst(verb, scenario, isComparison).OfType<string>())
                     refusals.Add($"{scenario.FileName}:{step.Line}: {verb.Kind} {NotForReal}: {reason}");
     }
@@ -88,7 +88,7 @@ public static class LabLimits
     {
         foreach (var workload in scenario.Workloads.Where(each => each.Kind.Command is null))
         {
-            if (PortableWorkloads.Has(workload.Kind)) continue;
+            if (PortableWorkloads.Supports(workload.Kind)) continue;
             var reason = workload.Kind == WorkloadKind.KvRegister
                 ? "the agents of a lab serve no clients"
                 : $"clients of the kind {workload.Kind.Name} need a simulated node";
@@ -116,7 +116,7 @@ public static class LabLimits
         Act.BlockAgent => "no process here is deaf to the signal that ends it; 'how: hang' can be done",
         Act.BreakAgentProcess => "the agents of a lab always start, describe themselves and report what they have done",
         Act.OtherSites or Act.CopyCluster => "a lab has one cluster",
-        Act.ChangeGroups => GroupChange.WhyOnlyCompared,
+        Act.ChangeGroups => GroupChange.UnsupportedMessage,
         Act.BreakDatabase => "only a simulated database has these faults",
         Act.OrderDatabase => "a lab runs no PostgreSQL; the tests of 'ocf database' do",
         Act.RotateKey => "the lab writes one key into all its files; the tests of 'ocf config' rotate real ones",
@@ -129,6 +129,6 @@ public static class LabLimits
     {
         if (verb is FailWitness fail) return [LabWitnesses.WhyUnsupported(fail.Fault, scenario.Cluster)];
         if (verb is Reconfigure { Change.Tickets: not null }) return [WhyUnsupported(Act.OtherSites)];
-        return verb.Needs.Where(act => !isComparison || act != Act.ChangeGroups).Select(WhyUnsupported);
+        return verb.RequiredOperations.Where(act => !isComparison || act != Act.ChangeGroups).Select(WhyUnsupported);
     }
 }

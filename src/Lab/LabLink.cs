@@ -11,7 +11,7 @@ namespace Ocf.Lab;
 /// </summary>
 /// <param name="reportWrongAnswer">Is called with a description of any answer that the node must not give.</param>
 internal sealed class LabLink(LabNode node, ulong session, IClient client, Action<string> reportWrongAnswer)
-    : IClientLink
+    : IClientConnection
 {
     private readonly Socket _socket = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
     private readonly int _incarnation = node.Incarnation;
@@ -36,12 +36,12 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
         }
     }
 
-    public void Ask(ulong call, ClientRequest request, long delay = 0) => Send(new ClientAsk(call, request));
+    public void Send(ulong call, ClientRequest request, long delay = 0) => Send(new ClientAsk(call, request));
 
     /// <summary>
     /// Ends a call. A client that has died sends nothing: the node learns of that when the connection closes.
     /// </summary>
-    public void End(ulong call, bool hasDied = false)
+    public void EndCall(ulong call, bool hasDied = false)
     {
         if (!hasDied) Send(new ClientAsk(call));
     }
@@ -60,7 +60,7 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
         if (_isBroken || node.Incarnation != _incarnation || node.DaemonProcessId == 0)
         {
             Close();
-            client.Ended();
+            client.OnEnded();
             return true;
         }
 

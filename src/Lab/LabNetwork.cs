@@ -34,7 +34,7 @@ internal sealed class LabNetwork
         foreach (var from in _nodes)
             foreach (var to in _nodes)
                 links.Add(new LinkState(model.QualityOf(from, to), _networks.Length));
-        Cables = new Cables(_nodes, _nodes.Count, links, () =>
+        Cables = new NetworkLinks(_nodes, _nodes.Count, links, () =>
         {
             ApplyRules();
             onChanged();
@@ -49,7 +49,7 @@ internal sealed class LabNetwork
         ApplyRules();
     }
 
-    public Cables Cables { get; }
+    public NetworkLinks Cables { get; }
 
     public static string AddressOf(NodeId node, int network) => $"10.77.{network}.{node.Index + 1}";
 

@@ -26,7 +26,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
 
     public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
     {
-        lab.Truth.Intents.Add(action, node, subject, overtakes: _pendingCount > 0, hasLifetime: lifetime != default);
+        lab.Truth.Intents.RecordCommand(action, node, subject, racesEarlierCommand: _pendingCount > 0, hasLifetime: lifetime != default);
         var kind = OperatorActionKind.Of(action);
         var subjectKind = kind.Subject;
         var nodeName =
@@ -34,15 +34,15 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
         var resourceId = subjectKind switch
         {
             OperatorSubject.Node => "",
-            OperatorSubject.Resource => Aliases.In(lab.Deployed, lab.Cluster.Resources[subject].Id),
-            _ => Aliases.GroupIn(lab.Deployed, lab.Cluster.Groups[subject].Id),
+            OperatorSubject.Resource => ResourceAliases.FindCurrentId(lab.Deployed, lab.Cluster.Resources[subject].Id),
+            _ => ResourceAliases.FindCurrentGroupId(lab.Deployed, lab.Cluster.Groups[subject].Id),
         };
         // A scenario's leave cannot be vetoed, and its move stays in force even if it cannot happen at once.
         var isForced = action is OperatorAction.Leave or OperatorAction.Move;
         var order = new OrderGiven(
             action, nodeName, resourceId, Timeout, IsToBeCarriedOut: true, Lifetime: lifetime, IsForced: isForced,
             IsForAnyLife: true);
-        var text = CommandStory.TextOf(new OperatorCommand(action, node, subject), lab.Cluster);
+        var text = CommandTimelineEntries.FormatCommand(new OperatorCommand(action, node, subject), lab.Cluster);
         var preferred = subjectKind == OperatorSubject.Node ? lab[node] : ChooseContactNode();
         _ = AskAsync(preferred, text, contact => contact.RunningProgram.IsEarlierRelease
             ? JsonLineCommands.SendAsync(contact.ControlSocket, order, shutdown)
@@ -77,12 +77,12 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
             void Check() => CheckAnswered(answer, contactNode, text, wasPaused: false);
             lab.Loop.Post(() => lab.Loop.After(Timeout + Grace, Check));
             Report(await answer.ConfigureAwait(false) is { } result
-                ? CommandStory.Of(text, result.Outcome, result.Reason, result.WasSoAlready, result.Shortfall)
-                : CommandStory.NoEffect(text, $"{contactNode.Name} does not listen"));
+                ? CommandTimelineEntries.ForOutcome(text, result.Outcome, result.Reason, result.WasSoAlready, result.Shortfall)
+                : CommandTimelineEntries.NoEffect(text, $"{contactNode.Name} does not listen"));
         }
         catch (Exception end) when (end is IOException or OperationCanceledException)
         {
-            Report(CommandStory.InDoubt(text, $"{contactNode.Name} ended before it answered"));
+            Report(CommandTimelineEntries.InDoubt(text, $"{contactNode.Name} ended before it answered"));
         }
         finally
         {

@@ -17,7 +17,7 @@ internal sealed record LabProgram(string Command, int NewestLevel, string Remark
 
     /// <summary>The program with which the nodes of a scenario begin.</summary>
     public static LabProgram InitialFor(Scenario scenario) => EarlierRelease.Of(scenario) is { } release
-        ? new(release.Program, Upgrade.LevelsOf(scenario).Oldest, $", release {release.Name}")
+        ? new(release.Program, Upgrade.GetProtocolLevels(scenario).Oldest, $", release {release.Name}")
         : Current;
 
     /// <summary>

@@ -5,7 +5,7 @@ using Ocf.Scenarios;
 namespace Ocf.Lab;
 
 /// <summary>An operator who runs <c>ocf cluster recover</c>, <c>backup</c> and <c>restore</c>.</summary>
-internal sealed class LabRecovery(LabCluster lab, LabShell shell, string folder) : IRecoveryActs
+internal sealed class LabRecovery(LabCluster lab, LabShell shell, string folder) : IRecoveryCommands
 {
     private readonly string _backupPath = Path.Combine(folder, "backup");
 
@@ -16,7 +16,7 @@ internal sealed class LabRecovery(LabCluster lab, LabShell shell, string folder)
 
     public void Recover(NodeId node, NodeSet lost, Action<string?> onDone)
     {
-        foreach (var each in lost) lab.Truth.Fencing.Confirm(each);
+        foreach (var each in lost) lab.Truth.Fencing.RecordOperatorConfirmation(each);
         var names = LabShell.Quote(string.Join(',', lost.Select(lab.Cluster.NameOf)));
         RunClusterCommand($"recover --lost {names} --socket {lab[node].ControlSocket}", onDone, () =>
         {

@@ -14,12 +14,12 @@ public sealed class LabRun
     private readonly ulong _seed;
     private readonly LabCluster _lab;
     private readonly StepDriver _steps;
-    private readonly CommandClients _commandClients;
+    private readonly CommandWorkloadRunner _commandClients;
     private readonly IClientWorkload[] _clients;
     private readonly ClaimJudge _claims;
     private readonly PromiseJudge _invariants;
     private readonly MeterPanel _meters;
-    private readonly ComponentStory _components;
+    private readonly ComponentStatusWatcher _components;
     private readonly List<KeyEvent> _timeline = [];
     private readonly Action<KeyEvent> _listener;
     private TimeSpan? _recoveredSince;
@@ -42,19 +42,19 @@ public sealed class LabRun
         [
             .. from workload in scenario.Workloads
                where workload.Kind.Command is null
-               select PortableWorkloads.Make(_lab.Clients, workload, keepsLatencies: true),
+               select PortableWorkloads.Create(_lab.Clients, workload, keepsLatencies: true),
         ];
-        _lab.Truth.Clients = [.. _clients.Select(workload => workload.Seen).OfType<IClientTimes>()];
-        _claims = new ClaimJudge(scenario) { Histories = PortableWorkloads.HistoriesOf(_clients) };
+        _lab.Truth.Clients = [.. _clients.Select(workload => workload.RecordedHistory).OfType<IClientTimes>()];
+        _claims = new ClaimJudge(scenario) { Histories = PortableWorkloads.CollectHistories(_clients) };
         _invariants = new PromiseJudge(
             _lab.Truth, scenario.Testbed, scenario.Expect, offence => Report(node: null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_lab.Truth, scenario.Testbed);
-        _components = new ComponentStory(_lab.Truth, scenario.Testbed.Story, Report);
+        _components = new ComponentStatusWatcher(_lab.Truth, scenario.Testbed.Story, Report);
         var stage = new LabStage(
             _lab, decision => _invariants.Excuse(decision.Verb), _invariants.Fail, () => _isStopped = true);
         _steps = new StepDriver(scenario.Steps, stage, _claims);
         steps = _steps;
-        _commandClients = new CommandClients(stage, scenario.Workloads);
+        _commandClients = new CommandWorkloadRunner(stage, scenario.Workloads);
     }
 
     /// <summary>Runs a scenario. Call this only inside the namespaces that <see cref="LabLauncher"/> creates.</summary>
@@ -80,21 +80,21 @@ public sealed class LabRun
     {
         var loop = _lab.Loop;
         _lab.Boot();
-        _steps.Begin();
-        _commandClients.Begin();
+        _steps.Start();
+        _commandClients.Start();
         foreach (var workload in _clients) workload.Begin();
         loop.Run(IsOver, _lab.Check, Evaluate);
         var values = _meters.Finish();
-        var forLimits = _meters.ValuesForLimits(values);
+        var forLimits = _meters.GetValuesForLimits(values);
         // The simulator leaves a trigger that never fires to other seeds. The lab has only this run, so report it.
-        if (loop.Now >= _scenario.Limit && (_steps.Blocked ?? _steps.NotBegun) is { } step)
-            _invariants.NoteUnfinished(step);
-        var isCutShort = loop.Now >= _scenario.Limit && !_steps.AreUnderWay && AreClientsDone;
+        if (loop.Now >= _scenario.Limit && (_steps.BlockingStep ?? _steps.FirstUnstartedStep) is { } step)
+            _invariants.RecordUnfinishedStep(step);
+        var isCutShort = loop.Now >= _scenario.Limit && !_steps.HasActiveSteps && AreClientsDone;
         return new LabResult(
             _seed, _claims.Finish(loop.Now), LimitJudge.Judge(_scenario, _seed, forLimits),
             _invariants.Results(isCutShort), _scenario.Expect.Named, values, _timeline, ListReplacedAgents(), loop.Now)
         {
-            Remarks = _claims.Remarks(forLimits, _lab.Truth),
+            Remarks = _claims.ListRemarks(forLimits, _lab.Truth),
         };
     }
 
@@ -113,7 +113,7 @@ public sealed class LabRun
         _lab.Loop.After(deadline > now ? deadline - now : TimeSpan.Zero, () => { });
     }
 
-    private bool AreClientsDone => _commandClients.AreOver && _clients.All(workload => workload.IsOver);
+    private bool AreClientsDone => _commandClients.IsFinished && _clients.All(workload => workload.IsFinished);
 
     private bool IsOver()
     {
@@ -135,7 +135,7 @@ public sealed class LabRun
     {
         // The lab is null while its own constructor reports events.
         var ticks = _lab is null ? 0 : _lab.Loop.Now.Ticks;
-        var keyEvent = KeyEvent.Of(ticks, number: 0, node, labEvent, _scenario.Cluster);
+        var keyEvent = KeyEvent.Create(ticks, number: 0, node, labEvent, _scenario.Cluster);
         _timeline.Add(keyEvent);
         _listener(keyEvent);
     }

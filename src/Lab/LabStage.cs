@@ -8,7 +8,7 @@ namespace Ocf.Lab;
 /// Lets a scenario's steps run in the lab, by giving them its clock, its observed facts and its actions.
 /// </summary>
 /// <param name="onDecided">Is called before a verb is carried out.</param>
-internal sealed class LabStage(LabCluster lab, Action<Decision> onDecided, Action<string> fail, Action stop) : IStage
+internal sealed class LabStage(LabCluster lab, Action<ResolvedVerb> onDecided, Action<string> fail, Action stop) : IScenarioHost
 {
     public ClusterConfiguration Cluster => lab.Cluster;
 
@@ -16,31 +16,31 @@ internal sealed class LabStage(LabCluster lab, Action<Decision> onDecided, Actio
 
     public IFacts Facts => lab.Truth;
 
-    public IActs Acts { get; } = new LabActs(lab);
+    public IFaultInjector Injector { get; } = new LabActs(lab);
 
     public IChoices Choices => lab.Choices;
 
     public Func<bool>? IsRecoveryPending { get; set; }
 
-    public void After(TimeSpan delay, Action then) => lab.Loop.After(delay, then);
+    public void Schedule(TimeSpan delay, Action action) => lab.Loop.After(delay, action);
 
-    public void When(Func<bool> condition, Action then) => lab.Loop.When(condition, then);
+    public void RunWhen(Func<bool> condition, Action action) => lab.Loop.When(condition, action);
 
     /// <summary>Never called, because <see cref="LabLimits"/> refuses a scenario with a second site.</summary>
-    public void EnterOtherCluster(Action<IStage> act) => throw new InvariantViolation("a lab has one cluster");
+    public void RunOnOtherCluster(Action<IScenarioHost> act) => throw new InvariantViolation("a lab has one cluster");
 
-    public void Report(NodeId? node, Happening what) => lab.Report(node, what);
+    public void Report(NodeId? node, Happening timelineEvent) => lab.Report(node, timelineEvent);
 
     /// <summary>Does nothing, because the lab's loop already judges the run after each action.</summary>
-    public void Changed()
+    public void NotifyChanged()
     {
     }
 
-    public Action Begins(Verb verb, Step step, Action done) => done;
+    public Action OnVerbStarting(Verb verb, Step step, Action onDone) => onDone;
 
-    public void Decided(Decision decision) => onDecided(decision);
+    public void RecordDecision(ResolvedVerb decision) => onDecided(decision);
 
-    public void Fail(string why) => fail(why);
+    public void Fail(string reason) => fail(reason);
 
     public void Stop() => stop();
 }

@@ -13,13 +13,13 @@ namespace Ocf.Lab;
 internal sealed class LabSwitchServer : IDisposable
 {
     private readonly Socket _listener;
-    private readonly Func<SwitchOrder, CancellationToken, Task<int>> _handler;
+    private readonly Func<SwitchRequest, CancellationToken, Task<int>> _handler;
 
     /// <param name="handler">
     /// Carries out a request and returns the fence agent's exit code. Is cancelled when the agent dies, because a node
     /// that loses power while its agent is still talking to the device has not fenced its target.
     /// </param>
-    public LabSwitchServer(string path, Func<SwitchOrder, CancellationToken, Task<int>> handler)
+    public LabSwitchServer(string path, Func<SwitchRequest, CancellationToken, Task<int>> handler)
     {
         _handler = handler;
         _listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
@@ -56,7 +56,7 @@ internal sealed class LabSwitchServer : IDisposable
             if (Encoding.UTF8.GetString(line).Split(' ') is not [var action, var device, var by, var plug]) return;
             using var agentDisconnected = new CancellationTokenSource();
             _ = CancelOnDisconnectAsync(lines, agentDisconnected);
-            var code = await _handler(new SwitchOrder(action, device, by, plug), agentDisconnected.Token)
+            var code = await _handler(new SwitchRequest(action, device, by, plug), agentDisconnected.Token)
                 .ConfigureAwait(false);
             await stream.WriteAsync(Encoding.ASCII.GetBytes($"{code}\n")).ConfigureAwait(false);
         }
@@ -84,4 +84,4 @@ internal sealed class LabSwitchServer : IDisposable
 /// <summary>A request from the lab's fence agent to a power switch.</summary>
 /// <param name="By">The node on which the fence agent ran.</param>
 /// <param name="Plug">The target node.</param>
-internal sealed record SwitchOrder(string Action, string Device, string By, string Plug);
+internal sealed record SwitchRequest(string Action, string Device, string By, string Plug);

@@ -33,7 +33,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     /// <summary>
     /// Carries out a fence agent's request, and returns the agent's exit code once the switch has acted.
     /// </summary>
-    public async Task<int> HandleAsync(SwitchOrder request, CancellationToken agentDisconnected)
+    public async Task<int> HandleAsync(SwitchRequest request, CancellationToken agentDisconnected)
     {
         var found = await lab.Loop.InvokeAsync(() => FindTarget(request)).ConfigureAwait(false);
         if (found is not { } target) return ExitError;
@@ -50,7 +50,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     }
 
     /// <summary>Returns the node and the device index that a request names, or null if either is unknown.</summary>
-    private (NodeId Node, int Device)? FindTarget(SwitchOrder request)
+    private (NodeId Node, int Device)? FindTarget(SwitchRequest request)
     {
         for (var i = 0; i < scenario.Cluster.Fencing.Count; i++)
             if (scenario.Cluster.Fencing[i].Id == request.Device && scenario.Cluster.FindNode(request.Plug) is { } node)
@@ -59,13 +59,13 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     }
 
     private async Task<int> OffAsync(
-        SwitchOrder request, (NodeId Node, int Device) target, CancellationToken agentDisconnected)
+        SwitchRequest request, (NodeId Node, int Device) target, CancellationToken agentDisconnected)
     {
         var (fault, delay) = await lab.Loop.InvokeAsync(() => BeginOff(request, target)).ConfigureAwait(false);
         try
         {
             // A late switch carries out a request that it has accepted, even if the requesting node dies.
-            var cancellation = fault?.How == DeviceFaultKind.Late ? CancellationToken.None : agentDisconnected;
+            var cancellation = fault?.Kind == DeviceFaultKind.Late ? CancellationToken.None : agentDisconnected;
             await Task.Delay(delay, cancellation).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
@@ -73,7 +73,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
             return await lab.Loop.InvokeAsync(() => RecordAnswer(request, PowerOutcome.Unknown)).ConfigureAwait(false);
         }
 
-        return await lab.Loop.InvokeAsync(() => fault?.How switch
+        return await lab.Loop.InvokeAsync(() => fault?.Kind switch
         {
             DeviceFaultKind.Error => RecordAnswer(request, PowerOutcome.Failed),
             DeviceFaultKind.Lie => RecordAnswer(request, PowerOutcome.Off),
@@ -84,19 +84,19 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     }
 
     /// <summary>Records an "off" request, and returns the fault that affects it, if any, and its duration.</summary>
-    private (DeviceFault? Fault, TimeSpan Delay) BeginOff(SwitchOrder request, (NodeId Node, int Device) target)
+    private (DeviceFault? Fault, TimeSpan Delay) BeginOff(SwitchRequest request, (NodeId Node, int Device) target)
     {
         RecordFencing(request, FencingKind.Asked, PowerOutcome.Unknown);
         ForgetStaleCuts(target.Node);
         lab.Truth.PendingSwitchRequests++;
         var requester = lab.Cluster.FindNode(request.By) ?? target.Node;
-        var fault = _faults[target.Device].Find(each => each.Concerns(requester)
-            && (each.How != DeviceFaultKind.BoardDead || IsBoardDead(target)));
+        var fault = _faults[target.Device].Find(each => each.Affects(requester)
+            && (each.Kind != DeviceFaultKind.BoardDead || IsBoardDead(target)));
         if (fault is not null) fault.Remaining--;
-        var delay = fault?.How switch
+        var delay = fault?.Kind switch
         {
             null => lab.RandomSource.DrawTime(scenario.Devices[target.Device].OffTakes),
-            DeviceFaultKind.Slow or DeviceFaultKind.Late => lab.RandomSource.DrawTime(fault.Takes),
+            DeviceFaultKind.Slow or DeviceFaultKind.Late => lab.RandomSource.DrawTime(fault.Duration),
             DeviceFaultKind.Hang or DeviceFaultKind.BoardDead => Timeout.InfiniteTimeSpan,
             _ => TimeSpan.Zero,
         };
@@ -105,14 +105,14 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
 
     /// <summary>Records the switch's answer, and returns the agent's exit code.</summary>
     /// <param name="outcome">Unknown if the agent has died, so that nobody receives the answer.</param>
-    private int RecordAnswer(SwitchOrder request, PowerOutcome outcome)
+    private int RecordAnswer(SwitchRequest request, PowerOutcome outcome)
     {
         lab.Truth.PendingSwitchRequests--;
         RecordFencing(request, FencingKind.Answered, outcome);
         return outcome == PowerOutcome.Off ? ExitSuccess : ExitError;
     }
 
-    private void RecordFencing(SwitchOrder request, FencingKind kind, PowerOutcome outcome)
+    private void RecordFencing(SwitchRequest request, FencingKind kind, PowerOutcome outcome)
     {
         if (lab.Cluster.FindNode(request.By) is not { } requester
             || lab.Cluster.FindNode(request.Plug) is not { } target) return;
@@ -122,19 +122,19 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     }
 
     private int CutIfRequesterAlive(
-        SwitchOrder request, (NodeId Node, int Device) target, CancellationToken agentDisconnected) =>
+        SwitchRequest request, (NodeId Node, int Device) target, CancellationToken agentDisconnected) =>
         agentDisconnected.IsCancellationRequested || !lab.IsPowered(request.By)
             ? RecordAnswer(request, PowerOutcome.Unknown)
             : Cut(request, target);
 
-    private int CutWrongOutlet(SwitchOrder request, (NodeId Node, int Device) target)
+    private int CutWrongOutlet(SwitchRequest request, (NodeId Node, int Device) target)
     {
         CutSupply(
             FindWrongOutletNode(target), target.Device, $"is fenced by {request.By}, which wanted {request.Plug}");
         return RecordAnswer(request, PowerOutcome.Off);
     }
 
-    private int Cut(SwitchOrder request, (NodeId Node, int Device) target)
+    private int Cut(SwitchRequest request, (NodeId Node, int Device) target)
     {
         if (!CutSupply(target.Node, target.Device, $"is fenced by {request.By}"))
         {
@@ -199,7 +199,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         lab.Truth.RecordStorageChange(node, each => _cutByDevice[each.Index].Contains(node));
 
     private async Task<int> StatusAsync(
-        SwitchOrder request, (NodeId Node, int Device) target, CancellationToken agentDisconnected)
+        SwitchRequest request, (NodeId Node, int Device) target, CancellationToken agentDisconnected)
     {
         var isSilent =
             await lab.Loop.InvokeAsync(() => HasFault(DeviceFaultKind.BoardDead, target) && IsBoardDead(target))
@@ -209,7 +209,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     }
 
     private bool HasFault(DeviceFaultKind how, (NodeId Node, int Device) target) =>
-        _faults[target.Device].Exists(each => each.How == how && each.Remaining != 0);
+        _faults[target.Device].Exists(each => each.Kind == how && each.Remaining != 0);
 
     // The management board keeps its power if it was the board itself that switched the chassis off.
     private bool IsBoardDead((NodeId Node, int Device) target) =>
@@ -228,11 +228,11 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         return first ?? target.Node;
     }
 
-    private int GetStatus(SwitchOrder request, (NodeId Node, int Device) target)
+    private int GetStatus(SwitchRequest request, (NodeId Node, int Device) target)
     {
         var observedNode = HasFault(DeviceFaultKind.WrongOutlet, target) ? FindWrongOutletNode(target) : target.Node;
         // A switch that lies about the cut lies about the state as well, as one with a stuck relay does.
-        var isLying = _faults[target.Device].Exists(each => each.How == DeviceFaultKind.Lie);
+        var isLying = _faults[target.Device].Exists(each => each.Kind == DeviceFaultKind.Lie);
         if (isLying && lab.Cluster.FindNode(request.By) is { } requester)
             lab.Report(requester, new FenceAnswered(target.Node, PowerOutcome.Off));
         ForgetStaleCuts(observedNode);

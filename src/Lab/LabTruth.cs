@@ -60,10 +60,10 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
 
     public ServiceAvailability Availability { get; } = new();
 
-    public NodeSet Connected =>
+    public NodeSet ReachableNodes =>
         (Nodes - lab.Network.Cables.Unplugged).Where(node => HasPower(node) && lab.Network.Cables.HasRoute(node));
 
-    public NodeSet Hanging => Nodes.Where(node => lab.Nodes[node.Index].IsPaused);
+    public NodeSet FrozenNodes => Nodes.Where(node => lab.Nodes[node.Index].IsPaused);
 
     public NodeSet Booting { get; set; }
 
@@ -146,7 +146,7 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
 
     public bool MayBeBanned(int resource, NodeId node) => Intents.MayBeBanned(resource, node);
 
-    public bool IsWanted(int group) => Intents.IsWanted(group);
+    public bool IsWanted(int group) => Intents.ShouldRun(group);
 
     /// <summary>
     /// Returns null (unknown) once the resource has failed, because only the node knows whether it may still run.
@@ -170,7 +170,7 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
     /// </summary>
     public NodeSet OrphanedOn(int resource)
     {
-        if (HasDeletedResource) this.NoteUnjudged("that a deleted resource has stopped");
+        if (HasDeletedResource) this.RecordUnjudged("that a deleted resource has stopped");
         return NodeSet.Empty;
     }
 
@@ -181,7 +181,7 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
     public int FailCount(int resource)
     {
         var count = 0;
-        var id = Aliases.In(lab.Deployed, Cluster.Resources[resource].Id);
+        var id = ResourceAliases.FindCurrentId(lab.Deployed, Cluster.Resources[resource].Id);
         foreach (var status in _statuses)
             if (status is not null)
                 foreach (var entry in status.Resources)
@@ -314,7 +314,7 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
     }
 
     /// <summary>Records the beginning or end of an agent's action in the state of its resource and its role.</summary>
-    private void ApplyAgentAction(WitnessEntry entry)
+    private void ApplyAgentAction(AgentActionEntry entry)
     {
         if (lab.Cluster.FindNode(entry.Node) is not { } node) return;
         foreach (var resource in lab.Cluster.Resources)
@@ -331,10 +331,10 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
                     promotions.StartBegins(node);
                     break;
                 case ("demote", "begins"):
-                    promotions.EndBegins(node);
+                    promotions.BeginEnding(node);
                     break;
                 case ("stop", "begins"):
-                    instances.EndBegins(node);
+                    instances.BeginEnding(node);
                     break;
                 case ("demote", "0"):
                     promotions.Stopped(node, Now);

@@ -19,7 +19,7 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
     private readonly List<WitnessFault> _faults = [];
 
     /// <summary>Returns why the lab cannot inject a fault, or null if it can.</summary>
-    public static string? WhyUnsupported(WitnessFault fault, ClusterConfiguration cluster) => fault.How switch
+    public static string? WhyUnsupported(WitnessFault fault, ClusterConfiguration cluster) => fault.Kind switch
     {
         WitnessFaultKind.Slow => "nothing here delays packets or disks; 'how: cut' can be done",
         WitnessFaultKind.CrashOnWrite => "nothing here stops a witness just after a write; 'how: down' can be done",
@@ -51,7 +51,7 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
     /// <summary>Injects a fault, and returns an action that ends it.</summary>
     public Action InjectFault(WitnessFault fault)
     {
-        if (fault.How == WitnessFaultKind.Wipe)
+        if (fault.Kind == WitnessFaultKind.Wipe)
         {
             foreach (var (_, arbiter) in _arbiters.Where(each => fault.Affects(each.Key))) arbiter.Wipe();
             foreach (var (_, file) in _disks.Where(each => fault.Affects(each.Key))) Initialise(file);
@@ -106,7 +106,7 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
     private void Initialise(string file) => new QuorumDiskFile(file, key.Name).Initialise(overwrite: true);
 
     private bool HasFault(WitnessFaultKind how, string name, NodeId? node = null) =>
-        _faults.Exists(fault => fault.How == how && fault.Affects(name, node));
+        _faults.Exists(fault => fault.Kind == how && fault.Affects(name, node));
 
     /// <summary>
     /// Whether to drop the node's packets to and from an arbiter. A hang that affects only some nodes is emulated by a
@@ -137,13 +137,13 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
             + $"chain out {{ type filter hook output priority 0; {rules}}}; }}'");
         foreach (var node in nodes)
         {
-            var nodeFaults = _faults.Where(fault => fault.From?.Contains(node.Id) ?? true).ToList();
-            var hasFailingHeuristics = nodeFaults.Exists(fault => fault.How == WitnessFaultKind.Heuristics);
+            var nodeFaults = _faults.Where(fault => fault.AffectedNodes?.Contains(node.Id) ?? true).ToList();
+            var hasFailingHeuristics = nodeFaults.Exists(fault => fault.Kind == WitnessFaultKind.Heuristics);
             SetLink(node, FailingHeuristicsLink, "/dev/null", hasFailingHeuristics);
             foreach (var (device, file) in _disks)
             {
                 var isUnreachable = nodeFaults.Exists(
-                    fault => fault.How != WitnessFaultKind.Heuristics && fault.Affects(device, node.Id));
+                    fault => fault.Kind != WitnessFaultKind.Heuristics && fault.Affects(device, node.Id));
                 SetLink(node, Path.GetFileName(file), file, exists: !isUnreachable);
             }
         }

@@ -63,7 +63,7 @@ internal static class PacemakerLimits
             yield return (workload.Line, $"workload '{workload.Id}'", "its clients need a node of Ocf");
         var conditions = scenario.Expect.Claims.Select(claim => claim.That).ToList<Condition?>();
         foreach (var step in scenario.Steps)
-        foreach (var verb in step.Verb.Parts(cluster))
+        foreach (var verb in step.Verb.GetParts(cluster))
         {
             conditions.AddRange(step.Trigger.When, (verb as Wait)?.Until);
             if (WhyUnsupported(verb) is { } reason) yield return (step.Line, $"{verb.Kind}", reason);
@@ -81,14 +81,14 @@ internal static class PacemakerLimits
         Scenarios.Attribute { Name: var name } when name.StartsWith(PromotionBan.Scope, StringComparison.Ordinal) =>
             "only Ocf bans a promotion by an attribute",
         Reconfigure { Change: var change } when change is not
-            { Token.Ticks: 0, Votes: [], Zones: null, IsPair: null, WaitsForAll: null, Quorum: null } =>
+            { Token.Ticks: 0, Votes: [], Zones: null, IsTwoNode: null, WaitsForAll: null, Quorum: null } =>
             "the lab changes only the CIB, and not corosync.conf",
         // The lab has Pacemaker commands for these verbs.
         Standby or Unstandby or Maintenance or Unmaintenance or MaintenanceMode or Manage or Unmanage or Move or Ban
             or Unmove or Scenarios.Config or Scenarios.Attribute or EditCluster or Reconfigure or Restart
             or LeaveCluster or ClusterStop => null,
         // Any other verb must act only on the machines. An action that no lab supports is left to LabLimits to report.
-        _ => verb.Needs.All(act => PhysicalActs.Contains(act) || LabLimits.WhyUnsupported(act) is not null)
+        _ => verb.RequiredOperations.All(act => PhysicalActs.Contains(act) || LabLimits.WhyUnsupported(act) is not null)
             ? null
             : "the lab has no command of Pacemaker for it",
     };

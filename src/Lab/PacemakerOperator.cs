@@ -21,7 +21,7 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
 
     public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
     {
-        lab.Truth.Intents.Add(action, node, subject, overtakes: IsBusy, hasLifetime: lifetime != default);
+        lab.Truth.Intents.RecordCommand(action, node, subject, racesEarlierCommand: IsBusy, hasLifetime: lifetime != default);
         var contactNode = action == OperatorAction.Leave ? lab[node] : ChooseContactNode();
         var lifetimeOption = lifetime == default ? "" : $" --lifetime PT{(long)lifetime.TotalSeconds}S";
         Run(contactNode, BuildCommandLine(action, lab[node].Name, subject) + lifetimeOption);
@@ -80,15 +80,15 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
     };
 
     private string GroupCommand(int index) =>
-        $"crm_resource --resource {Aliases.GroupIn(lab.Deployed, lab.Cluster.Groups[index].Id)}"
-        + (lab.Cluster.Groups[index].CloneOptions is null ? "" : SchedulerModel.CloneEnding);
+        $"crm_resource --resource {ResourceAliases.FindCurrentGroupId(lab.Deployed, lab.Cluster.Groups[index].Id)}"
+        + (lab.Cluster.Groups[index].CloneOptions is null ? "" : SchedulerModel.CloneSuffix);
 
     private string ResourceCommand(int index)
     {
         // A resource that has the id of a group is addressed as that group, which may be a clone.
         var group = lab.Cluster.FindGroup(lab.Cluster.Resources[index].Id);
         if (group >= 0) return GroupCommand(group);
-        return $"crm_resource --resource {Aliases.In(lab.Deployed, lab.Cluster.Resources[index].Id)}";
+        return $"crm_resource --resource {ResourceAliases.FindCurrentId(lab.Deployed, lab.Cluster.Resources[index].Id)}";
     }
 
     private void StopAll(NodeSet nodes, Action<ClientAnswer?> onDone)
@@ -112,7 +112,7 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
         {
             _pendingCount--;
             var isDone = result is { End: ChildEnd.Exited, Code: 0 };
-            if (!isDone) lab.Report(node: null, CommandStory.NoEffect(commandLine, result.LastErrorLine));
+            if (!isDone) lab.Report(node: null, CommandTimelineEntries.NoEffect(commandLine, result.LastErrorLine));
             onDone?.Invoke(isDone);
         }));
     }

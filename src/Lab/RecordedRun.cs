@@ -59,7 +59,7 @@ internal sealed class RecordedRun
         _lab.Boot();
         if (!RunUntil(() => _lab.Rest.Duration > MinRestDuration)) return;
         _lab.Loop.RestartClock();
-        _steps.Begin();
+        _steps.Start();
         if (RunUntil(() => _isStopped || (_steps.AllDone && _lab.Rest.IsSettled)))
             RecordRest(line: 0, run: 0, verb: "");
     }
@@ -90,7 +90,7 @@ internal sealed class RecordedRun
     }
 
     /// <summary>Records the state of the cluster just before a step acts, if the cluster is at rest.</summary>
-    private void OnDecided(Decision decision)
+    private void OnDecided(ResolvedVerb decision)
     {
         if (decision.Verb.Kind.Role == VerbRole.Course) return;
         var line = decision.Step.Line;

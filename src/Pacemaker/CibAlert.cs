@@ -28,7 +28,7 @@ internal sealed record CibAlert(
     }
 
     /// <summary>Returns the name of the element that selects a kind of event, such as <c>select_nodes</c>.</summary>
-    public static string ElementOf(AlertKind kind) => $"select_{Alert.WordOf(kind)}";
+    public static string ElementOf(AlertKind kind) => $"select_{Alert.FormatKind(kind)}";
 }
 
 /// <summary>The settings that an alert and a recipient have in common.</summary>

@@ -99,7 +99,7 @@ internal static class CibStructure
             throw container.CreateException($"{label} has no resource; add one, or remove it");
         // Ocf exports unique instances with roles as a clone that lists them.
         var allowsManyMembers = container.Name == "group"
-            || container.Subtree.Any(element => element.Peek("name") == CloneSettings.NamedInstances);
+            || container.Subtree.Any(element => element.Peek("name") == CloneSettings.NamedInstancesAttribute);
         if (members is [_, var second, ..] && !allowsManyMembers)
             throw second.CreateException($"{label} can have only one resource; move '{second.Id}' out of it");
         if (container.Name == "group" && members.Find(each => each.Name != "primitive") is { } nonPrimitive)

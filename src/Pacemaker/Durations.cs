@@ -27,7 +27,7 @@ public static class Durations
             _ => day,
         };
         // DateTimeOffset knows no week or ordinal dates, so the day is rewritten as a calendar date.
-        if (DateText.ReadDay(extended) is { } start) text = CivilTime.Write(start) + text[day.Length..];
+        if (DateConditionSyntax.ParseDay(extended) is { } start) text = CivilTime.Format(start) + text[day.Length..];
         return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var date)
             ? date
             : null;

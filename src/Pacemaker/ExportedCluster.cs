@@ -63,15 +63,15 @@ internal static class ExportedCluster
     {
         if (definition.Kind == ResourceKind.Clone)
             return cluster.Groups[cluster.FindGroup(definition.Children[0].Id)].CloneOptions is { } clone
-                ? ResourceOptions.Clone.Attributes(clone)
+                ? ResourceOptions.Clone.ToMetaAttributes(clone)
                 : [];
         var groupIndex = cluster.FindGroup(definition.Id);
         var resourceIndex = cluster.FindResource(definition.Id);
         return
         [
-            .. groupIndex < 0 ? [] : ResourceOptions.Group.Attributes(cluster.Groups[groupIndex]),
-            .. resourceIndex < 0 ? [] : ResourceOptions.Meta.Attributes(cluster.Resources[resourceIndex]),
-            .. resourceIndex < 0 ? [] : ResourceOptions.Member.Attributes(cluster.Resources[resourceIndex]),
+            .. groupIndex < 0 ? [] : ResourceOptions.Group.ToMetaAttributes(cluster.Groups[groupIndex]),
+            .. resourceIndex < 0 ? [] : ResourceOptions.Meta.ToMetaAttributes(cluster.Resources[resourceIndex]),
+            .. resourceIndex < 0 ? [] : ResourceOptions.Member.ToMetaAttributes(cluster.Resources[resourceIndex]),
         ];
     }
 
@@ -86,7 +86,7 @@ internal static class ExportedCluster
             ("pcmk_delay_max", FormatDuration(device.DelayMax)),
         ];
         if (!device.Reboots)
-            pcmkParameters.Add(("pcmk_reboot_action", new FenceParameters(device).WordFor("off") ?? "off"));
+            pcmkParameters.Add(("pcmk_reboot_action", new FenceParameters(device).GetActionOverride("off") ?? "off"));
         return new ResourceDefinition(ResourceKind.Primitive, device.Id)
         {
             Class = "stonith",

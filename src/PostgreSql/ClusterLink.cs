@@ -41,7 +41,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     /// The key prefix for this resource's private entries. Only administrators can read them, and unlike attributes
     /// they appear in no status, alert or report.
     /// </summary>
-    private string PrivatePrefix => $"{ClusterEntry.PostgreSql}{resource}/";
+    private string PrivatePrefix => $"{ClusterEntry.PostgreSqlPrefix}{resource}/";
 
     /// <summary>
     /// Reports a copy as stopped, so that an election need not wait for it. This is best effort, because a stop must
@@ -131,9 +131,9 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
             using var connection = await cluster.WaitForNodeAsync(none);
             var committedRevision = await cluster.State.GetRevisionAsync(none);
             var (listed, _) = await cluster.CallAsync<AttributesListed>(new GetAttributes(Name: ""), none);
-            var state = DatabaseState.In(listed[0].Generation);
+            var state = DatabaseState.CreateEmpty(listed[0].Generation);
             await connection.SendAsync(new ReadState(
-                DatabaseKeys.PrefixOf(resource), IsPrefix: true, IsNewest: false, IsWatch: true, After: 0), none);
+                DatabaseKeys.GetKeyPrefix(resource), IsPrefix: true, IsNewest: false, IsWatch: true, After: 0), none);
             while (await connection.ReadAsync(none) is { Answer: StateTold response }
                 && response.Revision >= committedRevision)
             {

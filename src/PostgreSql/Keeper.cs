@@ -30,7 +30,7 @@ internal sealed class Keeper : IDisposable
     private readonly ManagedCopy _copy;
     private readonly Upkeep _upkeep;
     private readonly Reachability _reachability;
-    private readonly ElectionProgress _election = new();
+    private readonly ElectionStallDetector _election = new();
     private ReplicationLogin? _login;
     private string _loggedFault = "";
 
@@ -75,7 +75,7 @@ internal sealed class Keeper : IDisposable
             ServerLog.Write(fault.Message);
             // Report the copy as down. In maintenance mode no monitor notices the failure, and the last report would
             // show a running server.
-            Task.WaitAny(ClusterLink.ReportDownAsync(cluster, DatabaseKeys.Report(context.Resource, self.Id)));
+            Task.WaitAny(ClusterLink.ReportDownAsync(cluster, DatabaseKeys.GetReportKey(context.Resource, self.Id)));
             if (Directory.Exists(paths.Home)) File.WriteAllText(process.FailureFile, fault.Message);
         }
 
@@ -141,11 +141,11 @@ internal sealed class Keeper : IDisposable
             context.Settings, _self, context.NodesWhere(_ => true),
             context.NodesWhere(name => members.Any(each => each.Name == name)), state, local, details, attempt, age)
         {
-            NeverSync = context.NodesWhere(context.Settings.IsNeverSync), PromotionTimeout = _goal.PromotionTimeout,
-            Date = (DateTime.UtcNow - DateTime.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond,
+            NeverSyncNodes = context.NodesWhere(context.Settings.IsNeverSync), PromotionTimeout = _goal.PromotionTimeout,
+            WallClockMicroseconds = (DateTime.UtcNow - DateTime.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond,
         };
         var isPublished = Publish(input);
-        var step = CopyRules.Decide(_election.AddTo(input));
+        var step = CopyRules.Decide(_election.Observe(input));
         if (isPublished) _goal.PublishedReloads = _reloads;
         // Log only after reporting, because the log may be on the disk that hangs.
         if (isPublished || state is null) LogFaultIfChanged(local.Fault);
@@ -184,7 +184,7 @@ internal sealed class Keeper : IDisposable
         var record = state.Record;
         _copy.Procedures.Follow(record);
         _server.HoldsArchiving = record.HoldsArchiving && ArchiveOwnership.CanCheck(_goal.Context.Options);
-        var hasFailoverSlots = state.Serving?.Copy.Facts?.HasFailoverSlots
+        var hasFailoverSlots = state.ServingPrimary?.Copy.Facts?.HasFailoverSlots
             ?? state.Reports.Any(each => each.Copy.Facts is { HasFailoverSlots: true });
         _server.Successors = hasFailoverSlots ? FindSuccessors(record) : null;
     }
@@ -203,7 +203,7 @@ internal sealed class Keeper : IDisposable
     {
         var (local, details) = _copy.Observe();
         // Skip periodic maintenance while a primary's disk is stalled, because it would block this loop too.
-        if (local.Server != ServerState.Primary || details.Stall < MaxPollDelay)
+        if (local.Server != ServerState.Primary || details.StallDuration < MaxPollDelay)
             _upkeep.RunIfDue(local, _goal.Context, _login);
         local = _reachability.AddTo(local, _goal.Context);
         if (_upkeep.Facts is { } facts) _copy.MayLowerLimits = facts.LowersLimits;
@@ -217,9 +217,9 @@ internal sealed class Keeper : IDisposable
     /// <returns>Whether the replicated state already has an up-to-date report.</returns>
     private bool Publish(CopyInput input)
     {
-        if (CopyRules.Report(input) is not { } report) return false;
-        if (!report.DiffersFrom(input.State?.ReportOf(_self), _sinceReport.Elapsed)) return true;
-        if (_cluster.TryWrite(DatabaseKeys.Report(_resource, _self), report.ToText())) _sinceReport.Restart();
+        if (CopyRules.BuildReport(input) is not { } report) return false;
+        if (!report.NeedsPublishing(input.State?.ReportOf(_self), _sinceReport.Elapsed)) return true;
+        if (_cluster.TryWrite(DatabaseKeys.GetReportKey(_resource, _self), report.ToText())) _sinceReport.Restart();
         return false;
     }
 
@@ -230,7 +230,7 @@ internal sealed class Keeper : IDisposable
         switch (step)
         {
             case CopyStep.Commit(var record):
-                _cluster.TryWrite(DatabaseKeys.Record(_resource), record.ToText(), input.State?.Revision ?? 0);
+                _cluster.TryWrite(DatabaseKeys.GetRecordKey(_resource), record.ToText(), input.State?.Revision ?? 0);
                 return false;
             case CopyStep.Check when input.Local.Upstream is { } node:
                 _copy.StartUpstreamCheck(ServerOn(node, input), input.Local.Position);
@@ -289,7 +289,7 @@ internal sealed class Keeper : IDisposable
                     break;
                 case CopyStep.Resign(var reason):
                     _copy.Kill();
-                    throw new ServerEnded(reason == Resignation.Replaced
+                    throw new ServerEnded(reason == ResignReason.Replaced
                         ? "the cluster's record no longer names this primary"
                         : input.Local.Fault);
                 default: throw new UnreachableException($"{step}");
@@ -304,7 +304,7 @@ internal sealed class Keeper : IDisposable
         UpstreamServer Source(NodeId node) => ServerOn(node, input);
 
         ProcedureFacts Describe(DatabaseProcedure procedure) => new(
-            record, procedure, KnownWal.Of(input.State ?? DatabaseState.In(0), procedure, input.Nodes),
+            record, procedure, KnownWal.ForRestore(input.State ?? DatabaseState.CreateEmpty(0), procedure, input.Nodes),
             ArchivedRange.Parse(_cluster.Archived));
     }
 

@@ -127,7 +127,7 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
                 WaitUntil(() => PublishedReloads >= reloadNumber || sinceReload.Elapsed > StartTimeout);
                 return 0;
             case "promote":
-                return TryPromote(caller) ? 0 : DatabaseSettings.Declined;
+                return TryPromote(caller) ? 0 : DatabaseSettings.DeclinedExitCode;
             case "demote":
                 _attempt = 0;
                 WaitUntil(() => !MayBePrimary);

@@ -164,7 +164,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         var isPrimary = local.Server == ServerState.Primary;
         var slots = new LogicalSlots(query, isPrimary);
         if (isPrimary) cluster.PublishSettingsDigest(settings.Digest);
-        if (local.IsStreaming) slots.DropOutdated(cluster.State?.Serving?.Copy.Slots ?? []);
+        if (local.IsStreaming) slots.DropOutdated(cluster.State?.ServingPrimary?.Copy.Slots ?? []);
         return new ServerFacts(
             FitIntoReport(settings.PendingRestart, ServerFacts.MaxSettings),
             FitIntoReport(isPrimary ? [] : settings.FindDifferences(_primarySettingsDigest), ServerFacts.MaxSettings),

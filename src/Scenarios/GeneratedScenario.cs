@@ -16,44 +16,44 @@ internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw draw, Sour
     public Scenario? Read(ValueReader values)
     {
         // The last alternative of every choice gives the largest cluster, which is read only for its errors.
-        Read(new Bound(count => count - 1), values);
-        return Read(new Bound(_ => 0), values) is { } smallest
-            ? smallest with { Drawn = draw, GeneratedBy = For }
+        Read(new ExtremeChoices(count => count - 1), values);
+        return Read(new ExtremeChoices(_ => 0), values) is { } smallest
+            ? smallest with { Drawn = draw, Generator = GenerateScenario }
             : null;
     }
 
     private IReadOnlyList<Feature> Features => draw.HasEverything ? (testbed ?? StandardTestbed.Testbed).Features : [];
 
-    public Draft DraftOf(ulong seed)
+    public ScenarioDraft CreateDraft(ulong seed)
     {
         var choices = new SeededChoices(seed);
-        if (draw.HasArchitectures && ReferenceArchitecture.Of(seed) is { } defaultValue)
-            return defaultValue.Draft(file, choices);
-        return new Draft(file.With("cluster", draw.Draw(choices)), choices, Features);
+        if (draw.HasArchitectures && ReferenceArchitecture.ForSeed(seed) is { } architecture)
+            return architecture.CreateDraft(file, choices);
+        return new ScenarioDraft(file.With("cluster", draw.Draw(choices)), choices, Features);
     }
 
-    private Scenario For(ulong seed)
+    private Scenario GenerateScenario(ulong seed)
     {
-        var draft = DraftOf(seed);
+        var draft = CreateDraft(seed);
         var diagnostics = new Diagnostics(source);
-        var scenario = ScenarioReader.ReadPlain(draft.File, new ValueReader(source, diagnostics), testbed);
+        var scenario = ScenarioReader.ReadWithInlineCluster(draft.File, new ValueReader(source, diagnostics), testbed);
         if (scenario is null || diagnostics.HasErrors)
         {
             var error = diagnostics.Report().First(each => each.Severity == Severity.Error);
             throw new InvariantViolation($"seed {seed} draws a bad cluster: {error.Message}");
         }
 
-        var places = from each in Features.Index()
-            where each.Item.IsIn?.Invoke(scenario.Cluster) ?? draft.Has(each.Item)
+        var featureIndexes = from each in Features.Index()
+            where each.Item.DetectTrait?.Invoke(scenario.Cluster) ?? draft.Has(each.Item)
             select each.Index;
-        return scenario with { Features = [.. places], Generated = draft.File };
+        return scenario with { FeatureIndexes = [.. featureIndexes], GeneratedFile = draft.File };
     }
 
     private Scenario? Read(IChoices choices, ValueReader values) =>
-        ScenarioReader.ReadPlain(file.With("cluster", draw.Draw(choices)), values, testbed);
+        ScenarioReader.ReadWithInlineCluster(file.With("cluster", draw.Draw(choices)), values, testbed);
 
     /// <summary>A source of choices that always picks the first alternative, or always the last.</summary>
-    private sealed class Bound(Func<long, long> choose) : IChoices
+    private sealed class ExtremeChoices(Func<long, long> choose) : IChoices
     {
         public int Open(string domain, string owner) => 0;
 

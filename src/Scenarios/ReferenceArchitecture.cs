@@ -11,9 +11,9 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class ReferenceArchitecture
 {
-    private const string Prefix = "Ocf.Architectures.";
+    private const string ResourceNamePrefix = "Ocf.Architectures.";
 
-    private const string Mix =
+    private const string FaultMix =
         "crash, power-off, fast-reboot, blackout, kill, pause, partition, flap, lossy-link, slow-disk, resource-die, "
         + "agent-fail, restart, leave, standby, move, ban, disable, cleanup, maintenance, maintenance-mode, "
         + "set-parameter, fence, slow-cpu, agent-hang";
@@ -21,12 +21,12 @@ internal sealed class ReferenceArchitecture
     private static readonly ReferenceArchitecture[] All =
     [
         .. from name in typeof(ReferenceArchitecture).Assembly.GetManifestResourceNames().Order(StringComparer.Ordinal)
-           where name.StartsWith(Prefix, StringComparison.Ordinal)
+           where name.StartsWith(ResourceNamePrefix, StringComparison.Ordinal)
            select new ReferenceArchitecture(name),
     ];
 
     private readonly ClusterConfiguration _cluster;
-    private readonly YamlNode _written;
+    private readonly YamlNode _clusterYaml;
 
     private ReferenceArchitecture(string name)
     {
@@ -35,27 +35,27 @@ internal sealed class ReferenceArchitecture
         var text = new StreamReader(stream).ReadToEnd().Replace("vip", "g1", StringComparison.Ordinal);
         _cluster = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), name).Value?.Cluster
             ?? throw new InvariantViolation($"{name} is no cluster file");
-        _written = SimulatedCluster.Tree(_cluster, DeviceModels.Measured);
+        _clusterYaml = SimulatedCluster.BuildTree(_cluster, DeviceModels.Measured);
     }
 
     /// <summary>
     /// Returns the architecture for a seed. Even seeds cycle through the architectures, and odd seeds get null.
     /// </summary>
-    public static ReferenceArchitecture? Of(ulong seed) => seed % 2 == 0 ? All[seed / 2 % (ulong)All.Length] : null;
+    public static ReferenceArchitecture? ForSeed(ulong seed) => seed % 2 == 0 ? All[seed / 2 % (ulong)All.Length] : null;
 
-    public Draft Draft(YamlMapping file, IChoices choices)
+    public ScenarioDraft CreateDraft(YamlMapping file, IChoices choices)
     {
-        var draft = new Draft(file.With("cluster", _written), choices, features: []);
-        if (!draft.ChoosesFaults) return draft;
-        var switches = _cluster.Fencing.Any(each => each.IsShared) ? ", switch-error, switch-hang" : "";
-        var witness = _cluster.Quorum.Witness is null ? "" : ", witness-down, witness-cut";
-        draft.SuggestToChaos("mix", $"[{Mix}{switches}{witness}]");
-        var end = new RandomSource(choices, "architecture", "end").OneOf("heal-all", "heal-core");
-        draft.SuggestToChaos("then", end);
+        var draft = new ScenarioDraft(file.With("cluster", _clusterYaml), choices, features: []);
+        if (!draft.MayChooseFaults) return draft;
+        var switchFaults = _cluster.Fencing.Any(each => each.IsShared) ? ", switch-error, switch-hang" : "";
+        var witnessFaults = _cluster.Quorum.Witness is null ? "" : ", witness-down, witness-cut";
+        draft.SetOnChaosIfAbsent("mix", $"[{FaultMix}{switchFaults}{witnessFaults}]");
+        var finalStep = new RandomSource(choices, "architecture", "end").OneOf("heal-all", "heal-core");
+        draft.SetOnChaosIfAbsent("then", finalStep);
         foreach (var clone in _cluster.Resources.Where(each => each.IsPromotable))
-            draft.AddStep($"at: 5s..{Scenarios.Draft.End}, switchover: {{resource: {clone.Id}, to: random}}");
-        if (end == "heal-all" && draft.NamesInvariant(ServicesTestbed.ServedDuringFaults.Word))
-            new LastingFaults(_cluster, new RandomSource(choices, "architecture", "lasting")).AddOneTo(draft);
+            draft.AddStep($"at: 5s..{Scenarios.ScenarioDraft.WorkloadEnd}, switchover: {{resource: {clone.Id}, to: random}}");
+        if (finalStep == "heal-all" && draft.ExpectsInvariant(ServicesTestbed.ServedDuringFaults.Word))
+            new LastingFaultGenerator(_cluster, new RandomSource(choices, "architecture", "lasting")).AddRandomFault(draft);
         return draft;
     }
 }

@@ -22,16 +22,16 @@ public static class ScenarioReader
 
     private static Scenario? ReadFile(YamlNode root, ValueReader values, Testbed? testbed)
     {
-        if (root is not YamlMapping file) return ReadPlain(root, values, testbed);
+        if (root is not YamlMapping file) return ReadWithInlineCluster(root, values, testbed);
         var cluster = file.Find("cluster");
-        if (cluster is YamlScalar { IsNull: false } path) return NamedCluster.Read(path, values, testbed);
+        if (cluster is YamlScalar { IsNull: false } path) return ExternalClusterReader.Read(path, values, testbed);
         return ClusterDraw.Read(values, cluster) is { } draw
             ? new GeneratedScenario(file, draw, values.Source, testbed).Read(values)
-            : ReadPlain(root, values, testbed);
+            : ReadWithInlineCluster(root, values, testbed);
     }
 
     /// <summary>Reads a scenario that defines its cluster inline.</summary>
-    internal static Scenario? ReadPlain(YamlNode root, ValueReader values, Testbed? testbed)
+    internal static Scenario? ReadWithInlineCluster(YamlNode root, ValueReader values, Testbed? testbed)
     {
         testbed ??= StandardTestbed.Testbed;
         if (values.Mapping(root, "the scenario") is not { } file) return null;
@@ -55,19 +55,19 @@ public static class ScenarioReader
         file.MarkUnsupported("version");
         file.Finish();
 
-        var stepIds = StepReader.Ids(values, stepsNode);
+        var stepIds = StepReader.CollectIds(values, stepsNode);
         if (values.Mapping(clusterNode, "'cluster'") is not { } cluster) return null;
         var reader = new ClusterReader(values, testbed.Components);
         if (reader.Read(cluster, name, addressesNeeded: false) is not { } parts) return null;
-        parts = parts with { Configuration = SimulatedCluster.AsWired(parts.Configuration) };
-        var given = testbed;
+        parts = parts with { Configuration = SimulatedCluster.WithActualFenceScopes(parts.Configuration) };
+        var testbedWithoutPlugins = testbed;
         testbed = WithPlugins(testbed, parts, values, cluster.Mapping.Place);
         var names = new ConditionNames(parts.Configuration, stepIds, testbed.Facts);
-        var other = OtherClusterReader.Read(values, otherNode, cluster.Mapping, parts.Configuration, testbed);
-        var context = new ReadContext(values, parts.Configuration, names, testbed.Verbs)
+        var otherCluster = OtherClusterReader.Read(values, otherNode, cluster.Mapping, parts.Configuration, testbed);
+        var context = new ScenarioReadContext(values, parts.Configuration, names, testbed.Verbs)
         {
             CheckEdit = new ClusterEdits(parts.Configuration, cluster.Mapping).Check,
-            OtherCluster = other?.Context,
+            OtherCluster = otherCluster?.Context,
         };
         var network = NetworkReader.Read(context, networkNode);
         var workloads = new WorkloadReader(context, testbed).Read(workloadNode);
@@ -78,11 +78,11 @@ public static class ScenarioReader
             network, parts.Clocks, steps, expect)
         {
             Testbed = testbed,
-            ReadWith = given,
+            ReadWith = testbedWithoutPlugins,
             Workloads = workloads,
             Agents = agents,
             ProtocolLevels = levels,
-            OtherCluster = other?.Parts,
+            OtherCluster = otherCluster?.Parts,
             Text = values.Source.Text,
         };
     }
@@ -100,10 +100,10 @@ public static class ScenarioReader
                    select slice with { Component = each.Kind },
             ]);
         }
-        catch (Exception fault)
+        catch (Exception exception)
         {
             // A name may already be in use, and a plug-in's code may throw any exception.
-            values.Diagnostics.Error(cluster, Codes.BadCluster, $"a plug-in does not fit: {fault.Message}");
+            values.Diagnostics.Error(cluster, Codes.BadCluster, $"a plug-in does not fit: {exception.Message}");
             return testbed;
         }
     }
@@ -121,8 +121,8 @@ public static class ScenarioReader
     private static string ReadName(ValueReader values, YamlNode? node)
     {
         if (values.Scalar(node, "'name'") is not { } name) return "";
-        if (Names.Check(name.Value, "scenario's name") is { } wrong)
-            values.Diagnostics.Error(name.Place, Codes.BadName, wrong);
+        if (Names.Check(name.Value, "scenario's name") is { } error)
+            values.Diagnostics.Error(name.Place, Codes.BadName, error);
         return name.Value;
     }
 
@@ -143,7 +143,7 @@ public static class ScenarioReader
         foreach (var item in values.List(node, "'tags'"))
         {
             if (values.Scalar(item, "a tag") is not { } tag) continue;
-            if (Names.Check(tag.Value, "tag") is { } wrong) values.Diagnostics.Error(tag.Place, Codes.BadName, wrong);
+            if (Names.Check(tag.Value, "tag") is { } error) values.Diagnostics.Error(tag.Place, Codes.BadName, error);
             if (tags.Contains(tag.Value))
                 values.Diagnostics.Error(tag.Place, Codes.DuplicateName, $"tag '{tag.Value}' is listed twice");
             tags.Add(tag.Value);

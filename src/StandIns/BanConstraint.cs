@@ -29,7 +29,7 @@ internal static class BanConstraint
         var ban = new PromotionBan(
             clonedResource.Get("id"), constraint.Get("id"), [.. exemptNodes.Select(node => node.Get("uname"))],
             constraint.ToString(SaveOptions.DisableFormatting));
-        return ban.Name.IsValid ? ban : null;
+        return ban.AttributeName.IsValid ? ban : null;
     }
 
     /// <summary>Whether the rule forbids the promoted role where all of its "not equal" expressions hold.</summary>

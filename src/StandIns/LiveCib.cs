@@ -27,8 +27,8 @@ internal sealed class LiveCib(string? socket, ReadPolicy readPolicy, Cancellatio
 
     public async Task SetAsync(AttributesListed view, AttributeName name, string? value, TimeSpan delay = default)
     {
-        if (!name.IsValid || Math.Max(ByteCount(name.Name), ByteCount(name.Owner)) > AttributeName.Longest)
-            throw new CommandFailure(ExitCode.Usage, $"a name has 1 to {AttributeName.Longest} bytes, and no '/'");
+        if (!name.IsValid || Math.Max(ByteCount(name.Name), ByteCount(name.Owner)) > AttributeName.MaxPartLength)
+            throw new CommandFailure(ExitCode.Usage, $"a name has 1 to {AttributeName.MaxPartLength} bytes, and no '/'");
         if (ByteCount(value ?? "") > StateLimits.Value)
             throw new CommandFailure(ExitCode.Usage, $"a value has at most {StateLimits.Value} bytes");
         var outcome = await _node.SetAttributeAsync(new SetAttribute(name, value, delay), cancellation);
@@ -57,7 +57,7 @@ internal sealed class LiveCib(string? socket, ReadPolicy readPolicy, Cancellatio
         foreach (var (name, value) in attributes)
         {
             // A promotion ban is stored as an attribute, but appears in the CIB as the constraint that created it.
-            if (PromotionBan.Read(name, value) is not { } ban) CibAttributes.TryWrite(cib, name, value);
+            if (PromotionBan.Parse(name, value) is not { } ban) CibAttributes.TryWrite(cib, name, value);
             else if (CibXml.ResourcesIn(cib).FindById(ban.Group) is not null)
                 cib.Section("constraints").Add(CibXml.Parse(ban.Source));
         }
@@ -98,7 +98,7 @@ internal sealed class LiveCib(string? socket, ReadPolicy readPolicy, Cancellatio
         {
             var ban = BanConstraint.Read(added, after)
                 ?? throw new UnsupportedCall("cibadmin with a constraint that is no ban of a clone's promoted role");
-            writes[ban.Name.Key] = ban.Value;
+            writes[ban.AttributeName.Key] = ban.Value;
         }
 
         if (writes.Count == 0) return true;

@@ -124,7 +124,7 @@ internal static class MonitorTool
                     location.Get("id"), resource, location.Get("node"), Score.Parse(score) ?? 0,
                     IsPromotedOnly: location.Get("role") is "Promoted" or "Master");
             if (BanConstraint.Read(location, cib) is not { } ban) continue;
-            foreach (var node in CibStatus.ReadNodes(cib).Where(each => ban.Covers(each.Name)))
+            foreach (var node in CibStatus.ReadNodes(cib).Where(each => ban.BansNode(each.Name)))
                 yield return new(
                     location.GetOrAdd("rule").Get("id"), resource, node.Name, Score.MinusInfinity,
                     IsPromotedOnly: true);

@@ -26,7 +26,7 @@ internal static class StatusXml
         var verdict = status.EvaluateHealth();
         var findings = verdict.Findings.Where(each => !each.IsReported).Select(each => each.Text).Distinct();
         result.AddFirst(
-            new XComment($" health: {verdict.Level.Word()} "),
+            new XComment($" health: {verdict.Level.ToLowerName()} "),
             findings.Select(text => new XComment($" finding: {ReplaceInvalidXmlChars(text)} ")));
         result.Save(xml);
     }

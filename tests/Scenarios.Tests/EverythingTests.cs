@@ -52,7 +52,7 @@ public sealed class EverythingTests
         var file = Assert.IsType<YamlMapping>(YamlTree.Read(source, new Diagnostics(source)));
         var generator = new GeneratedScenario(file, Assert.IsType<ClusterDraw>(Swarm.Drawn), source, null);
         var generated =
-            Enumerable.Range(1, Seeds).SelectMany(seed => PathsOf(generator.DraftOf((ulong)seed).Cluster, ""));
+            Enumerable.Range(1, Seeds).SelectMany(seed => PathsOf(generator.CreateDraft((ulong)seed).Cluster, ""));
         string[] missing = [.. OptionsOf(Definitions?["cluster"], "", []).Except(generated).Select(path => path[1..])];
         AssertNone(missing.Where(path => !NeverGenerated.Keys.Any(path.StartsWith)));
         AssertNone(NeverGenerated.Keys.Where(key => !missing.Any(path => path.StartsWith(key))));
@@ -64,7 +64,7 @@ public sealed class EverythingTests
         Swarm.Testbed.Verbs.Kinds.Select(kind => kind.Name).Except(["wait", "stop", "fault-budget"]).Except(
             from run in Runs
             from step in run.Steps
-            from verb in step.Verb.Parts(run.Cluster).Append(step.Verb)
+            from verb in step.Verb.GetParts(run.Cluster).Append(step.Verb)
             select verb.Kind.Name));
 
     [Fact]
@@ -101,7 +101,7 @@ public sealed class EverythingTests
             select $"{one.Item.Feature.Name} + {other.Feature.Name}: {(haveMet ? "met" : "never met")}");
 
         static HashSet<int> SeedsWith(int place) =>
-            [.. Enumerable.Range(0, Seeds).Where(seed => Runs[seed].Features.Contains(place))];
+            [.. Enumerable.Range(0, Seeds).Where(seed => Runs[seed].FeatureIndexes.Contains(place))];
     }
 
     [Fact]
@@ -128,7 +128,7 @@ public sealed class EverythingTests
         Assert.Equal(
             samples.Select(Path.GetFileNameWithoutExtension).Order(),
             halves[0].Select(seed => sweep.For(seed).Cluster.Name).Order());
-        Assert.All(halves[1], seed => Assert.Equal(Swarm.For(seed).Features, sweep.For(seed).Features));
+        Assert.All(halves[1], seed => Assert.Equal(Swarm.For(seed).FeatureIndexes, sweep.For(seed).FeatureIndexes));
     }
 
     private static void AssertNone(IEnumerable<string> names)

@@ -20,7 +20,7 @@ public sealed class ScenarioGenerationTests
     {
         foreach (var scenario in Generated.Concat(WithAllObjects))
         {
-            var text = YamlWriter.Write(ScenarioWriter.Tree(scenario));
+            var text = YamlWriter.Write(ScenarioWriter.BuildTree(scenario));
             Assert.DoesNotContain("drawn", text);
             var back = ScenarioReader.Read(text, scenario.FileName);
             Assert.Equal("", string.Join('\n', back.Diagnostics));

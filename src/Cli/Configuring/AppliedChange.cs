@@ -59,7 +59,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         var findings = status.ToSnapshot().Findings;
         // An orphan is a resource that is no longer configured. This is the message for one that the change has left.
         var leftRunning =
-            findings.FirstOrDefault(each => each.Is(Orphan.NotStopped) && changed.Contains(each.Subject))?.Sentence;
+            findings.FirstOrDefault(each => each.IsOfKind(Orphan.NotStopped) && changed.Contains(each.Subject))?.Sentence;
         // Any failed stop may be what keeps a deleted resource running.
         var reportsEveryFailedStop = leftRunning is not null && !CompatibilityMode.AcceptsUnreachedState;
         var runFailures =
@@ -74,7 +74,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
             select $"'{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})";
         var orphanStopFailures =
             from finding in findings
-            where finding.Is(Orphan.StopFailed) && (changed.Contains(finding.Subject) || reportsEveryFailedStop)
+            where finding.IsOfKind(Orphan.StopFailed) && (changed.Contains(finding.Subject) || reportsEveryFailedStop)
             select finding.Sentence;
         var blockingStopFailures =
             from each in status.Resources

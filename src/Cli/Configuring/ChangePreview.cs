@@ -58,6 +58,6 @@ internal static class ChangePreview
         var preview = await cluster.Client.Configuration.PreviewInFullAsync(file, decision, cluster.Stop);
         return decision.RestartsFor.Count == 0
             ? preview
-            : preview with { Consequences = [.. preview.Consequences, Consequences.OfAllClients()] };
+            : preview with { Consequences = [.. preview.Consequences, Consequences.DescribeAllClientsInterrupted()] };
     }
 }

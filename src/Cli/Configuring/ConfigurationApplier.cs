@@ -104,7 +104,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (!options.IsDryRun) throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
     }
 
-    private async Task<Sent> SendAsync(
+    private async Task<SubmittedChange> SendAsync(
         ConfigurationRevision running, byte[] file, ClusterFile next, ulong expectedRevision)
     {
         var current = Read(running.File, "the running configuration");
@@ -120,7 +120,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         var decision = await cluster.Client.Configuration.ChangeAsync(
             file, expectedRevision, options with { Timeout = cluster.RemainingTime, Command = terminal.Command },
             cluster.Stop);
-        return new Sent(file, current, next, difference, active, decision)
+        return new SubmittedChange(file, current, next, difference, active, decision)
         {
             Unmanaged = [.. difference.Outdated.Intersect(runningIds).Except(active)],
         };
@@ -128,7 +128,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
 
     /// <summary>Prints the decision, throws if it is a refusal, and waits until the change is in force.</summary>
     /// <returns>Null after a dry run.</returns>
-    private async Task<AppliedChange?> ReportAsync(Sent submitted)
+    private async Task<AppliedChange?> ReportAsync(SubmittedChange submitted)
     {
         var outcome = submitted.Decision.Outcome;
         var revision = submitted.Decision.Revision;
@@ -158,7 +158,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     }
 
     /// <summary>Prints the settings that differ, and then what the change does to resources and nodes.</summary>
-    private void WriteDifference(Sent submitted)
+    private void WriteDifference(SubmittedChange submitted)
     {
         var current = submitted.Current;
         var next = submitted.Next;
@@ -171,9 +171,9 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (lines.Count == 0) lines.Add("no setting differs from what this node runs");
 
         AddSection("reloads while it runs", [.. submitted.Active.Except(submitted.Stopped)]);
-        var renamed = Renames.Between(current.Cluster.Resources, next.Cluster.Resources);
+        var renamed = RenameDetector.FindRenames(current.Cluster.Resources, next.Cluster.Resources);
         var renamedWithoutRestart =
-            current.Cluster.Resources.Where(each => renamed.ContainsKey(each.Id) && !Renames.Restart(each));
+            current.Cluster.Resources.Where(each => renamed.ContainsKey(each.Id) && !RenameDetector.RequiresRestart(each));
         string[] stopped = [.. submitted.Stopped.Except(renamedWithoutRestart.Select(each => each.Id))];
         string[] deleted = [.. stopped.Where(id => next.Cluster.FindResource(id) < 0 && !renamed.ContainsKey(id))];
 
@@ -188,7 +188,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         AddSection("unmanaged or in maintenance, so left running as before", submitted.Unmanaged);
         AddSection("is a systemd unit, which ignores its parameters",
         [
-            .. from each in ChangeRules.Redefined(current.Cluster, next.Cluster)
+            .. from each in ChangeRules.FindRedefinedResources(current.Cluster, next.Cluster)
                where each.Next.Parameters.Count > 0
                    && AgentName.TryParse(each.Next.Agent) is { IsService: true, Provider: "systemd" }
                select each.Next.Id,
@@ -206,7 +206,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
 
     /// <summary>A change that was sent to the cluster, with the cluster's decision on it.</summary>
     /// <param name="Active">The outdated resources that were running and managed.</param>
-    private sealed record Sent(
+    private sealed record SubmittedChange(
         byte[] File, ClusterFile Current, ClusterFile Next, ConfigurationDifference Difference, string[] Active,
         ChangeDecided Decision)
     {

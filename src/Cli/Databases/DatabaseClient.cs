@@ -219,7 +219,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     {
         var current = await FollowAsync(
             label, resource, id, each => each.Goal.Place is null || each.Stage != DatabaseStage.Checking);
-        if (current.Procedure.Goal.DueIn(current.Procedure.Stage) is { } place)
+        if (current.Procedure.Goal.GetRequiredParameters(current.Procedure.Stage) is { } place)
             await UpdateServerPlaceAsync(resource, place);
         return WaitsForCompletion
             ? await FollowAsync(label, resource, id, each => !each.IsOpen || each.Failure != "")
@@ -370,8 +370,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         if (unfinished is not []) text += $", but {string.Join("; ", unfinished)}";
         if (procedure.Result is { End: var end, LastCommit: var time })
         {
-            text += $"\nrestored up to {CopyWords.Lsn(end.Lsn)} on timeline {end.Timeline}";
-            if (time != 0) text += $", with the last commit at {CopyWords.Timestamp(time)}";
+            text += $"\nrestored up to {DatabaseCopyFormatter.FormatLsn(end.Lsn)} on timeline {end.Timeline}";
+            if (time != 0) text += $", with the last commit at {DatabaseCopyFormatter.FormatTimestamp(time)}";
         }
 
         const string upgradeAdvice =

@@ -108,7 +108,7 @@ internal static partial class DatabaseCommand
                 throw new CommandFailure(
                     ExitCode.Usage,
                     $"'{word}': give each of {string.Join(", ", PathKeys)} once, with an absolute path");
-        return new(DatabaseTask.Upgrade, Place: ServerPlace.Of(version, pathsByKey.GetValueOrDefault));
+        return new(DatabaseTask.Upgrade, Place: ServerPlace.FromParameters(version, pathsByKey.GetValueOrDefault));
     }
 
     private static Argument<string?> NodeArgument(string description)

@@ -54,7 +54,7 @@ internal static class ArmingCommands
         ", ",
         from node in status.Nodes
         where node.IsMember
-            ? status.ToSnapshot().Reports(node, SelfFencing.Disarmed) != disarms
+            ? status.ToSnapshot().HasFinding(node, SelfFencing.DisarmedFinding) != disarms
             : node.IsUnclean || node.IsPending
         select node.Name);
 }

@@ -34,7 +34,7 @@ internal sealed class DeviceOptions
     public TimeSpan Timeout(ParseResult parsed) => TimeSpan.FromSeconds(parsed.GetValue(_timeout));
 
     /// <summary>Loads the cluster from the file of <c>--config</c>, or else from the local node.</summary>
-    public async Task<DeviceSite> OpenAsync(ParseResult parsed, Terminal terminal)
+    public async Task<DeviceTestContext> OpenAsync(ParseResult parsed, Terminal terminal)
     {
         if (parsed.GetValue(_file) is { } path)
             return CreateSite(
@@ -43,7 +43,7 @@ internal sealed class DeviceOptions
         var file = (await running.ReadAsync()).File;
         return CreateSite(ConfigurationApplier.Read(file, "the running configuration").Cluster, running);
 
-        DeviceSite CreateSite(ClusterConfiguration cluster, RunningCluster? runningCluster) =>
+        DeviceTestContext CreateSite(ClusterConfiguration cluster, RunningCluster? runningCluster) =>
             new(cluster, new(cluster, parsed.GetValue(_agentFolder)), runningCluster, Socket(parsed), Timeout(parsed));
     }
 }

@@ -24,7 +24,7 @@ internal static class FenceDryRun
         var levelDescriptions = levels.Select(level => string.Join(" and ", level.Devices.Select(device => device.Id)));
         // A node of an earlier release reports no consequences and assumes quorum, so check for a loss of quorum here.
         if (preview.Consequences is [] && status.HasMember(target) && !KeepsQuorum(cluster, status, target))
-            preview = preview with { Steps = [], Consequences = [Consequences.OfLostQuorum(cluster)] };
+            preview = preview with { Steps = [], Consequences = [Consequences.DescribeLostQuorum(cluster)] };
         var previewWithFencing = preview with
         {
             Steps = [new(PreviewStep.Fence, Resource: "", target), .. preview.Steps],

@@ -14,7 +14,7 @@ internal sealed class PowerCycle
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
-    private readonly DeviceSite _context;
+    private readonly DeviceTestContext _context;
     private readonly FencingDevice _device;
     private readonly FencingLevel _level;
     private readonly string _node;
@@ -23,7 +23,7 @@ internal sealed class PowerCycle
     // Each device's answer to the last 'off' request, by device id.
     private readonly Dictionary<string, FenceRun> _offResults = [];
 
-    private PowerCycle(DeviceSite context, FencingDevice device, FencingLevel level, TextWriter output)
+    private PowerCycle(DeviceTestContext context, FencingDevice device, FencingLevel level, TextWriter output)
     {
         _context = context;
         _device = device;
@@ -46,7 +46,7 @@ internal sealed class PowerCycle
     /// <exception cref="CommandFailure">
     /// The node cannot be fenced, or fencing it would cost a service or the quorum.
     /// </exception>
-    public static async Task<PowerCycle> PrepareAsync(DeviceSite context, string? id, string? node, TextWriter output)
+    public static async Task<PowerCycle> PrepareAsync(DeviceTestContext context, string? id, string? node, TextWriter output)
     {
         if (id is null || node is null)
             throw new CommandFailure(ExitCode.Usage, "name the device, and with --node the node that it is to switch");
@@ -115,7 +115,7 @@ internal sealed class PowerCycle
     /// </summary>
     private async Task<string?> RunGuardsAsync()
     {
-        foreach (var guard in _level.Guards)
+        foreach (var guard in _level.Heuristics)
         {
             var run = await _context.Bench.AskAsync(guard, _level.Target, PowerAction.Off);
             var failure = run.Outcome == PowerOutcome.Off ? null : run.Reason;

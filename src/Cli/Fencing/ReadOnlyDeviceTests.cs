@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 /// <summary>
 /// The tests of a fence device that switch nothing. Each prints its findings, and returns true if it passed.
 /// </summary>
-internal sealed class ReadOnlyDeviceTests(DeviceSite context, TextWriter output)
+internal sealed class ReadOnlyDeviceTests(DeviceTestContext context, TextWriter output)
 {
     /// <summary>Checks that the agent is installed and that the device answers it.</summary>
     public async Task<bool> TestConnectionAsync(FencingDevice device)

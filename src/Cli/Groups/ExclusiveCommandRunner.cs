@@ -30,8 +30,8 @@ internal static class ExclusiveCommandRunner
     /// <summary>Runs a command while a lock is held.</summary>
     /// <returns>The exit code of the command.</returns>
     public static Task<int> RunAsync(
-        IReadOnlyList<string> command, GuardTimes times, LockHold hold, CancellationToken stop) =>
-        RunAsync(command, times, new Held($"the lock '{hold.Name}'", hold.Token, hold.LockConnection, hold.Lost), stop);
+        IReadOnlyList<string> command, GuardTimeouts times, LockHold hold, CancellationToken stop) =>
+        RunAsync(command, times, new HeldResource($"the lock '{hold.Name}'", hold.Token, hold.LockConnection, hold.Lost), stop);
 
     /// <summary>Runs a command while the lead of an election is held.</summary>
     /// <param name="lease">
@@ -39,18 +39,18 @@ internal static class ExclusiveCommandRunner
     /// than that.
     /// </param>
     public static Task<int> RunAsync(
-        IReadOnlyList<string> command, GuardTimes times, Hold hold, TimeSpan? lease, CancellationToken stop)
+        IReadOnlyList<string> command, GuardTimeouts times, Hold hold, TimeSpan? lease, CancellationToken stop)
     {
         var graceMs = Math.Min(LostGraceMs, (int?)lease?.TotalMilliseconds / 20 ?? LostGraceMs);
         return RunAsync(
-            command, times, new Held("the lead", hold.Token, hold.LockConnection, hold.Lost, hold, graceMs), stop);
+            command, times, new HeldResource("the lead", hold.Token, hold.LockConnection, hold.Lost, hold, graceMs), stop);
     }
 
     /// <summary>Runs a command while a permit or an entry is held.</summary>
     /// <param name="description">Names the permit or entry if it is lost.</param>
     public static Task<int> RunAsync(
-        IReadOnlyList<string> command, GuardTimes times, string description, Hold hold, CancellationToken stop) =>
-        RunAsync(command, times, new Held(description, hold.Token, hold.LockConnection, hold.Lost), stop);
+        IReadOnlyList<string> command, GuardTimeouts times, string description, Hold hold, CancellationToken stop) =>
+        RunAsync(command, times, new HeldResource(description, hold.Token, hold.LockConnection, hold.Lost), stop);
 
     /// <summary>
     /// Runs a command that needs no mutual exclusion. If it exits by itself, its background jobs keep running.
@@ -63,14 +63,14 @@ internal static class ExclusiveCommandRunner
         IReadOnlyList<string> command, ulong token, Connection? held, CancellationToken stop,
         params (string, string)[] variables)
     {
-        var times = new GuardTimes(JobTimeoutMs: null, KillAfterMs: null);
+        var times = new GuardTimeouts(JobTimeoutMs: null, KillAfterMs: null);
         using var running = new GuardedCommand(command, token, held, times, times.GraceMs, variables);
         await using var stopRegistration = stop.Register(running.Dispose);
         return await running.Guard.WaitAsync(CancellationToken.None);
     }
 
     private static async Task<int> RunAsync(
-        IReadOnlyList<string> command, GuardTimes times, Held held, CancellationToken stop)
+        IReadOnlyList<string> command, GuardTimeouts times, HeldResource held, CancellationToken stop)
     {
         await using var notice = new LeaveNotice(held.Line);
         await notice.StartAsync($"ocf with a command (process {Environment.ProcessId})", held.Lost);
@@ -89,7 +89,7 @@ internal static class ExclusiveCommandRunner
     /// loss of the hold, and the expiry of the lease.
     /// </summary>
     private static async Task<int> RunGuardedAsync(
-        IReadOnlyList<string> command, GuardTimes times, Held held, CancellationToken leaving, CancellationToken stop)
+        IReadOnlyList<string> command, GuardTimeouts times, HeldResource held, CancellationToken leaving, CancellationToken stop)
     {
         var wasInterrupted = false;
         GuardedCommand? started = null;
@@ -150,7 +150,7 @@ internal static class ExclusiveCommandRunner
     }
 
     /// <summary>The lock, lead, permit or entry under which a command runs.</summary>
-    private sealed record Held(
+    private sealed record HeldResource(
         string Description, ulong Token, LockConnection Line, CancellationToken Lost, Hold? Lead = null,
         int GraceMs = LostGraceMs);
 }

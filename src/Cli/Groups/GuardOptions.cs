@@ -36,7 +36,7 @@ internal sealed class GuardOptions
 
     private static int DefaultJobSeconds => CompatibilityMode.EndsLeftoverJobsAtOnce ? 0 : FallbackJobSeconds;
 
-    public GuardTimes Read(ParseResult parsed) => new(
+    public GuardTimeouts Read(ParseResult parsed) => new(
         parsed.GetValue(_keepJobs) ? null : 1000 * (parsed.GetValue(_jobTimeout) ?? DefaultJobSeconds),
         1000 * parsed.GetValue(_killAfter));
 }
@@ -46,7 +46,7 @@ internal sealed class GuardOptions
 /// <param name="KillAfterMs">
 /// The time between SIGTERM and SIGKILL, or null if it depends on why the command is ended.
 /// </param>
-internal readonly record struct GuardTimes(int? JobTimeoutMs, int? KillAfterMs)
+internal readonly record struct GuardTimeouts(int? JobTimeoutMs, int? KillAfterMs)
 {
     /// <summary>The time between SIGTERM and SIGKILL when ending the command is not urgent.</summary>
     public int GraceMs => KillAfterMs ?? 10_000;

@@ -17,7 +17,7 @@ internal sealed class GuardedCommand : IDisposable
     /// <param name="heldConnection">The connection to the node, which stays open for as long as the guard runs.</param>
     /// <param name="lostGraceMs">The time between SIGTERM and SIGKILL if the held lock or lead is lost.</param>
     public GuardedCommand(
-        IReadOnlyList<string> command, ulong token, Connection? heldConnection, GuardTimes times, int lostGraceMs,
+        IReadOnlyList<string> command, ulong token, Connection? heldConnection, GuardTimeouts times, int lostGraceMs,
         (string, string)[] variables)
     {
         command = [FindProgram(command), .. command.Skip(1)];

@@ -24,7 +24,7 @@ internal static class QueueCommand
         var order = new Option<string>("--order")
         {
             Description = "When later messages may pass it: never (strict), after one failure (loose), "
-                + $"or after {QueuedEntry.FirstAttempts} (default)",
+                + $"or after {QueuedEntry.AttemptsBeforeBackoff} (default)",
             HelpName = "ORDER",
         };
         order.AcceptOnlyFromAmong("default", "strict", "loose");

@@ -95,7 +95,7 @@ internal static class StateCommand
         {
             var text = result.Tokens[0].Value;
             var time = LifetimeOption.Read(text.All(char.IsAsciiDigit) ? text + "s" : text);
-            if (time < TimeSpan.FromMilliseconds(1) || time > TimeLeft.Longest)
+            if (time < TimeSpan.FromMilliseconds(1) || time > TimeLeft.MaxTimeToLive)
                 result.AddError($"--ttl needs a time from 1ms to 365d, such as 30s or 2h, not '{text}'");
             return time;
         },

@@ -5,7 +5,7 @@ namespace Ocf.Cli;
 
 /// <summary>
 /// Detects the format of a file. Patterns select the candidate formats. If there are several, each one's parser tries
-/// the text, and the best <see cref="FormatTrial"/> wins. If none parses, the likeliest format is chosen, so that its
+/// the text, and the best <see cref="FormatParseResult"/> wins. If none parses, the likeliest format is chosen, so that its
 /// reader reports the error with its position.
 /// </summary>
 internal static partial class InputFormat
@@ -20,7 +20,7 @@ internal static partial class InputFormat
     public static InputKind Detect(string text)
     {
         // A CIB can have 64 MiB, so XML is parsed only up to its root element.
-        if (FormatTrial.HasKnownXmlRoot(PastedText.ExtractXml(Head(text)))) return InputKind.Xml;
+        if (FormatParseResult.HasKnownXmlRoot(PastedText.ExtractXml(Head(text)))) return InputKind.Xml;
         var candidates = FindCandidates(text.Length > CibText.MaxLength ? Head(text) : text).ToList();
         if (candidates.Count <= 1) return candidates is [var only] ? only.Kind : InputKind.Unknown;
 
@@ -58,39 +58,39 @@ internal static partial class InputFormat
         var content = HeadWithoutComments(text);
         var withoutPrompts = PastedText.WithoutPrompts(content);
         var beginsWithTag = PastedText.ExtractXml(Head(text)).AsSpan().TrimStart() is ['<', ..];
-        if (beginsWithTag) yield return new(InputKind.Xml, () => FormatTrial.ForBrokenXml(content));
-        if (YamlKey().IsMatch(content)) yield return new(InputKind.Yaml, () => FormatTrial.ParseAsYaml(text));
+        if (beginsWithTag) yield return new(InputKind.Xml, () => FormatParseResult.ForBrokenXml(content));
+        if (YamlKey().IsMatch(content)) yield return new(InputKind.Yaml, () => FormatParseResult.ParseAsYaml(text));
         if (ForeignFormat.IsOfAnotherManager(content)) yield return new(InputKind.Unknown, () => default);
         var isWholeOutput = PcsConfig.IsCompleteOutput(withoutPrompts);
-        if (isWholeOutput) yield return new(InputKind.PcsConfig, () => FormatTrial.ParseAsPcsConfig(text));
+        if (isWholeOutput) yield return new(InputKind.PcsConfig, () => FormatParseResult.ParseAsPcsConfig(text));
 
         // Search the whole text, because an installation script may do much else before it sets up the cluster.
         var script = beginsWithTag ? XmlComment().Replace(text, "") : text;
         var isPcsScript = PcsScript.Recognizes(script, includeCommented: false);
-        if (isPcsScript) yield return new(InputKind.PcsScript, () => FormatTrial.ParseAsPcsScript(text));
+        if (isPcsScript) yield return new(InputKind.PcsScript, () => FormatParseResult.ParseAsPcsScript(text));
         // Other formats have lines that begin like a statement of crm too, such as 'node ash' in an ha.cf.
         var isCrmText = CrmText.Recognizes(content)
-            && (FormatTrial.HasPrimitive(content) || !ForeignFormat.IsKnown(content));
+            && (FormatParseResult.HasPrimitive(content) || !ForeignFormat.IsKnown(content));
         if (isCrmText || CrmScript.Recognizes(script))
-            yield return new(InputKind.Crm, () => FormatTrial.ParseAsCrm(text));
+            yield return new(InputKind.Crm, () => FormatParseResult.ParseAsCrm(text));
 
         if (CorosyncSection().IsMatch(withoutPrompts))
-            yield return new(InputKind.Corosync, () => FormatTrial.ParseAsCorosync(withoutPrompts));
+            yield return new(InputKind.Corosync, () => FormatParseResult.ParseAsCorosync(withoutPrompts));
         if (SbdVariable().IsMatch(withoutPrompts))
-            yield return new(InputKind.Sbd, () => FormatTrial.ParseAsSbd(withoutPrompts));
+            yield return new(InputKind.Sbd, () => FormatParseResult.ParseAsSbd(withoutPrompts));
         if (BoothKey().IsMatch(withoutPrompts))
-            yield return new(InputKind.Booth, () => FormatTrial.ParseAsBooth(withoutPrompts));
+            yield return new(InputKind.Booth, () => FormatParseResult.ParseAsBooth(withoutPrompts));
         if (!isPcsScript && PcsScript.Recognizes(script, includeCommented: true))
-            yield return new(InputKind.PcsScript, () => FormatTrial.ParseAsPcsScript(text), TreatsHashAsPrompt: true);
+            yield return new(InputKind.PcsScript, () => FormatParseResult.ParseAsPcsScript(text), TreatsHashAsPrompt: true);
         if (!isWholeOutput && PcsConfig.IsPartialOutput(withoutPrompts))
-            yield return new(InputKind.PcsConfig, () => FormatTrial.ParseAsPcsConfig(text));
+            yield return new(InputKind.PcsConfig, () => FormatParseResult.ParseAsPcsConfig(text));
     }
 
     /// <summary>
     /// Whether a trial shows that lines with '#' are comments, and not the commands of a guide. Guides quote the output
     /// of pcs and parts of Corosync's files, and their prose may begin like a statement of crm.
     /// </summary>
-    private static bool TreatsHashAsComment(InputKind kind, FormatTrial result) => kind switch
+    private static bool TreatsHashAsComment(InputKind kind, FormatParseResult result) => kind switch
     {
         InputKind.Yaml or InputKind.Unknown => true,
         InputKind.PcsConfig => false,
@@ -119,7 +119,7 @@ internal static partial class InputFormat
     /// <param name="TreatsHashAsPrompt">
     /// Whether this candidate treats a leading '#' as a shell prompt, and the rest of the line as a command.
     /// </param>
-    private sealed record Candidate(InputKind Kind, Func<FormatTrial> Parse, bool TreatsHashAsPrompt = false);
+    private sealed record Candidate(InputKind Kind, Func<FormatParseResult> Parse, bool TreatsHashAsPrompt = false);
 }
 
 /// <summary>The file formats that <see cref="InputFormat"/> tells apart.</summary>

@@ -67,7 +67,7 @@ internal static class RemoveNodeCommand
             ConfigurationApplier.Read(running.File, "the running configuration").Cluster,
             ConfigurationApplier.Read(file, $"the configuration without {name}").Cluster);
         var options = new ChangeOptions { IsForced = parsed.GetValue<bool>("--force") };
-        var removal = new ProcedureClient(cluster, ProcedureGoal.ToRemove(name), options.IsForced);
+        var removal = new ProcedureClient(cluster, ProcedureGoal.ForRemovalOf(name), options.IsForced);
         var check = await removal.CheckAsync();
         foreach (var line in difference.Lines.Concat(check.Objections.Select(ProcedureClient.Describe)))
             terminal.Output.WriteLine(line);

@@ -132,7 +132,7 @@ internal static class ChangeCommand
     /// <summary>Fails if the status cannot show whether the commanded state is reached.</summary>
     public static void RequireStatus(ClusterCommand command, ClusterStatus? after)
     {
-        if (command.NoWait || !CommandedState.CanFallShort(command.Action)) return;
+        if (command.NoWait || !CommandEffectCheck.NeedsCheck(command.Action)) return;
         // An incomplete status is normal in release 0.1.0, which gathers the reports only on the coordinator.
         if (after is { IsComplete: true } or { IsOfEarlierRelease: true }) return;
         var unreportedNodes =
@@ -158,7 +158,7 @@ internal static class ChangeCommand
             var status = await LocalNode.StatusAsync(socket, stop);
             var node = command.Node is { } named ? status.NormalizeNodeName(named) : status.Details.Node;
             return status.Resources.Any(each => each.Agent == KernelDlm.Agent && each.MayBeOn(node))
-                ? [Consequences.OfMaintainedDlm(node)]
+                ? [Consequences.DescribeDlmMaintenance(node)]
                 : [];
         }
         catch (CommandFailure)
@@ -183,7 +183,7 @@ internal static class ChangeCommand
     /// </summary>
     private static bool FallsShort(ClusterCommand command, ClusterStatus? after) =>
         after is not null && !CompatibilityMode.AcceptsUnreachedState
-        && !new CommandedState(after.ToSnapshot().Status, command.ToRequest()).IsReached;
+        && !new CommandEffectCheck(after.ToSnapshot().Status, command.ToRequest()).HasTakenEffect;
 
     /// <summary>
     /// Returns whether an action needs a check for harmful consequences. The other actions stop nothing, or only what

@@ -51,7 +51,7 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
                 FindKeyPlace(file, "nodes"), "single-link",
                 "the nodes have one network, so a broken cable costs a node",
                 "name two 'networks', and give each node an address in both");
-        if (cluster.Properties.FencingEnabled && PairLead.IsTied(cluster))
+        if (cluster.Properties.FencingEnabled && PairHeadStart.HasEqualDelays(cluster))
             yield return Warning(
                 FindKeyPlace(file, "fencing"), "fence-race", "after a cut link both nodes may fence each other at once",
                 $"let only one node wait, as with 'delay: {{{cluster.NameOf(members.Lowest)}: 5s}}' on the devices");

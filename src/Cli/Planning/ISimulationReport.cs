@@ -5,7 +5,7 @@ namespace Ocf.Cli;
 
 /// <summary>Runs hypothetical events in the simulator.</summary>
 internal delegate ISimulationReport EventSimulator(
-    SupposedCluster cluster, SchedulerInput input, InjectedEvents events);
+    HypotheticalCluster cluster, SchedulerInput input, InjectedEvents events);
 
 /// <summary>
 /// The result of simulating what happens after the events. <c>ocf simulate --over-time</c> prints it in addition to the

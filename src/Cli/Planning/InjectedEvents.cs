@@ -58,10 +58,10 @@ internal sealed record InjectedEvents
         if (!ExportedSituation.HasAttributes(input)) return Scheduler.Plan(modifiedInput);
         var cluster = getConfiguration();
         var forecast = new Forecast(ExportedSituation.Read(cluster, modifiedInput));
-        forecast.Join(ToNodeSet(JoiningNodes));
+        forecast.SimulateJoin(ToNodeSet(JoiningNodes));
         foreach (var result in OperationResults) result.Apply(forecast, cluster);
-        forecast.Leave(ToNodeSet(LeavingNodes));
-        forecast.Lose(ToNodeSet(FailedNodes));
+        forecast.SimulateLeave(ToNodeSet(LeavingNodes));
+        forecast.SimulateLoss(ToNodeSet(FailedNodes));
         return forecast.Run(HasQuorum);
 
         NodeSet ToNodeSet(IEnumerable<string> names) =>

@@ -12,14 +12,14 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
 {
     private const string AddWitnessAdvice = "add an arbiter ('device' under 'quorum') or a quorum 'disk'";
 
-    private readonly Electorate _electorate = Electorate.Of(cluster, cluster.MemberNodes);
+    private readonly Electorate _electorate = Electorate.FromConfiguration(cluster, cluster.MemberNodes);
 
     /// <summary>The outermost zones that are not the whole cluster.</summary>
     public IReadOnlyList<(string Name, NodeSet Nodes)> Sites
     {
         get
         {
-            var zones = ZoneTree.PathsOf(cluster.Nodes).Where(zone => NodesIn(zone) != cluster.MemberNodes).ToList();
+            var zones = ZoneTree.GetZonePaths(cluster.Nodes).Where(zone => NodesIn(zone) != cluster.MemberNodes).ToList();
             // Every zone is within itself, so an outermost zone is within exactly one zone.
             var outermost = zones.Where(zone => zones.Count(outer => ZoneTree.IsWithin(zone, outer)) == 1);
             return [.. outermost.Select(zone => (zone, NodesIn(zone)))];
@@ -35,7 +35,7 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
 
     /// <summary>The longest time that arbiters may delay the first grant of a ticket.</summary>
     public TimeSpan LongestReservation =>
-        cluster.ArbitratedTickets.Select(each => each.Reservation).DefaultIfEmpty().Max();
+        cluster.ArbitratedTickets.Select(each => each.ReservationTime).DefaultIfEmpty().Max();
 
     public IReadOnlyList<string> Disks => cluster.Quorum.Disk?.Devices ?? [];
 
@@ -69,24 +69,24 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
     {
         get
         {
-            if (Sites.Count > 0) return Sites.Count(site => _electorate.VotesOf(site.Nodes) > 0) % 2 == 0;
+            if (Sites.Count > 0) return Sites.Count(site => _electorate.CountVotes(site.Nodes) > 0) % 2 == 0;
             // Collect twice the votes of every subset of the nodes. A tie is possible if one of these equals the total.
             var doubledSubsetVotes = new HashSet<int> { 0 };
             foreach (var node in cluster.Nodes)
                 doubledSubsetVotes.UnionWith([.. doubledSubsetVotes.Select(sum => sum + 2 * node.Votes)]);
-            return doubledSubsetVotes.Contains(_electorate.VotesOf(cluster.MemberNodes));
+            return doubledSubsetVotes.Contains(_electorate.CountVotes(cluster.MemberNodes));
         }
     }
 
     /// <summary>Whether the remaining members keep quorum when these nodes are lost.</summary>
-    public bool SurvivesLossOf(NodeSet lost) => default(QuorumForecast).WouldWin(cluster, cluster.MemberNodes - lost);
+    public bool SurvivesLossOf(NodeSet lost) => default(QuorumForecast).WouldHaveQuorum(cluster, cluster.MemberNodes - lost);
 
     /// <summary>
     /// Returns the problems of the quorum rules, each with the key in the cluster file at which it is reported.
     /// </summary>
     public IEnumerable<(string Key, string Kind, string Problem, string Remedy)> FindProblems()
     {
-        var sizeText = Sites.Count > 0 ? $"{Sites.Count} sites" : $"{_electorate.VotesOf(cluster.MemberNodes)} votes";
+        var sizeText = Sites.Count > 0 ? $"{Sites.Count} sites" : $"{_electorate.CountVotes(cluster.MemberNodes)} votes";
         var firstCriticalVoter =
             Sites.Where(site => !SurvivesLossOf(site.Nodes)).Select(site => $"the site {site.Name}")
                 .Concat(CriticalNodes).FirstOrDefault();

@@ -79,17 +79,17 @@ internal static class TransitionCommand
     /// <paramref name="createCluster"/> is called only if needed, because importing a CIB prints remarks of its own.
     /// </summary>
     private static (Schedule Schedule, ISimulationReport? Report) PlanWithEvents(
-        SchedulerInput input, Func<SupposedCluster> createCluster, TransitionOptions options, ParseResult parsed,
+        SchedulerInput input, Func<HypotheticalCluster> createCluster, TransitionOptions options, ParseResult parsed,
         EventSimulator? overTimeSimulator)
     {
         var events = options.GetEvents(parsed).NormalizeNodeNames(input);
-        var cluster = default(SupposedCluster);
+        var cluster = default(HypotheticalCluster);
         if (parsed.GetValue(options.Constraints) is [_, ..] added)
             (cluster, input) = createCluster().WithConstraints(added, input);
         var schedule = events.Plan(input, () => GetCluster().Configured);
         return (schedule, overTimeSimulator?.Invoke(GetCluster(), input, events));
 
-        SupposedCluster GetCluster() => cluster ??= createCluster();
+        HypotheticalCluster GetCluster() => cluster ??= createCluster();
     }
 
     private static void Write(
@@ -104,18 +104,18 @@ internal static class TransitionCommand
     }
 
     /// <summary>Returns the state of the running cluster, and a function that fetches its configuration.</summary>
-    private static (SchedulerInput, Func<SupposedCluster>) ReadFromNode(string? socket, long time, Terminal terminal)
+    private static (SchedulerInput, Func<HypotheticalCluster>) ReadFromNode(string? socket, long time, Terminal terminal)
     {
         // The node describes itself in CIB format, but the plan must follow Ocf's behaviour and not Pacemaker's.
         var input = ReadCib([(RunningClusterLabel, FetchCib())], time, terminal) with { IsOfPacemaker = false };
         var running = new RunningCluster(socket, LocalNode.Timeout, CancellationToken.None);
         return (input, FetchCluster);
 
-        SupposedCluster FetchCluster()
+        HypotheticalCluster FetchCluster()
         {
             var clusterFile = running.ReadAsync().GetAwaiter().GetResult().File;
             var configuration = ConfigurationApplier.Read(clusterFile, RunningClusterLabel).Cluster;
-            return SupposedCluster.Create(configuration, LocalNode.Status(socket));
+            return HypotheticalCluster.Create(configuration, LocalNode.Status(socket));
         }
 
         string FetchCib()
@@ -149,7 +149,7 @@ internal static class TransitionCommand
     /// <summary>
     /// Reads a cluster file or a Pacemaker configuration. Returns its state, and a function that builds the cluster.
     /// </summary>
-    private static (SchedulerInput, Func<SupposedCluster>) ReadFromFile(
+    private static (SchedulerInput, Func<HypotheticalCluster>) ReadFromFile(
         string path, string? corosync, long time, Terminal terminal)
     {
         var files = ClusterSource.ReadFiles([path], terminal);
@@ -163,12 +163,12 @@ internal static class TransitionCommand
         RefuseCorosync(corosync);
         var cluster = ClusterSource.ReadYaml(path, text, terminal);
         var date = time == 0 ? DateTimeOffset.UtcNow.ToUnixTimeSeconds() : time;
-        return (Resources.ClusterDescription.Settled(cluster, date), () => SupposedCluster.Create(cluster));
+        return (Resources.ClusterDescription.Settled(cluster, date), () => HypotheticalCluster.Create(cluster));
 
-        SupposedCluster Import()
+        HypotheticalCluster Import()
         {
             var imported = ClusterSource.Import(files, terminal);
-            return new SupposedCluster(imported.Cluster, imported.Names, imported.History);
+            return new HypotheticalCluster(imported.Cluster, imported.Names, imported.History);
         }
     }
 

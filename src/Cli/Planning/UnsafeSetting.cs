@@ -65,7 +65,7 @@ internal sealed record UnsafeSetting(
 
     private static IEnumerable<UnsafeSetting> FindResourceSettings(ClusterConfiguration cluster)
     {
-        foreach (var (resource, level) in FencingGap.In(cluster))
+        foreach (var (resource, level) in FencingGap.FindAll(cluster))
             yield return new(
                 "survives-fencing", "resources", Key: null,
                 $"a node that '{level.Id}' has fenced keeps "

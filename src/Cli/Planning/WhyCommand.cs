@@ -88,7 +88,7 @@ internal static class WhyCommand
 
         if (!resource.IsDisabled) WriteWait(status, resource, listsAllNodes: nodeFilter is null, writer);
         foreach (var notice in status.Facts.Notices)
-            if (notice.Is(ProcedureDriver.UnderWay) || notice.Is(ProcedureDriver.Finishing))
+            if (notice.IsOfKind(ProcedureDriver.UnderWayFinding) || notice.IsOfKind(ProcedureDriver.FinishingFinding))
                 writer.WriteLine(notice.Sentence);
         if (status.Details.Places.Count == 0)
         {
@@ -112,9 +112,9 @@ internal static class WhyCommand
         if (reason is null) return;
         writer.WriteLine($"{resource.Group}: {(listsAllNodes ? RemoveNodeExplanations(reason, status) : reason)}");
         // A cluster-wide wait applies to every resource that it blocks.
-        wait ??= waits.FirstOrDefault(each => each.Subject == WaitSummary.OfCluster);
+        wait ??= waits.FirstOrDefault(each => each.Subject == WaitSummary.ClusterSubject);
         // Leave out the advice to run 'ocf why', which is this command.
-        foreach (var remedy in (wait?.Remedies ?? []).Except([Waits.AskWhy(resource.Group).Remedy]))
+        foreach (var remedy in (wait?.Remedies ?? []).Except([Waits.AdviseWhyCommand(resource.Group).Remedy]))
             writer.WriteLine($"  {StatusText.Format(remedy)}");
     }
 

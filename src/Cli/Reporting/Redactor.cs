@@ -30,9 +30,9 @@ internal sealed class Redactor
     /// <summary>Remembers the secrets of a parameter, and returns whether its value may be shown.</summary>
     private bool Inspect(string name, string value)
     {
-        foreach (var secret in Secrets.Within(value)) Remember(secret);
+        foreach (var secret in Secrets.ExtractPasswords(value)) Remember(secret);
         if (ParameterName.IsFromFile(name)) RememberFile(value);
-        if (Secrets.IsSuspect(name) && value is not ("true" or "false")) Remember(value);
+        if (Secrets.IsSuspectName(name) && value is not ("true" or "false")) Remember(value);
         return Secrets.IsHarmless(name, value);
     }
 

@@ -119,7 +119,7 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
             "fence-history.txt", FenceHistoryLine.Prefix, each => FenceHistoryLine.FormatFields(each.Value));
         await AddEntriesAsync("resource-history.txt", StateTopic.PrefixOf(ResourceHistory.Key), each => each.Value);
         await AddEntriesAsync("attributes.txt", AttributeName.Prefix, each =>
-            $"{each.Key}: {(Secrets.IsSecret(each.Key, each.Value) ? Secrets.Masked : each.Value)}");
+            $"{each.Key}: {(Secrets.IsSecret(each.Key, each.Value) ? Secrets.MaskText : each.Value)}");
         // Leave out the entries for applications' keys, because those keys are application data.
         _files["audit.txt"] = string.Concat(
             from entry in await node.State.ListKnownAsync(StateTopic.PrefixOf(Topics.Audit), limit)

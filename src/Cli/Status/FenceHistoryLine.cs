@@ -19,7 +19,7 @@ internal static class FenceHistoryLine
     /// </summary>
     public static void Write(string entry, Terminal terminal)
     {
-        if (!terminal.IsOutputInteractive || FenceHistory.Read(entry) is not [var attempt])
+        if (!terminal.IsOutputInteractive || FenceHistory.ParseLine(entry) is not [var attempt])
         {
             terminal.Output.WriteLine(FormatFields(entry));
             return;

@@ -65,9 +65,9 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
             .Select(each => each.Finding.Subject).ToHashSet();
         var findings = verdict.Findings.Where(each => !each.IsReported)
             .Where(each =>
-                isFull || !(each.Finding.Is(ResourceJudge.Failed) && downResources.Contains(each.Finding.Subject)))
+                isFull || !(each.Finding.IsOfKind(ResourceHealthEvaluator.Failed) && downResources.Contains(each.Finding.Subject)))
             .Select(each => each.Text).Distinct().ToList();
-        writer.WriteLine($"Health: {verdict.Level.Word()}");
+        writer.WriteLine($"Health: {verdict.Level.ToLowerName()}");
         foreach (var finding in findings.Take(MaxListed)) WriteItem(finding);
         if (findings.Count > MaxListed) WriteItem($"and {findings.Count - MaxListed} more, which '--full' lists");
         writer.WriteLine();
@@ -89,7 +89,7 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
             WriteItem(first.Sentence);
             if (group.Skip(1).Any())
                 WriteDetail($"also on {string.Join(", ", group.Skip(1).Select(each => each.Node))}");
-            if (first.FurtherRemedy != "" && !first.Is(ReleasedTexts.Other))
+            if (first.FurtherRemedy != "" && !first.IsOfKind(LegacyFindingConverter.Other))
                 WriteDetail($"remedy: {first.FurtherRemedy}");
         }
 
@@ -160,9 +160,9 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
         if (database.Copies.Count == 0) WriteItem("No copies");
         foreach (var copy in database.Copies)
         {
-            var role = copy.Role == CopyRole.None ? "" : $"{copy.Role.Word()}, ";
-            var position = copy.Timeline == 0 ? "" : $", timeline {copy.Timeline} at {CopyWords.Lsn(copy.Position)}";
-            var lag = copy.Lag is { } bytes ? $", lag {CopyWords.Size(bytes)}" : "";
+            var role = copy.Role == CopyRole.None ? "" : $"{copy.Role.ToDisplayName()}, ";
+            var position = copy.Timeline == 0 ? "" : $", timeline {copy.Timeline} at {DatabaseCopyFormatter.FormatLsn(copy.Position)}";
+            var lag = copy.Lag is { } bytes ? $", lag {DatabaseCopyFormatter.FormatSize(bytes)}" : "";
             WriteItem($"{copy.Node}: {role}{copy.Activity}{position}{lag}");
             if (copy.Fault != "") WriteDetail(copy.Fault.ReplaceLineEndings(" "));
             foreach (var note in copy.Notes) WriteDetail(note);
@@ -244,7 +244,7 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
         if (status.Details.Devices.Count == 0) return;
         writer.WriteLine();
         WriteTitle("Fence Devices");
-        var devicesWithWarning = status.ToSnapshot().Findings.Where(each => each.Is(DeviceTable.Unreliable))
+        var devicesWithWarning = status.ToSnapshot().Findings.Where(each => each.IsOfKind(DeviceHealthTable.UnreliableDeviceFinding))
             .Select(each => each.Subject).ToHashSet();
         foreach (var device in status.Details.Devices)
             WriteItem(Format(

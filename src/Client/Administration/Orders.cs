@@ -306,7 +306,7 @@ public sealed class Orders : IOrders
         throw new RequestRefusedException(answer.Why)
         {
             IsNotFound = answer.IsNotFound,
-            IsWithdrawn = answer.IsWithdrawn || ReleasedReasons.SaysWithdrawn(answer),
+            IsWithdrawn = answer.IsWithdrawn || LegacyReasonParser.IndicatesWithdrawn(answer),
         };
     }
 }

@@ -73,10 +73,10 @@ internal static class StatusJson
 
     private static void WriteHealth(Utf8JsonWriter json, HealthVerdict verdict)
     {
-        json.WriteString("health", verdict.Level.Word());
+        json.WriteString("health", verdict.Level.ToLowerName());
         WriteObjects(json, "findings", verdict.Findings, finding =>
         {
-            json.WriteString("level", finding.Level.Word());
+            json.WriteString("level", finding.Level.ToLowerName());
             json.WriteString("text", finding.Text);
             if (finding.Reason != "") json.WriteString("reason", finding.Reason);
             WriteFinding(json, finding.Finding);
@@ -102,12 +102,12 @@ internal static class StatusJson
             WriteObjects(json, "copies", database.Copies, copy =>
             {
                 json.WriteString("node", copy.Node);
-                json.WriteString("role", copy.Role.Word());
+                json.WriteString("role", copy.Role.ToDisplayName());
                 json.WriteString("state", copy.State);
                 if (copy.Timeline > 0)
                 {
                     json.WriteNumber("timeline", copy.Timeline);
-                    json.WriteString("position", CopyWords.Lsn(copy.Position));
+                    json.WriteString("position", DatabaseCopyFormatter.FormatLsn(copy.Position));
                 }
 
                 if (copy.Lag is { } lag) json.WriteNumber("lagBytes", lag);

@@ -17,7 +17,7 @@ public abstract class AsyncComponent : IComponent
 
     private Effects? _effects;
     private Task? _work;
-    private Wait? _wait;
+    private PendingWait? _wait;
 
     /// <summary>The time of this step, on the clock of the node.</summary>
     protected Instant Now { get; private set; }
@@ -75,7 +75,7 @@ public abstract class AsyncComponent : IComponent
         var effects = Effects;
         if (_wait is not null)
             throw new InvariantViolation($"{GetType().Name} waits twice at once: let one ReceiveAsync take both");
-        _wait = new Wait(isWanted, new WaitOver(), new TaskCompletionSource<Input?>());
+        _wait = new PendingWait(isWanted, new WaitOver(), new TaskCompletionSource<Input?>());
         if (timeout is { } delay) effects.After(delay, _wait.Timer);
         return _wait.Result.Task;
     }
@@ -107,7 +107,7 @@ public abstract class AsyncComponent : IComponent
     }
 
     /// <summary>Ends the wait. The work resumes inside this call, and may begin its next wait there.</summary>
-    private void CompleteWait(Wait wait, Input? result)
+    private void CompleteWait(PendingWait wait, Input? result)
     {
         _wait = null;
         wait.Result.SetResult(result);
@@ -117,7 +117,7 @@ public abstract class AsyncComponent : IComponent
         $"{GetType().Name} awaits a task that its node does not drive, such as Task.Delay, Task.Run or I/O: await only "
         + "ReceiveAsync and DelayAsync");
 
-    private sealed record Wait(Func<Input, bool> IsWanted, WaitOver Timer, TaskCompletionSource<Input?> Result);
+    private sealed record PendingWait(Func<Input, bool> IsWanted, WaitOver Timer, TaskCompletionSource<Input?> Result);
 
     private sealed record WaitOver : Alarm;
 }

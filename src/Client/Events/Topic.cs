@@ -129,7 +129,7 @@ public sealed class Topic : ITopic
         await OpenAsync(cancellation).ConfigureAwait(false);
 
     /// <summary>Starts a subscription. Completes once the reader's starting position is fixed.</summary>
-    internal async Task<TopicReading> SubscribeAsync(Subscription subscription, CancellationToken cancellation)
+    internal async Task<TopicEventStream> SubscribeAsync(Subscription subscription, CancellationToken cancellation)
     {
         foreach (var subject in subscription.Subjects) TextLimit.Check(subject, Topics.MaxName, "a filter");
         if (subscription.Subjects.Count > ReadEvents.MaxSubjects)
@@ -154,7 +154,7 @@ public sealed class Topic : ITopic
         var startRevision = readsOnlyNewEvents && positions.Count > 1
             ? await _state.GetRevisionAsync(cancellation).ConfigureAwait(false)
             : 0;
-        return new TopicReading(
+        return new TopicEventStream(
             FollowAsync(subscription, [.. positions], startRevision, CancellationToken.None), AdvanceCursorAsync);
 
         Task AdvanceCursorAsync(TopicEvent processed, CancellationToken stop)
@@ -272,5 +272,5 @@ public sealed class Topic : ITopic
 }
 
 /// <summary>The events of a subscription, and the call that moves its cursor past an event.</summary>
-internal sealed record TopicReading(
+internal sealed record TopicEventStream(
     IAsyncEnumerable<TopicEvent> Events, Func<TopicEvent, CancellationToken, Task> Acknowledge);

@@ -167,4 +167,4 @@ public sealed record GroupMember(string Id, string Node, string Text)
 }
 
 /// <summary>Asks this member to send the group's state to a joining member.</summary>
-internal sealed record StateAsked(ProgramCall By, ulong Request) : GroupEvent;
+internal sealed record StateRequested(ProgramCall By, ulong Request) : GroupEvent;

@@ -148,7 +148,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         switch (response.Step)
         {
             case GroupStateStep.Wanted:
-                return [new StateAsked(response.Member, response.Request)];
+                return [new StateRequested(response.Member, response.Request)];
             case GroupStateStep.Coming or GroupStateStep.Begins:
                 // Drop the messages held so far, because the state will include their effects.
                 var earlierEvents = DrainHeldEvents().Where(groupEvent => groupEvent is not GroupMessage);

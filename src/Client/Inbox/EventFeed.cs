@@ -28,7 +28,7 @@ public sealed class EventFeed : IDisposable
     // The error that ended the subscription. The client receives it in place of the next event.
     private Exception? _fault;
 
-    internal EventFeed(EventInbox inbox, TopicReading stream, Action<EventFeed, TopicEvent>? handler)
+    internal EventFeed(EventInbox inbox, TopicEventStream stream, Action<EventFeed, TopicEvent>? handler)
     {
         _inbox = inbox;
         _handler = handler;
@@ -166,7 +166,7 @@ public sealed class EventFeed : IDisposable
     }
 
     /// <summary>Fetches one event at a time, each after the client has finished the previous one.</summary>
-    private async Task FetchAsync(TopicReading stream, CancellationToken ending)
+    private async Task FetchAsync(TopicEventStream stream, CancellationToken ending)
     {
         // The events end without an exception only when the node leaves the cluster.
         Exception fault = new NodeUnavailableException("this node leaves the cluster");

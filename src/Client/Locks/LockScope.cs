@@ -37,7 +37,7 @@ public abstract class LockScope : ILockScope
         TextLimit.Check(name, LockLimits.Name, "the name of a semaphore", nameof(name));
         if (SessionLimits.ObjectionToName(name) is { } why) throw new ArgumentException(why, nameof(name));
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, HoldPermit.MaxLine);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, HoldPermit.MaxQueueLength);
         var qualifiedName = Root is null ? name : StateTopic.PrefixOf(Root.Name) + name;
         return new ClusterSemaphore(HoldConnections, qualifiedName, limit);
     }

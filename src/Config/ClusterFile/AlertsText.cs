@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 internal sealed class AlertsText(ValueReader values)
 {
     private static readonly (string, AlertKind)[] Kinds =
-        [.. Enum.GetValues<AlertKind>().Select(kind => (Alert.WordOf(kind), kind))];
+        [.. Enum.GetValues<AlertKind>().Select(kind => (Alert.FormatKind(kind), kind))];
 
     public static YamlSequence? Write(IReadOnlyList<Alert> alerts) =>
         alerts.Count == 0 ? null : new YamlSequence(Place: default, [.. alerts.Select(WriteAlert)]);
@@ -19,7 +19,7 @@ internal sealed class AlertsText(ValueReader values)
         var recipientCount = others.Append(alert).Sum(each => Math.Max(1, each.Recipients.Count));
         if (recipientCount > Alert.MaxRecipients)
             return $"all alerts together have at most {Alert.MaxRecipients} recipients; let an agent take a list";
-        if (AlertTarget.Of(alert).Any(each => each.CountBytes() > Alert.MaxBytes))
+        if (AlertTarget.ListForAlert(alert).Any(each => each.CountBytes() > Alert.MaxBytes))
             return $"the settings of a recipient have at most {Alert.MaxBytes} bytes; give long values as 'NAME@file'";
         return null;
     }
@@ -43,7 +43,7 @@ internal sealed class AlertsText(ValueReader values)
     {
         var builder = new MappingBuilder().Add("id", alert.Id).Add("path", alert.Path);
         if (!alert.Kinds.SequenceEqual(Alert.DefaultKinds))
-            builder.Add("select", MappingBuilder.Words(alert.Kinds.Select(Alert.WordOf)));
+            builder.Add("select", MappingBuilder.Words(alert.Kinds.Select(Alert.FormatKind)));
         if (alert.Attributes.Count > 0) builder.Add("select-attributes", MappingBuilder.Words(alert.Attributes));
         WriteOptions(builder, alert.Options, AlertOptions.Default);
         // A recipient without options of its own is written as a plain value instead of a mapping.
@@ -122,7 +122,7 @@ internal sealed class AlertsText(ValueReader values)
         if (timeout is not null && options.Timeout > Alert.MaxTimeout)
             ReportError(timeout, Codes.OutOfBounds, $"'timeout' must be at most {TimeText.Write(Alert.MaxTimeout)}");
         foreach (var (key, _) in (parameters as YamlMapping)?.Entries ?? [])
-            if (Alert.IsReserved(key.Value))
+            if (Alert.IsReservedParameter(key.Value))
                 ReportError(key, Codes.BadName, $"'{key.Value}' is reserved for the event; choose another name");
         return options;
     }

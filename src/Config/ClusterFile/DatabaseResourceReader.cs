@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class DatabaseResourceReader(ValueReader values, NodeNames nodes, YamlMapping resource)
 {
-    private static readonly TimeSpan MinStartTimeout = ElectionProgress.Timeout + Candidacy.PromotionMargin;
+    private static readonly TimeSpan MinStartTimeout = ElectionStallDetector.Timeout + CandidateRules.PromotionMargin;
 
     /// <summary>
     /// Makes a resource with the database agent a promotable clone, and returns any other item unchanged.
@@ -43,14 +43,14 @@ internal sealed class DatabaseResourceReader(ValueReader values, NodeNames nodes
             ReportError(
                 "start-timeout", $"the promotion of '{database.Id}' includes an election; give it a 'start-timeout' "
                 + $"of at least {TimeText.Write(MinStartTimeout)}");
-        var settings = DatabaseSettings.Read(DatabaseSettings.ParametersOf(database), out var fault);
+        var settings = DatabaseSettings.Read(DatabaseSettings.CreateParameterLookup(database), out var fault);
         if (fault is var (faultyKey, message))
             values.Diagnostics.Error(PlaceOf(faultyKey), Codes.Contradiction, message);
         foreach (var name in settings.NodeNames)
             if (nodes.Find(name, PlaceOf(DatabaseSettings.NodesKey)) is { } node && nodes.IsRemote(node))
                 ReportError("params", $"remote node '{name}' cannot hold a copy of a database; name only members");
 
-        var copyNodes = nodes.Ids.Where(node => !nodes.IsRemote(node) && settings.Admits(nodes.NameOf(node)));
+        var copyNodes = nodes.Ids.Where(node => !nodes.IsRemote(node) && settings.AllowsNode(nodes.NameOf(node)));
         // The lookup reports an error for each unknown name.
         foreach (var name in settings.NeverSyncNames) nodes.Find(name, PlaceOf(DatabaseSettings.NeverSyncKey));
         if (settings.Mode == ReplicationMode.Strict && copyNodes.Count < 2)

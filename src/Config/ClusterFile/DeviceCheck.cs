@@ -80,6 +80,6 @@ internal static class DeviceCheck
         string? WhyUnconfirmed(FencingLevel level) =>
             agent.OffStep(level.IsSharedBy(device)).Refusal
             ?? cluster.WhyNoReset(level)
-            ?? (device.IsHeuristic ? AgentScopes.WhyTooLittle(cluster, level) : null);
+            ?? (device.IsHeuristic ? AgentScopes.ExplainInsufficientLevel(cluster, level) : null);
     }
 }

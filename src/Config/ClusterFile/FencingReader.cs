@@ -83,7 +83,7 @@ internal sealed class FencingReader(
         var fencingDevice = new FencingDevice(index, id, agent, targets, parameters, timeout, delays)
         {
             Cuts = scope,
-            Origin = isExplicitPower ? ScopeOrigin.ExplicitPower : ScopeOrigin.Configured,
+            ScopeSource = isExplicitPower ? ScopeOrigin.ExplicitPower : ScopeOrigin.Configured,
             Reboots = reboots,
             Resources = resources,
             TargetDelays = targetDelays,
@@ -135,10 +135,10 @@ internal sealed class FencingReader(
     /// <summary>Warns if the watchdog could reset a node while that is still waiting for the witness's vote.</summary>
     private void CheckWatchdogWithWitness(Place place, TimeSpan timeout, WitnessOptions witness)
     {
-        var needed = WatchdogTimes.LeastWith(witness, timing);
+        var needed = WatchdogTimes.GetMinimumWaitWithWitness(witness, timing);
         if (timeout >= needed) return;
         // If the witness's own timeout determines the minimum, lowering that timeout helps too.
-        var alternative = needed == WatchdogTimes.LeastToOutlast(witness, timing)
+        var alternative = needed == WatchdogTimes.GetMinimumWaitToOutlastWitness(witness, timing)
             ? $", or lower that of the quorum '{(quorum.Disk is null ? "device" : "disk")}', which is "
                 + TimeText.Write(witness.Timeout)
             : "";

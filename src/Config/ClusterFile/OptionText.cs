@@ -14,7 +14,7 @@ internal static class OptionText
     {
         foreach (var option in table.Options)
             if (mapping?.Get(option.Name) is { } node)
-                owner = option.With(owner, Read(values, node, $"'{option.Name}'", option.Type, option.Get(owner)));
+                owner = option.WithValue(owner, Read(values, node, $"'{option.Name}'", option.Type, option.GetValue(owner)));
         return owner;
     }
 
@@ -26,8 +26,8 @@ internal static class OptionText
         this MappingBuilder builder, OptionTable<TOwner> table, TOwner owner, TOwner? baseline = null)
         where TOwner : class
     {
-        foreach (var option in table.Differing(owner, baseline ?? table.Defaults))
-            builder.Add(option.Name, Write(option.Type, option.Get(owner)));
+        foreach (var option in table.FindDifferingOptions(owner, baseline ?? table.Defaults))
+            builder.Add(option.Name, Write(option.Type, option.GetValue(owner)));
         return builder;
     }
 
@@ -50,7 +50,7 @@ internal static class OptionText
             LimitType => values.Number(node, label, (int)fallback, least: 0, Score.Infinity),
             // Any duration other than the timeout of an action may be zero.
             DurationType duration =>
-                values.Time(node, label, (TimeSpan)fallback, zeroAllowed: duration.TimeoutOf is []),
+                values.Time(node, label, (TimeSpan)fallback, zeroAllowed: duration.TimeoutActions is []),
             IChoiceType choice when node is YamlScalar word && FindChoice(choice, word.Value) is { } value => value,
             IChoiceType choice => values.RejectUnsupported(node, label, choice.Unsupported)
                 ? fallback

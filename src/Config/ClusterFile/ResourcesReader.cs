@@ -50,7 +50,7 @@ internal sealed class ResourcesReader(
         var meta = values.Mapping(reader.Get("meta"), $"'meta' of {label}");
         var group = ResourceOptions.Group.Read(
             values, meta, ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness });
-        var inherited = FinishMeta(meta, ResourceOptions.DefaultsOf(reader.Mapping.TextOf("agent")));
+        var inherited = FinishMeta(meta, ResourceOptions.GetDefaultsForAgent(reader.Mapping.TextOf("agent")));
         if (membersNode is null)
         {
             resources.Add(ReadPrimitive(reader, id, inherited));

@@ -14,7 +14,7 @@ internal static class ScopeCheck
         if (file.Find("fencing") is { } fencing && FindErrors(cluster).FirstOrDefault() is { } error)
             diagnostics.Error(fencing.Place, Codes.BadCluster, error);
         // This is only a warning, so that a node still starts with such a file. The DLM will refuse to start.
-        if (!diagnostics.HasErrors && KernelDlm.ObjectionTo(cluster) is { } objection)
+        if (!diagnostics.HasErrors && KernelDlm.ExplainWeakFencing(cluster) is { } objection)
             diagnostics.Warning((file.Find("fencing") ?? file).Place, Codes.Unsatisfiable, objection);
     }
 

@@ -20,8 +20,8 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
             .Add("id", ticket.Id)
             .Add("sites", MappingBuilder.Words(ticket.Sites))
             .Add("arbiters", new YamlSequence(Place: default, [.. arbiters]))
-            .AddTime("expire", ticket.Expire, ArbitratedTicket.DefaultTime)
-            .AddTime("acquire-after", ticket.AcquireAfter, ArbitratedTicket.DefaultTime)
+            .AddTime("expire", ticket.Expire, ArbitratedTicket.DefaultDuration)
+            .AddTime("acquire-after", ticket.AcquireAfter, ArbitratedTicket.DefaultDuration)
             .AddTime("renewal-freq", ticket.RenewalFreq, ticket.Expire / 2)
             .Mapping;
     }
@@ -66,8 +66,8 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
         var id = ReadName(mapping.Require("id"), "ticket's name");
         var sites = ReadSites(mapping.Require("sites"));
         var arbiters = ReadArbiters(mapping.Require("arbiters"));
-        var expire = ReadTime(mapping, "expire", ArbitratedTicket.DefaultTime);
-        var acquireAfter = ReadTime(mapping, "acquire-after", ArbitratedTicket.DefaultTime);
+        var expire = ReadTime(mapping, "expire", ArbitratedTicket.DefaultDuration);
+        var acquireAfter = ReadTime(mapping, "acquire-after", ArbitratedTicket.DefaultDuration);
         var renewal = ReadTime(mapping, "renewal-freq", expire / 2);
         mapping.Finish();
         return id is null ? null : new ArbitratedTicket(id, sites, arbiters, expire, acquireAfter, renewal);
@@ -84,7 +84,7 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
     {
         if (mapping.Get(key) is not { } node) return otherwise;
         var time = values.Time(node, $"'{key}'", otherwise);
-        if (time >= TimeSpan.FromSeconds(1) && time <= ArbitratedTicket.MaxTime) return time;
+        if (time >= TimeSpan.FromSeconds(1) && time <= ArbitratedTicket.MaxDuration) return time;
         ReportError(node, Codes.OutOfBounds, $"'{key}' must be from 1s to 24h");
         return otherwise;
     }
@@ -148,7 +148,7 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
                 + danger + "; with arbiters use 'stop' or 'demote'");
         }
 
-        var bindings = TicketBinding.Of(cluster with { ArbitratedTickets = [ticket] }).ToList();
+        var bindings = TicketBinding.ListAll(cluster with { ArbitratedTickets = [ticket] }).ToList();
         if (bindings.Find(each => each.Resource.AllowsMigration) is { Resource.Id: var migrating })
             ReportError(mapping, Codes.Contradiction,
                 $"'{migrating}' could arrive on a node after the ticket has expired; remove its 'allow-migrate'");
@@ -166,14 +166,14 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
     public static (TimeSpan Time, TicketBinding? Slowest) GetMinAcquireAfter(
         ArbitratedTicket ticket, ClusterConfiguration cluster)
     {
-        var bindings = TicketBinding.Of(cluster with { ArbitratedTickets = [ticket] });
+        var bindings = TicketBinding.ListAll(cluster with { ArbitratedTickets = [ticket] });
         // A resource stops only after its dependents, so only the head of each dependency chain is measured. Filtering
         // in both directions drops the dependents, whether they are listed after their head or before it.
         var filteredForward = SkipDependents(bindings, cluster);
         var chainHeads = SkipDependents(filteredForward.Reverse(), cluster).Reverse();
         var slowest = chainHeads.MaxBy(each => GetMaxStopTime(each, cluster));
         var stop = slowest is null ? TimeSpan.Zero : GetMaxStopTime(slowest, cluster);
-        return (ticket.RestartGrace(cluster.Timing) + stop, slowest);
+        return (ticket.GetRestartGrace(cluster.Timing) + stop, slowest);
     }
 
     /// <summary>Returns the bindings whose resources do not depend on the resource of an earlier binding.</summary>
@@ -190,7 +190,7 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
             pending.Push(binding.Resource);
             while (pending.TryPop(out var next))
             {
-                foreach (var id in Dependencies.Of(next, cluster).Dependents)
+                foreach (var id in Dependencies.ForResource(next, cluster).Dependents)
                     if (reached.Add(id))
                         pending.Push(cluster.Resources[cluster.FindResource(id)]);
             }
@@ -206,7 +206,7 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
     /// is demoted first.
     /// </summary>
     private static TimeSpan GetMaxStopTime(TicketBinding binding, ClusterConfiguration cluster) =>
-        new(TicketBinding.WithDependents(binding.Resource, cluster)
+        new(TicketBinding.ListWithDependents(binding.Resource, cluster)
             .Sum(each => GetLongestActionTimeout(each).Ticks + each.StopTimeout.Ticks * (each.IsPromotable ? 2 : 1)));
 
     private static TimeSpan GetLongestActionTimeout(Resource resource) =>

@@ -29,7 +29,7 @@ internal static class ZoneCheck
         ClusterConfiguration cluster, IReadOnlyList<NodeEntry> nodes, YamlMapping file, Diagnostics diagnostics)
     {
         if (diagnostics.HasErrors) return;
-        var zones = ZoneTree.PathsOf(cluster.Nodes);
+        var zones = ZoneTree.GetZonePaths(cluster.Nodes);
         if (zones.Count > 0)
         {
             foreach (var node in nodes)
@@ -106,7 +106,7 @@ internal static class ZoneCheck
             yield return "cannot be obeyed by nodes that ignore quorum or switch themselves off; set "
                 + "'no-quorum-policy' to stop, freeze or demote";
         foreach (var node in ZoneTree.NodesIn(zone, cluster.Nodes))
-            if (cluster.WatchdogOf(node) is { } watchdog)
+            if (cluster.FindWatchdog(node) is { } watchdog)
                 yield return $"cannot be obeyed, because '{watchdog.Id}' resets {cluster.NameOf(node)} when it is cut "
                     + "off from the cluster; fence that zone by power or storage, or use a location constraint";
     }

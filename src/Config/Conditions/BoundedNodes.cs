@@ -24,7 +24,7 @@ internal sealed class BoundedSum(Func<NodeId, CountBounds> getCount, NodesNode n
         {
             var count = getCount(node);
             // A node that may not be in the set raises only the upper bound.
-            sum += nodeBounds.Certain.Contains(node) ? count : count with { Least = 0 };
+            sum += nodeBounds.Certain.Contains(node) ? count : count with { Min = 0 };
         }
 
         return sum;

@@ -31,8 +31,8 @@ internal static class Comparisons
     /// </summary>
     public static bool? CompareBounds(this Comparison comparison, CountBounds left, CountBounds right)
     {
-        var minDifference = left.Least - right.Most;
-        var maxDifference = left.Most - right.Least;
+        var minDifference = left.Min - right.Max;
+        var maxDifference = left.Max - right.Min;
         var result = comparison.Compare(minDifference, 0);
         // A comparison depends only on the sign of the difference, so testing both ends and zero covers all values.
         var isUniform = comparison.Compare(maxDifference, 0) == result

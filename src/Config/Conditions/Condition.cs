@@ -113,7 +113,7 @@ public sealed class Condition
                 return boolean.Holds(scope) switch { true => "true", false => "false", null => Unknown };
             case NumberNode number:
                 if (number.Value(scope) is { } value) return $"{value}";
-                return number.Bounds(scope) is { Least: > 0 } bounds ? $"{Unknown} ({bounds})" : Unknown;
+                return number.Bounds(scope) is { Min: > 0 } bounds ? $"{Unknown} ({bounds})" : Unknown;
             case NodesNode nodes:
                 if (nodes.Value(scope) is not { } known) return Unknown;
                 var names = new List<string>();

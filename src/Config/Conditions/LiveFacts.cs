@@ -17,7 +17,7 @@ public static class LiveFacts
         Fact.OfNode(
             "impaired",
             "impaired(alice): how many links to the peers that it hears are lossy or down, counted by network",
-            static (facts, node) => ReadGauge(facts, node, PeerReports.ImpairedLinks)),
+            static (facts, node) => ReadGauge(facts, node, PeerReporter.ImpairedLinks)),
     ];
 
     internal static IReadOnlyList<Fact> Membership { get; } =
@@ -167,7 +167,7 @@ public static class LiveFacts
     /// </summary>
     private static int? ReadGauge(IFacts facts, NodeId node, Gauge gauge)
     {
-        var number = gauge.In(facts.StatusOf(node, gauge.Component)) ?? 0;
+        var number = gauge.ReadFrom(facts.StatusOf(node, gauge.Component)) ?? 0;
         return number <= int.MaxValue ? (int)number : null;
     }
 

@@ -14,32 +14,32 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
 
     public IReadOnlyList<Fact> All =>
     [
-        DefineNodeCount("impaired", node => _cluster.Read(PeerReports.ImpairedLinks, node)),
+        DefineNodeCount("impaired", node => _cluster.ReadGauge(PeerReporter.ImpairedLinks, node)),
         Fact.Of("members", UsageOf("members"), _ => _cluster.Members),
-        Fact.OfNode("members", UsageOf("members("), (_, node) => _cluster.MembersOf(node)),
+        Fact.OfNode("members", UsageOf("members("), (_, node) => _cluster.GetMembersSeenBy(node)),
         DefineNodePredicate("member", node => _cluster.Members?.Contains(node)),
-        DefineNodeCount("level", _cluster.LevelOf),
+        DefineNodeCount("level", _cluster.GetProtocolLevel),
         Fact.Of("dc", UsageOf("dc"), _ => _cluster.Coordinator),
         DefineNodePredicate("quorate", _cluster.IsQuorate),
-        DefineNodeCount("group_members", node => _cluster.Read(GroupMessaging.MembersGauge, node)),
-        DefineNodeCount("revision", node => _cluster.Read(ReplicatedState.RevisionGauge, node)),
-        DefineNodeCount("commits", node => _cluster.Read(TransactionMonitor.CommitsGauge, node)),
-        DefineNodeCount("attributes", node => _cluster.Read(NodeAttributes.KnownGauge, node)),
-        DefineNodeCount("locks", _cluster.LocksOn),
-        DefineNodeCount("grants", node => _cluster.Read(LockManager.GrantsGauge, node)),
-        DefineNodeCount("deadlocks", node => _cluster.Read(LockManager.DeadlocksGauge, node)),
+        DefineNodeCount("group_members", node => _cluster.ReadGauge(GroupMessaging.MembersGauge, node)),
+        DefineNodeCount("revision", node => _cluster.ReadGauge(ReplicatedState.RevisionGauge, node)),
+        DefineNodeCount("commits", node => _cluster.ReadGauge(TransactionMonitor.CommitsGauge, node)),
+        DefineNodeCount("attributes", node => _cluster.ReadGauge(NodeAttributes.KnownGauge, node)),
+        DefineNodeCount("locks", _cluster.CountLocksOn),
+        DefineNodeCount("grants", node => _cluster.ReadGauge(LockManager.GrantsGauge, node)),
+        DefineNodeCount("deadlocks", node => _cluster.ReadGauge(LockManager.DeadlocksGauge, node)),
         DefineNodePredicate("fenced", _cluster.IsFenced),
         DefineNodePredicate("has_storage", _cluster.HasStorage),
-        DefineResourceCount("active", indices => Resources.ActiveOn(indices).Count),
+        DefineResourceCount("active", indices => Resources.GetActiveNodes(indices).Count),
         Fact.OfResources("running", UsageOf("running("), (_, indices) => Resources.AreRunning(indices)),
-        DefineResourceNodes("owner", Resources.ActiveOn),
-        DefineResourceCount("promoted", indices => Resources.PromotedOn(indices).Count),
-        DefineResourceNodes("primary", Resources.PromotedOn),
-        DefineResourceCount("failcount", Resources.FailCount),
+        DefineResourceNodes("owner", Resources.GetActiveNodes),
+        DefineResourceCount("promoted", indices => Resources.GetPromotedNodes(indices).Count),
+        DefineResourceNodes("primary", Resources.GetPromotedNodes),
+        DefineResourceCount("failcount", Resources.GetFailCount),
         FindLiveFact("active_on(").WithImplementation(CreateActiveOnNode),
         DefineNodePredicate("standby", _cluster.IsStandby),
         Fact.Of("stable", UsageOf("stable"), _ => _cluster.IsStable),
-        DefineNodeCount("awaited", _cluster.ClientsAwaitedBy),
+        DefineNodeCount("awaited", _cluster.CountAwaitedClients),
     ];
 
     private ResourceConditions Resources => _cluster.Resources;
@@ -64,7 +64,7 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
     private static Fact DefineNodeCount(string name, Func<NodeId, int?> evaluate) =>
         FindLiveFact($"{name}(").WithImplementation(
             (arguments, text) =>
-                new BoundedSum(node => CountBounds.Of(evaluate(node)), arguments[0].Nodes) { Text = text });
+                new BoundedSum(node => CountBounds.FromCount(evaluate(node)), arguments[0].Nodes) { Text = text });
 
     private static Fact DefineResourceCount(string name, Func<int[], CountBounds> evaluate) =>
         FindLiveFact($"{name}(")

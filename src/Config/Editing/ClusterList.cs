@@ -41,7 +41,7 @@ public static class ClusterList
         static string FormatPair(string name, YamlMapping pairs)
         {
             var text = pairs.TextOf(name) ?? "";
-            return $"{name}={(Secrets.IsSecret(name, text) ? Secrets.Masked : text)}";
+            return $"{name}={(Secrets.IsSecret(name, text) ? Secrets.MaskText : text)}";
         }
     }
 

@@ -11,7 +11,7 @@ internal sealed class ResourceWords(YamlMapping resource)
 {
     /// <summary>The actions that may follow <c>op</c>: all that a timeout option applies to.</summary>
     private static readonly string[] Actions =
-        [.. ResourceOptions.Operations.Options.SelectMany(option => (option.Type as DurationType)?.TimeoutOf ?? [])];
+        [.. ResourceOptions.Operations.Options.SelectMany(option => (option.Type as DurationType)?.TimeoutActions ?? [])];
 
     /// <summary>The section to which the next words belong.</summary>
     private string _section = "params";
@@ -91,7 +91,7 @@ internal sealed class ResourceWords(YamlMapping resource)
         {
             ("monitor", "interval") => "monitor",
             // Promote and demote share the timeouts of start and stop, which must not change as a side effect.
-            (not ("promote" or "demote"), "timeout") => ResourceOptions.TimeoutOf(_action).Name,
+            (not ("promote" or "demote"), "timeout") => ResourceOptions.GetTimeoutOption(_action).Name,
             _ => null,
         };
         if (key is null)

@@ -164,8 +164,8 @@ internal sealed class ClusterWriter(
         var builder = new MappingBuilder().Add("id", device.Id).Add("agent", device.Agent);
         if (device.Targets == _cluster.AllNodes) builder.Add("targets", "all");
         else builder.Add("targets", MappingBuilder.Words(device.Targets.Select(_cluster.NameOf)));
-        var hasDefaultScope = device.CutsByFile == FencingScopes.Of(device.Agent)
-            && device.Origin != ScopeOrigin.ExplicitPower;
+        var hasDefaultScope = device.ConfiguredScope == FencingScopes.Of(device.Agent)
+            && device.ScopeSource != ScopeOrigin.ExplicitPower;
         builder
             .AddUnless(hasDefaultScope, "cuts", device.Cuts.ToString().ToLowerInvariant())
             .AddUnless(!device.Reboots, "action", "reboot")
@@ -245,7 +245,7 @@ internal sealed class ClusterWriter(
 
     private static void AddPrimitive(MappingBuilder builder, Resource resource, MappingBuilder meta)
     {
-        var defaults = ResourceOptions.DefaultsOf(resource.Agent);
+        var defaults = ResourceOptions.GetDefaultsForAgent(resource.Agent);
         if (resource.RestartsWithoutLimit) meta.Add("migration-threshold", "INFINITY");
         meta.AddOptions(ResourceOptions.Meta, resource, defaults);
         builder.Add("agent", resource.Agent)

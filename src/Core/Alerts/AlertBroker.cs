@@ -12,32 +12,32 @@ namespace Ocf.Alerts;
 /// describes one recipient, and the monitor uses <c>DeliverAlerts</c> and <c>ReportAlerts</c> to take the work and
 /// report on it.
 /// </remarks>
-internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspected
+internal sealed class AlertBroker(ComponentContext node) : IComponent, IFindingSource
 {
     public const string MonitorUser = "ocf-monitor";
 
-    private const int MaxTests = 16;
+    private const int MaxPendingTests = 16;
 
-    private static readonly FindingKind NoDelivery = new(
+    private static readonly FindingKind NoDeliveryFinding = new(
         "alerts-not-delivered", "delivers no alerts: {why}",
         "start the monitor there: systemctl enable --now ocf-monitor");
 
-    private static readonly FindingKind FailedDelivery = new(
+    private static readonly FindingKind FailedDeliveryFinding = new(
         "alert-failed", "cannot deliver alert {alert}: {why}", "fix its agent or recipient, and run 'ocf alert test'");
 
     // The calls of the clients that wait for the result of a test, by test number. The numbers start at 1.
-    private readonly SortedList<ulong, ClientCall> _tests = [];
+    private readonly SortedList<ulong, ClientCall> _pendingTests = [];
 
     // The results in the monitor's last periodic report.
-    private IReadOnlyList<AlertResult> _results = [];
+    private IReadOnlyList<AlertResult> _lastResults = [];
 
     // The open call on which the monitor receives its work, or null if no monitor is connected.
-    private ClientCall? _monitor;
-    private Instant _reportedAt;
+    private ClientCall? _monitorCall;
+    private Instant _lastReportAt;
 
     // Whether the monitor has reported within the timeout. A timer is pending exactly while this is true.
-    private bool _isSupervising;
-    private ulong _lastTest;
+    private bool _isMonitorResponsive;
+    private ulong _lastTestNumber;
 
     public static ComponentKind Kind { get; } = new("alerts", "local", Family: 46)
     {
@@ -61,24 +61,24 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
         get
         {
             if (!Targets.Any()) return [];
-            if (Obstacle is { } why) return [NoDelivery.Of(why)];
-            var failures = _results.Where(each => each.Fault != "");
-            return failures.Select(each => FailedDelivery.About(each.Target, each.Fault));
+            if (DeliveryBlocker is { } reason) return [NoDeliveryFinding.Of(reason)];
+            var failures = _lastResults.Where(each => each.Fault != "");
+            return failures.Select(each => FailedDeliveryFinding.About(each.Target, each.Fault));
         }
     }
 
-    private IEnumerable<AlertTarget> Targets => node.Configuration.Alerts.SelectMany(AlertTarget.Of);
+    private IEnumerable<AlertTarget> Targets => node.Configuration.Alerts.SelectMany(AlertTarget.ListForAlert);
 
     /// <summary>
     /// Why alerts cannot be delivered now, or null if they can. An unresponsive monitor is not replaced, because it
     /// would go on sending alerts when it resumes.
     /// </summary>
-    private string? Obstacle
+    private string? DeliveryBlocker
     {
         get
         {
-            if (_monitor is null) return "no monitor is connected; start the service ocf-monitor, or see its log";
-            return _isSupervising ? null : "its monitor does not respond; restart the service ocf-monitor";
+            if (_monitorCall is null) return "no monitor is connected; start the service ocf-monitor, or see its log";
+            return _isMonitorResponsive ? null : "its monitor does not respond; restart the service ocf-monitor";
         }
     }
 
@@ -87,7 +87,7 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
         switch (input.Event)
         {
             case DeliverAlerts offer:
-                OnOffer(offer, input.Now, effects);
+                OnDeliveryOffer(offer, input.Now, effects);
                 break;
             case ReportAlerts report:
                 OnReport(report, input.Now, effects);
@@ -96,13 +96,13 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
                 OnTest(test, effects);
                 break;
             case Reconfigured:
-                Assign(effects);
+                SendAlertsToMonitor(effects);
                 break;
             case CallEnded ended:
-                OnEnded(ended.Call, effects);
+                OnCallEnded(ended.Call, effects);
                 break;
             case AlertReportDue:
-                OnReportDue(input.Now, effects);
+                CheckReportTimeout(input.Now, effects);
                 break;
             default:
                 Invariant.UnknownEvent(input.Event);
@@ -110,42 +110,42 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
         }
     }
 
-    private static void Refuse(ClientCall call, string why, Effects effects) =>
-        effects.Answer(call, new AlertsAnswered(why, Results: []));
+    private static void Refuse(ClientCall call, string reason, Effects effects) =>
+        effects.Answer(call, new AlertsAnswered(reason, Results: []));
 
-    private void OnOffer(DeliverAlerts offer, Instant now, Effects effects)
+    private void OnDeliveryOffer(DeliverAlerts offer, Instant now, Effects effects)
     {
         if (offer.IsRestricted)
         {
             Refuse(offer.Call, $"only the user {MonitorUser} and administrators may read the alerts", effects);
         }
-        else if (_monitor is not null)
+        else if (_monitorCall is not null)
         {
             Refuse(offer.Call, "another monitor delivers the alerts of this node", effects);
         }
         else
         {
-            _monitor = offer.Call;
-            _results = [];
-            Assign(effects);
-            Supervise(now, effects);
+            _monitorCall = offer.Call;
+            _lastResults = [];
+            SendAlertsToMonitor(effects);
+            RecordMonitorResponse(now, effects);
         }
     }
 
     private void OnReport(ReportAlerts report, Instant now, Effects effects)
     {
-        if (report.Call.Session != _monitor?.Session)
+        if (report.Call.Session != _monitorCall?.Session)
         {
             Refuse(report.Call, "this client does not deliver the alerts", effects);
             return;
         }
 
         var isPeriodic = report.Test == 0;
-        if (isPeriodic) _results = report.Results;
-        else if (_tests.Remove(report.Test, out var call))
+        if (isPeriodic) _lastResults = report.Results;
+        else if (_pendingTests.Remove(report.Test, out var call))
             effects.Answer(call, new AlertsAnswered(Refusal: "", report.Results));
         effects.Answer(report.Call, new AlertsAnswered(Refusal: "", Results: []));
-        Supervise(now, effects);
+        RecordMonitorResponse(now, effects);
     }
 
     private void OnTest(TestAlert test, Effects effects)
@@ -157,9 +157,9 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
             return;
         }
 
-        _lastTest++;
-        _tests[_lastTest] = test.Call;
-        effects.Answer(_monitor.GetValueOrDefault(), new AlertTestOrdered(_lastTest, test.Id), isLast: false);
+        _lastTestNumber++;
+        _pendingTests[_lastTestNumber] = test.Call;
+        effects.Answer(_monitorCall.GetValueOrDefault(), new AlertTestOrdered(_lastTestNumber, test.Id), isLast: false);
     }
 
     /// <summary>Returns why the test cannot start, or null if it can.</summary>
@@ -168,46 +168,46 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
         // An empty id selects all alerts.
         var hasTarget = Targets.Any(each => test.Id == "" || each.Id == test.Id);
         if (!hasTarget) return $"the cluster file has no enabled alert{(test.Id == "" ? "" : $" '{test.Id}'")}";
-        if (_tests.Count == MaxTests) return "too many tests are under way; try again";
-        return Obstacle;
+        if (_pendingTests.Count == MaxPendingTests) return "too many tests are under way; try again";
+        return DeliveryBlocker;
     }
 
-    private void OnEnded(ClientCall call, Effects effects)
+    private void OnCallEnded(ClientCall call, Effects effects)
     {
-        if (call != _monitor) return;
-        _monitor = null;
+        if (call != _monitorCall) return;
+        _monitorCall = null;
         AbortTests("the monitor has ended during the test", effects);
     }
 
-    private void AbortTests(string why, Effects effects)
+    private void AbortTests(string reason, Effects effects)
     {
-        foreach (var test in _tests.Values) Refuse(test, why, effects);
-        _tests.Clear();
+        foreach (var test in _pendingTests.Values) Refuse(test, reason, effects);
+        _pendingTests.Clear();
     }
 
     /// <summary>
     /// Sets the report timer to the time that remains of the timeout, or gives up the tests if none remains.
     /// </summary>
-    private void OnReportDue(Instant now, Effects effects)
+    private void CheckReportTimeout(Instant now, Effects effects)
     {
-        var rest = ReportTimeout - (now - _reportedAt);
-        _isSupervising = rest > TimeSpan.Zero;
-        if (_isSupervising) effects.After(rest, new AlertReportDue());
+        var remaining = ReportTimeout - (now - _lastReportAt);
+        _isMonitorResponsive = remaining > TimeSpan.Zero;
+        if (_isMonitorResponsive) effects.After(remaining, new AlertReportDue());
         else AbortTests("the monitor does not respond", effects);
     }
 
     /// <summary>
     /// Records that the monitor has just responded, and starts the report timer unless it is running.
     /// </summary>
-    private void Supervise(Instant now, Effects effects)
+    private void RecordMonitorResponse(Instant now, Effects effects)
     {
-        _reportedAt = now;
-        if (!_isSupervising) OnReportDue(now, effects);
+        _lastReportAt = now;
+        if (!_isMonitorResponsive) CheckReportTimeout(now, effects);
     }
 
-    private void Assign(Effects effects)
+    private void SendAlertsToMonitor(Effects effects)
     {
-        if (_monitor is not { } call) return;
+        if (_monitorCall is not { } call) return;
         var cluster = node.Configuration;
         var self = node.Self;
         var assigned = new AlertsAssigned(cluster.Name, cluster.NameOf(self), self.Index, node.IsRemote, [.. Targets]);

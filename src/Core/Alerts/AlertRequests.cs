@@ -10,7 +10,7 @@ namespace Ocf.Alerts;
 [Wire(46, 0), Since(FeatureLevel.Alerts)]
 internal sealed partial record DeliverAlerts : ClientRequest
 {
-    internal override bool TrustsMonitor => true;
+    internal override bool IsUnrestrictedForMonitor => true;
 }
 
 /// <summary>

@@ -39,7 +39,7 @@ internal sealed partial record AlertTarget(
     /// <summary>
     /// Returns the enabled targets of an alert. An alert without recipients has one target with no recipient.
     /// </summary>
-    public static IEnumerable<AlertTarget> Of(Alert alert) => alert switch
+    public static IEnumerable<AlertTarget> ListForAlert(Alert alert) => alert switch
     {
         { Options.IsEnabled: false } => [],
         { Recipients.Count: 0 } => [Create(alert, number: 0, recipient: null, alert.Options)],

@@ -16,8 +16,8 @@ internal interface IArbiterPorts
 
     /// <summary>Sends the answer to a request. Called once for each request, unless the arbiter stops first.</summary>
     /// <param name="call">The handle that the environment passed with the request.</param>
-    /// <param name="answer">Null if the request is refused, for the reason in <paramref name="fault"/>.</param>
-    void Answer(object call, Message? answer, string fault);
+    /// <param name="answer">Null if the request is refused, for the reason in <paramref name="error"/>.</param>
+    void Answer(object call, Message? answer, string error);
 }
 
 /// <summary>
@@ -32,7 +32,7 @@ internal interface IArbiterPorts
 internal sealed class ArbiterHost
 {
     /// <summary>The maximum number of answers that may wait for the disk. Further requests are refused.</summary>
-    public const int MaxHeld = 4096;
+    public const int MaxHeldAnswers = 4096;
 
     private readonly IArbiterPorts _ports;
     private readonly IDisk _disk;
@@ -42,11 +42,11 @@ internal sealed class ArbiterHost
     private readonly Effects _effects = new();
 
     // The answers that wait for the disk, each with the sequence number of the write that must be durable first.
-    private readonly Queue<(long After, object Call, Message Answer)> _held = new();
+    private readonly Queue<(long After, object Call, Message Answer)> _heldAnswers = new();
 
     // The sequence numbers of the last write that was issued, and of the last one that is durable.
-    private long _written;
-    private long _durable;
+    private long _writtenSequence;
+    private long _durableSequence;
 
     /// <param name="records">The records that the previous incarnation stored. They must be durable.</param>
     public ArbiterHost(IArbiterPorts ports, IDisk disk, IReadOnlyList<Record> records)
@@ -60,22 +60,22 @@ internal sealed class ArbiterHost
     }
 
     /// <summary>The clusters that have asked for votes, by name.</summary>
-    public IReadOnlyList<ServedCluster> Clusters => _votes.StatusAt(_ports.Now);
+    public IReadOnlyList<ServedCluster> Clusters => _votes.GetStatus(_ports.Now);
 
     /// <summary>Whether all writes are durable.</summary>
-    public bool IsDurable => _durable == _written;
+    public bool IsDurable => _durableSequence == _writtenSequence;
 
     /// <summary>Called with each record that is written, so that decisions can be logged.</summary>
     public Action<Record>? OnWrite { get; init; }
 
-    public IEnumerable<TicketRecord> TicketsOf(string site) => _tickets.StatusAt(_ports.Now, site);
+    public IEnumerable<TicketRecord> GetTickets(string site) => _tickets.GetRecordsAt(_ports.Now, site);
 
     /// <summary>Returns the tickets that the site holds and that a copy of the site is also requesting.</summary>
-    public IEnumerable<string> ContestedTicketsOf(string site) => _tickets.ContestedAt(_ports.Now, site);
+    public IEnumerable<string> GetContestedTickets(string site) => _tickets.GetContestedTicketsAt(_ports.Now, site);
 
     public void OnRequest(ArbiterCaller caller, Message request, object call)
     {
-        if (_held.Count == MaxHeld)
+        if (_heldAnswers.Count == MaxHeldAnswers)
         {
             _ports.Answer(call, answer: null, "the disk of the arbiter does not answer");
             return;
@@ -89,11 +89,11 @@ internal sealed class ArbiterHost
 
         // The first service that knows the request answers it.
         Message? answer = null;
-        foreach (var service in _services) answer ??= service.Answer(_ports.Now, caller, request, _effects);
-        Persist();
+        foreach (var service in _services) answer ??= service.HandleRequest(_ports.Now, caller, request, _effects);
+        PersistEffects();
         if (answer is null) _ports.Answer(call, answer: null, "the arbiter does not know this request; upgrade it");
-        else if (IsDurable) _ports.Answer(call, answer, fault: "");
-        else _held.Enqueue((_written, call, answer));
+        else if (IsDurable) _ports.Answer(call, answer, error: "");
+        else _heldAnswers.Enqueue((_writtenSequence, call, answer));
     }
 
     /// <summary>
@@ -103,39 +103,39 @@ internal sealed class ArbiterHost
 
     public void OnDurable(long sequence)
     {
-        Invariant.That(sequence <= _written);
-        _durable = Math.Max(_durable, sequence);
-        while (_held.TryPeek(out var held) && held.After <= _durable)
+        Invariant.That(sequence <= _writtenSequence);
+        _durableSequence = Math.Max(_durableSequence, sequence);
+        while (_heldAnswers.TryPeek(out var held) && held.After <= _durableSequence)
         {
-            _held.Dequeue();
-            _ports.Answer(held.Call, held.Answer, fault: "");
+            _heldAnswers.Dequeue();
+            _ports.Answer(held.Call, held.Answer, error: "");
         }
     }
 
     /// <summary>
     /// Deletes all state about a cluster. If the cluster returns, it finds a new arbiter identity and has to enrol it.
     /// </summary>
-    public void Forget(string cluster)
+    public void ForgetCluster(string cluster)
     {
-        foreach (var service in _services) service.Forget(cluster, _effects);
-        Persist();
+        foreach (var service in _services) service.RemoveCluster(cluster, _effects);
+        PersistEffects();
     }
 
     /// <summary>Issues the writes and deletions that the services have added to <c>_effects</c>.</summary>
-    private void Persist()
+    private void PersistEffects()
     {
         for (var i = 0; i < _effects.Count; i++)
         {
             Invariant.That(_effects[i].Kind is EffectKind.Write or EffectKind.Delete);
-            _written++;
+            _writtenSequence++;
             if (_effects[i].Event is Record record)
             {
-                _disk.Write(_written, record);
+                _disk.Write(_writtenSequence, record);
                 OnWrite?.Invoke(record);
             }
             else
             {
-                _disk.Delete(_written, (RecordRange)_effects[i].Event);
+                _disk.Delete(_writtenSequence, (RecordRange)_effects[i].Event);
             }
         }
 

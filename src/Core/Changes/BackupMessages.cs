@@ -13,7 +13,7 @@ internal sealed partial record GetBackup(ulong Next) : HostedRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 
-    internal override string? Audited => Next == 0 ? "cluster backup" : null;
+    internal override string? AuditText => Next == 0 ? "cluster backup" : null;
 }
 
 /// <summary>The answer to a <see cref="GetBackup"/>.</summary>

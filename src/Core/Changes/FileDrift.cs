@@ -9,13 +9,13 @@ namespace Ocf.Changes;
 /// </summary>
 internal static class FileDrift
 {
-    private static readonly FindingKind StartedEdited = new(
+    private static readonly FindingKind StartedWithEditedFile = new(
         "started-with-edited-file",
         "has drift: it has started with an edited {file} instead of revision {revision}; {remedy}",
         "to keep the edit, run there: ocf config apply --force {file}; to drop it, restore the file and restart that "
         + "node, or run: ocf config rollback --force {revision}");
 
-    private static readonly FindingKind StartedBefore = new(
+    private static readonly FindingKind StartedWithEarlierFile = new(
         "started-with-earlier-file",
         "cannot run change {revision} of the configuration, and has started with the file before it; {remedy}",
         "its log says why; fix that, and restart it");
@@ -39,14 +39,14 @@ internal static class FileDrift
         "run there: ocf config show > {file}");
 
     /// <returns>Null if the file does not differ.</returns>
-    public static Finding? Of(FileCompared file, AgreedText runs)
+    public static Finding? CreateFinding(FileCompared file, AgreedText runningRevision)
     {
         var path = file.Path;
-        var number = $"{runs.Number}";
+        var number = $"{runningRevision.Number}";
         // VotesBeforeEdit is set only if the node started with a file that was edited by hand.
-        if (runs.VotesBeforeEdit != 0) return StartedEdited.Of(path, number);
+        if (runningRevision.VotesBeforeEdit != 0) return StartedWithEditedFile.Of(path, number);
         // A revision without text means that the node runs another file than that revision's.
-        if (runs is { Number: > 0, Text: "" }) return StartedBefore.Of(number);
+        if (runningRevision is { Number: > 0, Text: "" }) return StartedWithEarlierFile.Of(number);
         return file.State switch
         {
             FileState.Outdated => Outdated.Of(path, number),

@@ -23,10 +23,10 @@ public sealed partial record PreviewChange(
 
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
     {
-        if (Next is not { } next) return Previewed.Refusal("that is no cluster file");
+        if (Next is not { } next) return Previewed.CreateRefusal("that is no cluster file");
         // No plan can be made if the file keeps none of the current members.
         if (Host.Stack.Of<IMembership>().View?.Nodes.Overlaps(next.MemberNodes) != true)
-            return Previewed.Of(steps: null);
+            return Previewed.CreateParts(steps: null);
         // The resources that the file deletes or redefines must stop, unless their agents can reload.
         var outdated =
             from each in cluster.Resources
@@ -34,6 +34,6 @@ public sealed partial record PreviewChange(
             where index < 0 || !each.HasSameDefinition(next.Resources[index])
             select each.Id;
         var attributes = Host.Stack.Of<IAttributes>().All;
-        return Describe(Manager.Foresee(next, attributes, Host.Date, [.. outdated.Except(Reloadable)]), cluster, next);
+        return BuildAnswer(Manager.Foresee(next, attributes, Host.Date, [.. outdated.Except(Reloadable)]), cluster, next);
     }
 }

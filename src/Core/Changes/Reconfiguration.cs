@@ -15,84 +15,84 @@ namespace Ocf.Changes;
 /// </summary>
 /// <remarks>
 /// This folder changes and recovers the configuration of a cluster. <c>Reconfiguration</c> serves ordinary changes with
-/// the classes of the subfolders, and <c>LaggingNodes</c> tracks the nodes that cannot apply one.
-/// <see cref="Recovery"/> starts a new generation after quorum is lost, and <see cref="Allegiance"/> decides which
-/// history a node follows. <c>BackupSource</c> makes backups, and <see cref="Restoration"/> builds a store from one.
+/// the classes of the subfolders, and <c>LaggingNodeTracker</c> tracks the nodes that cannot apply one.
+/// <see cref="QuorumRecovery"/> starts a new generation after quorum is lost, and <see cref="HistorySelector"/> decides which
+/// history a node follows. <c>BackupProvider</c> makes backups, and <see cref="BackupRestorer"/> builds a store from one.
 /// </remarks>
-internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRecoveryCheck
+internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, IRecoveryCheck
 {
-    private const int MaxWaiting = ChangeQueue.MaxWaiting;
+    private const int MaxQueuedRequests = ChangeQueue.MaxQueuedRequests;
 
     private readonly ChangeContext _context;
-    private readonly RemovalGuard _removal;
+    private readonly RemovalGuard _removalGuard;
     private readonly RevisionFollower _follower;
-    private readonly Recovery _recovery;
-    private readonly Allegiance _allegiance;
-    private readonly BackupSource _backups;
-    private readonly KeyRelay _keys;
-    private readonly TrialIntake _trials;
-    private readonly LaggingNodes _lagging;
-    private readonly LagHandover _handover;
-    private readonly NodeStages _stages;
-    private readonly OwnStage _ownStage;
+    private readonly QuorumRecovery _recovery;
+    private readonly HistorySelector _historySelector;
+    private readonly BackupProvider _backups;
+    private readonly KeyStepRelay _keyRelay;
+    private readonly PreflightCheckResponder _preflightResponder;
+    private readonly LaggingNodeTracker _lagTracker;
+    private readonly ConfigurationSplitHandover _handover;
+    private readonly NodeStageTracker _stages;
+    private readonly LocalStageTracker _ownStage;
     private readonly Tombstones _tombstones;
-    private readonly StartHold _hold;
-    private readonly Strangers _strangers;
-    private readonly ChangeQueue _changes;
-    private readonly ProcedureDriver _driver;
-    private readonly ProcedureCalls _procedures;
-    private readonly CancellationCalls _cancellations;
+    private readonly ResourceStartHold _startHold;
+    private readonly StrangerAdmission _unknownPeers;
+    private readonly ChangeQueue _changeQueue;
+    private readonly ProcedureDriver _procedureDriver;
+    private readonly ProcedureRequestHandler _procedureRequests;
+    private readonly CancellationRequestHandler _cancellationRequests;
 
     // The waiting requests for the cluster file. A request without a timer waits no longer for its revision.
-    private readonly List<(long? Timer, GetConfiguration Request)> _reads = [];
+    private readonly List<(long? Timer, GetConfiguration Request)> _pendingReads = [];
 
     // The previews that wait for their file to be parsed, each with the id of that call.
-    private readonly List<(long Call, PreviewChange Request)> _previews = [];
+    private readonly List<(long Call, PreviewChange Request)> _pendingPreviews = [];
 
     // The last comparison of the cluster file on disk with the running revision.
-    private FileCompared? _file;
+    private FileCompared? _fileComparison;
 
     private Reconfiguration(ChangeContext context)
     {
         _context = context;
-        _removal = new RemovalGuard(context);
-        _follower = new RevisionFollower(context, _removal);
-        _recovery = new Recovery(context, _follower);
-        _allegiance = new Allegiance(context);
-        _backups = new BackupSource(context);
-        _keys = new KeyRelay(context, _follower);
-        _trials = new TrialIntake(context);
-        _lagging = new LaggingNodes(context, _follower);
-        _handover = new LagHandover(context, _follower);
-        _stages = new NodeStages(context, _follower);
-        _ownStage = new OwnStage(context, _follower, _stages);
+        _removalGuard = new RemovalGuard(context);
+        _follower = new RevisionFollower(context, _removalGuard);
+        _recovery = new QuorumRecovery(context, _follower);
+        _historySelector = new HistorySelector(context);
+        _backups = new BackupProvider(context);
+        _keyRelay = new KeyStepRelay(context, _follower);
+        _preflightResponder = new PreflightCheckResponder(context);
+        _lagTracker = new LaggingNodeTracker(context, _follower);
+        _handover = new ConfigurationSplitHandover(context, _follower);
+        _stages = new NodeStageTracker(context, _follower);
+        _ownStage = new LocalStageTracker(context, _follower, _stages);
         _tombstones = new Tombstones(context, _follower, _stages);
-        _hold = new StartHold(context, _follower, _stages);
-        _strangers = new Strangers(context, _stages, _removal);
-        _changes = new ChangeQueue(context, _follower, _stages);
-        _driver = new ProcedureDriver(new ProcedureTools(context, _follower, _changes, _keys, _tombstones));
-        _procedures = new ProcedureCalls(context, _driver);
-        _cancellations = new CancellationCalls(context, _follower, _driver);
+        _startHold = new ResourceStartHold(context, _follower, _stages);
+        _unknownPeers = new StrangerAdmission(context, _stages, _removalGuard);
+        _changeQueue = new ChangeQueue(context, _follower, _stages);
+        _procedureDriver = new ProcedureDriver(new ProcedureDependencies(context, _follower, _changeQueue, _keyRelay, _tombstones));
+        _procedureRequests = new ProcedureRequestHandler(context, _procedureDriver);
+        _cancellationRequests = new CancellationRequestHandler(context, _follower, _procedureDriver);
     }
 
-    /// <inheritdoc cref="RevisionFollower.Obstacle"/>
-    public string? Obstacle => _follower.Obstacle;
+    /// <inheritdoc cref="RevisionFollower.LagReason"/>
+    public string? LagReason => _follower.LagReason;
 
-    public IEnumerable<Finding> Findings => _lagging.Findings
-        .Prepend(_allegiance.Failure)
-        .Append(_driver.Stall)
-        .Append(_file is null ? null : FileDrift.Of(_file, _context.Configuration.Agreed))
+    public IEnumerable<Finding> Findings => _lagTracker.Findings
+        .Prepend(_historySelector.EvidenceWriteFailure)
+        .Append(_procedureDriver.StallWarning)
+        .Append(_fileComparison is null ? null : FileDrift.CreateFinding(_fileComparison, _context.Configuration.Agreed))
         .OfType<Finding>()
-        .Concat(_hold.Findings);
+        .Concat(_startHold.Findings);
 
-    public IEnumerable<Finding> Notices => _tombstones.Notices.Prepend(_driver.Notice).OfType<Finding>();
+    public IEnumerable<Finding> Notices => _tombstones.Notices.Prepend(_procedureDriver.ProgressNotice).OfType<Finding>();
 
-    private bool IsAtWork => _changes.Count + _procedures.Count + _cancellations.Count > 0 || _driver.IsAtWork;
+    private bool HasPendingWork => _changeQueue.Count + _procedureRequests.Count + _cancellationRequests.Count > 0 || _procedureDriver.IsActive;
 
-    public static ComponentKind With(RestartRule restarts) => new("reconfiguration", "revisions", Family: 40)
+    public static ComponentKind CreateKind(RestartSettingsFinder findRestartSettings) => new("reconfiguration", "revisions", Family: 40)
     {
         RunsOnRemoteNodes = true,
-        Create = node => new Reconfiguration(new ChangeContext(node, restarts)),
+        Create = node => new Reconfiguration(new ChangeContext(node, findRestartSettings)),
         Messages =
         [
             RunKeyStep.Wire, KeyStepEnded.Wire, KeyStepWanted.Wire, KeyStepDone.Wire,
@@ -135,35 +135,35 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
     {
         if (input.Event is CallEnded ended)
         {
-            _procedures.Withdraw(ended.Call);
+            _procedureRequests.WithdrawCall(ended.Call);
             return;
         }
 
-        _context.Identify(input.Event);
-        if (!_recovery.IsRestarting) _allegiance.Step(input, effects);
-        if (_allegiance.IsRestarting) return;
+        _context.ApplyIdentityEvent(input.Event);
+        if (!_recovery.IsRestarting) _historySelector.Step(input, effects);
+        if (_historySelector.IsRestarting) return;
         _recovery.Step(input, effects);
         if (_recovery.IsRestarting) return;
-        _keys.Step(input, effects);
-        _changes.Step(input, effects);
-        _driver.Step(input);
-        _procedures.Step(input, effects);
-        _cancellations.Step(input, effects);
-        _stages.Leaving = _driver.Leaving;
-        _ownStage.IsToBeRemoved = _driver.Leaving == _context.Self && _context.Present.Count > 1;
+        _keyRelay.Step(input, effects);
+        _changeQueue.Step(input, effects);
+        _procedureDriver.Step(input);
+        _procedureRequests.Step(input, effects);
+        _cancellationRequests.Step(input, effects);
+        _stages.NodeBeingRemoved = _procedureDriver.NodeBeingRemoved;
+        _ownStage.IsBeingRemoved = _procedureDriver.NodeBeingRemoved == _context.Self && _context.PresentNodes.Count > 1;
         _stages.Step(input, effects);
         _ownStage.Step(input, effects);
         _tombstones.Step(input, effects);
-        _hold.Step(input, effects);
-        _strangers.Step(input, effects);
+        _startHold.Step(input, effects);
+        _unknownPeers.Step(input, effects);
         // A case that returns skips the Advance calls at the end, because its event cannot let any waiting work
         // proceed.
         switch (input.Event)
         {
-            case OutsiderHeard { Message: RemovalProof } heard when _strangers.Trusted.Contains(heard.Node):
-                _removal.Step(new Input(input.Now, heard.Node, heard.Message), effects);
+            case OutsiderHeard { Message: RemovalProof } heard when _unknownPeers.TrustedNodes.Contains(heard.Node):
+                _removalGuard.Step(new Input(input.Now, heard.Node, heard.Message), effects);
                 break;
-            case ComponentCommandDone or ClusterEntriesChanged or OutsiderHeard when !IsAtWork:
+            case ComponentCommandDone or ClusterEntriesChanged or OutsiderHeard when !HasPendingWork:
                 if (!OnEventWhileIdle(input.Now, effects)) return;
                 break;
             case PeerDiffers:
@@ -173,16 +173,16 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
                 OnConnectivityChanged(changed);
                 return;
             case FileCompared compared:
-                _file = compared;
+                _fileComparison = compared;
                 return;
             case TrialPart part:
-                _trials.OnPart(input.From, part, effects);
+                _preflightResponder.OnPart(input.From, part, effects);
                 return;
             case FileTried tried:
-                _trials.OnTried(tried, effects);
+                _preflightResponder.OnFileChecked(tried, effects);
                 break;
             case RevisionFailed failed:
-                _lagging.RecordReport(input.Now, input.From, failed);
+                _lagTracker.RecordReport(input.Now, input.From, failed);
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(input.Now, decided, effects);
@@ -197,22 +197,22 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
                 _context.Decisions = logged;
                 break;
             case ConfigurationAgreed agreed:
-                _follower.OnAgreed(agreed);
+                _follower.OnRevisionCommitted(agreed);
                 break;
             case NodeRemoved removed:
-                _removal.OnRemoved(input.From, removed, _follower.Newest, effects);
+                _removalGuard.OnSelfRemoved(input.From, removed, _follower.NewestRevision, effects);
                 break;
             case Started or RevisionSettled or JoinersPromised or RemovalProofWanted or RemovalProof:
-                _removal.Step(input, effects);
+                _removalGuard.Step(input, effects);
                 break;
             case GetConfiguration read:
-                _reads.Add((_reads.Count < MaxWaiting ? TrySetTimer(read.Timeout, effects) : null, read));
+                _pendingReads.Add((_pendingReads.Count < MaxQueuedRequests ? TrySetTimer(read.Timeout, effects) : null, read));
                 break;
             case PreviewChange preview:
                 OnPreview(preview, effects);
                 break;
             case GetBackup backup:
-                effects.Answer(backup.Call, _backups.Answer(backup));
+                effects.Answer(backup.Call, _backups.GetNextPart(backup));
                 break;
             case ChangeTimer timer:
                 OnChangeTimer(input.Now, timer, effects);
@@ -222,21 +222,21 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
                 break;
         }
 
-        if (_context.IsConsistent) Advance(input.Now, effects);
-        AdvanceTombstones(input.Now, effects);
+        if (_context.IsFencingStateKnown) Advance(input.Now, effects);
+        AdvanceTombstonesAndStartHold(input.Now, effects);
     }
 
     /// <summary>Returns whether work must proceed nevertheless, because the tombstones need the cluster file.</summary>
     private bool OnEventWhileIdle(Instant now, Effects effects)
     {
         AdvanceWhileIdle(now, effects);
-        return _follower.Running is null && _tombstones.NeedsFile;
+        return _follower.RunningFile is null && _tombstones.NeedsFile;
     }
 
     private void OnConnectivityChanged(ConnectivityChanged changed)
     {
         _handover.Connectivity = changed.Connectivity;
-        _lagging.Connectivity = changed.Connectivity;
+        _lagTracker.Connectivity = changed.Connectivity;
     }
 
     private void OnReply(Reply reply, Effects effects)
@@ -248,51 +248,51 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
     private void AdvanceWhileIdle(Instant now, Effects effects)
     {
         _stages.Advance(isChanging: false, effects);
-        AdvanceTombstones(now, effects);
+        AdvanceTombstonesAndStartHold(now, effects);
     }
 
     private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
     {
-        _removal.OnViewEnding(now);
+        _removalGuard.OnViewEnding(now);
         _context.Apply(decided);
-        _strangers.OnQuorumDecided(effects);
+        _unknownPeers.OnQuorumDecided(effects);
     }
 
     private void OnChangeTimer(Instant now, ChangeTimer timer, Effects effects)
     {
-        var isLagTimer = _lagging.TryCheck(now, timer, effects);
-        if (isLagTimer) _handover.Check(now, _lagging.Nodes, effects);
+        var isLagTimer = _lagTracker.TryHandleTimer(now, timer, effects);
+        if (isLagTimer) _handover.LeaveIfOnLosingSide(now, _lagTracker.Nodes, effects);
         else OnTimer(timer.Id, effects);
     }
 
-    private void AdvanceTombstones(Instant now, Effects effects)
+    private void AdvanceTombstonesAndStartHold(Instant now, Effects effects)
     {
         _tombstones.Advance(effects);
-        _hold.Advance(now, effects);
+        _startHold.Advance(now, effects);
     }
 
     private void Advance(Instant now, Effects effects)
     {
-        var needsFile = IsAtWork || _reads.Count > 0 || _recovery.IsAsked || _tombstones.NeedsFile;
+        var needsFile = HasPendingWork || _pendingReads.Count > 0 || _recovery.HasPendingRequest || _tombstones.NeedsFile;
         _follower.Advance(needsFile, effects);
-        _removal.ReportLost(now, _follower.IsAwaitingRemoval, effects);
-        _changes.Advance(effects);
-        var waiting = _changes.Count;
-        _driver.Advance(now, effects);
-        _procedures.Advance(now, effects);
-        _cancellations.Advance(effects);
+        _removalGuard.ReportLostNodes(now, _follower.IsAwaitingRemoval, effects);
+        _changeQueue.Advance(effects);
+        var queuedBefore = _changeQueue.Count;
+        _procedureDriver.Advance(now, effects);
+        _procedureRequests.Advance(now, effects);
+        _cancellationRequests.Advance(effects);
         // A procedure may just have queued a change.
-        if (_changes.Count > waiting) _changes.Advance(effects);
-        _stages.Advance(isChanging: _changes.Count > 0, effects);
+        if (_changeQueue.Count > queuedBefore) _changeQueue.Advance(effects);
+        _stages.Advance(isChanging: _changeQueue.Count > 0, effects);
         ServeReads(effects);
         _recovery.Advance(effects);
-        _lagging.Watch(now, effects);
+        _lagTracker.StartTimerIfNeeded(now, effects);
     }
 
     public void Describe(StateText state)
     {
-        state.Add("changes of clients", _changes.Count);
-        state.Add("obstacle", Obstacle ?? "none");
+        state.Add("changes of clients", _changeQueue.Count);
+        state.Add("obstacle", LagReason ?? "none");
     }
 
     /// <summary>Starts a timer and returns its id. Returns null if the timeout is out of range.</summary>
@@ -306,22 +306,22 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
 
     private void OnPreview(PreviewChange preview, Effects effects)
     {
-        if (_previews.Count >= MaxWaiting)
+        if (_pendingPreviews.Count >= MaxQueuedRequests)
         {
-            effects.Answer(preview.Call, Previewed.Refusal($"{MaxWaiting} previews wait at this node; try again")[0]);
+            effects.Answer(preview.Call, Previewed.CreateRefusal($"{MaxQueuedRequests} previews wait at this node; try again")[0]);
             return;
         }
 
-        _previews.Add((_context.NextId(), preview));
-        effects.Ask(new ParseFile(_previews[^1].Call, preview.File, By: ""));
+        _pendingPreviews.Add((_context.NextId(), preview));
+        effects.Ask(new ParseFile(_pendingPreviews[^1].Call, preview.File, By: ""));
     }
 
     private void AnswerPreview(FileParsed parsed, Effects effects)
     {
-        var index = _previews.FindIndex(each => each.Call == parsed.Id);
+        var index = _pendingPreviews.FindIndex(each => each.Call == parsed.Id);
         if (index < 0) return;
-        var preview = _previews[index].Request with { Next = parsed.File?.Cluster };
-        _previews.RemoveAt(index);
+        var preview = _pendingPreviews[index].Request with { Next = parsed.File?.Cluster };
+        _pendingPreviews.RemoveAt(index);
         var parts = preview.Answer(_context.Configuration);
         for (var i = 0; i < parts.Count; i++) effects.Answer(preview.Call, parts[i], isLast: i == parts.Count - 1);
     }
@@ -329,27 +329,27 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
     private void OnTimer(long id, Effects effects)
     {
         _follower.OnTimer(id, effects);
-        if (_reads.FindIndex(each => each.Timer == id) is >= 0 and var read)
-            _reads[read] = (null, _reads[read].Request);
+        if (_pendingReads.FindIndex(each => each.Timer == id) is >= 0 and var readIndex)
+            _pendingReads[readIndex] = (null, _pendingReads[readIndex].Request);
     }
 
     /// <summary>Answers each request for the cluster file that need not or may not wait any longer.</summary>
     private void ServeReads(Effects effects)
     {
-        if (_reads.Count == 0 || _follower.Running is not { } running) return;
-        foreach (var read in _reads.ToArray())
+        if (_pendingReads.Count == 0 || _follower.RunningFile is not { } running) return;
+        foreach (var read in _pendingReads.ToArray())
         {
-            var requested = read.Request.AtLeast;
+            var requestedRevision = read.Request.AtLeast;
             var (runningNumber, text) = _follower.RunningRevision;
-            var isBehind = requested > runningNumber;
+            var isBehind = requestedRevision > runningNumber;
             // An incarnation that could not start with a revision has that revision's number and no text, and runs the
             // previous file.
-            var hasFailed = isBehind ? _follower.HasFailed(requested) : requested > 0 && text == "";
-            var isSettled = _follower.IsAtRest && (!isBehind || hasFailed);
+            var hasFailed = isBehind ? _follower.HasFailedToApply(requestedRevision) : requestedRevision > 0 && text == "";
+            var isSettled = _follower.IsIdleOrAwaitingRemoval && (!isBehind || hasFailed);
             if (read.Timer is not null && !isSettled) continue;
             var obstacle = "";
             if (isBehind)
-                obstacle = Obstacle ?? $"this node has not applied change {requested} yet";
+                obstacle = LagReason ?? $"this node has not applied change {requestedRevision} yet";
             else if (hasFailed)
                 obstacle =
                     $"this node cannot run change {runningNumber}, and goes on with the last one; its log says why";
@@ -359,7 +359,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
                 effects.Answer(
                     read.Request.Call, new ConfigurationTold(runningNumber, new Payload(part), obstacle, hasFailed),
                     isLast: i == parts.Length - 1);
-            _reads.RemoveAll(each => ReferenceEquals(each.Request, read.Request));
+            _pendingReads.RemoveAll(each => ReferenceEquals(each.Request, read.Request));
         }
     }
 }

@@ -18,7 +18,7 @@ internal sealed partial record RecoverCluster(
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 
-    internal override string? Audited => Lost.IsEmpty ? null : "cluster recover";
+    internal override string? AuditText => Lost.IsEmpty ? null : "cluster recover";
 }
 
 /// <summary>
@@ -40,7 +40,7 @@ internal sealed partial record RecoveryPlan(
     ulong Revision = 0,
     [Since(FeatureLevel.Ancestry)] bool IsUndated = false) : ClientAnswer
 {
-    internal override string Audited => Refusal == "" ? "done" : $"refused: {Refusal}";
+    internal override string AuditOutcome => Refusal == "" ? "done" : $"refused: {Refusal}";
 }
 
 /// <summary>

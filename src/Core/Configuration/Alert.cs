@@ -24,10 +24,10 @@ internal sealed record Alert(
         [AlertKind.Nodes, AlertKind.Fencing, AlertKind.Resources];
 
     /// <summary>Returns the kind as the cluster file spells it.</summary>
-    public static string WordOf(AlertKind kind) => kind.ToString().ToLowerInvariant();
+    public static string FormatKind(AlertKind kind) => kind.ToString().ToLowerInvariant();
 
     /// <summary>Whether a parameter of that name would hide a variable that describes the event.</summary>
-    public static bool IsReserved(string name) =>
+    public static bool IsReservedParameter(string name) =>
         name.StartsWith("CRM_alert_", StringComparison.Ordinal)
         || name.StartsWith("CRM_notify_", StringComparison.Ordinal);
 }

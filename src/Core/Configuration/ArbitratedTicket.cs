@@ -17,13 +17,13 @@ internal sealed record ArbitratedTicket(
     public const int MaxCount = 16;
 
     public const int MaxSites = 8;
-    public const int MaxName = 63;
+    public const int MaxNameLength = 63;
 
     /// <summary>How much faster than any node's clock that of an arbiter may run.</summary>
     public const int MaxDriftPercent = 10;
 
-    public static readonly TimeSpan DefaultTime = TimeSpan.FromMinutes(1);
-    public static readonly TimeSpan MaxTime = TimeSpan.FromDays(1);
+    public static readonly TimeSpan DefaultDuration = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan MaxDuration = TimeSpan.FromDays(1);
 
     /// <summary>The number of arbiters that form a majority.</summary>
     public int Majority => Arbiters.Count / 2 + 1;
@@ -43,12 +43,12 @@ internal sealed record ArbitratedTicket(
     }
 
     /// <summary>How long after a renewal an arbiter refuses the other sites, by its own clock.</summary>
-    public TimeSpan Reservation => new((Expire + AcquireAfter).Ticks * (100 + MaxDriftPercent) / 100);
+    public TimeSpan ReservationTime => new((Expire + AcquireAfter).Ticks * (100 + MaxDriftPercent) / 100);
 
     /// <summary>Whether an arbiter treats both definitions as the same ticket.</summary>
     public bool IsSameAs(ArbitratedTicket other) => Id == other.Id && Arbiters.Count == other.Arbiters.Count
         && Sites.Count == other.Sites.Count && Sites.All(other.Sites.Contains);
 
     /// <summary>The time that a restarted node has to find its peers and a lease, before it stops resources.</summary>
-    public TimeSpan RestartGrace(TimingOptions timing) => 2 * timing.Token + timing.Consensus + 2 * PollInterval;
+    public TimeSpan GetRestartGrace(TimingOptions timing) => 2 * timing.Token + timing.Consensus + 2 * PollInterval;
 }

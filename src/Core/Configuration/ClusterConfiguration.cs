@@ -11,7 +11,7 @@ namespace Ocf.Configuration;
 /// <remarks>
 /// This folder holds the configuration of a cluster and the rules that follow from it alone.
 /// <c>ClusterConfiguration</c> combines parts such as <c>ClusterProperties</c>, <c>FencingDevice</c> and <c>Votes</c>,
-/// and <c>SettingList</c> lets two nodes compare theirs. <c>OrderConflicts</c> and <c>ColocationConflicts</c> find
+/// and <c>SettingList</c> lets two nodes compare theirs. <c>OrderConflictFinder</c> and <c>ColocationConflictFinder</c> find
 /// contradictory constraints. <c>PairRules</c> has the consequences of <c>two-node</c>.
 /// </remarks>
 /// <param name="Nodes">
@@ -91,17 +91,17 @@ public sealed record ClusterConfiguration(
         get;
         init
         {
-            AllNodes = NumbersOf(value);
-            RemoteNodes = NumbersOf(value, onlyRemote: true);
+            AllNodes = CollectNodeIds(value);
+            RemoteNodes = CollectNodeIds(value, onlyRemote: true);
             field = value;
         }
     } = Nodes;
 
     /// <summary>All configured nodes, members and remote nodes alike.</summary>
-    public NodeSet AllNodes { get; private init; } = NumbersOf(Nodes);
+    public NodeSet AllNodes { get; private init; } = CollectNodeIds(Nodes);
 
     /// <summary>The nodes that run resources for the cluster, but neither vote nor take part in agreement.</summary>
-    public NodeSet RemoteNodes { get; private init; } = NumbersOf(Nodes, onlyRemote: true);
+    public NodeSet RemoteNodes { get; private init; } = CollectNodeIds(Nodes, onlyRemote: true);
 
     /// <summary>The nodes that can be members of a view.</summary>
     public NodeSet MemberNodes => AllNodes - RemoteNodes;
@@ -111,19 +111,19 @@ public sealed record ClusterConfiguration(
         get;
         init
         {
-            Resources = MembersOf(value);
-            PlacesById = PlacesOf(value);
+            Resources = CollectResources(value);
+            IndexesById = BuildIndexesById(value);
             field = value;
         }
     } = Groups;
 
     /// <summary>Every primitive of every group, so that <c>Resources[i].Index == i</c>.</summary>
-    public IReadOnlyList<Resource> Resources { get; private init; } = MembersOf(Groups);
+    public IReadOnlyList<Resource> Resources { get; private init; } = CollectResources(Groups);
 
     /// <summary>
     /// An index by id, because every report and command names a resource, and there may be thousands.
     /// </summary>
-    private SortedDictionary<string, Place> PlacesById { get; init; } = PlacesOf(Groups);
+    private SortedDictionary<string, Place> IndexesById { get; init; } = BuildIndexesById(Groups);
 
     /// <summary>The location constraints that restrict probing (<c>resource-discovery</c>), by resource id.</summary>
     private ILookup<string, LocationConstraint>? DiscoveryById { get; init; }
@@ -149,16 +149,16 @@ public sealed record ClusterConfiguration(
     /// The index to try first, because other nodes usually list resources in the same order.
     /// </param>
     public int FindResource(string id, int likely = 0) =>
-        likely < Resources.Count && Resources[likely].Id == id ? likely : PlaceOf(id).Resource;
+        likely < Resources.Count && Resources[likely].Id == id ? likely : LookUpId(id).Resource;
 
     /// <summary>The index of a group, or -1.</summary>
-    public int FindGroup(string id) => PlaceOf(id).Group;
+    public int FindGroup(string id) => LookUpId(id).Group;
 
     /// <summary>The index of the group with that id, or with that member, or -1.</summary>
-    public int FindGroupWith(string id) => PlaceOf(id).GroupWith;
+    public int FindGroupWith(string id) => LookUpId(id).ContainingGroup;
 
     /// <summary>The instances of the globally unique clone or bundle with that id; else none.</summary>
-    public IReadOnlyList<ResourceGroup> InstancesOf(string id) => PlaceOf(id).Instances;
+    public IReadOnlyList<ResourceGroup> InstancesOf(string id) => LookUpId(id).Instances;
 
     /// <summary>
     /// Returns the nodes that never probe the group (<c>resource-discovery</c>). None of them may start the group,
@@ -168,12 +168,12 @@ public sealed record ClusterConfiguration(
     {
         var never = NodeSet.Empty;
         var exclusive = NodeSet.Empty;
-        foreach (var each in DiscoveryById?[group.Id] ?? [])
+        foreach (var constraint in DiscoveryById?[group.Id] ?? [])
         foreach (var node in AllNodes)
         {
-            if (!FixedFacts.Fit(each, Nodes[node.Index])) continue;
-            if (each.Discovery == LocationConstraint.Never) never += node;
-            if (each.Discovery == LocationConstraint.Exclusive) exclusive += node;
+            if (!FixedFacts.AppliesToNode(constraint, Nodes[node.Index])) continue;
+            if (constraint.Discovery == LocationConstraint.Never) never += node;
+            if (constraint.Discovery == LocationConstraint.Exclusive) exclusive += node;
         }
 
         return exclusive.IsEmpty ? never : never | (AllNodes - exclusive);
@@ -203,75 +203,75 @@ public sealed record ClusterConfiguration(
     public string? WhyNoReset(FencingLevel level)
     {
         if (!level.Devices.Any(device => device.IsWatchdog)) return null;
-        if (WatchdogOf(level.Target) is not { } own) return null;
-        if (level.Devices.Any(device => device.Id == own.Id)) return null;
-        return $"{NameOf(level.Target)} resets itself only by '{own.Id}'; give each node one watchdog or poison pill";
+        if (FindWatchdog(level.Target) is not { } ownWatchdog) return null;
+        if (level.Devices.Any(device => device.Id == ownWatchdog.Id)) return null;
+        return $"{NameOf(level.Target)} resets itself only by '{ownWatchdog.Id}'; give each node one watchdog or poison pill";
     }
 
     /// <summary>Returns the arbitrated ticket with that id, or null for a manual ticket.</summary>
-    internal ArbitratedTicket? FindArbitrated(string id) => ArbitratedTickets.FirstOrDefault(each => each.Id == id);
+    internal ArbitratedTicket? FindArbitratedTicket(string id) => ArbitratedTickets.FirstOrDefault(each => each.Id == id);
 
     /// <summary>
     /// The watchdog or poison pill by which the node resets itself: the first one in its levels. A disarmed one counts
     /// as removed, so that the proofs for a changed watchdog cover disarming and arming too.
     /// </summary>
-    internal FencingDevice? WatchdogOf(NodeId node) => Properties.IsFencingDisarmed
+    internal FencingDevice? FindWatchdog(NodeId node) => Properties.IsFencingDisarmed
         ? null
         : LevelsOf(node).SelectMany(level => level.Devices).FirstOrDefault(device => device.IsWatchdog);
 
     /// <summary>
     /// Returns a key that is equal for two files that give the node the same kind of watchdog and timeout; 0 for none.
     /// </summary>
-    internal ulong WatchdogKeyOf(NodeId node) =>
+    internal ulong GetWatchdogKey(NodeId node) =>
         // The two lowest bits hold the kind, and the others hold the timeout.
-        WatchdogOf(node) is { } device ? (ulong)device.Timeout.Ticks * 4 + (device.IsPoisonPill ? 2UL : 1UL) : 0;
+        FindWatchdog(node) is { } device ? (ulong)device.Timeout.Ticks * 4 + (device.IsPoisonPill ? 2UL : 1UL) : 0;
 
-    private static NodeSet NumbersOf(IReadOnlyList<NodeConfiguration> nodes, bool onlyRemote = false)
+    private static NodeSet CollectNodeIds(IReadOnlyList<NodeConfiguration> nodes, bool onlyRemote = false)
     {
-        var numbers = NodeSet.Empty;
+        var ids = NodeSet.Empty;
         for (var i = 0; i < nodes.Count; i++)
             if (nodes[i] != NodeConfiguration.Gap && (nodes[i].IsRemote || !onlyRemote))
-                numbers += new NodeId((byte)i);
-        return numbers;
+                ids += new NodeId((byte)i);
+        return ids;
     }
 
-    private static Resource[] MembersOf(IReadOnlyList<ResourceGroup> groups) =>
+    private static Resource[] CollectResources(IReadOnlyList<ResourceGroup> groups) =>
         [.. groups.SelectMany(group => group.Members)];
 
     /// <summary>
     /// Builds the index by id. If a faulty file has two resources with the same id, the first one wins.
     /// </summary>
-    private static SortedDictionary<string, Place> PlacesOf(IReadOnlyList<ResourceGroup> groups)
+    private static SortedDictionary<string, Place> BuildIndexesById(IReadOnlyList<ResourceGroup> groups)
     {
-        var places = new SortedDictionary<string, Place>(StringComparer.Ordinal);
+        var indexes = new SortedDictionary<string, Place>(StringComparer.Ordinal);
         // Go backwards, so that an earlier entry overwrites a later one with the same id.
-        var resource = groups.Sum(group => group.Members.Count);
+        var resourceIndex = groups.Sum(group => group.Members.Count);
         for (var i = groups.Count - 1; i >= 0; i--)
         {
-            places[groups[i].Id] = Known(groups[i].Id) with { Group = i, GroupWith = i };
+            indexes[groups[i].Id] = GetOrNone(groups[i].Id) with { Group = i, ContainingGroup = i };
             if (groups[i].Instance?.Owner.Id is { } clone)
-                places[clone] = Known(clone) with { Instances = [groups[i], .. Known(clone).Instances] };
+                indexes[clone] = GetOrNone(clone) with { Instances = [groups[i], .. GetOrNone(clone).Instances] };
             foreach (var member in groups[i].Members.Reverse())
             {
-                resource--;
-                places[member.Id] = Known(member.Id) with { Resource = resource, GroupWith = i };
+                resourceIndex--;
+                indexes[member.Id] = GetOrNone(member.Id) with { Resource = resourceIndex, ContainingGroup = i };
             }
         }
 
-        return places;
+        return indexes;
 
-        Place Known(string id) => places.GetValueOrDefault(id, Place.None);
+        Place GetOrNone(string id) => indexes.GetValueOrDefault(id, Place.None);
     }
 
-    private Place PlaceOf(string id) => PlacesById.GetValueOrDefault(id, Place.None);
+    private Place LookUpId(string id) => IndexesById.GetValueOrDefault(id, Place.None);
 
     /// <summary>
     /// What an id refers to: the index of the resource, of the group, and of the group that has or contains that id
     /// (each -1 for none), and the instances of the clone.
     /// </summary>
-    private sealed record Place(int Resource, int Group, int GroupWith, IReadOnlyList<ResourceGroup> Instances)
+    private sealed record Place(int Resource, int Group, int ContainingGroup, IReadOnlyList<ResourceGroup> Instances)
     {
-        public static Place None { get; } = new(Resource: -1, Group: -1, GroupWith: -1, Instances: []);
+        public static Place None { get; } = new(Resource: -1, Group: -1, ContainingGroup: -1, Instances: []);
     }
 }
 
@@ -366,7 +366,7 @@ public sealed record TimingOptions(TimeSpan Token, TimeSpan Consensus, TimeSpan 
     /// outages, so with a raised token the file must enable this explicitly
     /// (a-link-that-is-down-for-half-a-token-stops-nothing).
     /// </summary>
-    internal bool DetectsFast => FastDetection ?? Token <= Default.Token;
+    internal bool UsesFastDetection => FastDetection ?? Token <= Default.Token;
 
     /// <summary>The heartbeat interval: a fifth of the token, so that four heartbeats may be lost.</summary>
     public TimeSpan Heartbeat => new(Token.Ticks / 5);

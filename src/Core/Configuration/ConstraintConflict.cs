@@ -14,17 +14,17 @@ internal sealed record ConstraintConflict(string Constraint, bool IsCertain, Fun
     private const int MaxCauses = 4;
 
     /// <summary>Returns the conflicts in a configuration, the certain ones first.</summary>
-    public static IReadOnlyList<ConstraintConflict> In(ClusterConfiguration cluster)
+    public static IReadOnlyList<ConstraintConflict> FindAll(ClusterConfiguration cluster)
     {
         if (cluster.Orders.Count + cluster.Colocations.Count == 0) return [];
-        var groups = new SortedDictionary<string, ResourceGroup>(StringComparer.Ordinal);
+        var groupsById = new SortedDictionary<string, ResourceGroup>(StringComparer.Ordinal);
         foreach (var group in cluster.Groups)
             foreach (var id in group.Members.Select(member => member.Id).Append(group.Id))
-                groups[id] = group;
+                groupsById[id] = group;
         return
         [
-            .. new OrderConflicts(cluster, groups).Find()
-                .Concat(new ColocationConflicts(cluster, groups).Find()).OrderBy(each => !each.IsCertain),
+            .. new OrderConflictFinder(cluster, groupsById).Find()
+                .Concat(new ColocationConflictFinder(cluster, groupsById).Find()).OrderBy(each => !each.IsCertain),
         ];
     }
 
@@ -32,27 +32,27 @@ internal sealed record ConstraintConflict(string Constraint, bool IsCertain, Fun
     /// Returns the conflicts that a change adds or makes certain. Existing ones are left out, so that a cluster that
     /// has some can still be changed.
     /// </summary>
-    public static IEnumerable<ConstraintConflict> AddedBy(ClusterConfiguration now, ClusterConfiguration next)
+    public static IEnumerable<ConstraintConflict> FindAddedByChange(ClusterConfiguration current, ClusterConfiguration next)
     {
-        if (In(next) is not { Count: > 0 } found) return [];
-        var known = new SortedDictionary<string, bool>(StringComparer.Ordinal);
-        foreach (var each in In(now)) known.TryAdd(each.Constraint, each.IsCertain);
-        return found.Where(
-            each => !known.TryGetValue(each.Constraint, out var wasCertain) || (each.IsCertain && !wasCertain));
+        if (FindAll(next) is not { Count: > 0 } conflicts) return [];
+        var existing = new SortedDictionary<string, bool>(StringComparer.Ordinal);
+        foreach (var each in FindAll(current)) existing.TryAdd(each.Constraint, each.IsCertain);
+        return conflicts.Where(
+            each => !existing.TryGetValue(each.Constraint, out var wasCertain) || (each.IsCertain && !wasCertain));
     }
 
-    public static string NameOf(OrderConstraint order) => $"the order '{order.Id}'";
+    public static string Describe(OrderConstraint order) => $"the order '{order.Id}'";
 
-    public static string NameOf(ColocationConstraint colocation) =>
+    public static string Describe(ColocationConstraint colocation) =>
         $"the colocation '{colocation.Id}'{(colocation.Score < 0 ? " at -INFINITY" : "")}";
 
     /// <summary>
-    /// Lists the causes of a contradiction for a message, leaving out the constraint's <paramref name="own"/> name.
+    /// Lists the causes of a contradiction for a message, leaving out the constraint's <paramref name="ownCause"/> name.
     /// </summary>
-    public static string List(IEnumerable<string> causes, string own)
+    public static string FormatCauses(IEnumerable<string> causes, string ownCause)
     {
-        var others = new SortedSet<string>(causes.Where(each => each != "" && each != own), StringComparer.Ordinal);
-        var rest = others.Count > MaxCauses ? $" and {others.Count - MaxCauses} more" : "";
-        return others.Count == 0 ? "itself" : string.Join(" and ", others.Take(MaxCauses)) + rest;
+        var others = new SortedSet<string>(causes.Where(each => each != "" && each != ownCause), StringComparer.Ordinal);
+        var suffix = others.Count > MaxCauses ? $" and {others.Count - MaxCauses} more" : "";
+        return others.Count == 0 ? "itself" : string.Join(" and ", others.Take(MaxCauses)) + suffix;
     }
 }

@@ -12,74 +12,74 @@ internal sealed class ConstraintGraph
     {
         foreach (var edge in edges)
         {
-            var from = At(edge.From);
-            var to = At(edge.To);
-            from.After.Add(to);
-            to.Before.Add((from, edge.Cause));
+            var from = GetOrAddVertex(edge.From);
+            var to = GetOrAddVertex(edge.To);
+            from.Successors.Add(to);
+            to.Predecessors.Add((from, edge.Cause));
         }
 
         // Kosaraju's second pass: each search over the reversed edges finds one component.
-        var open = new Stack<Vertex>();
-        var placed = new bool[_vertices.Count];
-        foreach (var root in ReversePostorder())
+        var pending = new Stack<Vertex>();
+        var isAssigned = new bool[_vertices.Count];
+        foreach (var root in SortInReversePostorder())
         {
-            open.Push(root);
-            while (open.TryPop(out var vertex))
+            pending.Push(root);
+            while (pending.TryPop(out var vertex))
             {
-                if (placed[vertex.Number]) continue;
-                placed[vertex.Number] = true;
+                if (isAssigned[vertex.Number]) continue;
+                isAssigned[vertex.Number] = true;
                 vertex.Root = root;
-                foreach (var (earlier, _) in vertex.Before) open.Push(earlier);
+                foreach (var (predecessor, _) in vertex.Predecessors) pending.Push(predecessor);
             }
         }
     }
 
     /// <summary>Whether each name has a path to the other. An edge between such names is part of a cycle.</summary>
-    public bool AreConnected(string one, string other) => At(one).Root == At(other).Root;
+    public bool AreStronglyConnected(string first, string second) => GetOrAddVertex(first).Root == GetOrAddVertex(second).Root;
 
     /// <summary>Returns a name with paths to both names, which may be one of them; else null.</summary>
-    public string? FindCommonSource(string one, string other)
+    public string? FindCommonSource(string first, string second)
     {
-        var few = SourcesOf(one);
-        var many = SourcesOf(other);
-        if (few.Contains(At(other).Root.Name)) return other;
-        if (many.Contains(At(one).Root.Name)) return one;
+        var sources = GetSourceRoots(first);
+        var otherSources = GetSourceRoots(second);
+        if (sources.Contains(GetOrAddVertex(second).Root.Name)) return second;
+        if (otherSources.Contains(GetOrAddVertex(first).Root.Name)) return first;
         // Iterate over the smaller set.
-        if (few.Count > many.Count) (few, many) = (many, few);
-        return few.FirstOrDefault(many.Contains);
+        if (sources.Count > otherSources.Count) (sources, otherSources) = (otherSources, sources);
+        return sources.FirstOrDefault(otherSources.Contains);
     }
 
     /// <summary>The causes of the edges of a shortest path, which must exist.</summary>
-    public IEnumerable<string> CausesBetween(string from, string to)
+    public IEnumerable<string> GetCausesOnPath(string from, string to)
     {
-        var ways = WaysTo(At(to));
-        for (var at = from; at != to; at = ways[at].Next.Name) yield return ways[at].Cause;
+        var nextSteps = FindShortestPathsTo(GetOrAddVertex(to));
+        for (var current = from; current != to; current = nextSteps[current].Next.Name) yield return nextSteps[current].Cause;
     }
 
     /// <summary>
     /// Searches backwards, breadth first. For each name with a path to the end, returns the first edge of a shortest
     /// such path.
     /// </summary>
-    private static SortedDictionary<string, (Vertex Next, string Cause)> WaysTo(Vertex end)
+    private static SortedDictionary<string, (Vertex Next, string Cause)> FindShortestPathsTo(Vertex end)
     {
-        var ways = new SortedDictionary<string, (Vertex, string)>(StringComparer.Ordinal) { [end.Name] = (end, "") };
-        var open = new Queue<Vertex>();
-        open.Enqueue(end);
-        while (open.TryDequeue(out var vertex))
-            foreach (var (earlier, cause) in vertex.Before)
-                if (ways.TryAdd(earlier.Name, (vertex, cause)))
-                    open.Enqueue(earlier);
-        return ways;
+        var nextSteps = new SortedDictionary<string, (Vertex, string)>(StringComparer.Ordinal) { [end.Name] = (end, "") };
+        var pending = new Queue<Vertex>();
+        pending.Enqueue(end);
+        while (pending.TryDequeue(out var vertex))
+            foreach (var (predecessor, cause) in vertex.Predecessors)
+                if (nextSteps.TryAdd(predecessor.Name, (vertex, cause)))
+                    pending.Enqueue(predecessor);
+        return nextSteps;
     }
 
     /// <summary>Returns the roots of the components that have a path to the name.</summary>
-    private SortedSet<string> SourcesOf(string name) => At(name).Root.Sources ??=
-        new(WaysTo(At(name)).Keys.Select(each => At(each).Root.Name), StringComparer.Ordinal);
+    private SortedSet<string> GetSourceRoots(string name) => GetOrAddVertex(name).Root.Sources ??=
+        new(FindShortestPathsTo(GetOrAddVertex(name)).Keys.Select(each => GetOrAddVertex(each).Root.Name), StringComparer.Ordinal);
 
     /// <summary>Returns the vertex with that name, and adds it if it is new.</summary>
-    private Vertex At(string name)
+    private Vertex GetOrAddVertex(string name)
     {
-        if (_vertices.TryGetValue(name, out var known)) return known;
+        if (_vertices.TryGetValue(name, out var existing)) return existing;
         var added = new Vertex(name, _vertices.Count);
         _vertices[name] = added;
         return added;
@@ -88,18 +88,18 @@ internal sealed class ConstraintGraph
     /// <summary>
     /// Kosaraju's first pass: a depth-first search. The vertex that finishes last is on top of the returned stack.
     /// </summary>
-    private Stack<Vertex> ReversePostorder()
+    private Stack<Vertex> SortInReversePostorder()
     {
         var finished = new Stack<Vertex>();
         var seen = new bool[_vertices.Count];
-        var open = new Stack<(Vertex Vertex, bool IsFinished)>(_vertices.Values.Select(each => (each, false)));
-        while (open.TryPop(out var next))
+        var pending = new Stack<(Vertex Vertex, bool IsFinished)>(_vertices.Values.Select(each => (each, false)));
+        while (pending.TryPop(out var next))
         {
             if (next.IsFinished) finished.Push(next.Vertex);
             if (seen[next.Vertex.Number]) continue;
             seen[next.Vertex.Number] = true;
-            open.Push((next.Vertex, true));
-            foreach (var later in next.Vertex.After) open.Push((later, false));
+            pending.Push((next.Vertex, true));
+            foreach (var successor in next.Vertex.Successors) pending.Push((successor, false));
         }
 
         return finished;
@@ -111,9 +111,9 @@ internal sealed class ConstraintGraph
 
         public int Number => number;
 
-        public List<Vertex> After { get; } = [];
+        public List<Vertex> Successors { get; } = [];
 
-        public List<(Vertex Vertex, string Cause)> Before { get; } = [];
+        public List<(Vertex Vertex, string Cause)> Predecessors { get; } = [];
 
         /// <summary>The vertex that stands for its component.</summary>
         public Vertex Root { get => field ?? this; set; }

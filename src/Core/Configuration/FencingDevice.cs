@@ -50,10 +50,10 @@ public sealed record FencingDevice(
     public FencingScope Cuts { get; init; } = FencingScopes.Of(Agent);
 
     /// <summary>Where <see cref="Cuts"/> comes from.</summary>
-    internal ScopeOrigin Origin { get; init; }
+    internal ScopeOrigin ScopeSource { get; init; }
 
     /// <summary>The fencing scope according to the cluster file alone, on which all nodes agree.</summary>
-    internal FencingScope CutsByFile => Origin == ScopeOrigin.MetaData ? FencingScope.Power : Cuts;
+    internal FencingScope ConfiguredScope => ScopeSource == ScopeOrigin.MetaData ? FencingScope.Power : Cuts;
 
     /// <summary>Whether the device powers a node on again as soon as the node is confirmed off.</summary>
     public bool Reboots { get; init; }
@@ -93,7 +93,7 @@ public sealed record FencingDevice(
 
     /// <summary>
     /// Whether the cluster recovers the resource from a node that this device has fenced. That follows from what the
-    /// configuration declares; <see cref="Stops"/> tells whether the resource is really stopped.
+    /// configuration declares; <see cref="StopsResource"/> tells whether the resource is really stopped.
     /// </summary>
     public bool Covers(Resource resource)
     {
@@ -112,7 +112,7 @@ public sealed record FencingDevice(
     /// address, which needs no storage. A reservation protects only the shared disk, so it does not stop a database
     /// with its own copy of the data, unless the device lists that database.
     /// </summary>
-    internal bool Stops(Resource resource)
+    internal bool StopsResource(Resource resource)
     {
         if (!Covers(resource)) return false;
         if (Cuts != FencingScope.Storage) return true;

@@ -9,7 +9,7 @@ namespace Ocf.Configuration;
 internal sealed record FencingGap(Resource Resource, FencingLevel Level)
 {
     /// <summary>Returns one gap for each affected resource, with the first level that leaves it running.</summary>
-    public static IEnumerable<FencingGap> In(ClusterConfiguration cluster)
+    public static IEnumerable<FencingGap> FindAll(ClusterConfiguration cluster)
     {
         if (!cluster.Properties.FencingEnabled || cluster.AllNodes.Count < 2) return [];
         var storageLevels = cluster.AllNodes.Select(cluster.LevelsOf).SelectMany(levels => levels)
@@ -20,7 +20,7 @@ internal sealed record FencingGap(Resource Resource, FencingLevel Level)
         return from resource in cluster.Resources
                where resource.IsAddress || resource.HasLocalData
                where resource.MaxActive < CountAllowedNodes(cluster, resource) || resource.IsPromotable
-               let level = storageLevels.Find(each => OnlySeemsToStop(each, resource))
+               let level = storageLevels.Find(each => IsCoveredButNotStopped(each, resource))
                where level is not null
                select new FencingGap(resource, level);
     }
@@ -36,6 +36,6 @@ internal sealed record FencingGap(Resource Resource, FencingLevel Level)
     }
 
     /// <summary>Whether the cluster recovers the resource after this level, although no device stops it.</summary>
-    private static bool OnlySeemsToStop(FencingLevel level, Resource resource) =>
-        level.Switches.Any(device => device.Covers(resource)) && !level.Switches.Any(device => device.Stops(resource));
+    private static bool IsCoveredButNotStopped(FencingLevel level, Resource resource) =>
+        level.Switches.Any(device => device.Covers(resource)) && !level.Switches.Any(device => device.StopsResource(resource));
 }

@@ -16,20 +16,20 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
         Devices is [var only] ? only.Id : string.Join('+', Devices.Select(device => device.Id));
 
     /// <summary>The widest fencing scope among the level's devices.</summary>
-    public FencingScope Cuts { get; } = Devices is [var only] ? only.Cuts : SwitchesOf(Devices).Min(each => each.Cuts);
+    public FencingScope Cuts { get; } = Devices is [var only] ? only.Cuts : SelectSwitches(Devices).Min(each => each.Cuts);
 
-    /// <summary>The devices that actually fence: all but the <see cref="Guards"/>.</summary>
-    internal IReadOnlyList<FencingDevice> Switches => SwitchesOf(Devices);
+    /// <summary>The devices that actually fence: all but the <see cref="Heuristics"/>.</summary>
+    internal IReadOnlyList<FencingDevice> Switches => SelectSwitches(Devices);
 
     /// <summary>The level's heuristics, which must all succeed before a switch is used.</summary>
-    internal IEnumerable<FencingDevice> Guards =>
+    internal IEnumerable<FencingDevice> Heuristics =>
         Devices.Where(device => device.IsHeuristic && IsSharedBy(device));
 
     /// <summary>How long each step may take: all devices work at the same time.</summary>
     public TimeSpan Timeout => Devices.Max(device => device.Timeout);
 
     /// <summary>How long the heuristics, the fencing action and its confirmation may take together.</summary>
-    internal TimeSpan AttemptTimeout => Guards.Select(each => each.Timeout).DefaultIfEmpty().Max() + Timeout + Timeout;
+    internal TimeSpan AttemptTimeout => Heuristics.Select(each => each.Timeout).DefaultIfEmpty().Max() + Timeout + Timeout;
 
     /// <summary>
     /// Returns the devices that each block one access path of the resource, such as one of two fabrics.
@@ -48,20 +48,20 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     /// <summary>
     /// Returns how long a node waits before it fences the target, including the target's own delay and the random part.
     /// </summary>
-    /// <param name="draw">A random number, which selects a delay between the fixed one and the maximum.</param>
-    internal TimeSpan DelayOf(NodeId node, ushort draw)
+    /// <param name="random">A random number, which selects a delay between the fixed one and the maximum.</param>
+    internal TimeSpan DelayOf(NodeId node, ushort random)
     {
-        var least = Devices.Select(device => device.TargetDelays.ElementAtOrDefault(Target.Index))
+        var fixedDelay = Devices.Select(device => device.TargetDelays.ElementAtOrDefault(Target.Index))
             .Append(DelayOf(node)).Max();
-        var range = Math.Max(0, (Devices.Max(device => device.DelayMax) - least).Ticks);
-        return least + new TimeSpan(range / ushort.MaxValue * draw);
+        var randomRangeTicks = Math.Max(0, (Devices.Max(device => device.DelayMax) - fixedDelay).Ticks);
+        return fixedDelay + new TimeSpan(randomRangeTicks / ushort.MaxValue * random);
     }
 
     /// <summary>
     /// Returns the devices that are not heuristics. If a level has only heuristics, they are treated as switches, and
     /// refuse to fence.
     /// </summary>
-    private static IReadOnlyList<FencingDevice> SwitchesOf(IReadOnlyList<FencingDevice> devices) =>
+    private static IReadOnlyList<FencingDevice> SelectSwitches(IReadOnlyList<FencingDevice> devices) =>
         devices.Any(each => each.IsHeuristic) && devices.Any(each => !each.IsHeuristic)
             ? [.. devices.Where(each => !each.IsHeuristic)]
             : devices;

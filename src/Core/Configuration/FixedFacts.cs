@@ -8,26 +8,26 @@ namespace Ocf.Configuration;
 /// </summary>
 public static class FixedFacts
 {
-    private const string Name = "#uname";
-    private const string Kind = "#kind";
+    private const string NameAttribute = "#uname";
+    private const string KindAttribute = "#kind";
 
     /// <summary>Whether the rule depends only on these attributes.</summary>
     public static bool Decide(Rule rule) => rule.Conditions.All(condition => condition switch
     {
         NestedCondition nested => Decide(nested.Rule),
-        _ => condition is AttributeCondition { Attribute: Name or Kind },
+        _ => condition is AttributeCondition { Attribute: NameAttribute or KindAttribute },
     });
 
-    internal static Values Of(NodeConfiguration node) =>
-        Values.Of(new(Kind, node.IsRemote ? "remote" : "cluster"), new(Name, node.Name));
+    internal static Values GetAttributes(NodeConfiguration node) =>
+        Values.Create(new(KindAttribute, node.IsRemote ? "remote" : "cluster"), new(NameAttribute, node.Name));
 
     /// <summary>
     /// Whether the location constraint applies to the node, by its name or by a rule over these attributes.
     /// </summary>
-    internal static bool Fit(LocationConstraint location, NodeConfiguration node)
+    internal static bool AppliesToNode(LocationConstraint location, NodeConfiguration node)
     {
         if (location.Rules is not [var rule]) return location.Node == node.Name;
         // The rule uses only these attributes, so the date that the context gets does not matter.
-        return new RuleContext(0) { NodeAttributes = Of(node) }.Holds(rule);
+        return new RuleContext(0) { NodeAttributes = GetAttributes(node) }.IsSatisfied(rule);
     }
 }

@@ -29,9 +29,9 @@ public sealed record HealthScores(int Base, int Red, int Yellow, int Green)
 
     /// <summary>The scores that differ from their default, with the names of their properties.</summary>
     public IEnumerable<(string Name, int Score)> Given =>
-        Named.Zip(Default.Named).Where(each => each.First != each.Second).Select(each => each.First);
+        NamedScores.Zip(Default.NamedScores).Where(each => each.First != each.Second).Select(each => each.First);
 
-    private (string Name, int Score)[] Named =>
+    private (string Name, int Score)[] NamedScores =>
     [
         ("node-health-base", Base), ("node-health-red", Red), ("node-health-yellow", Yellow),
         ("node-health-green", Green),
@@ -41,8 +41,8 @@ public sealed record HealthScores(int Base, int Red, int Yellow, int Green)
     /// <param name="score">Returns the value of the named property, or else the default that it is passed.</param>
     public static HealthScores Read(Func<string, int, int> score)
     {
-        var all = Array.ConvertAll(Default.Named, each => score(each.Name, each.Score));
-        return new HealthScores(all[0], all[1], all[2], all[3]);
+        var scores = Array.ConvertAll(Default.NamedScores, each => score(each.Name, each.Score));
+        return new HealthScores(scores[0], scores[1], scores[2], scores[3]);
     }
 }
 

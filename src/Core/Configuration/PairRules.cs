@@ -21,23 +21,23 @@ internal static class PairRules
     /// Whether a node of a pair may start without its peer (no <c>wait-for-all</c>). It may then have started and run
     /// resources since it was known to be off.
     /// </summary>
-    public static bool StartsAlone(ClusterConfiguration cluster) => cluster.Quorum is { TwoNode: true, Waits: false };
+    public static bool MayStartAlone(ClusterConfiguration cluster) => cluster.Quorum is { TwoNode: true, Waits: false };
 
     /// <summary>
     /// Whether a node of a pair may start without its peer at the given protocol level. The level matters because an
     /// earlier release relies on its peer to wait.
     /// </summary>
-    public static bool StartsAlone(QuorumOptions? options, int level) =>
+    public static bool MayStartAlone(QuorumOptions? options, int level) =>
         options is { TwoNode: true, Waits: false } && level >= FeatureLevel.PairTransitions;
 
     /// <summary>Whether those nodes are one half of a pair, and the other half may have quorum too.</summary>
-    public static bool IsHalf(ClusterConfiguration cluster, NodeSet present) =>
+    public static bool IsHalfOfPair(ClusterConfiguration cluster, NodeSet present) =>
         cluster.Quorum.TwoNode && !present.Contains(cluster.MemberNodes);
 
     /// <summary>
     /// Returns the absent peer of a pair, unless it is known to be off. Nothing can be committed until it is.
     /// </summary>
-    public static NodeSet UnfencedPeer(ClusterConfiguration cluster, NodeSet present, NodeSet off) =>
+    public static NodeSet FindUnfencedPeer(ClusterConfiguration cluster, NodeSet present, NodeSet off) =>
         cluster.Quorum.TwoNode ? cluster.MemberNodes - present - off : NodeSet.Empty;
 
     /// <summary>
@@ -49,10 +49,10 @@ internal static class PairRules
     /// Whether the peer may have run alone without this node's knowledge. If so, neither this node's memory nor a view
     /// that it missed proves that the peer, or a node that the peer has worked with, is still off.
     /// </summary>
-    public static bool PeerMayWorkUnseen(ClusterConfiguration cluster) => cluster.Quorum.TwoNode;
+    public static bool MayPeerHaveRunAlone(ClusterConfiguration cluster) => cluster.Quorum.TwoNode;
 
     /// <summary>Whether that node is a member of a pair, and not one of its remote nodes.</summary>
-    public static bool IsMember(ClusterConfiguration cluster, NodeId node) =>
+    public static bool IsPairMember(ClusterConfiguration cluster, NodeId node) =>
         cluster.Quorum.TwoNode && cluster.MemberNodes.Contains(node);
 
     /// <summary>
@@ -64,14 +64,14 @@ internal static class PairRules
     /// Nothing is stored about a remote node either. The peer may attach a later incarnation alone, and lose its disk
     /// (a-remote-node-that-only-a-lost-disk-knew-is-fenced).
     /// </remarks>
-    public static bool MayStoreOff(ClusterConfiguration cluster, NodeId node, bool isLeaving) =>
+    public static bool MayPersistKnownOff(ClusterConfiguration cluster, NodeId node, bool isLeaving) =>
         !cluster.Quorum.TwoNode || !(isLeaving || cluster.RemoteNodes.Contains(node));
 
     /// <summary>
     /// Whether the sender's report about a node counts. In a pair a remote node's report about a member does not,
     /// because the remote node can outlive both members and would report to each that the other has left.
     /// </summary>
-    public static bool IsWitnessFor(ClusterConfiguration cluster, NodeId sender, NodeId node) =>
+    public static bool MayReportOn(ClusterConfiguration cluster, NodeId sender, NodeId node) =>
         !cluster.Quorum.TwoNode || !cluster.RemoteNodes.Contains(sender) || cluster.RemoteNodes.Contains(node);
 
     /// <summary>
@@ -91,6 +91,6 @@ internal static class PairRules
     /// <summary>
     /// Whether a change is to, from or within a pair. A node that misses such a change may have quorum by its old rule.
     /// </summary>
-    public static bool IsChangeOfPair(ClusterConfiguration now, ClusterConfiguration next) =>
-        now.Quorum.TwoNode || next.Quorum.TwoNode;
+    public static bool ChangeInvolvesPair(ClusterConfiguration current, ClusterConfiguration next) =>
+        current.Quorum.TwoNode || next.Quorum.TwoNode;
 }

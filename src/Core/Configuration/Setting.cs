@@ -20,10 +20,10 @@ public readonly partial record struct Setting(
     public const int MaxText = 800;
 
     /// <summary>The value for a log or the screen of an administrator, which never show a password.</summary>
-    public string Shown => IsOfAlert || (IsParameter && Secrets.IsSecret(Name, Value)) ? Secrets.Masked : Value;
+    public string Shown => IsAlertSecret || (IsParameter && Secrets.IsSecret(Name, Value)) ? Secrets.MaskText : Value;
 
     /// <summary>The value for the status, whose readers may not read the configuration.</summary>
-    internal string ShownToReaders => IsParameter && !Secrets.IsHarmless(Name, Value) ? Secrets.Masked : Shown;
+    internal string ValueForStatus => IsParameter && !Secrets.IsHarmless(Name, Value) ? Secrets.MaskText : Shown;
 
     private string Name => Path[(Path.LastIndexOf('.') + 1)..];
 
@@ -35,7 +35,7 @@ public readonly partial record struct Setting(
     /// Whether this is an alert's parameter or recipient. These are always masked, because their names do not reveal a
     /// secret: <c>trap_options</c> holds passwords, and a webhook's URL is itself one.
     /// </summary>
-    private bool IsOfAlert =>
+    private bool IsAlertSecret =>
         Path.Split('.') is ["alerts", _, .., "params" or "recipients", var name] && !ParameterName.IsFromFile(name);
 
     public int CompareTo(Setting other)

@@ -21,13 +21,13 @@ public sealed class SettingList
     private const int MaxLength = 200;
 
     /// <summary>How many bits of the hash are about settings that are not vital.</summary>
-    private const int LesserBits = 16;
+    private const int NonVitalHashBits = 16;
 
     // The parameters of the 64-bit FNV-1a hash.
     private const ulong FnvOffsetBasis = 14695981039346656037UL;
     private const ulong FnvPrime = 1099511628211UL;
 
-    private static readonly ConditionalWeakTable<ClusterConfiguration, SettingList> Made = [];
+    private static readonly ConditionalWeakTable<ClusterConfiguration, SettingList> Cache = [];
 
     private readonly List<Setting> _settings = [];
     private readonly ClusterConfiguration _configuration;
@@ -40,7 +40,7 @@ public sealed class SettingList
         foreach (var node in configuration.AllNodes) AddNode(node.Index);
         foreach (var device in configuration.Fencing) AddDevice(device);
         foreach (var levels in configuration.Topology.GroupBy(level => level.Target))
-            Vital(
+            AddVital(
                 $"fencing-topology.{configuration.NameOf(levels.Key)}",
                 string.Join(' ', levels.Select(level => level.Id)));
         foreach (var group in configuration.Groups) AddGroup(group);
@@ -48,7 +48,7 @@ public sealed class SettingList
         foreach (var ticket in configuration.ArbitratedTickets) AddTicket(ticket);
         foreach (var alert in configuration.Alerts) AddAlert(alert);
         _settings.Sort();
-        Hash = (HashOf(isVital: true) << LesserBits) | (HashOf(isVital: false) >> (64 - LesserBits));
+        Hash = (ComputeHash(isVital: true) << NonVitalHashBits) | (ComputeHash(isVital: false) >> (64 - NonVitalHashBits));
     }
 
     public IReadOnlyList<Setting> All => _settings;
@@ -58,10 +58,10 @@ public sealed class SettingList
 
     /// <summary>Returns the list for a configuration. It is cached, because every start of a node needs it.</summary>
     public static SettingList Of(ClusterConfiguration configuration) =>
-        Made.GetValue(configuration, static each => new SettingList(each));
+        Cache.GetValue(configuration, static each => new SettingList(each));
 
     /// <summary>Whether nodes with configurations of these hashes may work together.</summary>
-    public static bool AgreeOnVital(ulong hash, ulong other) => (hash ^ other) >> LesserBits == 0;
+    public static bool AgreeOnVital(ulong hash, ulong other) => (hash ^ other) >> NonVitalHashBits == 0;
 
     /// <summary>
     /// Whether a node would behave the same under both configurations. Their order is compared too, because among equal
@@ -77,12 +77,12 @@ public sealed class SettingList
     /// <summary>The settings that the other list lacks, in one pass over both.</summary>
     internal IEnumerable<Setting> Except(SettingList other)
     {
-        var theirs = other._settings;
-        var at = 0;
+        var otherSettings = other._settings;
+        var index = 0;
         foreach (var setting in _settings)
         {
-            while (at < theirs.Count && theirs[at].CompareTo(setting) < 0) at++;
-            if (at == theirs.Count || (theirs[at] != setting && !other.Has(setting))) yield return setting;
+            while (index < otherSettings.Count && otherSettings[index].CompareTo(setting) < 0) index++;
+            if (index == otherSettings.Count || (otherSettings[index] != setting && !other.Has(setting))) yield return setting;
         }
     }
 
@@ -94,192 +94,192 @@ public sealed class SettingList
         return first >= 0 && _settings.Skip(first).TakeWhile(each => each.CompareTo(setting) == 0).Contains(setting);
     }
 
-    private static string Text(TimeSpan span) => span.Ticks % TimeSpan.TicksPerSecond == 0
-        ? Text(span.Ticks / TimeSpan.TicksPerSecond) + "s"
-        : Text(span.Ticks / TimeSpan.TicksPerMicrosecond) + "us";
+    private static string Format(TimeSpan span) => span.Ticks % TimeSpan.TicksPerSecond == 0
+        ? Format(span.Ticks / TimeSpan.TicksPerSecond) + "s"
+        : Format(span.Ticks / TimeSpan.TicksPerMicrosecond) + "us";
 
-    private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
+    private static string Format(long number) => number.ToString(CultureInfo.InvariantCulture);
 
-    private static string Text(bool value) => value ? "true" : "false";
+    private static string Format(bool value) => value ? "true" : "false";
 
-    private static string Short(string text) => text.Length <= MaxLength
+    private static string Truncate(string text) => text.Length <= MaxLength
         ? text
-        : $"{text.AsSpan(0, MaxLength)}... ({text.Length} characters, {Hashed(hash: 0, text):x16})";
+        : $"{text.AsSpan(0, MaxLength)}... ({text.Length} characters, {AppendToHash(hash: 0, text):x16})";
 
     /// <summary>Adds the text to an FNV-1a hash, followed by a newline that separates it from the next text.</summary>
-    private static ulong Hashed(ulong hash, string text)
+    private static ulong AppendToHash(ulong hash, string text)
     {
-        foreach (var letter in text) hash = unchecked((hash ^ letter) * FnvPrime);
+        foreach (var character in text) hash = unchecked((hash ^ character) * FnvPrime);
         return unchecked((hash ^ '\n') * FnvPrime);
     }
 
-    private ulong HashOf(bool isVital)
+    private ulong ComputeHash(bool isVital)
     {
         var hash = FnvOffsetBasis;
         foreach (var setting in _settings)
             if (setting.IsVital == isVital)
-                hash = Hashed(Hashed(hash, setting.Path), setting.Value);
+                hash = AppendToHash(AppendToHash(hash, setting.Path), setting.Value);
         return hash;
     }
 
-    private void Vital(string path, string value) => Add(isVital: true, path, value);
+    private void AddVital(string path, string value) => Add(isVital: true, path, value);
 
-    private void Lesser(string path, string value) => Add(isVital: false, path, value);
+    private void AddNonVital(string path, string value) => Add(isVital: false, path, value);
 
     private void Add(bool isVital, string path, string value) =>
-        _settings.Add(new Setting(isVital, Short(path), Short(value)));
+        _settings.Add(new Setting(isVital, Truncate(path), Truncate(value)));
 
     private void AddOptions()
     {
         var quorum = _configuration.Quorum;
         var timing = _configuration.Timing;
         var properties = _configuration.Properties;
-        Vital("name", _configuration.Name);
-        foreach (var (role, name) in _configuration.Components) Vital($"components.{role}", name);
-        Vital("quorum.two-node", Text(quorum.TwoNode));
-        Vital("quorum.wait-for-all", Text(quorum.WaitForAll));
-        if (_configuration.Networks.Count > 0) Lesser("networks", string.Join(' ', _configuration.Networks));
-        Lesser("timing.token", Text(timing.Token));
-        Lesser("timing.consensus", Text(timing.Consensus));
-        Lesser("timing.join", Text(timing.Join));
-        if (timing.FastDetection is { } isFast) Lesser("timing.fast-detection", Text(isFast));
-        Vital("properties.fencing-enabled", Text(properties.FencingEnabled));
-        Vital("properties.no-quorum-policy", properties.NoQuorumPolicy.ToString().ToLowerInvariant());
-        Lesser("properties.fencing-timeout", Text(properties.FencingTimeout));
-        Lesser("properties.startup-fencing", Text(properties.StartupFencing));
-        Lesser("properties.dc-deadtime", Text(properties.DcDeadtime));
-        Lesser("properties.resource-stickiness", Text(properties.Stickiness));
+        AddVital("name", _configuration.Name);
+        foreach (var (role, name) in _configuration.Components) AddVital($"components.{role}", name);
+        AddVital("quorum.two-node", Format(quorum.TwoNode));
+        AddVital("quorum.wait-for-all", Format(quorum.WaitForAll));
+        if (_configuration.Networks.Count > 0) AddNonVital("networks", string.Join(' ', _configuration.Networks));
+        AddNonVital("timing.token", Format(timing.Token));
+        AddNonVital("timing.consensus", Format(timing.Consensus));
+        AddNonVital("timing.join", Format(timing.Join));
+        if (timing.FastDetection is { } isFast) AddNonVital("timing.fast-detection", Format(isFast));
+        AddVital("properties.fencing-enabled", Format(properties.FencingEnabled));
+        AddVital("properties.no-quorum-policy", properties.NoQuorumPolicy.ToString().ToLowerInvariant());
+        AddNonVital("properties.fencing-timeout", Format(properties.FencingTimeout));
+        AddNonVital("properties.startup-fencing", Format(properties.StartupFencing));
+        AddNonVital("properties.dc-deadtime", Format(properties.DcDeadtime));
+        AddNonVital("properties.resource-stickiness", Format(properties.Stickiness));
         if (properties.PlacementStrategy != PlacementStrategy.Default)
-            Vital("properties.placement-strategy", properties.PlacementStrategy.ToString().ToLowerInvariant());
+            AddVital("properties.placement-strategy", properties.PlacementStrategy.ToString().ToLowerInvariant());
         if (properties.NodeHealthStrategy != NodeHealthStrategy.None)
-            Vital("properties.node-health-strategy", properties.NodeHealthStrategy.ToString().ToLowerInvariant());
-        foreach (var (name, score) in properties.HealthScores.Given) Vital($"properties.{name}", Text(score));
-        if (!properties.StartFailureIsFatal) Lesser("properties.start-failure-is-fatal", Text(false));
-        if (properties.IsMaintenanceSet) Vital("properties.maintenance-mode", Text(true));
-        if (properties.IsFencingDisarmed) Vital("properties.fencing-disarmed", Text(true));
-        if (properties.StopAllResources) Vital("properties.stop-all-resources", Text(true));
-        if (!properties.SymmetricCluster) Vital("properties.symmetric-cluster", Text(false));
-        if (properties.IsFounded) Lesser("properties.initial-cluster-state", "existing");
-        if (properties.ShutdownLock) Lesser("properties.shutdown-lock", Text(true));
+            AddVital("properties.node-health-strategy", properties.NodeHealthStrategy.ToString().ToLowerInvariant());
+        foreach (var (name, score) in properties.HealthScores.Given) AddVital($"properties.{name}", Format(score));
+        if (!properties.StartFailureIsFatal) AddNonVital("properties.start-failure-is-fatal", Format(false));
+        if (properties.IsMaintenanceSet) AddVital("properties.maintenance-mode", Format(true));
+        if (properties.IsFencingDisarmed) AddVital("properties.fencing-disarmed", Format(true));
+        if (properties.StopAllResources) AddVital("properties.stop-all-resources", Format(true));
+        if (!properties.SymmetricCluster) AddVital("properties.symmetric-cluster", Format(false));
+        if (properties.IsFounded) AddNonVital("properties.initial-cluster-state", "existing");
+        if (properties.ShutdownLock) AddNonVital("properties.shutdown-lock", Format(true));
         if (properties.ShutdownLockLimit > TimeSpan.Zero)
-            Lesser("properties.shutdown-lock-limit", Text(properties.ShutdownLockLimit));
+            AddNonVital("properties.shutdown-lock-limit", Format(properties.ShutdownLockLimit));
         if (properties.SickNodeHandover > TimeSpan.Zero)
-            Lesser("properties.sick-node-handover", Text(properties.SickNodeHandover));
-        if (!properties.ImpairedNodeWaits) Lesser("properties.impaired-node-waits", Text(false));
+            AddNonVital("properties.sick-node-handover", Format(properties.SickNodeHandover));
+        if (!properties.ImpairedNodeWaits) AddNonVital("properties.impaired-node-waits", Format(false));
         if (properties.PriorityFencingDelay > TimeSpan.Zero)
-            Lesser("properties.priority-fencing-delay", Text(properties.PriorityFencingDelay));
+            AddNonVital("properties.priority-fencing-delay", Format(properties.PriorityFencingDelay));
         if (properties.FenceLoopWindow != ClusterProperties.Default.FenceLoopWindow)
-            Lesser("properties.fence-loop-window", Text(properties.FenceLoopWindow));
-        if (properties.Routers.Count > 0) Lesser("properties.routers", string.Join(' ', properties.Routers));
+            AddNonVital("properties.fence-loop-window", Format(properties.FenceLoopWindow));
+        if (properties.Routers.Count > 0) AddNonVital("properties.routers", string.Join(' ', properties.Routers));
         foreach (var (name, value) in properties.AgentEnvironment)
-            Lesser($"properties.agent-environment.{name}", value);
-        if (properties.BatchLimit > 0) Lesser("properties.batch-limit", Text(properties.BatchLimit));
-        if (properties.MigrationLimit > 0) Lesser("properties.migration-limit", Text(properties.MigrationLimit));
+            AddNonVital($"properties.agent-environment.{name}", value);
+        if (properties.BatchLimit > 0) AddNonVital("properties.batch-limit", Format(properties.BatchLimit));
+        if (properties.MigrationLimit > 0) AddNonVital("properties.migration-limit", Format(properties.MigrationLimit));
         if (properties.ClientSessions != ClusterProperties.Default.ClientSessions)
-            Lesser("properties.client-sessions", Text(properties.ClientSessions));
+            AddNonVital("properties.client-sessions", Format(properties.ClientSessions));
         if (properties.NodeActionLimit != ClusterProperties.Default.NodeActionLimit)
-            Lesser("properties.node-action-limit", Text(properties.NodeActionLimit));
+            AddNonVital("properties.node-action-limit", Format(properties.NodeActionLimit));
     }
 
     private void AddQuorumRules(QuorumOptions quorum)
     {
         if (quorum.AutoTieBreaker is { } order)
         {
-            Vital("quorum.auto-tie-breaker", Text(true));
-            Vital("quorum.auto-tie-breaker-node", string.Join(' ', order.Nodes));
+            AddVital("quorum.auto-tie-breaker", Format(true));
+            AddVital("quorum.auto-tie-breaker-node", string.Join(' ', order.Nodes));
         }
 
         if (quorum.LastManStanding is { Window: var window })
         {
-            Vital("quorum.last-man-standing", Text(true));
-            Lesser("quorum.last-man-standing-window", Text(window));
+            AddVital("quorum.last-man-standing", Format(true));
+            AddNonVital("quorum.last-man-standing-window", Format(window));
         }
 
         if (quorum.Device is { } device)
         {
-            Vital("quorum.device.algorithm", device.Algorithm.ToString().ToLowerInvariant());
-            Lesser("quorum.device.host", device.Arbiter.Host);
-            Lesser("quorum.device.port", Text(device.Arbiter.Port));
-            Lesser("quorum.device.fingerprint", device.Arbiter.Fingerprint);
+            AddVital("quorum.device.algorithm", device.Algorithm.ToString().ToLowerInvariant());
+            AddNonVital("quorum.device.host", device.Arbiter.Host);
+            AddNonVital("quorum.device.port", Format(device.Arbiter.Port));
+            AddNonVital("quorum.device.fingerprint", device.Arbiter.Fingerprint);
             AddWitness("quorum.device", device);
         }
 
         if (quorum.Disk is not { } disk) return;
-        Vital("quorum.disk.device", string.Join(' ', disk.Devices));
+        AddVital("quorum.disk.device", string.Join(' ', disk.Devices));
         AddWitness("quorum.disk", disk);
     }
 
     private void AddWitness(string path, WitnessOptions witness)
     {
         var heuristics = witness.Heuristics;
-        Lesser($"{path}.tie-breaker", witness.TieBreaker);
-        Lesser($"{path}.timeout", Text(witness.Timeout));
+        AddNonVital($"{path}.tie-breaker", witness.TieBreaker);
+        AddNonVital($"{path}.timeout", Format(witness.Timeout));
         if (heuristics == new HeuristicsOptions()) return;
-        Lesser($"{path}.heuristics.mode", heuristics.Mode.ToString().ToLowerInvariant());
-        Lesser($"{path}.heuristics.timeout", Text(heuristics.Timeout));
-        Lesser($"{path}.heuristics.interval", Text(heuristics.Interval));
-        foreach (var (name, line) in heuristics.Commands) Lesser($"{path}.heuristics.exec.{name}", line);
+        AddNonVital($"{path}.heuristics.mode", heuristics.Mode.ToString().ToLowerInvariant());
+        AddNonVital($"{path}.heuristics.timeout", Format(heuristics.Timeout));
+        AddNonVital($"{path}.heuristics.interval", Format(heuristics.Interval));
+        foreach (var (name, line) in heuristics.Commands) AddNonVital($"{path}.heuristics.exec.{name}", line);
     }
 
     private void AddNode(int index)
     {
         var node = _configuration.Nodes[index];
         var path = $"nodes.{node.Name}";
-        Vital($"{path}.number", Text(index));
-        Vital($"{path}.votes", Text(node.Votes));
-        if (node.IsRemote) Vital($"{path}.remote", Text(true));
-        if (node.Zone != "") Vital($"{path}.zone", node.Zone);
-        foreach (var (name, amount) in node.Utilization) Vital($"{path}.utilization.{name}", Text(amount));
-        foreach (var (name, value) in node.Attributes) Vital($"{path}.attributes.{name}", value);
+        AddVital($"{path}.number", Format(index));
+        AddVital($"{path}.votes", Format(node.Votes));
+        if (node.IsRemote) AddVital($"{path}.remote", Format(true));
+        if (node.Zone != "") AddVital($"{path}.zone", node.Zone);
+        foreach (var (name, amount) in node.Utilization) AddVital($"{path}.utilization.{name}", Format(amount));
+        foreach (var (name, value) in node.Attributes) AddVital($"{path}.attributes.{name}", value);
         if (node.Address == "") return;
-        Lesser($"{path}.address", string.Join(' ', node.Addresses));
-        Lesser($"{path}.port", Text(node.Port));
+        AddNonVital($"{path}.address", string.Join(' ', node.Addresses));
+        AddNonVital($"{path}.port", Format(node.Port));
     }
 
     private void AddDevice(FencingDevice device)
     {
         var path = $"fencing.{device.Id}";
-        Vital($"{path}.targets", Names(device.Targets));
-        if (device.CutsByFile != FencingScope.Power)
-            Vital($"{path}.cuts", device.Cuts.ToString().ToLowerInvariant());
-        if (device.Origin == ScopeOrigin.ExplicitPower) Lesser($"{path}.cuts", "power");
-        foreach (var id in device.Resources.Distinct()) Vital($"{path}.resources.{id}", Text(true));
-        Lesser($"{path}.agent", device.Agent);
-        Lesser($"{path}.timeout", Text(device.Timeout));
-        if (device.Reboots) Lesser($"{path}.action", "reboot");
-        foreach (var (name, value) in device.Parameters) Lesser($"{path}.params.{name}", value);
+        AddVital($"{path}.targets", FormatNodeNames(device.Targets));
+        if (device.ConfiguredScope != FencingScope.Power)
+            AddVital($"{path}.cuts", device.Cuts.ToString().ToLowerInvariant());
+        if (device.ScopeSource == ScopeOrigin.ExplicitPower) AddNonVital($"{path}.cuts", "power");
+        foreach (var id in device.Resources.Distinct()) AddVital($"{path}.resources.{id}", Format(true));
+        AddNonVital($"{path}.agent", device.Agent);
+        AddNonVital($"{path}.timeout", Format(device.Timeout));
+        if (device.Reboots) AddNonVital($"{path}.action", "reboot");
+        foreach (var (name, value) in device.Parameters) AddNonVital($"{path}.params.{name}", value);
         for (var i = 0; i < device.Delays.Count; i++)
             if (device.Delays[i] > TimeSpan.Zero)
-                Lesser($"{path}.delay.{_configuration.Nodes[i].Name}", Text(device.Delays[i]));
+                AddNonVital($"{path}.delay.{_configuration.Nodes[i].Name}", Format(device.Delays[i]));
         foreach (var (i, delay) in device.TargetDelays.Index().Where(each => each.Item > TimeSpan.Zero))
-            Lesser($"{path}.target-delay.{_configuration.Nodes[i].Name}", Text(delay));
-        if (device.DelayMax > TimeSpan.Zero) Lesser($"{path}.delay-max", Text(device.DelayMax));
+            AddNonVital($"{path}.target-delay.{_configuration.Nodes[i].Name}", Format(delay));
+        if (device.DelayMax > TimeSpan.Zero) AddNonVital($"{path}.delay-max", Format(device.DelayMax));
     }
 
     private void AddGroup(ResourceGroup group)
     {
         var path = $"resources.{group.Id}";
         if (group.Members.Count != 1 || group.Members[0].Id != group.Id)
-            Vital($"{path}.group", string.Join(' ', group.Members.Select(member => member.Id)));
+            AddVital($"{path}.group", string.Join(' ', group.Members.Select(member => member.Id)));
         Add(path, ResourceOptions.Group, group);
         for (var i = 0; i < group.Scores.Count; i++)
             if (group.Scores[i] != 0)
-                Vital($"{path}.prefer.{_configuration.Nodes[i].Name}", Text(group.Scores[i]));
+                AddVital($"{path}.prefer.{_configuration.Nodes[i].Name}", Format(group.Scores[i]));
         if (group.CloneOptions is { } clone)
         {
-            Vital($"{path}.clone.clone-max", Text(clone.Max));
-            if (clone.Min > 0) Vital($"{path}.clone.clone-min", Text(clone.Min));
-            Vital($"{path}.clone.promoted-max", Text(clone.PromotedMax));
+            AddVital($"{path}.clone.clone-max", Format(clone.Max));
+            if (clone.Min > 0) AddVital($"{path}.clone.clone-min", Format(clone.Min));
+            AddVital($"{path}.clone.promoted-max", Format(clone.PromotedMax));
             Add($"{path}.clone", ResourceOptions.Clone, clone);
         }
 
-        if (group.Instance is { Owner: var unique })
+        if (group.Instance is { Owner: var owner })
         {
-            Vital($"{path}.instance-of", $"{(unique.IsBundle ? "bundle" : "clone")} {unique.Id}");
-            Vital($"{path}.clone.clone-node-max", Text(unique.NodeMax));
-            Vital($"{path}.clone.ordered", Text(unique.IsOrdered));
-            if (group.IsPromotable) Vital($"{path}.clone.promoted-max", Text(unique.PromotedMax));
-            if (group.IsPromotable) Vital($"{path}.clone.promoted-node-max", Text(unique.PromotedNodeMax));
+            AddVital($"{path}.instance-of", $"{(owner.IsBundle ? "bundle" : "clone")} {owner.Id}");
+            AddVital($"{path}.clone.clone-node-max", Format(owner.NodeMax));
+            AddVital($"{path}.clone.ordered", Format(owner.IsOrdered));
+            if (group.IsPromotable) AddVital($"{path}.clone.promoted-max", Format(owner.PromotedMax));
+            if (group.IsPromotable) AddVital($"{path}.clone.promoted-node-max", Format(owner.PromotedNodeMax));
         }
 
         foreach (var resource in group.Members) AddResource(resource);
@@ -287,76 +287,76 @@ public sealed class SettingList
 
     private void AddConstraints()
     {
-        foreach (var each in _configuration.Tickets) Vital($"constraints.ticket.{each.Id}", each.LossPolicy);
-        foreach (var each in _configuration.Locations)
+        foreach (var constraint in _configuration.Tickets) AddVital($"constraints.ticket.{constraint.Id}", constraint.LossPolicy);
+        foreach (var constraint in _configuration.Locations)
         {
-            var path = $"constraints.location.{each.Id}";
-            Vital(path, each.Rules is [var rule] ? rule.ScoreAttribute ?? Text(rule.Score) : Text(each.Score));
-            if (each.Discovery != Resources.Scheduling.LocationConstraint.Always)
-                Vital($"{path}.resource-discovery", each.Discovery);
+            var path = $"constraints.location.{constraint.Id}";
+            AddVital(path, constraint.Rules is [var rule] ? rule.ScoreAttribute ?? Format(rule.Score) : Format(constraint.Score));
+            if (constraint.Discovery != Resources.Scheduling.LocationConstraint.Always)
+                AddVital($"{path}.resource-discovery", constraint.Discovery);
         }
 
-        foreach (var each in _configuration.Colocations)
+        foreach (var constraint in _configuration.Colocations)
         {
-            var path = $"constraints.colocation.{each.Id}";
-            Vital(path, Text(each.Score));
-            if (each.Influence is { } influence) Vital($"{path}.influence", Text(influence));
-            if (each.NodeAttribute is { } attribute) Vital($"{path}.node-attribute", attribute);
+            var path = $"constraints.colocation.{constraint.Id}";
+            AddVital(path, Format(constraint.Score));
+            if (constraint.Influence is { } influence) AddVital($"{path}.influence", Format(influence));
+            if (constraint.NodeAttribute is { } attribute) AddVital($"{path}.node-attribute", attribute);
         }
 
-        foreach (var each in _configuration.Orders)
+        foreach (var constraint in _configuration.Orders)
         {
-            Vital($"constraints.order.{each.Id}", $"{each.Kind} {Text(each.Symmetrical)}".ToLowerInvariant());
-            if (!each.RequireAll) Vital($"constraints.order.{each.Id}.require-all", Text(false));
+            AddVital($"constraints.order.{constraint.Id}", $"{constraint.Kind} {Format(constraint.Symmetrical)}".ToLowerInvariant());
+            if (!constraint.RequireAll) AddVital($"constraints.order.{constraint.Id}.require-all", Format(false));
         }
     }
 
     private void AddTicket(ArbitratedTicket ticket)
     {
         var path = $"tickets.{ticket.Id}";
-        Vital($"{path}.sites", string.Join(' ', ticket.Sites));
+        AddVital($"{path}.sites", string.Join(' ', ticket.Sites));
         foreach (var (index, (host, port, fingerprint)) in ticket.Arbiters.Index())
-            Vital($"{path}.arbiters.{Text(index + 1)}", $"{host} {Text(port)} {fingerprint}".TrimEnd());
-        Vital($"{path}.expire", Text(ticket.Expire));
-        Vital($"{path}.acquire-after", Text(ticket.AcquireAfter));
-        Lesser($"{path}.renewal-freq", Text(ticket.RenewalFreq));
+            AddVital($"{path}.arbiters.{Format(index + 1)}", $"{host} {Format(port)} {fingerprint}".TrimEnd());
+        AddVital($"{path}.expire", Format(ticket.Expire));
+        AddVital($"{path}.acquire-after", Format(ticket.AcquireAfter));
+        AddNonVital($"{path}.renewal-freq", Format(ticket.RenewalFreq));
     }
 
     private void AddAlert(Alert alert)
     {
         var path = $"alerts.{alert.Id}";
-        Lesser($"{path}.path", alert.Path);
-        Lesser($"{path}.select", string.Join(' ', alert.Kinds.Select(Alert.WordOf)));
-        if (alert.Attributes.Count > 0) Lesser($"{path}.select-attributes", string.Join(' ', alert.Attributes));
+        AddNonVital($"{path}.path", alert.Path);
+        AddNonVital($"{path}.select", string.Join(' ', alert.Kinds.Select(Alert.FormatKind)));
+        if (alert.Attributes.Count > 0) AddNonVital($"{path}.select-attributes", string.Join(' ', alert.Attributes));
         AddAlertOptions(path, alert.Options, AlertOptions.Default);
         foreach (var (index, (value, options)) in alert.Recipients.Index())
         {
-            Lesser($"{path}.recipients.{Text(index + 1)}", value);
-            AddAlertOptions($"{path}.recipients.{Text(index + 1)}", options, alert.Options);
+            AddNonVital($"{path}.recipients.{Format(index + 1)}", value);
+            AddAlertOptions($"{path}.recipients.{Format(index + 1)}", options, alert.Options);
         }
     }
 
     private void AddAlertOptions(string path, AlertOptions options, AlertOptions inherited)
     {
         var (isEnabled, timeout, format, parameters) = options;
-        if (!isEnabled) Lesser($"{path}.enabled", Text(false));
-        if (timeout != inherited.Timeout) Lesser($"{path}.timeout", Text(timeout));
-        if (format != inherited.TimestampFormat) Lesser($"{path}.timestamp-format", format);
-        foreach (var (name, value) in parameters) Lesser($"{path}.params.{name}", value);
+        if (!isEnabled) AddNonVital($"{path}.enabled", Format(false));
+        if (timeout != inherited.Timeout) AddNonVital($"{path}.timeout", Format(timeout));
+        if (format != inherited.TimestampFormat) AddNonVital($"{path}.timestamp-format", format);
+        foreach (var (name, value) in parameters) AddNonVital($"{path}.params.{name}", value);
     }
 
     private void AddResource(Resource resource)
     {
         var path = $"resources.{resource.Id}";
-        Vital($"{path}.agent", resource.Agent);
-        foreach (var (name, value) in resource.Parameters) Vital($"{path}.params.{name}", value);
+        AddVital($"{path}.agent", resource.Agent);
+        foreach (var (name, value) in resource.Parameters) AddVital($"{path}.params.{name}", value);
         Add(path, ResourceOptions.Operations, resource);
         Add(path, ResourceOptions.Meta, resource);
         Add(path, ResourceOptions.Member, resource);
         foreach (var (action, response) in resource.OnFail.Special)
-            Lesser($"{path}.on-fail.{action}", response.ToString().ToLowerInvariant());
-        foreach (var (name, amount) in resource.Utilization) Vital($"{path}.utilization.{name}", Text(amount));
-        foreach (var (name, limit) in resource.Process.Limits) Lesser($"{path}.process.limits.{name}", limit);
+            AddNonVital($"{path}.on-fail.{action}", response.ToString().ToLowerInvariant());
+        foreach (var (name, amount) in resource.Utilization) AddVital($"{path}.utilization.{name}", Format(amount));
+        foreach (var (name, limit) in resource.Process.Limits) AddNonVital($"{path}.process.limits.{name}", limit);
         Add($"{path}.process", ResourceOptions.Process, resource.Process);
         AddWatch($"{path}.watch", resource.Watch);
     }
@@ -364,10 +364,10 @@ public sealed class SettingList
     private void AddWatch(string path, WatchOptions watch)
     {
         foreach (var (index, (interval, timeout, depth, role)) in watch.Monitors.Index())
-            Lesser(
-                $"{path}.monitors.{Text(index + 1)}",
-                $"interval={Text(interval)} timeout={Text(timeout)} depth={Text(depth)} role={role}");
-        if (watch.Window > 1) Lesser($"{path}.failures", $"{Text(watch.Failures)} out of {Text(watch.Window)}");
+            AddNonVital(
+                $"{path}.monitors.{Format(index + 1)}",
+                $"interval={Format(interval)} timeout={Format(timeout)} depth={Format(depth)} role={role}");
+        if (watch.Window > 1) AddNonVital($"{path}.failures", $"{Format(watch.Failures)} out of {Format(watch.Window)}");
         Add(path, ResourceOptions.Watch, watch);
     }
 
@@ -375,10 +375,10 @@ public sealed class SettingList
     {
         foreach (var option in table.Options)
             if (option.IsListed(owner))
-                Add(option.Traits.HasFlag(OptionTraits.Vital), $"{path}.{option.Name}", option.TextOf(owner));
+                Add(option.Traits.HasFlag(OptionTraits.Vital), $"{path}.{option.Name}", option.FormatValue(owner));
     }
 
-    private string Names(NodeSet nodes)
+    private string FormatNodeNames(NodeSet nodes)
     {
         if (nodes == _configuration.AllNodes) return "all";
         return string.Join(' ', nodes.Select(_configuration.NameOf));

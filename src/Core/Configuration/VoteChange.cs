@@ -8,7 +8,7 @@ public static class VoteChange
 {
     // The parameters of the 64-bit FNV-1a hash.
     private const ulong FnvOffsetBasis = 14695981039346656037UL;
-    private const ulong Prime = 1099511628211UL;
+    private const ulong FnvPrime = 1099511628211UL;
 
     /// <summary>Marks a sum of old votes that no set of nodes has.</summary>
     private const int Impossible = int.MinValue;
@@ -25,8 +25,8 @@ public static class VoteChange
         var hash = FnvOffsetBasis;
         foreach (var node in configuration.MemberNodes)
         {
-            hash = unchecked((hash ^ node.Index) * Prime);
-            hash = unchecked((hash ^ (ulong)configuration.Nodes[node.Index].Votes) * Prime);
+            hash = unchecked((hash ^ node.Index) * FnvPrime);
+            hash = unchecked((hash ^ (ulong)configuration.Nodes[node.Index].Votes) * FnvPrime);
         }
         return Math.Max(hash, 1);
     }
@@ -37,27 +37,27 @@ public static class VoteChange
     /// </summary>
     public static bool CanSplit(ClusterConfiguration now, ClusterConfiguration next)
     {
-        var votes = Math.Max(now.Nodes.Count, next.Nodes.Count);
-        int Old(int index) => index < now.Nodes.Count ? now.Nodes[index].Votes : 0;
-        int New(int index) => index < next.Nodes.Count ? next.Nodes[index].Votes : 0;
-        var allOld = Enumerable.Range(0, votes).Sum(Old);
-        var allNew = Enumerable.Range(0, votes).Sum(New);
+        var nodeCount = Math.Max(now.Nodes.Count, next.Nodes.Count);
+        int OldVotesOf(int index) => index < now.Nodes.Count ? now.Nodes[index].Votes : 0;
+        int NewVotesOf(int index) => index < next.Nodes.Count ? next.Nodes[index].Votes : 0;
+        var totalOld = Enumerable.Range(0, nodeCount).Sum(OldVotesOf);
+        var totalNew = Enumerable.Range(0, nodeCount).Sum(NewVotesOf);
 
         // Knapsack: if the nodes still on the old configuration have n old votes, element n is the largest number of
         // new votes that the remaining nodes can have.
-        var most = new int[allOld + 1];
-        Array.Fill(most, Impossible);
-        most[0] = 0;
-        for (var i = 0; i < votes; i++)
+        var maxNewVotes = new int[totalOld + 1];
+        Array.Fill(maxNewVotes, Impossible);
+        maxNewVotes[0] = 0;
+        for (var i = 0; i < nodeCount; i++)
         {
-            for (var old = allOld; old >= 0; old--)
+            for (var oldVotes = totalOld; oldVotes >= 0; oldVotes--)
             {
-                var ifOnNewSide = most[old] == Impossible ? Impossible : most[old] + New(i);
-                var ifOnOldSide = old >= Old(i) && Old(i) > 0 ? most[old - Old(i)] : Impossible;
-                most[old] = Math.Max(ifOnNewSide, ifOnOldSide);
+                var ifOnNewSide = maxNewVotes[oldVotes] == Impossible ? Impossible : maxNewVotes[oldVotes] + NewVotesOf(i);
+                var ifOnOldSide = oldVotes >= OldVotesOf(i) && OldVotesOf(i) > 0 ? maxNewVotes[oldVotes - OldVotesOf(i)] : Impossible;
+                maxNewVotes[oldVotes] = Math.Max(ifOnNewSide, ifOnOldSide);
             }
         }
         // A split is possible if one side has a majority of the old votes, and the other a majority of the new ones.
-        return Enumerable.Range(0, allOld + 1).Any(old => old * 2 > allOld && most[old] * 2L > allNew);
+        return Enumerable.Range(0, totalOld + 1).Any(oldVotes => oldVotes * 2 > totalOld && maxNewVotes[oldVotes] * 2L > totalNew);
     }
 }

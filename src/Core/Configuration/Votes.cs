@@ -7,33 +7,33 @@ namespace Ocf.Configuration;
 /// </summary>
 internal readonly struct Votes
 {
-    private readonly int[] _of;
+    private readonly int[] _votesByNode;
 
     // The nodes that have exactly one vote. They are counted with one set operation instead of a loop.
-    private readonly NodeSet _withOne;
+    private readonly NodeSet _singleVoteNodes;
 
     public Votes(IReadOnlyList<NodeConfiguration> nodes)
     {
-        _of = new int[nodes.Count];
-        foreach (var node in NodeSet.FirstNodes(_of.Length))
+        _votesByNode = new int[nodes.Count];
+        foreach (var node in NodeSet.FirstNodes(_votesByNode.Length))
         {
-            _of[node.Index] = nodes[node.Index].Votes;
-            All += _of[node.Index];
-            if (_of[node.Index] == 1) _withOne += node;
+            _votesByNode[node.Index] = nodes[node.Index].Votes;
+            Total += _votesByNode[node.Index];
+            if (_votesByNode[node.Index] == 1) _singleVoteNodes += node;
         }
     }
 
     /// <summary>The sum of all votes.</summary>
-    public int All { get; }
+    public int Total { get; }
 
     /// <summary>Returns the sum of the votes of these nodes.</summary>
-    public int Of(NodeSet members)
+    public int SumOf(NodeSet members)
     {
-        var votes = (members & _withOne).Count;
-        foreach (var node in (members - _withOne) & NodeSet.FirstNodes(_of.Length)) votes += _of[node.Index];
+        var votes = (members & _singleVoteNodes).Count;
+        foreach (var node in (members - _singleVoteNodes) & NodeSet.FirstNodes(_votesByNode.Length)) votes += _votesByNode[node.Index];
         return votes;
     }
 
     /// <summary>Whether these nodes have more than half of all votes.</summary>
-    public bool IsMajority(NodeSet members) => 2 * Of(members) > All;
+    public bool IsMajority(NodeSet members) => 2 * SumOf(members) > Total;
 }

@@ -13,13 +13,13 @@ internal sealed record AutoTieBreakerOptions(IReadOnlyList<string> Nodes)
     public static AutoTieBreakerOptions Highest { get; } = new([WitnessOptions.Highest]);
 
     /// <summary>The tie-breaking node among the candidates; null if a list names none of them.</summary>
-    public NodeId? Among(NodeSet candidates, ClusterConfiguration cluster)
+    public NodeId? SelectNode(NodeSet candidates, ClusterConfiguration cluster)
     {
-        IEnumerable<NodeId> known = [.. candidates & cluster.MemberNodes];
+        IEnumerable<NodeId> configured = [.. candidates & cluster.MemberNodes];
         IEnumerable<NodeId> preferred;
-        if (this == Lowest) preferred = known;
-        else if (this == Highest) preferred = known.Reverse();
-        else preferred = Nodes.SelectMany(name => known.Where(node => cluster.NameOf(node) == name));
+        if (this == Lowest) preferred = configured;
+        else if (this == Highest) preferred = configured.Reverse();
+        else preferred = Nodes.SelectMany(name => configured.Where(node => cluster.NameOf(node) == name));
         return preferred.Cast<NodeId?>().FirstOrDefault();
     }
 

@@ -10,18 +10,18 @@ namespace Ocf.Configuration;
 /// </summary>
 internal sealed class ZoneQuorum
 {
-    private static readonly ConditionalWeakTable<ClusterConfiguration, ZoneQuorum> Made = [];
+    private static readonly ConditionalWeakTable<ClusterConfiguration, ZoneQuorum> Cache = [];
 
-    private readonly SortedDictionary<string, NodeSet> _nodes = new(StringComparer.Ordinal);
-    private readonly IReadOnlyList<NodeSet> _tree;
+    private readonly SortedDictionary<string, NodeSet> _nodesByZone = new(StringComparer.Ordinal);
+    private readonly IReadOnlyList<NodeSet> _zones;
     private readonly Func<NodeSet, int> _votesOf;
 
     private ZoneQuorum(ClusterConfiguration cluster)
     {
-        _tree = ZoneTree.Of(cluster.Nodes);
-        _votesOf = new Votes(cluster.Nodes).Of;
-        _nodes[""] = cluster.AllNodes;
-        foreach (var path in ZoneTree.PathsOf(cluster.Nodes)) _nodes[path] = ZoneTree.NodesIn(path, cluster.Nodes);
+        _zones = ZoneTree.GetZoneNodeSets(cluster.Nodes);
+        _votesOf = new Votes(cluster.Nodes).SumOf;
+        _nodesByZone[""] = cluster.AllNodes;
+        foreach (var path in ZoneTree.GetZonePaths(cluster.Nodes)) _nodesByZone[path] = ZoneTree.NodesIn(path, cluster.Nodes);
         ScopedGroups = [.. cluster.Groups.Where(group => group.IsScoped)];
     }
 
@@ -29,11 +29,11 @@ internal sealed class ZoneQuorum
     public ResourceGroup[] ScopedGroups { get; }
 
     /// <summary>Returns the instance for a configuration, which is created on first use and then cached.</summary>
-    public static ZoneQuorum Of(ClusterConfiguration cluster) =>
-        Made.GetValue(cluster, static each => new ZoneQuorum(each));
+    public static ZoneQuorum GetOrCreate(ClusterConfiguration cluster) =>
+        Cache.GetValue(cluster, static configuration => new ZoneQuorum(configuration));
 
     /// <summary>Returns the nodes in a zone. The empty name means the whole cluster.</summary>
-    public NodeSet NodesIn(string zone) => _nodes.GetValueOrDefault(zone);
+    public NodeSet NodesIn(string zone) => _nodesByZone.GetValueOrDefault(zone);
 
     /// <summary>
     /// Whether the members have quorum in a zone. They must win the zone (a weight of 1), or tie it (a weight of 0) and
@@ -42,10 +42,10 @@ internal sealed class ZoneQuorum
     public bool IsQuorate(string zone, NodeSet members, bool hasClusterQuorum)
     {
         if (zone == "") return hasClusterQuorum;
-        return ZoneTree.Weigh(_tree, NodesIn(zone), members, _votesOf) >= (hasClusterQuorum ? 0 : 1);
+        return ZoneTree.Weigh(_zones, NodesIn(zone), members, _votesOf) >= (hasClusterQuorum ? 0 : 1);
     }
 
     /// <summary>Whether the group's quorum scope lets it run on that member of the partition.</summary>
-    public bool Admits(ResourceGroup group, NodeId node, NodeSet members, bool hasClusterQuorum) =>
+    public bool AllowsGroupOn(ResourceGroup group, NodeId node, NodeSet members, bool hasClusterQuorum) =>
         NodesIn(group.QuorumScope).Contains(node) && IsQuorate(group.QuorumScope, members, hasClusterQuorum);
 }

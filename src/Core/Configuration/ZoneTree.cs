@@ -19,7 +19,7 @@ internal static class ZoneTree
     public const char Separator = '/';
 
     /// <summary>The paths of all zones, each before those inside it.</summary>
-    public static IReadOnlyList<string> PathsOf(IReadOnlyList<NodeConfiguration> nodes)
+    public static IReadOnlyList<string> GetZonePaths(IReadOnlyList<NodeConfiguration> nodes)
     {
         var paths = new SortedSet<string>(StringComparer.Ordinal);
         foreach (var node in nodes)
@@ -40,29 +40,29 @@ internal static class ZoneTree
     /// <summary>
     /// Returns the node set of each zone, the largest first. Names play no part, so renaming a zone changes no quorum.
     /// </summary>
-    public static IReadOnlyList<NodeSet> Of(IReadOnlyList<NodeConfiguration> nodes) =>
+    public static IReadOnlyList<NodeSet> GetZoneNodeSets(IReadOnlyList<NodeConfiguration> nodes) =>
     [
-        .. PathsOf(nodes).Select(path => NodesIn(path, nodes)).Distinct()
+        .. GetZonePaths(nodes).Select(path => NodesIn(path, nodes)).Distinct()
             .OrderByDescending(zone => zone.Count).ThenBy(zone => zone.Bits),
     ];
 
     /// <summary>Returns 1 if the members win the scope, -1 if they lose it, and 0 for a tie.</summary>
-    /// <param name="zones">From <see cref="Of"/>. Without any, this is a plain majority.</param>
+    /// <param name="zones">From <see cref="GetZoneNodeSets"/>. Without any, this is a plain majority.</param>
     /// <param name="scope">The nodes of one zone, or all voters.</param>
     public static int Weigh(IReadOnlyList<NodeSet> zones, NodeSet scope, NodeSet members, Func<NodeSet, int> votesOf)
     {
-        var sum = 0;
-        var rest = scope;
+        var zoneBalance = 0;
+        var remaining = scope;
         for (var i = 0; i < zones.Count; i++)
         {
             var child = zones[i] & scope;
             // The zones come largest first, so the ones that are not skipped are the direct children of the scope.
-            if (child == scope || child.IsEmpty || !rest.Contains(child)) continue;
-            sum += Weigh(zones, child, members, votesOf);
-            rest -= child;
+            if (child == scope || child.IsEmpty || !remaining.Contains(child)) continue;
+            zoneBalance += Weigh(zones, child, members, votesOf);
+            remaining -= child;
         }
 
         // The nodes that are in no child zone count with their own votes: for if they are members, else against.
-        return Math.Sign(sum + votesOf(rest & members) - votesOf(rest - members));
+        return Math.Sign(zoneBalance + votesOf(remaining & members) - votesOf(remaining - members));
     }
 }

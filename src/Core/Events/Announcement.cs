@@ -13,7 +13,7 @@ public abstract record TopicNews : Event
     internal abstract string TopicName { get; }
 
     /// <summary>Returns the line to publish, or null if there is none. Called only while the topic is open.</summary>
-    internal abstract Announcement? Announce(ComponentContext node);
+    internal abstract Announcement? ToAnnouncement(ComponentContext node);
 }
 
 /// <summary>
@@ -26,15 +26,15 @@ public sealed record NodeNewsWanted(bool IsWanted) : Event;
 internal sealed record Announcement(string Topic, string Subject, string Text)
 {
     /// <summary>Creates a line that begins with the name of this node.</summary>
-    public static Announcement By(ComponentContext node, string topic, string subject, string fields) =>
+    public static Announcement CreateFromNode(ComponentContext node, string topic, string subject, string fields) =>
         new(topic, subject, $"node={node.Configuration.NameOf(node.Self)} {fields}");
 
     /// <summary>
     /// Creates a line for <see cref="Topics.Nodes"/> about the state of one part of this node, such as its daemon or a
     /// resource.
     /// </summary>
-    public static Announcement OfPart(ComponentContext node, string part, string name, string state) =>
-        By(node, Topics.Nodes, part, $"part={part} name={StateTopic.Quote(name)} state={state.ToLowerInvariant()}");
+    public static Announcement CreateForPart(ComponentContext node, string part, string name, string state) =>
+        CreateFromNode(node, Topics.Nodes, part, $"part={part} name={StateTopic.Quote(name)} state={state.ToLowerInvariant()}");
 
     /// <summary>
     /// Returns the line up to its last equals sign. The last field of a line holds a state and the earlier fields say
@@ -50,6 +50,6 @@ internal sealed record Announcement(string Topic, string Subject, string Text)
     {
         // A topic that follows a key prefix gets its events from changes of the replicated state, never from here.
         Invariant.That(ClusterTopic.Find(Topic) is { Follows: null });
-        return new EventHeader(Subject, Publisher: "", Priority: 0, date).Publishing(Topic, Text);
+        return new EventHeader(Subject, Publisher: "", Priority: 0, date).ToPublishCommand(Topic, Text);
     }
 }

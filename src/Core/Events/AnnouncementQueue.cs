@@ -14,7 +14,7 @@ internal sealed class AnnouncementQueue
     /// The most lines that are submitted and not yet applied. This is half the number of commands that a node sends to
     /// the leader at once. A leaving node does not wait for the queued lines.
     /// </summary>
-    private const int MaxUnderWay = 128;
+    private const int MaxInFlight = 128;
 
     /// <summary>
     /// Beyond this limit the oldest lines are dropped, because newer ones describe the current state.
@@ -22,21 +22,21 @@ internal sealed class AnnouncementQueue
     private const int MaxWaiting = 10_000;
 
     private readonly Queue<StateCommand> _waiting = new();
-    private int _underWay;
+    private int _inFlight;
 
-    public void Add(StateCommand line, Effects effects)
+    public void Add(StateCommand command, Effects effects)
     {
-        Invariant.That(_waiting.Count == 0 || _underWay == MaxUnderWay);
+        Invariant.That(_waiting.Count == 0 || _inFlight == MaxInFlight);
         if (_waiting.Count == MaxWaiting) _waiting.Dequeue();
-        _waiting.Enqueue(line);
+        _waiting.Enqueue(command);
         SubmitWaiting(effects);
     }
 
     /// <summary>Called when the command of a submitted line has completed, which makes room for the next.</summary>
-    public void OnDone(Effects effects)
+    public void OnCommandDone(Effects effects)
     {
-        Invariant.That(_underWay > 0);
-        _underWay--;
+        Invariant.That(_inFlight > 0);
+        _inFlight--;
         SubmitWaiting(effects);
     }
 
@@ -47,10 +47,10 @@ internal sealed class AnnouncementQueue
 
     private void SubmitWaiting(Effects effects)
     {
-        while (_underWay < MaxUnderWay && _waiting.TryDequeue(out var line))
+        while (_inFlight < MaxInFlight && _waiting.TryDequeue(out var command))
         {
-            effects.Raise(new ComponentCommand(line, this));
-            _underWay++;
+            effects.Raise(new ComponentCommand(command, this));
+            _inFlight++;
         }
         Invariant.That(_waiting.Count <= MaxWaiting);
     }

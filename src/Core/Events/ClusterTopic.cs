@@ -13,13 +13,13 @@ public sealed record ClusterTopic(
     string Name, string When, string Schema, bool IsSecret = false, string? Follows = null)
 {
     // The schema of the topics that report each set or removed entry under a key prefix.
-    private const string Entries =
+    private const string EntryChangeSchema =
         """change=(?<change>set|removed) key="(?<key>[^"]*)"( value="(?<value>[^"]*)")?""";
 
     /// <summary>
     /// All topics of the cluster. This is an array for speed, because each applied command searches it several times.
     /// </summary>
-    internal static readonly ClusterTopic[] Known =
+    internal static readonly ClusterTopic[] BuiltInTopics =
     [
         new(
             Topics.Membership, "each view with quorum",
@@ -53,19 +53,19 @@ public sealed record ClusterTopic(
             + @"at=(?<at>\d+) node=(?<node>\S+) user=""(?<user>[^""]*)"" command=""(?<command>[^""]*)"" "
             + @"outcome=""(?<outcome>[^""]*)""",
             IsSecret: true),
-        new("cluster/attributes", "attributes and tickets", Entries, IsSecret: true, AttributeName.Prefix),
-        new("cluster/decisions", "decisions of operators", Entries, IsSecret: true, ClusterEntry.Decisions),
-        new("cluster/transactions", "transactions", Entries, IsSecret: true, TransactionEntries.Prefix),
-        new("cluster/elections", "leaders and candidates", Entries, Follows: "elections/"),
-        new("cluster/votes", "voters, phases and state values", Entries, Follows: GroupVoting.Prefix),
-        new("cluster/barriers", "parties and generations", Entries, Follows: GroupBarriers.Prefix),
-        new("cluster/queues", "workers and lengths", Entries, Follows: WorkQueue.Prefix),
+        new("cluster/attributes", "attributes and tickets", EntryChangeSchema, IsSecret: true, AttributeName.Prefix),
+        new("cluster/decisions", "decisions of operators", EntryChangeSchema, IsSecret: true, ClusterEntry.Decisions),
+        new("cluster/transactions", "transactions", EntryChangeSchema, IsSecret: true, TransactionEntries.Prefix),
+        new("cluster/elections", "leaders and candidates", EntryChangeSchema, Follows: "elections/"),
+        new("cluster/votes", "voters, phases and state values", EntryChangeSchema, Follows: GroupVoting.Prefix),
+        new("cluster/barriers", "parties and generations", EntryChangeSchema, Follows: GroupBarriers.KeyPrefix),
+        new("cluster/queues", "workers and lengths", EntryChangeSchema, Follows: WorkQueue.Prefix),
     ];
 
-    public static IReadOnlyList<ClusterTopic> All { get; } = [.. Known];
+    public static IReadOnlyList<ClusterTopic> All { get; } = [.. BuiltInTopics];
 
     /// <summary>The key under which the replicated state keeps the topic.</summary>
-    internal string Key { get; } = IsSecret ? Name : Topics.Prefix + Name;
+    internal string Key { get; } = IsSecret ? Name : Topics.KeyPrefix + Name;
 
     /// <summary>
     /// The space reserved for the topic: 1 MiB for fencing, and 256 KiB for any other. Each has its own reserve, so
@@ -77,7 +77,7 @@ public sealed record ClusterTopic(
     internal static ClusterTopic? Find(ReadOnlySpan<char> name)
     {
         if (!name.StartsWith(ClusterEntry.Prefix)) return null;
-        foreach (var topic in Known)
+        foreach (var topic in BuiltInTopics)
             if (name.SequenceEqual(topic.Name))
                 return topic;
         return null;

@@ -21,26 +21,26 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
     private const int MaxViews = 64;
 
     /// <summary>The maximum number of commands in flight, which leaves room for the commands of clients.</summary>
-    private const int Window = 64;
+    private const int MaxInFlight = 64;
 
     // The recent views and the group sizes that this node saw while their topics were open. The coordinator, as the
     // oldest member, has seen the most.
-    private readonly List<(ViewId Id, Announcement News)> _views = [];
-    private readonly GroupSizes _sizes = new();
+    private readonly List<(ViewId Id, Announcement News)> _recentViews = [];
+    private readonly GroupSizes _groupSizes = new();
 
     // The last published liveness line of each node, and the last published view. They are kept here because the
     // topics may have dropped those events.
-    private readonly SortedDictionary<string, string> _judgements = new(StringComparer.Ordinal);
-    private ViewId _published = ViewId.None;
+    private readonly SortedDictionary<string, string> _publishedLiveness = new(StringComparer.Ordinal);
+    private ViewId _lastPublishedView = ViewId.None;
 
     // The events that wait to be submitted, and the limit of that queue, which is set at each comparison.
-    private readonly Queue<Announcement> _due = new();
-    private int _mostDue;
+    private readonly Queue<Announcement> _pending = new();
+    private int _maxPending;
     private Phase _phase;
-    private int _underWay;
+    private int _inFlight;
 
     // Whether the topic of the members' incarnations (Topics.Lives) was open at the last step.
-    private bool _numbersIncarnations;
+    private bool _isIncarnationTopicOpen;
 
     private enum Phase
     {
@@ -54,7 +54,7 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         Publishing,
     }
 
-    public static bool IsWanted(TopicReaders topics) =>
+    public static bool IsAnyTopicOpen(TopicReaders topics) =>
         topics.IsOpen(Topics.Membership) || topics.IsOpen(Topics.Liveness) || topics.IsOpen(Topics.Groups)
         || topics.IsOpen(Topics.Lives);
 
@@ -62,7 +62,7 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
     public void Invalidate()
     {
         _phase = Phase.Unsure;
-        _due.Clear();
+        _pending.Clear();
     }
 
     /// <summary>
@@ -72,32 +72,32 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
     public void Add(Announcement announcement)
     {
         Invariant.That(announcement.Topic is Topics.Liveness or Topics.Groups);
-        if (announcement.Topic == Topics.Groups) _sizes.OnChanged(announcement);
-        if (_phase == Phase.Publishing) _due.Enqueue(announcement);
+        if (announcement.Topic == Topics.Groups) _groupSizes.OnSizeChanged(announcement);
+        if (_phase == Phase.Publishing) _pending.Enqueue(announcement);
         // Drop an overlong queue. The next comparison finds the latest event for each node and group again.
-        if (_due.Count > _mostDue) Invalidate();
-        Invariant.That(_due.Count <= _mostDue);
+        if (_pending.Count > _maxPending) Invalidate();
+        Invariant.That(_pending.Count <= _maxPending);
     }
 
     /// <summary>Records a published event. Every member does this, because it may be the next coordinator.</summary>
-    public void OnWritten(StateEntry entry)
+    public void OnEntryWritten(StateEntry entry)
     {
-        if (IsEventOf(Topics.Groups, entry)) _sizes.OnPublished(entry.Value);
-        else if (IsEventOf(Topics.Membership, entry)) _published = ViewOf(entry.Value);
-        else if (IsEventOf(Topics.Liveness, entry)) _judgements[Announcement.KeyOf(entry.Value)] = entry.Value;
+        if (IsEventOf(Topics.Groups, entry)) _groupSizes.OnPublished(entry.Value);
+        else if (IsEventOf(Topics.Membership, entry)) _lastPublishedView = ParseViewId(entry.Value);
+        else if (IsEventOf(Topics.Liveness, entry)) _publishedLiveness[Announcement.KeyOf(entry.Value)] = entry.Value;
         // The names of removed nodes must not pile up.
-        if (_judgements.Count > node.Configuration.AllNodes.Count + Topics.MaxEvents) _judgements.Clear();
+        if (_publishedLiveness.Count > node.Configuration.AllNodes.Count + Topics.MaxEvents) _publishedLiveness.Clear();
     }
 
     /// <summary>Handles the completion of a submitted command. After the barrier, it starts the comparison.</summary>
     /// <param name="view">The current view; null without quorum.</param>
-    public void OnDone(StateOutcome outcome, View? view)
+    public void OnCommandDone(StateOutcome outcome, View? view)
     {
-        Invariant.That(_underWay > 0 && (_phase != Phase.Asking || _underWay == 1));
-        _underWay--;
+        Invariant.That(_inFlight > 0 && (_phase != Phase.Asking || _inFlight == 1));
+        _inFlight--;
         // An unknown outcome means that this node has fetched a snapshot, and its copy of the topics is updated later.
         if (outcome == StateOutcome.Unknown) Invalidate();
-        else if (_phase == Phase.Asking) Compare(view);
+        else if (_phase == Phase.Asking) QueueMissingEvents(view);
     }
 
     /// <summary>
@@ -108,78 +108,78 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
     /// <param name="date">In seconds since 1970.</param>
     public void Advance(View? view, long date, Effects effects)
     {
-        Invariant.That(_phase == Phase.Publishing || _due.Count == 0);
+        Invariant.That(_phase == Phase.Publishing || _pending.Count == 0);
         Invariant.That(_phase == Phase.Unsure || view?.Coordinator == node.Self);
-        if (!topics.IsOpen(Topics.Groups)) _sizes.Clear();
-        if (!topics.IsOpen(Topics.Liveness)) _judgements.Clear();
+        if (!topics.IsOpen(Topics.Groups)) _groupSizes.Clear();
+        if (!topics.IsOpen(Topics.Liveness)) _publishedLiveness.Clear();
         if (!topics.IsOpen(Topics.Membership))
         {
-            _views.Clear();
-            _published = ViewId.None;
+            _recentViews.Clear();
+            _lastPublishedView = ViewId.None;
         }
-        else if (view is not null && (_views is not [.., var last] || last.Id != view.Id))
+        else if (view is not null && (_recentViews is not [.., var last] || last.Id != view.Id))
         {
-            Remember(view);
+            RecordView(view);
         }
 
         // If the topic of the members' incarnations was just opened, it lacks the present members.
-        if (!_numbersIncarnations && topics.IsOpen(Topics.Lives)) Invalidate();
-        _numbersIncarnations = topics.IsOpen(Topics.Lives);
+        if (!_isIncarnationTopicOpen && topics.IsOpen(Topics.Lives)) Invalidate();
+        _isIncarnationTopicOpen = topics.IsOpen(Topics.Lives);
         if (view is null || view.Coordinator != node.Self) return;
-        if (_phase == Phase.Unsure && _underWay == 0 && IsWanted(topics))
+        if (_phase == Phase.Unsure && _inFlight == 0 && IsAnyTopicOpen(topics))
         {
             _phase = Phase.Asking;
             Submit(StateCommand.Nothing, view, effects);
         }
 
-        while (_underWay < Window && _due.TryDequeue(out var announcement))
+        while (_inFlight < MaxInFlight && _pending.TryDequeue(out var announcement))
             Submit(announcement.ToCommand(date), view, effects);
     }
 
     private static bool IsEventOf(string topic, StateEntry entry) =>
-        entry.Key.Contains(StateTopic.Separator) && Topics.TopicOf(entry.Key).SequenceEqual(Topics.KeyOf(topic));
+        entry.Key.Contains(StateTopic.Separator) && Topics.TopicKeyOf(entry.Key).SequenceEqual(Topics.KeyOf(topic));
 
     /// <summary>Parses a line that begins with "view=EPOCH.FOUNDER". Returns no view for any other line.</summary>
-    private static ViewId ViewOf(string line)
+    private static ViewId ParseViewId(string line)
     {
-        if (line.Split('=', '.', ' ') is not ["view", var first, var second, ..]) return ViewId.None;
-        if (!ulong.TryParse(first, CultureInfo.InvariantCulture, out var epoch)) return ViewId.None;
-        if (!byte.TryParse(second, CultureInfo.InvariantCulture, out var founder)) return ViewId.None;
+        if (line.Split('=', '.', ' ') is not ["view", var epochText, var founderText, ..]) return ViewId.None;
+        if (!ulong.TryParse(epochText, CultureInfo.InvariantCulture, out var epoch)) return ViewId.None;
+        if (!byte.TryParse(founderText, CultureInfo.InvariantCulture, out var founder)) return ViewId.None;
         return new ViewId(epoch, new NodeId(founder));
     }
 
-    private void Remember(View view)
+    private void RecordView(View view)
     {
-        Invariant.That(_views is not [.., var last] || last.Id.CompareTo(view.Id) < 0);
+        Invariant.That(_recentViews is not [.., var last] || last.Id.CompareTo(view.Id) < 0);
         var members = string.Join(',', view.Members.Select(member => node.Configuration.NameOf(member.Node)));
         var remotes = "";
         foreach (var remote in view.Remotes)
             remotes += (remotes == "" ? " remotes=" : ",") + node.Configuration.NameOf(remote);
-        _views.Add((view.Id, new(Topics.Membership, "view", $"view={view.Id} members={members}{remotes}")));
-        if (_views.Count > MaxViews) _views.RemoveAt(0);
+        _recentViews.Add((view.Id, new(Topics.Membership, "view", $"view={view.Id} members={members}{remotes}")));
+        if (_recentViews.Count > MaxViews) _recentViews.RemoveAt(0);
         Invalidate();
     }
 
     /// <summary>Compares the topics with what this node knows, and queues every event that they lack.</summary>
-    private void Compare(View? view)
+    private void QueueMissingEvents(View? view)
     {
-        Invariant.That(_due.Count == 0 && _underWay == 0 && view is not null);
+        Invariant.That(_pending.Count == 0 && _inFlight == 0 && view is not null);
         _phase = Phase.Publishing;
-        if (_numbersIncarnations) CompareIncarnations(view);
-        var published = ViewOf(topics.LastTextOf(Topics.Membership) ?? "");
-        foreach (var (id, announcement) in _views)
-            if (id.CompareTo(published) > 0 && id.CompareTo(_published) > 0)
-                _due.Enqueue(announcement);
-        foreach (var announcement in _sizes.Unpublished(LastLinesOf(Topics.Groups))) _due.Enqueue(announcement);
-        if (topics.IsOpen(Topics.Liveness)) CompareNodes(LastLinesOf(Topics.Liveness));
-        _mostDue = _due.Count + 2 * Topics.MaxEvents;
+        if (_isIncarnationTopicOpen) QueueChangedIncarnations(view);
+        var lastViewInTopic = ParseViewId(topics.LastTextOf(Topics.Membership) ?? "");
+        foreach (var (id, announcement) in _recentViews)
+            if (id.CompareTo(lastViewInTopic) > 0 && id.CompareTo(_lastPublishedView) > 0)
+                _pending.Enqueue(announcement);
+        foreach (var announcement in _groupSizes.GetUnpublished(GetLastLinesByKey(Topics.Groups))) _pending.Enqueue(announcement);
+        if (topics.IsOpen(Topics.Liveness)) QueueChangedLiveness(GetLastLinesByKey(Topics.Liveness));
+        _maxPending = _pending.Count + 2 * Topics.MaxEvents;
     }
 
     /// <summary>
     /// Queues the members' incarnations if they differ from the last published ones. Earlier views are not published
     /// retroactively: each half of a pair has quorum, and only the log shows which of them could act.
     /// </summary>
-    private void CompareIncarnations(View view)
+    private void QueueChangedIncarnations(View view)
     {
         Invariant.That(view.Coordinator == node.Self);
         // Sort by number, not by age, because a view that only changes the coordinator is not a new membership.
@@ -188,30 +188,30 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
             orderby member.Node.Index
             select $"{node.Configuration.NameOf(member.Node)}:{member.Incarnation}";
         var line = $"lives={string.Join(',', incarnations)}";
-        if (topics.LastTextOf(Topics.Lives) != line) _due.Enqueue(new(Topics.Lives, "lives", line));
+        if (topics.LastTextOf(Topics.Lives) != line) _pending.Enqueue(new(Topics.Lives, "lives", line));
     }
 
     /// <summary>Queues the liveness of each node whose condition differs from the last published one.</summary>
-    private void CompareNodes(SortedDictionary<string, string> announced)
+    private void QueueChangedLiveness(SortedDictionary<string, string> linesInTopic)
     {
         Invariant.That(_phase == Phase.Publishing);
-        foreach (var each in node.Configuration.AllNodes)
+        foreach (var peer in node.Configuration.AllNodes)
         {
-            var announcement = nodes.JudgementOf(each);
+            var announcement = nodes.CreateLivenessAnnouncement(peer);
             var key = Announcement.KeyOf(announcement.Text);
             // If nothing was published about the node, only a bad condition is worth an event.
-            var wasPublished = _judgements.TryGetValue(key, out var line) || announced.TryGetValue(key, out line);
+            var wasPublished = _publishedLiveness.TryGetValue(key, out var line) || linesInTopic.TryGetValue(key, out line);
             var isNew = wasPublished
                 ? line != announcement.Text
-                : nodes.ConditionOf(each) is not (PeerCondition.Alive or PeerCondition.Unknown);
-            if (isNew) _due.Enqueue(announcement);
+                : nodes.ConditionOf(peer) is not (PeerCondition.Alive or PeerCondition.Unknown);
+            if (isNew) _pending.Enqueue(announcement);
         }
     }
 
     /// <summary>Returns the topic's newest line for each key (see <see cref="Announcement.KeyOf"/>).</summary>
-    private SortedDictionary<string, string> LastLinesOf(string topic)
+    private SortedDictionary<string, string> GetLastLinesByKey(string topic)
     {
-        Invariant.That(_underWay == 0); // Otherwise the topic could lack an event that this node has submitted.
+        Invariant.That(_inFlight == 0); // Otherwise the topic could lack an event that this node has submitted.
         var lines = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var published in topics.EventsOf(topic)) lines[Announcement.KeyOf(published.Text)] = published.Text;
         return lines;
@@ -219,8 +219,8 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
 
     private void Submit(StateCommand command, View view, Effects effects)
     {
-        Invariant.That(_phase != Phase.Unsure && _underWay < Window);
-        _underWay++;
+        Invariant.That(_phase != Phase.Unsure && _inFlight < MaxInFlight);
+        _inFlight++;
         effects.Raise(new ComponentCommand(command, this) { OnlyIn = view.Id });
     }
 }

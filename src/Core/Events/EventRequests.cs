@@ -73,7 +73,7 @@ public sealed partial record UseTopic(
         }
     }
 
-    internal override string? Audited => Act is TopicAct.Create or TopicAct.Unlink or TopicAct.Clear or TopicAct.Remove
+    internal override string? AuditText => Act is TopicAct.Create or TopicAct.Unlink or TopicAct.Clear or TopicAct.Remove
         ? $"event {Act.ToString().ToLowerInvariant()} {Topic}"
         : null;
 }

@@ -15,41 +15,41 @@ namespace Ocf.Events;
 /// <para>
 /// This folder implements topics of events on the replicated state. <c>EventService</c> serves the clients,
 /// <c>TopicProcedure</c> and <c>TopicLog</c> store the events, and <c>TopicReaders</c> delivers them on each node.
-/// <c>ClusterTopic</c> lists the cluster's own topics, to which <c>CoordinatorAnnouncer</c> and <c>StateChronicle</c>
+/// <c>ClusterTopic</c> lists the cluster's own topics, to which <c>CoordinatorAnnouncer</c> and <c>StateChangePublisher</c>
 /// publish.
 /// </para>
 /// </remarks>
 public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 {
     /// <summary>The most topics whose old events are cleared in one second.</summary>
-    private const int MaxCleared = 64;
+    private const int MaxTopicsClearedPerSecond = 64;
 
     /// <summary>The longest wait for the end of a retention, in seconds. The timer is then set anew.</summary>
-    private const int MaxWait = 3600;
+    private const int MaxRetentionWaitSeconds = 3600;
 
     /// <summary>The value of the retention timer's date while no such timer is pending.</summary>
     private const long NoTimer = long.MaxValue;
 
-    private readonly NodeAnnouncements _nodes = new(node);
+    private readonly NodeAnnouncements _nodeAnnouncements = new(node);
 
     // Null until the cluster has a topic, or a client asks for one.
     private TopicReaders? _readers;
 
     // Null until one of the topics that the coordinator publishes to is open.
-    private CoordinatorAnnouncer? _common;
+    private CoordinatorAnnouncer? _coordinatorAnnouncer;
 
     // Null until this node has a line for the topic of the nodes.
-    private AnnouncementQueue? _own;
+    private AnnouncementQueue? _nodeTopicQueue;
 
     // Null until an operator gives a command on this node.
-    private AnnouncementQueue? _audit;
+    private AnnouncementQueue? _auditQueue;
 
     // Both in seconds since 1970: the date at which this node's clock was zero, and the current date.
-    private long _epoch;
-    private long _now;
+    private long _clockOriginDate;
+    private long _currentDate;
 
     // The date at which the pending retention timer fires.
-    private long _due = NoTimer;
+    private long _retentionTimerDate = NoTimer;
 
     // The current view; null without quorum.
     private View? _view;
@@ -77,7 +77,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     };
 
     /// <summary>How many clients on this node wait for events.</summary>
-    public int Programs => _readers?.Count ?? 0;
+    public int Programs => _readers?.WaitingCount ?? 0;
 
     private TopicReaders Readers => _readers ??= new TopicReaders(node);
 
@@ -85,62 +85,62 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 
     public void Step(in Input input, Effects effects)
     {
-        _now = _epoch + input.Now.Ticks / TimeSpan.TicksPerSecond;
+        _currentDate = _clockOriginDate + input.Now.Ticks / TimeSpan.TicksPerSecond;
         switch (input.Event)
         {
             case Started started:
-                _epoch = started.Date - _now;
+                _clockOriginDate = started.Date - _currentDate;
                 break;
             case MirroredEntriesChanged changed:
-                OnChanged(changed, effects);
+                OnEntriesChanged(changed, effects);
                 break;
-            case ComponentCommandDone { Purpose: CoordinatorAnnouncer common } done:
-                common.OnDone(done.Result.Outcome, _view);
+            case ComponentCommandDone { Purpose: CoordinatorAnnouncer announcer } done:
+                announcer.OnCommandDone(done.Result.Outcome, _view);
                 break;
-            case ComponentCommandDone { Purpose: AnnouncementQueue own }:
-                own.OnDone(effects);
+            case ComponentCommandDone { Purpose: AnnouncementQueue queue }:
+                queue.OnCommandDone(effects);
                 break;
             case PeerJudged judged:
                 OnPeerJudged(judged);
                 break;
             case GroupSizeChanged(var group, var members) when IsOpen(Topics.Groups):
-                _common?.Add(new(Topics.Groups, "members", $"group={StateTopic.Quote(group)} members={members}"));
+                _coordinatorAnnouncer?.Add(new(Topics.Groups, "members", $"group={StateTopic.Quote(group)} members={members}"));
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided, effects);
                 break;
             case LastingEvent lasting:
-                Keep(lasting, effects);
+                SubmitLastingEvent(lasting, effects);
                 break;
             case ComponentCommandDone { Purpose: LastingEvent lasting } done:
                 OnLastingEventDone(lasting, done.Result.Outcome, effects);
                 break;
-            case RetentionDue due when due.At == _due:
+            case RetentionDue due when due.At == _retentionTimerDate:
                 OnRetentionDue(effects);
                 break;
             case LeaveBegun:
                 OnLeaveBegun(input, effects);
                 break;
             case CallEnded ended:
-                _readers?.End(ended.Call);
+                _readers?.CancelRead(ended.Call);
                 break;
             case ClientRequest request:
                 OnRequest(request, effects);
                 break;
             default:
-                Publish(input.Event, effects);
+                AnnounceEvent(input.Event, effects);
                 break;
         }
 
-        if (_isLeaving) _readers?.Dismiss(effects);
+        if (_isLeaving) _readers?.AnswerAllOnLeave(effects);
         Invariant.That(!_isLeaving || Programs == 0);
-        _common?.Advance(_view, _now, effects);
-        if (_readers is not null && IsCoordinator) WatchRetentions(effects);
+        _coordinatorAnnouncer?.Advance(_view, _currentDate, effects);
+        if (_readers is not null && IsCoordinator) ScheduleRetentionTimer(effects);
     }
 
     private void OnLeaveBegun(in Input input, Effects effects)
     {
-        if (!_isLeaving) Publish(input.Event, effects);
+        if (!_isLeaving) AnnounceEvent(input.Event, effects);
         _isLeaving = true;
     }
 
@@ -151,14 +151,14 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     public void Describe(StateText state) => state.Add("programs that wait for events", Programs);
 
     /// <summary>Returns the reason why a request is invalid, or null if it is valid.</summary>
-    private static string? Objection(ClientRequest request) => request switch
+    private static string? FindRequestError(ClientRequest request) => request switch
     {
         PublishEvent publish when ClusterEntry.IsMeant(publish.Topic) =>
             $"only the cluster publishes to topics that begin with '{ClusterEntry.Prefix}'",
         PublishEvent { Priority: < 0 or > Topics.LowestPriority }
             or ReadEvents { Priority: < 0 or > Topics.LowestPriority } => "a priority is from 0, the highest, to 3",
         PublishEvent { Bytes: not null, Text: not "" } => "an event carries a text or bytes, not both",
-        PublishEvent { Retention: { } kept } when kept < TimeSpan.Zero || kept > Topics.MaxRetention =>
+        PublishEvent { Retention: { } retention } when retention < TimeSpan.Zero || retention > Topics.MaxRetention =>
             "a retention is from zero to ten years",
         UseTopic { Act: TopicAct.Unlink } use when ClusterEntry.IsMeant(use.Topic) =>
             "the topics of the cluster keep their names",
@@ -167,23 +167,23 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         UseTopic { Act: TopicAct.Acknowledge or TopicAct.Forget, Cursor: "" } => "a cursor needs a name",
         ReadEvents read when read.Subjects.Any(filter => filter is [_, .. var middle, _] && middle.Contains('*')) =>
             "a '*' stands only at the beginning or the end of a filter",
-        PublishEvent publish => Topics.Objection(publish.Topic),
-        UseTopic use => Topics.Objection(use.Topic),
+        PublishEvent publish => Topics.FindNameError(publish.Topic),
+        UseTopic use => Topics.FindNameError(use.Topic),
         ReadEvents read when read.Places.DistinctBy(place => place.Topic).Count() < read.Places.Count() =>
             "a reader names each topic once",
-        ReadEvents read => read.Places.Select(place => Topics.Objection(place.Topic)).OfType<string>().FirstOrDefault(),
+        ReadEvents read => read.Places.Select(place => Topics.FindNameError(place.Topic)).OfType<string>().FirstOrDefault(),
         _ => null,
     };
 
     /// <summary>Creates the command that applies a call to the topic with that key.</summary>
-    private static StateCommand Calling(string key, TopicCall call, string once = "") =>
+    private static StateCommand CreateCallCommand(string key, TopicCall call, string once = "") =>
         new(Conditions: [], [new StateAction(StateActionKind.Call, key, Data: call.Pack())], once);
 
     private void OnPeerJudged(PeerJudged judged)
     {
-        var hasChanged = _nodes.Apply(judged);
+        var hasChanged = _nodeAnnouncements.UpdateCondition(judged);
         if (hasChanged && IsOpen(Topics.Liveness) && node.Knows(judged.Peer))
-            _common?.Add(_nodes.JudgementOf(judged.Peer));
+            _coordinatorAnnouncer?.Add(_nodeAnnouncements.CreateLivenessAnnouncement(judged.Peer));
     }
 
     /// <summary>
@@ -191,22 +191,22 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     /// </summary>
     private void OnLastingEventDone(LastingEvent lasting, StateOutcome outcome, Effects effects)
     {
-        if (outcome == StateOutcome.Unknown) Keep(lasting, effects);
+        if (outcome == StateOutcome.Unknown) SubmitLastingEvent(lasting, effects);
         else effects.Raise(new LastingEventKept());
     }
 
-    private void OnChanged(MirroredEntriesChanged changed, Effects effects)
+    private void OnEntriesChanged(MirroredEntriesChanged changed, Effects effects)
     {
-        Invariant.That(_common is null || _readers is not null);
+        Invariant.That(_coordinatorAnnouncer is null || _readers is not null);
         var wasOpen = IsOpen(Topics.Nodes);
-        Readers.OnChanged(changed, effects);
+        Readers.OnEntriesChanged(changed, effects);
         var isOpen = IsOpen(Topics.Nodes);
         if (wasOpen != isOpen) effects.Raise(new NodeNewsWanted(isOpen));
-        if (!isOpen) _own?.Clear();
-        if (_common is null && CoordinatorAnnouncer.IsWanted(Readers))
-            _common = new CoordinatorAnnouncer(node, Readers, _nodes);
-        if (_common is null) return;
-        foreach (var entry in changed.Written) _common.OnWritten(entry);
+        if (!isOpen) _nodeTopicQueue?.Clear();
+        if (_coordinatorAnnouncer is null && CoordinatorAnnouncer.IsAnyTopicOpen(Readers))
+            _coordinatorAnnouncer = new CoordinatorAnnouncer(node, Readers, _nodeAnnouncements);
+        if (_coordinatorAnnouncer is null) return;
+        foreach (var entry in changed.Written) _coordinatorAnnouncer.OnEntryWritten(entry);
     }
 
     private void OnRequest(ClientRequest request, Effects effects)
@@ -214,16 +214,16 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         Invariant.That(request is PublishEvent or UseTopic or ReadEvents);
         switch (request)
         {
-            case not null when Objection(request) is { } why:
-                effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, why));
+            case not null when FindRequestError(request) is { } error:
+                effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, error));
                 break;
             case PublishEvent publish:
                 SubmitEvent(publish, effects);
                 break;
             case UseTopic use:
                 var topicCall = new TopicCall(use.Act, use.Cursor, use.Number, Now: 0, use.Generation);
-                var call = Calling(Topics.KeyOf(use.Topic), topicCall, use.Once);
-                effects.Raise(new ProgramCommand(call with { Session = use.Session }, use.Call, use.Patience));
+                var command = CreateCallCommand(Topics.KeyOf(use.Topic), topicCall, use.Once);
+                effects.Raise(new ProgramCommand(command with { Session = use.Session }, use.Call, use.Patience));
                 break;
             case ReadEvents read:
                 Readers.Read(read, effects);
@@ -236,13 +236,13 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     {
         // Add two seconds, because the date and the retention are both truncated and the event must not expire early.
         // Zero means that it never expires.
-        var until = publish.Retention is { } retention ? _now + retention.Ticks / TimeSpan.TicksPerSecond + 2 : 0;
+        var until = publish.Retention is { } retention ? _currentDate + retention.Ticks / TimeSpan.TicksPerSecond + 2 : 0;
         var header = new EventHeader(
-            publish.Subject, publish.Publisher, publish.Priority, _now, until, Node: null, publish.Generation,
+            publish.Subject, publish.Publisher, publish.Priority, _currentDate, until, Node: null, publish.Generation,
             IsBinary: publish.Bytes is not null, Reference: publish.Reference,
             NeedsTopic: publish.IsRestricted);
         var text = publish.Bytes is { } binary ? Convert.ToBase64String(binary.Bytes.Span) : publish.Text;
-        var command = header.Publishing(publish.Topic, text, publish.Once) with { Session = publish.Session };
+        var command = header.ToPublishCommand(publish.Topic, text, publish.Once) with { Session = publish.Session };
         effects.Raise(new ProgramCommand(command, publish.Call, publish.Patience));
     }
 
@@ -250,85 +250,85 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     {
         Invariant.That(decided.View.Contains(node.Self));
         _view = decided.Quorate ? decided.View : null;
-        _common?.Invalidate();
-        if (_nodes.Of(decided, _now) is { } back && IsOpen(Topics.Quorum))
-            effects.Raise(new ProgramCommand(back.ToCommand(_now)));
+        _coordinatorAnnouncer?.Invalidate();
+        if (_nodeAnnouncements.TrackQuorum(decided, _currentDate) is { } quorumRegained && IsOpen(Topics.Quorum))
+            effects.Raise(new ProgramCommand(quorumRegained.ToCommand(_currentDate)));
     }
 
     /// <summary>Publishes the audit line or the announcement for an event of this node, if it has one.</summary>
-    private void Publish(Event @event, Effects effects)
+    private void AnnounceEvent(Event @event, Effects effects)
     {
-        if (@event is CommandAudited command) Audit(command, effects);
-        if (AnnouncementOf(@event) is not { } announcement) return;
+        if (@event is CommandAudited command) QueueAuditLine(command, effects);
+        if (CreateAnnouncement(@event) is not { } announcement) return;
         Invariant.That(IsOpen(announcement.Topic)); // Otherwise the event would open the topic.
         if (announcement.Topic != Topics.Nodes)
         {
-            effects.Raise(new ProgramCommand(announcement.ToCommand(_now)));
+            effects.Raise(new ProgramCommand(announcement.ToCommand(_currentDate)));
             return;
         }
 
-        _own ??= new();
-        _own.Add(announcement.ToCommand(_now), effects);
+        _nodeTopicQueue ??= new();
+        _nodeTopicQueue.Add(announcement.ToCommand(_currentDate), effects);
     }
 
     /// <summary>
     /// Queues the audit line for an operator's command. The command does not wait for it, because commands must work
     /// without quorum.
     /// </summary>
-    private void Audit(CommandAudited command, Effects effects)
+    private void QueueAuditLine(CommandAudited command, Effects effects)
     {
         var line = $"at={command.Date * 1000} node={node.Configuration.NameOf(node.Self)} "
             + $"user={StateTopic.Quote(command.User)} command={StateTopic.Quote(command.Command)} "
             + $"outcome={StateTopic.Quote(command.Outcome)}";
         var priority = command.IsRestricted ? Topics.LowestPriority : 0;
         var header = new EventHeader("command", command.User, priority, command.Date);
-        _audit ??= new();
-        _audit.Add(header.Publishing(Topics.Audit, line), effects);
+        _auditQueue ??= new();
+        _auditQueue.Add(header.ToPublishCommand(Topics.Audit, line), effects);
     }
 
     /// <summary>
     /// Returns the line that this node publishes about itself for an event. Null if there is none, or its topic is not
     /// open.
     /// </summary>
-    private Announcement? AnnouncementOf(Event @event) => @event switch
+    private Announcement? CreateAnnouncement(Event @event) => @event switch
     {
-        TopicNews update when IsOpen(update.TopicName) => update.Announce(node),
-        LeaveBegun when IsOpen(Topics.Nodes) => Announcement.OfPart(node, "daemon", name: "", "leaving"),
+        TopicNews update when IsOpen(update.TopicName) => update.ToAnnouncement(node),
+        LeaveBegun when IsOpen(Topics.Nodes) => Announcement.CreateForPart(node, "daemon", name: "", "leaving"),
         GroupQuorumDecided(var group, var isQuorate, _) when IsOpen(Topics.Nodes) =>
-            Announcement.OfPart(node, "group", group, isQuorate ? "quorate" : "inquorate"),
-        ConfigurationDiffers differs when IsOpen(Topics.Nodes) && node.Knows(differs.Node) => Announcement.OfPart(
+            Announcement.CreateForPart(node, "group", group, isQuorate ? "quorate" : "inquorate"),
+        ConfigurationDiffers differs when IsOpen(Topics.Nodes) && node.Knows(differs.Node) => Announcement.CreateForPart(
             node, "peer", node.Configuration.NameOf(differs.Node), differs.IsKeptOut ? "kept-out" : "differs"),
         _ => null,
     };
 
     /// <summary>Sets the timer for the next end of a retention, unless a pending timer fires by then.</summary>
-    private void WatchRetentions(Effects effects)
+    private void ScheduleRetentionTimer(Effects effects)
     {
         Invariant.That(IsCoordinator);
-        if (Readers.NextEnd is not { } end) return;
-        var due = Math.Clamp(end, _now + 1, _now + MaxWait);
-        if (due >= _due) return;
-        _due = due;
-        effects.After(TimeSpan.FromSeconds(due - _now), new RetentionDue(due));
+        if (Readers.NextExpiry is not { } nextExpiry) return;
+        var timerDate = Math.Clamp(nextExpiry, _currentDate + 1, _currentDate + MaxRetentionWaitSeconds);
+        if (timerDate >= _retentionTimerDate) return;
+        _retentionTimerDate = timerDate;
+        effects.After(TimeSpan.FromSeconds(timerDate - _currentDate), new RetentionDue(timerDate));
     }
 
     private void OnRetentionDue(Effects effects)
     {
-        Invariant.That(_readers is not null && _due < NoTimer);
-        _due = NoTimer;
+        Invariant.That(_readers is not null && _retentionTimerDate < NoTimer);
+        _retentionTimerDate = NoTimer;
         if (!IsCoordinator) return;
-        foreach (var key in Readers.Overdue(_now).Take(MaxCleared))
+        foreach (var key in Readers.GetTopicsWithExpiredEvents(_currentDate).Take(MaxTopicsClearedPerSecond))
         {
-            var clearExpired = new TopicCall(TopicAct.Clear, Cursor: "", Number: null, _now);
-            effects.Raise(new ProgramCommand(Calling(key, clearExpired)));
+            var clearExpired = new TopicCall(TopicAct.Clear, Cursor: "", Number: null, _currentDate);
+            effects.Raise(new ProgramCommand(CreateCallCommand(key, clearExpired)));
         }
     }
 
-    private void Keep(LastingEvent lasting, Effects effects)
+    private void SubmitLastingEvent(LastingEvent lasting, Effects effects)
     {
         Invariant.That(ClusterTopic.Find(lasting.Topic) is { Follows: null } && lasting.Id != "");
-        var header = new EventHeader(lasting.Subject, lasting.Id, Priority: 0, _now, IsLasting: true);
-        effects.Raise(new ComponentCommand(header.Publishing(lasting.Topic, lasting.Text), lasting));
+        var header = new EventHeader(lasting.Subject, lasting.Id, Priority: 0, _currentDate, IsLasting: true);
+        effects.Raise(new ComponentCommand(header.ToPublishCommand(lasting.Topic, lasting.Text), lasting));
     }
 
     private bool IsOpen(string topic) => _readers?.IsOpen(topic) == true;

@@ -14,28 +14,28 @@ internal sealed class NodeAnnouncements(ComponentContext node)
     private bool _isQuorate;
 
     // The date at which this node lost quorum, in seconds since 1970; null if no loss remains to be reported.
-    private long? _lostAt;
+    private long? _quorumLostAt;
 
     /// <summary>Records the condition of a peer.</summary>
     /// <returns>True if the peer's condition has changed; false if the event changes only other details.</returns>
-    public bool Apply(PeerJudged judged)
+    public bool UpdateCondition(PeerJudged judged)
     {
         Invariant.That(judged.Peer != node.Self);
         NodeSet.Of(judged.Peer).MakeRoomIn(ref _conditions);
-        var before = _conditions[judged.Peer.Index];
+        var previous = _conditions[judged.Peer.Index];
         _conditions[judged.Peer.Index] = judged.Evidence.Condition;
-        return before != judged.Evidence.Condition;
+        return previous != judged.Evidence.Condition;
     }
 
     public PeerCondition ConditionOf(NodeId peer) =>
         peer == node.Self ? PeerCondition.Alive : _conditions.ElementAtOrDefault(peer.Index);
 
     /// <summary>Builds the line for the liveness topic that states the current condition of a node.</summary>
-    public Announcement JudgementOf(NodeId peer)
+    public Announcement CreateLivenessAnnouncement(NodeId peer)
     {
         Invariant.That(node.Knows(peer));
-        var word = ConditionOf(peer).ToString().ToLowerInvariant();
-        return new Announcement(Topics.Liveness, word, $"node={node.Configuration.NameOf(peer)} condition={word}");
+        var conditionName = ConditionOf(peer).ToString().ToLowerInvariant();
+        return new Announcement(Topics.Liveness, conditionName, $"node={node.Configuration.NameOf(peer)} condition={conditionName}");
     }
 
     /// <summary>
@@ -43,14 +43,14 @@ internal sealed class NodeAnnouncements(ComponentContext node)
     /// published without quorum.
     /// </summary>
     /// <param name="date">In seconds since 1970.</param>
-    public Announcement? Of(QuorumDecided decided, long date)
+    public Announcement? TrackQuorum(QuorumDecided decided, long date)
     {
-        Invariant.That(!_isQuorate || _lostAt is null);
+        Invariant.That(!_isQuorate || _quorumLostAt is null);
         if (decided.IsPending) return null;
-        if (_isQuorate && !decided.Quorate) _lostAt = date;
+        if (_isQuorate && !decided.Quorate) _quorumLostAt = date;
         _isQuorate = decided.Quorate;
-        if (!_isQuorate || _lostAt is not { } lostAt) return null;
-        _lostAt = null;
-        return Announcement.By(node, Topics.Quorum, "regained", $"lost={lostAt}");
+        if (!_isQuorate || _quorumLostAt is not { } lostAt) return null;
+        _quorumLostAt = null;
+        return Announcement.CreateFromNode(node, Topics.Quorum, "regained", $"lost={lostAt}");
     }
 }

@@ -9,108 +9,108 @@ namespace Ocf.Events;
 internal sealed class TopicCopy(ComponentContext context)
 {
     /// <summary>The size at which an answer is full, in characters.</summary>
-    private const int MaxAnswer = 32 << 10;
+    private const int MaxAnswerSize = 32 << 10;
 
     /// <summary>The size that each event adds to an answer besides its text.</summary>
-    private const int Overhead = 256;
+    private const int EventOverhead = 256;
 
     /// <summary>The stored events, by number.</summary>
     public SortedList<ulong, StateEntry> Events { get; } = [];
 
     /// <summary>Further events, stored as audit records; null in any topic but <see cref="Topics.Audit"/>.</summary>
-    public AuditTrail? Trail { get; set; }
+    public AuditTrail? AuditTrail { get; set; }
 
     public string? LastText => Events.Count == 0 ? null : Events.GetValueAtIndex(Events.Count - 1).Value;
 
     public TopicHead Head { get; set; } = new(Last: 0, Kept: []);
 
     /// <summary>The number of the last event.</summary>
-    public ulong Last => Math.Max(Head.Last, Trail?.Last ?? 0);
+    public ulong LastNumber => Math.Max(Head.Last, AuditTrail?.LastNumber ?? 0);
 
-    /// <summary>Returns at most <paramref name="most"/> of the newest events, oldest first.</summary>
-    public IEnumerable<EventTold> Newest(int most)
+    /// <summary>Returns at most <paramref name="maxCount"/> of the newest events, oldest first.</summary>
+    public IEnumerable<EventTold> GetNewest(int maxCount)
     {
-        var startAfter = most < Events.Count ? Events.GetKeyAtIndex(Events.Count - most - 1) : 0;
-        return After(startAfter).TakeLast(most).Select(each => ToAnswer(each, HeaderOf(each)));
+        var startAfter = maxCount < Events.Count ? Events.GetKeyAtIndex(Events.Count - maxCount - 1) : 0;
+        return EnumerateAfter(startAfter).TakeLast(maxCount).Select(stored => ToAnswer(stored, HeaderOf(stored)));
     }
 
     /// <summary>
     /// Returns the matching events after a client's position, up to the next gap, and the number of events lost before
     /// them. There may be none of either.
     /// </summary>
-    public EventsTold Next(ReadEvents read, TopicPlace place)
+    public EventsTold ReadNext(ReadEvents read, TopicPlace place)
     {
-        var responses = new List<EventTold>();
+        var events = new List<EventTold>();
         var lost = 0UL;
-        var last = place.After;
+        var position = place.After;
         var size = 0;
-        using var kept = After(last).GetEnumerator();
-        while (last < Last && size < MaxAnswer)
+        using var storedEvents = EnumerateAfter(position).GetEnumerator();
+        while (position < LastNumber && size < MaxAnswerSize)
         {
             // Numbers without a stored event belong to dropped events. An answer can report a gap only before its
             // first event.
-            var isKept = kept.MoveNext();
-            var number = isKept ? kept.Current.Number : Last;
-            Invariant.That(number > last && number <= Last);
-            var gap = (isKept ? number - 1 : number) - last;
-            if (gap > 0 && responses.Count > 0) break;
+            var hasEvent = storedEvents.MoveNext();
+            var number = hasEvent ? storedEvents.Current.Number : LastNumber;
+            Invariant.That(number > position && number <= LastNumber);
+            var gap = (hasEvent ? number - 1 : number) - position;
+            if (gap > 0 && events.Count > 0) break;
             lost += gap;
-            last = number;
-            if (!isKept) continue;
-            var header = HeaderOf(kept.Current);
+            position = number;
+            if (!hasEvent) continue;
+            var header = HeaderOf(storedEvents.Current);
             // Apply the reader's filters. A greater number is a lower priority.
             if (header.Priority > read.Priority || header.Generation != (place.Generation ?? Head.Generation)) continue;
             if (read.Subjects.Count > 0 && !read.Subjects.Any(filter => Matches(filter, header.Subject))) continue;
-            var next = ToAnswer(kept.Current, header);
-            responses.Add(next);
-            size += Overhead + next.Text.Length + (next.Bytes?.Bytes.Length ?? 0);
+            var answerEvent = ToAnswer(storedEvents.Current, header);
+            events.Add(answerEvent);
+            size += EventOverhead + answerEvent.Text.Length + (answerEvent.Bytes?.Bytes.Length ?? 0);
         }
 
-        Invariant.That(lost + (ulong)responses.Count <= last - place.After);
-        return new EventsTold(lost, responses, last);
+        Invariant.That(lost + (ulong)events.Count <= position - place.After);
+        return new EventsTold(lost, events, position);
     }
 
     /// <summary>
     /// Returns the events after a number, merging the entries and the audit records in the order of their numbers.
     /// </summary>
-    private IEnumerable<KeptEvent> After(ulong last)
+    private IEnumerable<StoredEvent> EnumerateAfter(ulong afterNumber)
     {
-        var records = Trail?.After(last) ?? [];
-        var next = 0;
-        var index = Events.Count;
-        while (index > 0 && Events.GetKeyAtIndex(index - 1) > last) index--;
-        while (index < Events.Count || next < records.Count)
+        var records = AuditTrail?.GetRecordsAfter(afterNumber) ?? [];
+        var recordIndex = 0;
+        var entryIndex = Events.Count;
+        while (entryIndex > 0 && Events.GetKeyAtIndex(entryIndex - 1) > afterNumber) entryIndex--;
+        while (entryIndex < Events.Count || recordIndex < records.Count)
         {
-            var isEntryFirst = next == records.Count
-                || (index < Events.Count && Events.GetKeyAtIndex(index) < records[next].Number);
+            var isEntryFirst = recordIndex == records.Count
+                || (entryIndex < Events.Count && Events.GetKeyAtIndex(entryIndex) < records[recordIndex].Number);
             if (isEntryFirst)
             {
-                yield return new KeptEvent(Events.GetKeyAtIndex(index), Events.GetValueAtIndex(index), Record: null);
-                index++;
+                yield return new StoredEvent(Events.GetKeyAtIndex(entryIndex), Events.GetValueAtIndex(entryIndex), Record: null);
+                entryIndex++;
             }
             else
             {
-                yield return new KeptEvent(records[next].Number, Entry: null, records[next]);
-                next++;
+                yield return new StoredEvent(records[recordIndex].Number, Entry: null, records[recordIndex]);
+                recordIndex++;
             }
         }
     }
 
-    private EventHeader HeaderOf(KeptEvent kept) => kept.Record is { } record
-        ? StateChronicle.HeaderOf(record.Author, record.IsAdministrative)
+    private EventHeader HeaderOf(StoredEvent stored) => stored.Record is { } record
+        ? StateChangePublisher.CreateAuditHeader(record.Author, record.IsAdministrative)
             with { Node = record.Node, Generation = Head.Generation }
-        : (kept.Entry?.Data ?? default).Unpack<EventHeader>();
+        : (stored.Entry?.Data ?? default).Unpack<EventHeader>();
 
-    private EventTold ToAnswer(KeptEvent kept, EventHeader header)
+    private EventTold ToAnswer(StoredEvent stored, EventHeader header)
     {
-        var (text, revision) = kept.Record is { } record
+        var (text, revision) = stored.Record is { } record
             ? (record.Text, record.Revision)
-            : (kept.Entry?.Value ?? "", kept.Entry?.Created ?? 0);
+            : (stored.Entry?.Value ?? "", stored.Entry?.Created ?? 0);
         var (subject, publisher, priority, at, _, node, generation, _, isBinary, reference, _) = header;
         Invariant.That(generation is not null);
-        var name = node is { } known && context.Knows(known) ? context.Configuration.NameOf(known) : "";
+        var nodeName = node is { } origin && context.Knows(origin) ? context.Configuration.NameOf(origin) : "";
         return new EventTold(
-            kept.Number, isBinary ? "" : text, subject, priority, publisher, name, at, revision, reference,
+            stored.Number, isBinary ? "" : text, subject, priority, publisher, nodeName, at, revision, reference,
             isBinary ? new Payload(Convert.FromBase64String(text)) : null);
     }
 
@@ -124,5 +124,5 @@ internal sealed class TopicCopy(ComponentContext context)
     };
 
     /// <summary>An event, as an entry or else as a record of the audit trail.</summary>
-    private readonly record struct KeptEvent(ulong Number, StateEntry? Entry, AuditRecord? Record);
+    private readonly record struct StoredEvent(ulong Number, StateEntry? Entry, AuditRecord? Record);
 }

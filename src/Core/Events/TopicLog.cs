@@ -12,18 +12,18 @@ namespace Ocf.Events;
 internal sealed class TopicLog
 {
     /// <summary>The most bytes that the entries of one call use besides the text of an event.</summary>
-    private const int Overhead = 1024;
+    private const int CallOverheadBytes = 1024;
 
     private readonly StateEditor _state;
-    private readonly string _key;
+    private readonly string _topicKey;
 
     // For each priority: how many events the topic holds.
-    private readonly int[] _kept;
+    private readonly int[] _countByPriority;
 
     // For each priority: the event number at which the search for its oldest event resumes. Null until a search is
     // recorded.
-    private ulong[]? _oldest;
-    private ulong _last;
+    private ulong[]? _searchStartByPriority;
+    private ulong _lastNumber;
     private bool _isRemoved;
     private ulong _generation;
 
@@ -32,78 +32,78 @@ internal sealed class TopicLog
         var head = state.Find(key)?.Data.Unpack<TopicHead>()
             ?? new TopicHead(Last: 0, new int[Topics.LowestPriority + 1]);
         _state = state;
-        _key = key;
-        _last = LastOf(state, key, head.Last);
+        _topicKey = key;
+        _lastNumber = GetLastNumber(state, key, head.Last);
         _isRemoved = head.IsRemoved;
         _generation = head.Generation;
-        _kept = [.. head.Kept];
-        if (!head.Oldest.Bytes.IsEmpty) _oldest = [.. head.Oldest.Unpack<OldestEvents>().Numbers];
-        Invariant.That(_kept.Length == Topics.LowestPriority + 1 && (ulong)_kept.Sum() <= _last);
+        _countByPriority = [.. head.Kept];
+        if (!head.Oldest.Bytes.IsEmpty) _searchStartByPriority = [.. head.Oldest.Unpack<OldestEvents>().Numbers];
+        Invariant.That(_countByPriority.Length == Topics.LowestPriority + 1 && (ulong)_countByPriority.Sum() <= _lastNumber);
     }
 
-    private IEnumerable<StateEntry> Events => _state.Below(StateTopic.PrefixOf(_key));
+    private IEnumerable<StateEntry> Events => _state.FindByPrefix(StateTopic.PrefixOf(_topicKey));
 
     /// <summary>The number of the last event. The audit topic shares its numbers with the audit records.</summary>
-    public static ulong LastOf(StateEditor state, string key) =>
-        LastOf(state, key, state.Find(key)?.Data.Unpack<TopicHead>().Last ?? 0);
+    public static ulong GetLastNumber(StateEditor state, string key) =>
+        GetLastNumber(state, key, state.Find(key)?.Data.Unpack<TopicHead>().Last ?? 0);
 
     /// <summary>Appends an event, evicting older ones if necessary. On success the result has its number.</summary>
-    /// <param name="isChronicle">
+    /// <param name="isChangeRecord">
     /// The event records a change that has already been made. It is therefore never refused, and does not evict an
     /// event of higher priority to gain space.
     /// </param>
-    public StateResult Publish(string text, EventHeader header, bool isChronicle = false)
+    public StateResult Publish(string text, EventHeader header, bool isChangeRecord = false)
     {
         Invariant.That(header.Priority is >= 0 and <= Topics.LowestPriority);
         if (header.Generation > _generation) return new StateResult(StateOutcome.Invalid, Revision: 0);
-        if (header.NeedsTopic && _state.Find(_key) is null) return new StateResult(StateOutcome.Conflict, Revision: 0);
+        if (header.NeedsTopic && _state.Find(_topicKey) is null) return new StateResult(StateOutcome.Conflict, Revision: 0);
         // A lasting event has its id as the publisher, and is stored only once.
-        if (header.IsLasting && FindBy(header.Publisher) is { } same)
-            return new StateResult(StateOutcome.Done, StateTopic.NumberOf(same.Key));
-        var bytes = Overhead + Encoding.UTF8.GetByteCount(text);
-        var mayBeRefused = !isChronicle && !header.IsLasting && _state.ReserveLeftFor(_key) is null;
-        if (bytes > _state.Room && mayBeRefused) return new StateResult(StateOutcome.Full, Revision: 0);
+        if (header.IsLasting && FindByPublisher(header.Publisher) is { } duplicate)
+            return new StateResult(StateOutcome.Done, StateTopic.NumberOf(duplicate.Key));
+        var bytes = CallOverheadBytes + Encoding.UTF8.GetByteCount(text);
+        var mayBeRefused = !isChangeRecord && !header.IsLasting && _state.GetFreeReserveBytes(_topicKey) is null;
+        if (bytes > _state.FreeBytes && mayBeRefused) return new StateResult(StateOutcome.Full, Revision: 0);
         // Other topics may have filled the state. This topic then stops growing, but does not lose all its events.
-        var room = Math.Min(StateLimits.Total / 2, _state.Room) + bytes - Overhead;
-        Evict(header, bytes, room, isChronicle);
+        var requiredRoom = Math.Min(StateLimits.Total / 2, _state.FreeBytes) + bytes - CallOverheadBytes;
+        Evict(header, bytes, requiredRoom, isChangeRecord);
 
-        _kept[header.Priority]++;
+        _countByPriority[header.Priority]++;
         // The caller's incarnation (Life) is zero if the command does not come from a node.
         NodeId? node = _state.Caller.Life > 0 ? _state.Caller.Node : null;
         header = header with { Node = node, Generation = header.Generation ?? _generation, NeedsTopic = false };
-        _last++;
-        _state.Put(StateTopic.KeyOf(_key, _last), text, header.Pack(_state.Writer));
-        Invariant.That(_kept.Sum() <= Topics.MaxEvents);
-        return Save(_last);
+        _lastNumber++;
+        _state.Put(StateTopic.KeyOf(_topicKey, _lastNumber), text, header.Pack(_state.Writer));
+        Invariant.That(_countByPriority.Sum() <= Topics.MaxEvents);
+        return SaveHead(_lastNumber);
     }
 
     /// <summary>Applies a <see cref="TopicAct"/>, such as moving a cursor or dropping events.</summary>
     public StateResult Apply(TopicCall call)
     {
-        var cursor = _key + Topics.Cursor + call.Cursor;
-        var number = call.Number ?? _last;
-        if (number > _last) return new StateResult(StateOutcome.Conflict, _last);
+        var cursorKey = _topicKey + Topics.CursorSeparator + call.Cursor;
+        var number = call.Number ?? _lastNumber;
+        if (number > _lastNumber) return new StateResult(StateOutcome.Conflict, _lastNumber);
         if (call.Generation > _generation) return new StateResult(StateOutcome.Invalid, Revision: 0);
         if (call.Act == TopicAct.Bind) return new StateResult(StateOutcome.Done, _generation);
         // The request is for an unlinked topic, whose name and cursors now belong to a later one.
-        if (call.Generation < _generation && call.Act != TopicAct.Clear) return Save(number);
+        if (call.Generation < _generation && call.Act != TopicAct.Clear) return SaveHead(number);
         // The position of the cursor; null if the cursor does not exist.
-        ulong? read = _state.Find(cursor) is { } known ? ulong.Parse(known.Value, CultureInfo.InvariantCulture) : null;
-        Invariant.That(read is null || read <= _last);
+        ulong? cursorPosition = _state.Find(cursorKey) is { } cursorEntry ? ulong.Parse(cursorEntry.Value, CultureInfo.InvariantCulture) : null;
+        Invariant.That(cursorPosition is null || cursorPosition <= _lastNumber);
         switch (call.Act)
         {
-            case TopicAct.Open when call.Cursor != "" && read is null && _state.Room < Overhead:
+            case TopicAct.Open when call.Cursor != "" && cursorPosition is null && _state.FreeBytes < CallOverheadBytes:
                 return new StateResult(StateOutcome.Full, Revision: 0);
             case TopicAct.Open:
                 _isRemoved = false;
-                number = read ?? number;
-                if (call.Cursor != "" && read is null) PutNumber(cursor, number, data: default);
+                number = cursorPosition ?? number;
+                if (call.Cursor != "" && cursorPosition is null) PutNumber(cursorKey, number, data: default);
                 break;
-            case TopicAct.Acknowledge when number > read:
-                PutNumber(cursor, number, data: default);
+            case TopicAct.Acknowledge when number > cursorPosition:
+                PutNumber(cursorKey, number, data: default);
                 break;
             case TopicAct.Forget:
-                _state.Remove(cursor);
+                _state.Remove(cursorKey);
                 break;
             // With a date, the call drops all events whose retention has ended.
             case TopicAct.Clear when call.Now > 0:
@@ -113,30 +113,30 @@ internal sealed class TopicLog
                     if (until > 0 && until <= call.Now) Drop(entry);
                 }
                 break;
-            case TopicAct.Clear when _state.Find(StateTopic.KeyOf(_key, number)) is { } entry:
+            case TopicAct.Clear when _state.Find(StateTopic.KeyOf(_topicKey, number)) is { } entry:
                 Drop(entry);
                 break;
             case TopicAct.Remove:
                 foreach (var entry in Events.ToArray()) Drop(entry);
                 RemoveCursors();
-                Invariant.That(_kept.Sum() == 0);
+                Invariant.That(_countByPriority.Sum() == 0);
                 _isRemoved = true;
                 break;
-            case TopicAct.Unlink or TopicAct.Create when _state.Room < Overhead:
+            case TopicAct.Unlink or TopicAct.Create when _state.FreeBytes < CallOverheadBytes:
                 return new StateResult(StateOutcome.Full, Revision: 0);
             case TopicAct.Create:
-                return Save(number, isCreated: true);
+                return SaveHead(number, isCreated: true);
             case TopicAct.Unlink:
                 RemoveCursors();
                 _generation++;
                 break;
         }
 
-        return Save(number);
+        return SaveHead(number);
     }
 
-    private static ulong LastOf(StateEditor state, string key, ulong inHead) =>
-        key == Topics.Audit ? Math.Max(inHead, state.LastAudited) : inHead;
+    private static ulong GetLastNumber(StateEditor state, string key, ulong lastInHead) =>
+        key == Topics.Audit ? Math.Max(lastInHead, state.LastAuditNumber) : lastInHead;
 
     private static EventHeader HeaderOf(StateEntry entry) => entry.Data.Unpack<EventHeader>();
 
@@ -144,18 +144,18 @@ internal sealed class TopicLog
     /// Drops events until the topic is below its limit and the state has the given room. A lack of room alone evicts
     /// nothing while the topic's reserve suffices for the new event's bytes.
     /// </summary>
-    private void Evict(EventHeader header, int bytes, int room, bool isChronicle)
+    private void Evict(EventHeader header, int bytes, int requiredRoom, bool isChangeRecord)
     {
-        for (var count = _kept.Sum(); count > 0; count = _kept.Sum())
+        for (var count = _countByPriority.Sum(); count > 0; count = _countByPriority.Sum())
         {
             var isTopicFull = count >= Topics.MaxEvents;
-            if (!isTopicFull && _state.Room >= room) break;
-            if (!isTopicFull && _state.ReserveLeftFor(_key) >= bytes) break;
+            if (!isTopicFull && _state.FreeBytes >= requiredRoom) break;
+            if (!isTopicFull && _state.GetFreeReserveBytes(_topicKey) >= bytes) break;
             if (header.IsLasting && count < LastingEvent.Kept) break;
-            var lowest = Array.FindLastIndex(_kept, kept => kept > 0);
-            if (isChronicle && lowest < header.Priority && !isTopicFull) break;
+            var lowestPriority = Array.FindLastIndex(_countByPriority, stored => stored > 0);
+            if (isChangeRecord && lowestPriority < header.Priority && !isTopicFull) break;
             // Usually all events have the same priority, and then no header has to be decoded.
-            Drop(_kept[lowest] == count ? Events.First() : FindOldest(lowest), lowest);
+            Drop(_countByPriority[lowestPriority] == count ? Events.First() : FindOldest(lowestPriority), lowestPriority);
         }
     }
 
@@ -165,18 +165,18 @@ internal sealed class TopicLog
     /// </summary>
     private StateEntry FindOldest(int priority)
     {
-        var from = StateTopic.KeyOf(_key, _oldest?[priority] ?? 0);
-        var oldest = _state.Below(StateTopic.PrefixOf(_key), from).First(each => HeaderOf(each).Priority == priority);
+        var from = StateTopic.KeyOf(_topicKey, _searchStartByPriority?[priority] ?? 0);
+        var oldest = _state.FindByPrefix(StateTopic.PrefixOf(_topicKey), from).First(entry => HeaderOf(entry).Priority == priority);
         if (_state.Level >= FeatureLevel.EvictionHints)
         {
-            _oldest ??= new ulong[_kept.Length];
-            _oldest[priority] = StateTopic.NumberOf(oldest.Key) + 1;
+            _searchStartByPriority ??= new ulong[_countByPriority.Length];
+            _searchStartByPriority[priority] = StateTopic.NumberOf(oldest.Key) + 1;
         }
         return oldest;
     }
 
     /// <summary>Finds an event by its publisher. Only headers whose bytes contain the name are decoded.</summary>
-    private StateEntry? FindBy(string publisher)
+    private StateEntry? FindByPublisher(string publisher)
     {
         var name = Encoding.UTF8.GetBytes(publisher);
         Invariant.That(name.Length > 0); // Otherwise all events without a publisher would count as the same one.
@@ -188,28 +188,28 @@ internal sealed class TopicLog
 
     private void RemoveCursors()
     {
-        foreach (var entry in _state.Below(_key + Topics.Cursor).ToArray()) _state.Remove(entry.Key);
+        foreach (var entry in _state.FindByPrefix(_topicKey + Topics.CursorSeparator).ToArray()) _state.Remove(entry.Key);
     }
 
     private void Drop(StateEntry entry, int? priority = null)
     {
-        var left = --_kept[priority ?? HeaderOf(entry).Priority];
-        Invariant.That(left >= 0);
+        var remaining = --_countByPriority[priority ?? HeaderOf(entry).Priority];
+        Invariant.That(remaining >= 0);
         _state.Remove(entry.Key);
     }
 
     /// <summary>
     /// Writes the topic's head if it has changed, and returns a successful result that carries the number.
     /// </summary>
-    private StateResult Save(ulong number, bool isCreated = false)
+    private StateResult SaveHead(ulong number, bool isCreated = false)
     {
-        Invariant.That(number <= _last);
+        Invariant.That(number <= _lastNumber);
         // A user who may only read must not be able to fill the state with empty topics.
-        var isNeeded = isCreated || _last > 0 || _generation > 0 || ClusterEntry.IsMeant(_key)
-            || _key.StartsWith(Topics.Prefix + ClusterEntry.Prefix, StringComparison.Ordinal);
-        var oldest = _oldest is null ? default : new OldestEvents(_oldest).Pack(_state.Writer);
-        var head = new TopicHead(_last, _kept, _isRemoved, _generation, oldest).Pack(_state.Writer);
-        if (isNeeded && head != _state.Find(_key)?.Data) PutNumber(_key, _last, head);
+        var isHeadNeeded = isCreated || _lastNumber > 0 || _generation > 0 || ClusterEntry.IsMeant(_topicKey)
+            || _topicKey.StartsWith(Topics.KeyPrefix + ClusterEntry.Prefix, StringComparison.Ordinal);
+        var oldest = _searchStartByPriority is null ? default : new OldestEvents(_searchStartByPriority).Pack(_state.Writer);
+        var head = new TopicHead(_lastNumber, _countByPriority, _isRemoved, _generation, oldest).Pack(_state.Writer);
+        if (isHeadNeeded && head != _state.Find(_topicKey)?.Data) PutNumber(_topicKey, _lastNumber, head);
         return new StateResult(StateOutcome.Done, number);
     }
 

@@ -11,24 +11,24 @@ internal sealed class TopicReaders(ComponentContext context)
     private readonly List<Reader> _waiting = [];
 
     // The topic of each event that has a retention, ordered by the event's expiry and revision.
-    private readonly SortedDictionary<(long Until, ulong Revision), string> _retained = [];
+    private readonly SortedDictionary<(long Until, ulong Revision), string> _topicsByExpiry = [];
 
     // A cache, because most entries belong to the same topic as the previous one.
-    private string _lastKey = "";
+    private string _lastTopicKey = "";
 
-    public int Count => _waiting.Count;
+    public int WaitingCount => _waiting.Count;
 
     /// <summary>When the next retention is over, in seconds since 1970; null if no event has one.</summary>
-    public long? NextEnd => _retained.Count == 0 ? null : _retained.Keys.First().Until;
+    public long? NextExpiry => _topicsByExpiry.Count == 0 ? null : _topicsByExpiry.Keys.First().Until;
 
     /// <summary>The keys of the topics with events whose retention is over.</summary>
-    public IEnumerable<string> Overdue(long now) =>
-        _retained.TakeWhile(each => each.Key.Until <= now).Select(each => each.Value).Distinct();
+    public IEnumerable<string> GetTopicsWithExpiredEvents(long now) =>
+        _topicsByExpiry.TakeWhile(each => each.Key.Until <= now).Select(each => each.Value).Distinct();
 
     public bool IsOpen(string topic) => _topics.GetValueOrDefault(Topics.KeyOf(topic)) is { Head.IsRemoved: false };
 
-    public IReadOnlyList<EventTold> EventsOf(string topic, int most = int.MaxValue) =>
-        [.. _topics.GetValueOrDefault(Topics.KeyOf(topic))?.Newest(most) ?? []];
+    public IReadOnlyList<EventTold> EventsOf(string topic, int maxCount = int.MaxValue) =>
+        [.. _topics.GetValueOrDefault(Topics.KeyOf(topic))?.GetNewest(maxCount) ?? []];
 
     public string? LastTextOf(string topic) => _topics.GetValueOrDefault(Topics.KeyOf(topic))?.LastText;
 
@@ -36,10 +36,10 @@ internal sealed class TopicReaders(ComponentContext context)
     public void Read(ReadEvents read, Effects effects) =>
         Read(new Reader(read, [.. read.Places.Select(place => (Topics.KeyOf(place.Topic), place))]), effects);
 
-    public void End(ClientCall call) => _waiting.RemoveAll(each => each.Read.Call == call);
+    public void CancelRead(ClientCall call) => _waiting.RemoveAll(each => each.Request.Call == call);
 
     /// <summary>Answers all waiting clients, because this node is leaving the cluster.</summary>
-    public void Dismiss(Effects effects)
+    public void AnswerAllOnLeave(Effects effects)
     {
         foreach (var (read, _) in _waiting)
             effects.Answer(read.Call, new EventsTold(Lost: 0, Events: [], read.After, IsLeaving: true));
@@ -47,29 +47,29 @@ internal sealed class TopicReaders(ComponentContext context)
     }
 
     /// <summary>Applies changed entries to the copies, and answers the clients that were waiting for them.</summary>
-    public void OnChanged(MirroredEntriesChanged changed, Effects effects)
+    public void OnEntriesChanged(MirroredEntriesChanged changed, Effects effects)
     {
         Invariant.That(!changed.IsWhole || changed.Removed.Count == 0);
         if (changed.IsWhole)
         {
             _topics.Clear();
-            _retained.Clear();
+            _topicsByExpiry.Clear();
         }
 
         // Copy writes before removals, because a command with several events may have evicted its own first one.
-        for (var i = 0; i < changed.Written.Count; i++) Copy(changed.Written[i], isThere: true);
-        for (var i = 0; i < changed.Removed.Count; i++) Copy(changed.Removed[i], isThere: false);
-        if (changed.Audited.Count > 0) Copy(changed.Audited);
+        for (var i = 0; i < changed.Written.Count; i++) UpdateCopy(changed.Written[i], isWritten: true);
+        for (var i = 0; i < changed.Removed.Count; i++) UpdateCopy(changed.Removed[i], isWritten: false);
+        if (changed.Audited.Count > 0) UpdateCopy(changed.Audited);
         if (_waiting.Count == 0) return;
-        var woken = _waiting.FindAll(HasUpdates);
+        var readersWithUpdates = _waiting.FindAll(HasUpdates);
         _waiting.RemoveAll(HasUpdates);
-        foreach (var reader in woken) Read(reader, effects);
+        foreach (var reader in readersWithUpdates) Read(reader, effects);
         Invariant.That(!_waiting.Exists(HasUpdates));
     }
 
     /// <summary>How an event sorts among those of all topics. Only the events of one command share an id.</summary>
-    private static int Compare(EventTold one, string key, EventTold other, string otherKey) =>
-        one.Id != other.Id ? one.Id.CompareTo(other.Id) : string.CompareOrdinal(key, otherKey);
+    private static int CompareEvents(EventTold left, string leftKey, EventTold right, string rightKey) =>
+        left.Id != right.Id ? left.Id.CompareTo(right.Id) : string.CompareOrdinal(leftKey, rightKey);
 
     /// <summary>
     /// Answers a reader with those events of one topic that precede the next event of any other, or makes it wait. All
@@ -77,51 +77,51 @@ internal sealed class TopicReaders(ComponentContext context)
     /// </summary>
     private void Read(Reader reader, Effects effects)
     {
-        var passed = reader.Passed;
+        var skipAnswer = reader.SkipAnswer;
         // At most one possible answer per topic. A topic with nothing for this reader only advances its position.
-        var update = new List<(string Key, EventsTold Told)>();
+        var candidates = new List<(string Key, EventsTold Told)>();
         for (var i = 0; i < reader.Places.Length; i++)
         {
             var (key, place) = reader.Places[i];
-            if (_topics.GetValueOrDefault(key)?.Next(reader.Read, place) is not { } next) continue;
+            if (_topics.GetValueOrDefault(key)?.ReadNext(reader.Request, place) is not { } next) continue;
             Invariant.That(next.Last >= place.After);
-            if (next is { Lost: > 0 } or { Events.Count: > 0 }) update.Add((key, next with { Place = i }));
+            if (next is { Lost: > 0 } or { Events.Count: > 0 }) candidates.Add((key, next with { Place = i }));
             else reader.Places[i].Place = place with { After = next.Last };
         }
 
-        if (update.Count == 0)
+        if (candidates.Count == 0)
         {
             _waiting.Add(reader);
             return;
         }
 
         // An answer that only skips events or reports a loss goes before any answer with events.
-        var answer = passed ?? update.Find(each => each.Told.Events is []).Told ?? Earliest(update);
-        effects.Answer(reader.Read.Call, answer);
+        var answer = skipAnswer ?? candidates.Find(each => each.Told.Events is []).Told ?? SelectEarliestAnswer(candidates);
+        effects.Answer(reader.Request.Call, answer);
     }
 
     /// <summary>
     /// Returns the answer with the earliest event, cut off before the first event of any other answer.
     /// </summary>
-    private static EventsTold Earliest(List<(string Key, EventsTold Told)> update)
+    private static EventsTold SelectEarliestAnswer(List<(string Key, EventsTold Told)> candidates)
     {
-        update.Sort((one, other) => Compare(one.Told.Events[0], one.Key, other.Told.Events[0], other.Key));
-        var (key, response) = update[0];
-        if (update is not [_, var (nextKey, next), ..]) return response;
-        EventTold[] before = [.. response.Events.TakeWhile(each => Compare(each, key, next.Events[0], nextKey) < 0)];
-        Invariant.That(before.Length > 0);
-        return response with { Events = before, Last = before[^1].Number };
+        candidates.Sort((left, right) => CompareEvents(left.Told.Events[0], left.Key, right.Told.Events[0], right.Key));
+        var (key, response) = candidates[0];
+        if (candidates is not [_, var (nextKey, next), ..]) return response;
+        EventTold[] earlierEvents = [.. response.Events.TakeWhile(each => CompareEvents(each, key, next.Events[0], nextKey) < 0)];
+        Invariant.That(earlierEvents.Length > 0);
+        return response with { Events = earlierEvents, Last = earlierEvents[^1].Number };
     }
 
     private bool HasUpdates(Reader reader)
     {
         foreach (var (key, place) in reader.Places)
-            if (_topics.GetValueOrDefault(key)?.Last > place.After)
+            if (_topics.GetValueOrDefault(key)?.LastNumber > place.After)
                 return true;
         return false;
     }
 
-    private TopicCopy CopyOf(string key)
+    private TopicCopy GetOrAddTopic(string key)
     {
         if (_topics.TryGetValue(key, out var topic)) return topic;
         topic = new TopicCopy(context);
@@ -133,24 +133,24 @@ internal sealed class TopicReaders(ComponentContext context)
     /// Adds audit records to the copy. It drops old records by the same rule as the state, so removals need not be
     /// reported.
     /// </summary>
-    private void Copy(IReadOnlyList<AuditRecord> records)
+    private void UpdateCopy(IReadOnlyList<AuditRecord> records)
     {
-        var topic = CopyOf(Topics.KeyOf(Topics.Audit));
-        topic.Trail ??= new AuditTrail();
-        for (var i = 0; i < records.Count; i++) topic.Trail.Add(records[i]);
+        var topic = GetOrAddTopic(Topics.KeyOf(Topics.Audit));
+        topic.AuditTrail ??= new AuditTrail();
+        for (var i = 0; i < records.Count; i++) topic.AuditTrail.Add(records[i]);
     }
 
     /// <summary>Applies the write or the removal of an entry to its topic's copy. Cursors are not copied.</summary>
-    private void Copy(StateEntry entry, bool isThere)
+    private void UpdateCopy(StateEntry entry, bool isWritten)
     {
-        if (entry.Key.Contains(Topics.Cursor)) return;
-        if (!Topics.TopicOf(entry.Key).SequenceEqual(_lastKey)) _lastKey = Topics.TopicOf(entry.Key).ToString();
-        var key = _lastKey;
-        var topic = CopyOf(_lastKey);
+        if (entry.Key.Contains(Topics.CursorSeparator)) return;
+        if (!Topics.TopicKeyOf(entry.Key).SequenceEqual(_lastTopicKey)) _lastTopicKey = Topics.TopicKeyOf(entry.Key).ToString();
+        var key = _lastTopicKey;
+        var topic = GetOrAddTopic(_lastTopicKey);
         // The entry under the topic's own key is its head. All others are events.
         if (key == entry.Key)
         {
-            Invariant.That(isThere);
+            Invariant.That(isWritten);
             var head = entry.Data.Unpack<TopicHead>();
             Invariant.That(head.Last >= topic.Head.Last); // The number of an event is never used again.
             topic.Head = head;
@@ -158,16 +158,16 @@ internal sealed class TopicReaders(ComponentContext context)
         }
 
         var number = StateTopic.NumberOf(entry.Key);
-        if (isThere)
+        if (isWritten)
         {
             topic.Events[number] = entry;
             var until = entry.Data.Unpack<EventHeader>().Until;
-            if (until > 0) _retained.Add((until, entry.Created), key);
+            if (until > 0) _topicsByExpiry.Add((until, entry.Created), key);
         }
         else
         {
             topic.Events.Remove(number);
-            if (_retained.Count > 0) _retained.Remove((entry.Data.Unpack<EventHeader>().Until, entry.Created));
+            if (_topicsByExpiry.Count > 0) _topicsByExpiry.Remove((entry.Data.Unpack<EventHeader>().Until, entry.Created));
         }
     }
 
@@ -175,22 +175,22 @@ internal sealed class TopicReaders(ComponentContext context)
     /// <param name="Places">
     /// For each topic, its key and the position up to which it has nothing for this reader.
     /// </param>
-    private sealed record Reader(ReadEvents Read, (string Key, TopicPlace Place)[] Places)
+    private sealed record Reader(ReadEvents Request, (string Key, TopicPlace Place)[] Places)
     {
         /// <summary>
         /// An answer that advances a reader of several topics past the events that its filters skipped while it waited;
         /// null if there were none. Otherwise the reader would ask for those events again, and count them as lost once
         /// they are dropped.
         /// </summary>
-        public EventsTold? Passed
+        public EventsTold? SkipAnswer
         {
             get
             {
                 if (Places.Length == 1) return null;
-                foreach (var (index, asked) in Read.Places.Index())
+                foreach (var (index, requested) in Request.Places.Index())
                 {
                     var current = Places[index].Place;
-                    if (asked != current) return new EventsTold(Lost: 0, Events: [], current.After, Place: index);
+                    if (requested != current) return new EventsTold(Lost: 0, Events: [], current.After, Place: index);
                 }
 
                 return null;

@@ -46,11 +46,11 @@ public readonly partial record struct EventHeader(
     bool NeedsTopic = false)
 {
     /// <summary>Creates the command that publishes the text to the topic with this header.</summary>
-    internal StateCommand Publishing(string topic, string text, string once = "") =>
+    internal StateCommand ToPublishCommand(string topic, string text, string idempotencyKey = "") =>
         new(
             Conditions: [],
             [new StateAction(StateActionKind.Publish, Topics.KeyOf(topic), text, Data: this.Pack())],
-            once);
+            idempotencyKey);
 }
 
 /// <summary>The form in which a <see cref="UseTopic"/> request is stored in the replicated log.</summary>

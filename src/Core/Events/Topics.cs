@@ -58,28 +58,28 @@ public static class Topics
     public static readonly TimeSpan MaxRetention = TimeSpan.FromDays(3650);
 
     /// <summary>What the keys of all topics begin with, except those that only administrators read.</summary>
-    internal const string Prefix = "events/";
+    internal const string KeyPrefix = "events/";
 
     /// <summary>The separator between the key of a topic and the name of a cursor.</summary>
-    internal const char Cursor = '@';
+    internal const char CursorSeparator = '@';
 
     /// <summary>Whether only administrators may read the topic.</summary>
     internal static bool IsSecret(ReadOnlySpan<char> topic) => ClusterTopic.Find(topic) is { IsSecret: true };
 
     /// <summary>Returns the key under which the replicated state keeps the topic.</summary>
-    internal static string KeyOf(string topic) => ClusterTopic.Find(topic)?.Key ?? Prefix + topic;
+    internal static string KeyOf(string topic) => ClusterTopic.Find(topic)?.Key ?? KeyPrefix + topic;
 
     /// <summary>Returns the key of the topic to which the entry of an event or cursor belongs.</summary>
-    internal static ReadOnlySpan<char> TopicOf(ReadOnlySpan<char> key)
+    internal static ReadOnlySpan<char> TopicKeyOf(ReadOnlySpan<char> key)
     {
-        var end = key.IndexOfAny(StateTopic.Separator, Cursor);
+        var end = key.IndexOfAny(StateTopic.Separator, CursorSeparator);
         return end >= 0 ? key[..end] : key;
     }
 
     /// <summary>Returns the reason why the name of a topic is invalid, or null if it is valid.</summary>
-    internal static string? Objection(string topic)
+    internal static string? FindNameError(string topic)
     {
-        if (topic == "" || TopicOf(topic).Length < topic.Length) return "a topic has a name without '#' and '@'";
+        if (topic == "" || TopicKeyOf(topic).Length < topic.Length) return "a topic has a name without '#' and '@'";
         return ClusterEntry.IsMeant(topic) && ClusterTopic.Find(topic) is null
             ? $"the topics of the cluster are {string.Join(", ", ClusterTopic.All.Select(each => each.Name))}"
             : null;

@@ -9,29 +9,29 @@ namespace Ocf.Hosting;
 public sealed class Codec : IMessageReader
 {
     // Indexed by tag.
-    private readonly WireForm?[] _forms;
+    private readonly WireForm?[] _formsByTag;
 
     /// <exception cref="CompositionFault">
     /// Two types have the same tag, or a type's tag is outside the family of its component.
     /// </exception>
     public Codec(IReadOnlyList<ComponentKind> kinds)
     {
-        _forms = new WireForm?[(kinds.Max(kind => kind.Family) + 1) * WireForm.FamilySize];
-        _forms[BootRecord.Wire.Tag] = BootRecord.Wire;
+        _formsByTag = new WireForm?[(kinds.Max(kind => kind.Family) + 1) * WireForm.FamilySize];
+        _formsByTag[BootRecord.Wire.Tag] = BootRecord.Wire;
         foreach (var kind in kinds)
         foreach (var form in kind.Messages.Concat(kind.Records))
         {
             // Kinds with the same role are alternatives, and may share message types.
-            var isTaken = _forms[form.Tag] is { } known && known != form;
+            var isTaken = _formsByTag[form.Tag] is { } registered && registered != form;
             if (form.Family != kind.Family || isTaken)
                 throw new CompositionFault(
                     $"{kind}: the number of {form.Name} is taken, or not of family {kind.Family}");
-            _forms[form.Tag] = form;
+            _formsByTag[form.Tag] = form;
         }
     }
 
     /// <summary>The wire forms of all known message and record types, in the order of their tags.</summary>
-    public IEnumerable<WireForm> Forms => _forms.OfType<WireForm>();
+    public IEnumerable<WireForm> Forms => _formsByTag.OfType<WireForm>();
 
     /// <summary>
     /// Writes a message's tag and fields. The writer's protocol level is raised to the message's <c>PeerLevel</c> for
@@ -39,11 +39,11 @@ public sealed class Codec : IMessageReader
     /// </summary>
     public static void Encode(Message message, WireWriter writer)
     {
-        var level = writer.Level;
-        writer.Level = Math.Max(level, message.PeerLevel);
+        var previousLevel = writer.Level;
+        writer.Level = Math.Max(previousLevel, message.PeerLevel);
         writer.UInt((ulong)message.Tag);
         message.Encode(writer);
-        writer.Level = level;
+        writer.Level = previousLevel;
     }
 
     public static void Encode(Record record, WireWriter writer)
@@ -62,15 +62,15 @@ public sealed class Codec : IMessageReader
     public Record? DecodeRecord(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes);
-        var record = Read(ref reader) as Record;
+        var record = ReadTaggedValue(ref reader) as Record;
         return reader.IsComplete ? record : null;
     }
 
-    public Message? ReadMessage(ref WireReader reader) => Read(ref reader) as Message;
+    public Message? ReadMessage(ref WireReader reader) => ReadTaggedValue(ref reader) as Message;
 
-    private Event? Read(ref WireReader reader)
+    private Event? ReadTaggedValue(ref WireReader reader)
     {
         var tag = reader.UInt();
-        return tag < (ulong)_forms.Length ? _forms[tag]?.Decode(ref reader) : null;
+        return tag < (ulong)_formsByTag.Length ? _formsByTag[tag]?.Decode(ref reader) : null;
     }
 }

@@ -89,7 +89,7 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
 public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configuration)
 {
     // By node index: the names of the nodes that were removed during this incarnation.
-    private string?[]? _previousNames;
+    private string?[]? _removedNodeNames;
 
     /// <summary>The configuration that the node runs now.</summary>
     public ClusterConfiguration Configuration
@@ -100,8 +100,8 @@ public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configur
             // Here field is still the previous configuration, so these are the nodes that are being removed.
             foreach (var node in field.AllNodes - value.AllNodes)
             {
-                _previousNames ??= new string?[NodeSet.Capacity];
-                _previousNames[node.Index] = field.NameOf(node);
+                _removedNodeNames ??= new string?[NodeSet.Capacity];
+                _removedNodeNames[node.Index] = field.NameOf(node);
             }
             field = value;
         }
@@ -118,6 +118,6 @@ public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configur
     /// Returns a node's name, even if it was removed during this incarnation. Returns an empty text for a node that
     /// this incarnation has never known.
     /// </summary>
-    internal string LastNameOf(NodeId node) =>
-        Knows(node) ? Configuration.NameOf(node) : _previousNames?[node.Index] ?? "";
+    internal string GetLastKnownName(NodeId node) =>
+        Knows(node) ? Configuration.NameOf(node) : _removedNodeNames?[node.Index] ?? "";
 }

@@ -30,37 +30,37 @@ internal sealed record DiskMeasured(long Bytes, long FreeBytes, long Files, long
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     /// <summary>Whether the disk counts as roomy, whatever its previous level was.</summary>
-    public bool IsRoomy => After(DiskLevel.Full) == DiskLevel.Roomy;
+    public bool IsRoomy => GetLevel(DiskLevel.Full) == DiskLevel.Roomy;
 
     /// <summary>Whether a node that left for lack of space may start its next incarnation.</summary>
-    public bool AllowsReturn => After(DiskLevel.Full) != DiskLevel.Full;
+    public bool AllowsReturn => GetLevel(DiskLevel.Full) != DiskLevel.Full;
 
     /// <summary>
     /// Returns the disk's level, given the previous one. A level is left only well above its threshold (hysteresis), so
     /// that a file that comes and goes does not move resources back and forth.
     /// </summary>
-    public DiskLevel After(DiskLevel before)
+    public DiskLevel GetLevel(DiskLevel previousLevel)
     {
         // The threshold of Full is 1/64 of the disk, at most 16 MiB or 64 inodes. Leaving Full takes four times that.
-        var fullFactor = before == DiskLevel.Full ? 4 : 1;
+        var fullFactor = previousLevel == DiskLevel.Full ? 4 : 1;
         var fullBytes = fullFactor * Math.Min(Bytes / 64, 16 << 20);
         var fullFiles = fullFactor * Math.Min(Files / 64, 64);
-        if (!HasReserve || IsBelow(fullBytes, fullFiles)) return DiskLevel.Full;
+        if (!HasReserve || HasLessFreeThan(fullBytes, fullFiles)) return DiskLevel.Full;
 
         // The threshold of Low is a tenth of the disk, at most 2 GiB or 10,000 inodes. Leaving Low takes a quarter
         // more.
-        var lowQuarters = before == DiskLevel.Roomy ? 4 : 5;
+        var lowQuarters = previousLevel == DiskLevel.Roomy ? 4 : 5;
         var lowBytes = lowQuarters * Math.Min(Bytes / 10, 2L << 30) / 4;
         var lowFiles = lowQuarters * Math.Min(Files / 10, 10_000) / 4;
-        return IsBelow(lowBytes, lowFiles) ? DiskLevel.Low : DiskLevel.Roomy;
+        return HasLessFreeThan(lowBytes, lowFiles) ? DiskLevel.Low : DiskLevel.Roomy;
     }
 
-    public string Describe() => $"{TextOf(FreeBytes)} of {TextOf(Bytes)}"
+    public string Describe() => $"{FormatBytes(FreeBytes)} of {FormatBytes(Bytes)}"
         + (Files > 0 ? $" and {FreeFiles} of {Files} inodes" : "") + " are free";
 
-    private static string TextOf(long bytes) => bytes < 10 << 20 ? $"{bytes >> 10} KiB" : $"{bytes >> 20} MiB";
+    private static string FormatBytes(long bytes) => bytes < 10 << 20 ? $"{bytes >> 10} KiB" : $"{bytes >> 20} MiB";
 
-    private bool IsBelow(long bytes, long files) => FreeBytes < bytes || (Files > 0 && FreeFiles < Math.Max(1, files));
+    private bool HasLessFreeThan(long bytes, long files) => FreeBytes < bytes || (Files > 0 && FreeFiles < Math.Max(1, files));
 }
 
 /// <summary>Raised when the <see cref="DiskLevel"/> of this node has changed, or its reserve is used up.</summary>

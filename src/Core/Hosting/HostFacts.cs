@@ -25,7 +25,7 @@ public sealed record MachineFacts(string Version, IReadOnlyList<string> Missing,
     internal IReadOnlyList<Finding> Notices { get; init; } = [];
 
     /// <summary>The host names of nodes that have no address now, each with the reason.</summary>
-    internal IReadOnlyList<string> Unresolved { get; init; } = [];
+    internal IReadOnlyList<string> UnresolvedHostNames { get; init; } = [];
 
     /// <summary>Returns the IP addresses in use for the node with the given number, by network.</summary>
     internal Func<int, IReadOnlyList<string>> AddressesOf { get; init; } = static _ => [];

@@ -16,10 +16,10 @@ internal interface IArbiterService
     void Start(Instant now, IReadOnlyList<Record> records);
 
     /// <summary>Handles a request and returns the answer; null if the request is for another service.</summary>
-    Message? Answer(Instant now, ArbiterCaller caller, Message request, Effects effects);
+    Message? HandleRequest(Instant now, ArbiterCaller caller, Message request, Effects effects);
 
     /// <summary>
     /// Deletes what the service has stored for a cluster that the operator has removed from the arbiter.
     /// </summary>
-    void Forget(string cluster, Effects effects);
+    void RemoveCluster(string cluster, Effects effects);
 }

@@ -11,30 +11,30 @@ internal static class Incarnations
     /// <summary>
     /// The highest number that a peer may report. The limit exists because a quorum disk shifts the number by 24 bits.
     /// </summary>
-    public const long Max = 1L << 39;
+    public const long MaxReported = 1L << 39;
 
     /// <summary>
     /// The clock time per incarnation number. With whole seconds, a node that restarts at once on an empty store would
     /// repeat its last number.
     /// </summary>
-    public static readonly TimeSpan Unit = TimeSpan.FromMilliseconds(10);
+    public static readonly TimeSpan ClockUnit = TimeSpan.FromMilliseconds(10);
 
     // 2020-01-01T00:00:00Z, in milliseconds since 1970.
-    private const long Year2020 = 1_577_836_800_000;
-    private const ulong MaxStep = 1024;
+    private const long Year2020UnixMilliseconds = 1_577_836_800_000;
+    private const ulong MaxRandomStep = 1024;
 
     /// <summary>
     /// Whether the number is low enough to accept. A node that is remembered with a higher one could never be a member
     /// again.
     /// </summary>
-    public static bool IsPlausible(ulong incarnation) => incarnation < 2 * Max;
+    public static bool IsPlausible(ulong incarnation) => incarnation < 2 * MaxReported;
 
     /// <summary>
-    /// Returns the number that the wall clock suggests: the count of <see cref="Unit"/>s since 2020, at least 1.
+    /// Returns the number that the wall clock suggests: the count of <see cref="ClockUnit"/>s since 2020, at least 1.
     /// </summary>
-    /// <param name="milliseconds">The wall clock in milliseconds since 1970.</param>
-    public static ulong ByClock(long milliseconds) =>
-        (ulong)Math.Clamp((milliseconds - Year2020) / (Unit.Ticks / TimeSpan.TicksPerMillisecond), 1, Max / 2);
+    /// <param name="unixMilliseconds">The wall clock in milliseconds since 1970.</param>
+    public static ulong FromWallClock(long unixMilliseconds) =>
+        (ulong)Math.Clamp((unixMilliseconds - Year2020UnixMilliseconds) / (ClockUnit.Ticks / TimeSpan.TicksPerMillisecond), 1, MaxReported / 2);
 
     /// <summary>
     /// Returns the next incarnation number: the clock's value if that is high enough, and otherwise a random step above
@@ -42,11 +42,11 @@ internal static class Incarnations
     /// no peer could distinguish its incarnations from the lost ones.
     /// </summary>
     /// <param name="last">The highest number that the store or a peer remembers.</param>
-    /// <param name="byClock">The result of <see cref="ByClock"/>, where 1 means that the clock gives no guess.</param>
-    public static ulong After(ulong last, ulong byClock, ulong entropy)
+    /// <param name="clockGuess">The result of <see cref="FromWallClock"/>, where 1 means that the clock gives no guess.</param>
+    public static ulong ChooseNext(ulong last, ulong clockGuess, ulong entropy)
     {
-        var isClockUsable = byClock > 1 && byClock >= last;
-        return isClockUsable ? Math.Max(byClock, last + 1) : last + 1 + entropy % MaxStep;
+        var isClockUsable = clockGuess > 1 && clockGuess >= last;
+        return isClockUsable ? Math.Max(clockGuess, last + 1) : last + 1 + entropy % MaxRandomStep;
     }
 }
 

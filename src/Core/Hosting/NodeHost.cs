@@ -18,7 +18,7 @@ namespace Ocf.Hosting;
 /// <para>
 /// This folder runs the components of a node, in production and in the simulator alike. <c>Stack</c> makes each from
 /// its <c>ComponentKind</c>, and <c>NodeHost</c> steps them and delivers their events by <c>Routes</c>.
-/// <c>HeldEffects</c> delays effects until their writes are durable, <c>Codec</c> encodes messages and records, and
+/// <c>HeldEffectQueue</c> delays effects until their writes are durable, <c>Codec</c> encodes messages and records, and
 /// <c>ProgramCalls</c> serves a client's connection. <c>Ports</c> is the boundary to the environment.
 /// </para>
 /// </remarks>
@@ -32,7 +32,7 @@ public sealed class NodeHost
     /// <summary>
     /// The most steps that one input may cause. More would mean that events raise each other forever.
     /// </summary>
-    private const int MaxCascade = 1_000_000;
+    private const int MaxStepsPerInput = 1_000_000;
 
     private readonly Stack _stack;
     private readonly Routes _routes;
@@ -40,36 +40,36 @@ public sealed class NodeHost
     private readonly IHostObserver? _observer;
     private readonly Effects _effects = new();
     private readonly Queue<Pending> _inbox = new(capacity: 64);
-    private readonly HeldEffects _held = new(MaxHeld);
-    private readonly AuditedCalls _audited;
+    private readonly HeldEffectQueue _heldEffects = new(MaxHeld);
+    private readonly CommandAuditor _auditor;
 
     // By component: the last write that it depends on. What it sends waits for that write.
-    private readonly long[] _dependsOn;
+    private readonly long[] _requiredWrite;
 
     // By component: the same, but without its own writes that may be overtaken. A message or answer that may overtake
     // waits only for this write.
-    private readonly long[] _firmlyDependsOn;
+    private readonly long[] _requiredWriteIfOvertaking;
 
     // By component with HearsLate: the last write that any of its events has had to wait for.
-    private readonly long[] _hearsLateUpTo;
+    private readonly long[] _lastWriteAwaitedByEvents;
 
     // By component: the last write that any of its answers to clients has had to wait for.
-    private readonly long[] _answersWaitFor;
+    private readonly long[] _lastWriteAwaitedByAnswers;
     private readonly bool[] _hasStarted;
-    private BootRecord? _boot;
+    private BootRecord? _bootRecord;
 
     // The sequence number of the last write that was started.
-    private long _written;
-    private int _level;
+    private long _lastStartedWrite;
+    private int _protocolLevel;
 
     // The sequence number of the last write that is known to be durable.
-    private long _durable;
+    private long _lastDurableWrite;
 
     // When the disk last confirmed a write, or was given one after being idle.
     private Instant _diskSilentSince;
 
     // The component that has written a GenerationRecord, after which no other is stepped; -1 while all are active.
-    private int _lastActive = -1;
+    private int _onlyActiveComponent = -1;
 
     public NodeHost(NodeId self, Stack stack, Ports ports, IHostObserver? observer = null)
     {
@@ -78,11 +78,11 @@ public sealed class NodeHost
         _routes = stack.Routes;
         _ports = ports;
         _observer = observer;
-        _audited = new AuditedCalls(ports.Clock);
-        _dependsOn = new long[stack.Components.Length];
-        _firmlyDependsOn = new long[stack.Components.Length];
-        _hearsLateUpTo = new long[stack.Components.Length];
-        _answersWaitFor = new long[stack.Components.Length];
+        _auditor = new CommandAuditor(ports.Clock);
+        _requiredWrite = new long[stack.Components.Length];
+        _requiredWriteIfOvertaking = new long[stack.Components.Length];
+        _lastWriteAwaitedByEvents = new long[stack.Components.Length];
+        _lastWriteAwaitedByAnswers = new long[stack.Components.Length];
         _hasStarted = new bool[stack.Components.Length];
     }
 
@@ -103,10 +103,10 @@ public sealed class NodeHost
     /// If peers have refused the last incarnation, the number that they remember
     /// (<see cref="IncarnationRefused.Last"/>); otherwise zero.
     /// </summary>
-    internal ulong RefusedUpTo { get; init; }
+    internal ulong IncarnationKnownToPeers { get; init; }
 
     /// <summary>The number of this incarnation; zero before the start, and if the store is refused.</summary>
-    internal ulong Incarnation => _boot?.Incarnation ?? 0;
+    internal ulong Incarnation => _bootRecord?.Incarnation ?? 0;
 
     /// <summary>The components of this node and their kinds, for pages that show their state.</summary>
     public Stack Stack => _stack;
@@ -134,44 +134,44 @@ public sealed class NodeHost
     /// <param name="date">The wall clock in seconds since 1970.</param>
     public void Start(IReadOnlyList<Record> records, ulong leastIncarnation = 1, string machine = "", long date = 0)
     {
-        var last = records.OfType<BootRecord>().SingleOrDefault();
+        var lastBoot = records.OfType<BootRecord>().SingleOrDefault();
         var configuration = _stack.Context.Configuration;
-        var level = records.OfType<ILevelRecord>().Max(each => (int?)each.Level) ?? Speaks.Oldest;
-        if (StoreOwner.Objection(last, level, Speaks, Self, configuration) is { Length: > 0 } objection)
+        var level = records.OfType<ILevelRecord>().Max(record => (int?)record.Level) ?? Speaks.Oldest;
+        if (StoreOwnership.FindRefusalReason(lastBoot, level, Speaks, Self, configuration) is { Length: > 0 } refusalReason)
         {
-            Halt(objection);
+            Halt(refusalReason);
             return;
         }
 
         SetLevel(level);
-        var incarnation = Incarnations.After(
-            Math.Max(last?.Incarnation ?? 0, RefusedUpTo), leastIncarnation,
+        var incarnation = Incarnations.ChooseNext(
+            Math.Max(lastBoot?.Incarnation ?? 0, IncarnationKnownToPeers), leastIncarnation,
             Speaks.Contains(FeatureLevel.Identity) ? Entropy : 0);
-        _boot = StoreOwner.Note(last, incarnation, level, Self, configuration);
+        _bootRecord = StoreOwnership.CreateBootRecord(lastBoot, incarnation, level, Self, configuration);
 
         // A refusal by the peers shows that the node has run on another store since this store was created.
-        if (RefusedUpTo > 0) _boot = _boot with { FirstLife = incarnation };
-        Write(_boot);
+        if (IncarnationKnownToPeers > 0) _bootRecord = _bootRecord with { FirstLife = incarnation };
+        Write(_bootRecord);
         var generation = records.OfType<GenerationRecord>().SingleOrDefault()?.Generation;
         var generationNumber = generation?.Number ?? 0;
-        var yielded = records.OfType<YieldRecord>().FirstOrDefault(it => it.Generation == generationNumber);
-        var started = StoreOwner.StartOf(_boot) with
+        var standDownRecord = records.OfType<YieldRecord>().FirstOrDefault(record => record.Generation == generationNumber);
+        var started = StoreOwnership.CreateStartedEvent(_bootRecord) with
         {
             Boot = machine, Date = date, Speaks = Speaks, Level = level, BootNotes = _ports.BootNotes?.Recovered ?? [],
-            Generation = generation, YieldsTo = yielded?.To ?? NodeSet.Empty, Entropy = Entropy, Evidence = Evidence,
+            Generation = generation, StoodDownFor = standDownRecord?.To ?? NodeSet.Empty, Entropy = Entropy, Evidence = Evidence,
             Cluster = records.OfType<IdentityRecord>().SingleOrDefault()?.Cluster,
             History = records.OfType<IViewHistory>().SingleOrDefault(),
             IsRemoved = records.OfType<StageRecord>()
-                .Any(it => it.Stage == NodeStage.Removed && it.Generation == generationNumber),
+                .Any(record => record.Stage == NodeStage.Removed && record.Generation == generationNumber),
         };
-        foreach (var (component, own) in _routes.ByOwner(records).Index())
-            Dispatch(component, own is null ? started : started with { Records = own }, _written);
-        Drain();
+        foreach (var (component, ownRecords) in _routes.ByOwner(records).Index())
+            EnqueueEvent(component, ownRecords is null ? started : started with { Records = ownRecords }, _lastStartedWrite);
+        DrainInbox();
         if (!started.HasStoodDown) return;
 
         // Stop this node's resources, because other nodes run them and consider this node off.
-        var stopping = configuration.Properties with { NoQuorumPolicy = NoQuorumPolicy.Stop };
-        OnCommand(new Reconfigured(configuration with { Properties = stopping }, date));
+        var stoppingProperties = configuration.Properties with { NoQuorumPolicy = NoQuorumPolicy.Stop };
+        OnCommand(new Reconfigured(configuration with { Properties = stoppingProperties }, date));
     }
 
     /// <summary>
@@ -182,25 +182,25 @@ public sealed class NodeHost
     {
         if (!_stack.Context.Knows(from))
         {
-            foreach (var hearer in _routes.HearersOf(typeof(OutsiderHeard)))
-                if (_hasStarted[hearer])
-                    Run(hearer, Self, new OutsiderHeard(from, message));
+            foreach (var subscriber in _routes.HearersOf(typeof(OutsiderHeard)))
+                if (_hasStarted[subscriber])
+                    ProcessInput(subscriber, Self, new OutsiderHeard(from, message));
         }
-        else if (ReaderOf(message) is >= 0 and var reader)
+        else if (FindReceiver(message) is >= 0 and var receiver)
         {
-            Run(reader, from, message);
+            ProcessInput(receiver, from, message);
         }
     }
 
     /// <summary>Delivers an expired timer to the component that set it.</summary>
-    public void OnAlarm(int component, Alarm alarm) => Run(component, Self, _ports.Dated(alarm));
+    public void OnAlarm(int component, Alarm alarm) => ProcessInput(component, Self, _ports.StampDate(alarm));
 
     /// <summary>Delivers the environment's reply to the component that made the request.</summary>
     public void OnReply(int component, Reply reply)
     {
         if (reply is ArbiterReply { Answer.IsPlausible: false })
             reply = new ArbiterReply(reply.Id, Answer: null, "its answer is invalid");
-        Run(component, Self, reply);
+        ProcessInput(component, Self, reply);
     }
 
     /// <summary>
@@ -211,29 +211,29 @@ public sealed class NodeHost
         if (command is ClientRequest request)
         {
             if (request is HostedRequest hosted) request = hosted with { Host = Facts };
-            if (!IsHalted && ReaderOf(request.Tag) is >= 0 and var owner
-                && _audited.OnRequest(request) is { } audited)
+            if (!IsHalted && FindReceiver(request.Tag) is >= 0 and var owner
+                && _auditor.OnRequest(request) is { } auditEvent)
             {
-                Audit(owner, audited);
-                Drain();
+                RaiseAuditEvent(owner, auditEvent);
+                DrainInbox();
             }
 
-            var receiver = ReaderOf(request.Tag);
-            if (receiver >= 0) Run(receiver, Self, request);
+            var receiver = FindReceiver(request.Tag);
+            if (receiver >= 0) ProcessInput(receiver, Self, request);
             else if (!IsHalted) _ports.Clients.Lose(request.Call);
             return;
         }
 
         if (command is Reconfigured changed) _stack.Context.Configuration = changed.Next;
-        if (!IsHalted && StoreOwner.Renew(_boot, (command as Reconfigured)?.Next) is { } boot)
+        if (!IsHalted && StoreOwnership.UpdateBootRecord(_bootRecord, (command as Reconfigured)?.Next) is { } boot)
         {
-            _boot = boot;
+            _bootRecord = boot;
             Write(boot);
         }
-        var hearers = _routes.HearersOf(command.GetType());
-        Invariant.That(hearers.Length > 0);
-        foreach (var hearer in hearers) Dispatch(hearer, command, cause: 0);
-        Drain();
+        var subscribers = _routes.HearersOf(command.GetType());
+        Invariant.That(subscribers.Length > 0);
+        foreach (var subscriber in subscribers) EnqueueEvent(subscriber, command, cause: 0);
+        DrainInbox();
     }
 
     /// <summary>
@@ -242,12 +242,12 @@ public sealed class NodeHost
     public void OnDurable(long sequence)
     {
         if (IsHalted) return;
-        Invariant.That(sequence <= _written);
-        _durable = Math.Max(_durable, sequence);
+        Invariant.That(sequence <= _lastStartedWrite);
+        _lastDurableWrite = Math.Max(_lastDurableWrite, sequence);
         _diskSilentSince = _ports.Clock.Now;
-        foreach (var held in _held.TakeDurable(_durable))
-            if (!IsHalted && IsActive(held.Component)) Release(held);
-        if (!IsHalted) Drain();
+        foreach (var held in _heldEffects.RemoveReleasable(_lastDurableWrite))
+            if (!IsHalted && IsActive(held.Component)) ReleaseEffect(held);
+        if (!IsHalted) DrainInbox();
     }
 
     /// <summary>Ends this incarnation at once: no further effect is carried out, not even the current step's.</summary>
@@ -261,40 +261,40 @@ public sealed class NodeHost
     /// Steps a component for an external event, and then the subscribers of the events that it raises. The inbox is
     /// empty at this point, so the first event bypasses it.
     /// </summary>
-    private void Run(int component, NodeId from, Event @event)
+    private void ProcessInput(int component, NodeId from, Event @event)
     {
         if (IsHalted) return;
         Invariant.That(_hasStarted[component] && _inbox.Count == 0);
-        Step(component, from, @event, cause: 0);
-        if (_inbox.Count > 0) Drain();
+        StepComponent(component, from, @event, cause: 0);
+        if (_inbox.Count > 0) DrainInbox();
     }
 
-    private void Deliver(NodeId from, Message message, long cause = 0)
+    private void EnqueueMessage(NodeId from, Message message, long cause = 0)
     {
-        if (ReaderOf(message) is >= 0 and var reader) _inbox.Enqueue(new Pending(reader, from, message, cause));
+        if (FindReceiver(message) is >= 0 and var receiver) _inbox.Enqueue(new Pending(receiver, from, message, cause));
     }
 
     /// <summary>
     /// Returns the component that a message is for, or -1 to drop it. A message is dropped if its component has not
     /// started, as if the node had yet to boot, or if only a local client may send it.
     /// </summary>
-    private int ReaderOf(Message message) => message.Channel == Channel.Local ? -1 : ReaderOf(message.Tag);
+    private int FindReceiver(Message message) => message.Channel == Channel.Local ? -1 : FindReceiver(message.Tag);
 
-    private int ReaderOf(int tag) => _routes.OwnerOf(tag) is >= 0 and var owner && _hasStarted[owner] ? owner : -1;
+    private int FindReceiver(int tag) => _routes.OwnerOf(tag) is >= 0 and var owner && _hasStarted[owner] ? owner : -1;
 
     /// <summary>
     /// Queues a local event for a component. For a component with <see cref="ComponentKind.HearsLate"/>, the event is
     /// held until its cause is durable, and also waits behind earlier held events so that the order is preserved.
     /// </summary>
-    private void Dispatch(int component, Event @event, long cause)
+    private void EnqueueEvent(int component, Event @event, long cause)
     {
         if (_routes.Kinds[component].HearsLate)
         {
-            cause = Math.Max(cause, _hearsLateUpTo[component]);
-            _hearsLateUpTo[component] = cause;
-            if (cause > _durable)
+            cause = Math.Max(cause, _lastWriteAwaitedByEvents[component]);
+            _lastWriteAwaitedByEvents[component] = cause;
+            if (cause > _lastDurableWrite)
             {
-                Hold(component, cause, new Effect(EffectKind.Raise, @event, To: default, Delay: default));
+                HoldEffect(component, cause, new Effect(EffectKind.Raise, @event, To: default, Delay: default));
                 return;
             }
         }
@@ -302,21 +302,21 @@ public sealed class NodeHost
         _inbox.Enqueue(new Pending(component, Self, @event, cause));
     }
 
-    private bool IsActive(int component) => _lastActive < 0 || _lastActive == component;
+    private bool IsActive(int component) => _onlyActiveComponent < 0 || _onlyActiveComponent == component;
 
     /// <summary>Steps the components for all queued events, including those that these steps raise.</summary>
-    private void Drain()
+    private void DrainInbox()
     {
-        for (var cascade = 0; !IsHalted && _inbox.TryDequeue(out var next); cascade++)
+        for (var stepCount = 0; !IsHalted && _inbox.TryDequeue(out var next); stepCount++)
         {
-            Invariant.That(cascade < MaxCascade);
-            Step(next.Component, next.From, next.Event, next.Cause);
+            Invariant.That(stepCount < MaxStepsPerInput);
+            StepComponent(next.Component, next.From, next.Event, next.Cause);
         }
     }
 
     /// <summary>Passes one event to a component, and carries out the resulting effects.</summary>
     /// <param name="cause">The last write that the event may reveal; zero for none.</param>
-    private void Step(int component, NodeId from, Event @event, long cause)
+    private void StepComponent(int component, NodeId from, Event @event, long cause)
     {
         if (!IsActive(component)) return;
         // Refresh the date: components pair it with this step's instant, and earlier components may have taken seconds
@@ -327,102 +327,102 @@ public sealed class NodeHost
         Steps++;
         _observer?.OnStep(Self, component, input);
         if (@event is Started) _hasStarted[component] = true;
-        if (cause > _dependsOn[component]) _dependsOn[component] = cause;
-        if (cause > _firmlyDependsOn[component]) _firmlyDependsOn[component] = cause;
-        if (from != Self && @event is Message { IsPlausible: false } wrong) _effects.Reject(from, wrong);
+        if (cause > _requiredWrite[component]) _requiredWrite[component] = cause;
+        if (cause > _requiredWriteIfOvertaking[component]) _requiredWriteIfOvertaking[component] = cause;
+        if (from != Self && @event is Message { IsPlausible: false } implausible) _effects.ReportInvalid(from, implausible);
         else _stack.Components[component].Step(input, _effects);
-        for (var i = 0; i < _effects.Count && !IsHalted; i++) CarryOut(component, _effects[i]);
+        for (var i = 0; i < _effects.Count && !IsHalted; i++) ExecuteEffect(component, _effects[i]);
         _effects.Clear();
     }
 
     /// <summary>Carries out one effect, or holds it until the writes that it depends on are durable.</summary>
-    private void CarryOut(int component, in Effect effect)
+    private void ExecuteEffect(int component, in Effect effect)
     {
         switch (effect.Kind)
         {
             case EffectKind.Write:
                 Invariant.That(!_routes.Kinds[component].HearsLate);
                 Write((Record)effect.Event);
-                if (effect.Event is GenerationRecord) _lastActive = component;
-                if (effect.Event is Record { MayBeOvertaken: false }) _firmlyDependsOn[component] = _written;
-                _dependsOn[component] = _written;
+                if (effect.Event is GenerationRecord) _onlyActiveComponent = component;
+                if (effect.Event is Record { MayBeOvertaken: false }) _requiredWriteIfOvertaking[component] = _lastStartedWrite;
+                _requiredWrite[component] = _lastStartedWrite;
                 break;
             case EffectKind.Delete:
                 Invariant.That(!_stack.Kinds[component].HearsLate);
-                _ports.Disk.Delete(NextWrite(), (RecordRange)effect.Event);
-                _firmlyDependsOn[component] = _written;
-                _dependsOn[component] = _written;
+                _ports.Disk.Delete(AllocateWriteSequence(), (RecordRange)effect.Event);
+                _requiredWriteIfOvertaking[component] = _lastStartedWrite;
+                _requiredWrite[component] = _lastStartedWrite;
                 break;
             case EffectKind.After:
                 _ports.Clock.WakeAfter(effect.Delay, component, (Alarm)effect.Event);
                 break;
             case EffectKind.Raise:
-                Raise(component, effect.Event);
+                RaiseEvent(component, effect.Event);
                 break;
             case EffectKind.Answer when effect.Event is Answered { Answer.IsRevocation: true, Call: var call }:
                 // A revocation could overtake a held grant to the same call. Losing the call ensures that the grant
                 // never arrives.
-                if (_answersWaitFor[component] > _durable) _ports.Clients.Lose(call);
-                else Emit(component, effect);
+                if (_lastWriteAwaitedByAnswers[component] > _lastDurableWrite) _ports.Clients.Lose(call);
+                else EmitEffect(component, effect);
                 break;
             case EffectKind.Answer when effect.Event is Answered { Answer.IsObservation: true }:
-                Emit(component, effect);
+                EmitEffect(component, effect);
                 break;
             case EffectKind.Ask when effect.Event is BootNote note:
                 _ports.BootNotes?.Write(note);
                 break;
             case EffectKind.Ask when effect.Event is ExpediteCall expedite:
-                Expedite(component, expedite.Id);
+                ExpediteAgentCall(component, expedite.Id);
                 break;
-            case EffectKind.Answer when effect.Event is Answered { Answer.Overtakes: true, Call.Session: var session }
-                && _held.LastAnswerTo(session, component) is { } earlier:
+            case EffectKind.Answer when effect.Event is Answered { Answer.MayOvertake: true, Call.Session: var session }
+                && _heldEffects.FindLastAnswerWrite(session, component) is { } earlierAnswerWrite:
                 // Stay behind the earlier held answer to this client. Otherwise the client could get a stale read after
                 // the answer to its own change, and would assume that the read is newer.
-                Hold(component, Math.Max(earlier, _firmlyDependsOn[component]), effect);
+                HoldEffect(component, Math.Max(earlierAnswerWrite, _requiredWriteIfOvertaking[component]), effect);
                 break;
-            case EffectKind.Send when effect.Event is Message { Overtakes: true }:
-            case EffectKind.Answer when effect.Event is Answered { Answer.Overtakes: true }:
-                if (_firmlyDependsOn[component] > _durable) Hold(component, _firmlyDependsOn[component], effect);
-                else Emit(component, effect);
+            case EffectKind.Send when effect.Event is Message { MayOvertake: true }:
+            case EffectKind.Answer when effect.Event is Answered { Answer.MayOvertake: true }:
+                if (_requiredWriteIfOvertaking[component] > _lastDurableWrite) HoldEffect(component, _requiredWriteIfOvertaking[component], effect);
+                else EmitEffect(component, effect);
                 break;
-            case EffectKind.Send or EffectKind.Ask or EffectKind.Answer when _dependsOn[component] > _durable:
+            case EffectKind.Send or EffectKind.Ask or EffectKind.Answer when _requiredWrite[component] > _lastDurableWrite:
                 Invariant.That(!_routes.Kinds[component].HearsLate);
-                Hold(component, _dependsOn[component], effect);
+                HoldEffect(component, _requiredWrite[component], effect);
                 break;
             default:
-                Emit(component, effect);
+                EmitEffect(component, effect);
                 break;
         }
     }
 
     private void Write(Record record)
     {
-        if (record is ILevelRecord { Level: var level } && level > _level) SetLevel(level);
-        _ports.Disk.Write(NextWrite(), record);
+        if (record is ILevelRecord { Level: var level } && level > _protocolLevel) SetLevel(level);
+        _ports.Disk.Write(AllocateWriteSequence(), record);
     }
 
     private void SetLevel(int level)
     {
         Invariant.That(Speaks.Contains(level));
-        _level = level;
+        _protocolLevel = level;
         _ports.Network.Level = level;
         _ports.Disk.Level = level;
     }
 
-    private long NextWrite()
+    private long AllocateWriteSequence()
     {
-        if (_written == _durable) _diskSilentSince = _ports.Clock.Now;
-        return ++_written;
+        if (_lastStartedWrite == _lastDurableWrite) _diskSilentSince = _ports.Clock.Now;
+        return ++_lastStartedWrite;
     }
 
     /// <summary>
     /// Holds an effect until a write is durable. Its age counts from when the disk went silent, because since then this
     /// node has not sent what it wrote, and so has had no answers to it from the others.
     /// </summary>
-    private void Hold(int component, long after, in Effect effect)
+    private void HoldEffect(int component, long awaitedWrite, in Effect effect)
     {
-        if (effect.Kind == EffectKind.Answer) _answersWaitFor[component] = Math.Max(_answersWaitFor[component], after);
-        if (_held.TryAdd(new HeldEffect(component, after, _diskSilentSince, effect))) return;
+        if (effect.Kind == EffectKind.Answer) _lastWriteAwaitedByAnswers[component] = Math.Max(_lastWriteAwaitedByAnswers[component], awaitedWrite);
+        if (_heldEffects.TryAdd(new HeldEffect(component, awaitedWrite, _diskSilentSince, effect))) return;
         if (effect.Event is Answered answered) _ports.Clients.Lose(answered.Call);
         else Halt("the disk has not answered for so long that the node can keep no more promises");
     }
@@ -431,57 +431,57 @@ public sealed class NodeHost
     /// Carries out a held effect whose write is now durable. An effect that was held for longer than its component
     /// allowed goes back to that component instead.
     /// </summary>
-    private void Release(in HeldEffect held)
+    private void ReleaseEffect(in HeldEffect held)
     {
         var effect = held.Effect;
         if (effect.Kind == EffectKind.Raise)
-            _inbox.Enqueue(new Pending(held.Component, Self, effect.Event, held.After));
-        else if (effect.Delay > TimeSpan.Zero && _ports.Clock.Now - held.Since > effect.Delay)
+            _inbox.Enqueue(new Pending(held.Component, Self, effect.Event, held.AwaitedWrite));
+        else if (effect.Delay > TimeSpan.Zero && _ports.Clock.Now - held.DiskSilentSince > effect.Delay)
             _inbox.Enqueue(new Pending(held.Component, Self, new HeldTooLong(effect.Event, effect.To), Cause: 0));
         else
-            Emit(held.Component, effect);
+            EmitEffect(held.Component, effect);
     }
 
     /// <summary>Stops holding an agent call; see <see cref="ExpediteCall"/>.</summary>
-    private void Expedite(int component, long id)
+    private void ExpediteAgentCall(int component, long id)
     {
-        if (_held.TakeCall(component, id) is not { } call) return;
+        if (_heldEffects.RemoveAgentCall(component, id) is not { } call) return;
         if (call.Action.MayActivate())
             _inbox.Enqueue(new Pending(component, Self, new HeldTooLong(call, To: default), Cause: 0));
-        else _ports.Pass(component, call, _stack.Standing);
+        else _ports.RouteToPort(component, call, _stack.Standing);
     }
 
     /// <summary>Passes an effect to its port. A reliable message goes to the link component instead.</summary>
-    private void Emit(int component, in Effect effect)
+    private void EmitEffect(int component, in Effect effect)
     {
         if (effect.Event is not Message message)
         {
-            if (effect.Event is Answered answered && _audited.OnAnswer(answered) is { } end) Audit(component, end);
-            _ports.Pass(component, effect.Event, _stack.Standing);
+            if (effect.Event is Answered answered && _auditor.OnAnswer(answered) is { } auditEvent) RaiseAuditEvent(component, auditEvent);
+            _ports.RouteToPort(component, effect.Event, _stack.Standing);
             return;
         }
 
-        if (effect.To.Contains(Self)) Deliver(Self, message);
+        if (effect.To.Contains(Self)) EnqueueMessage(Self, message);
         var others = effect.To - Self;
         if (others.IsEmpty) return;
         if (message.Channel == Channel.Datagram) _ports.Network.Send(others, message);
         else _inbox.Enqueue(new Pending(_routes.Link, Self, new Outgoing(others, message), Cause: 0));
     }
 
-    private void Audit(int owner, CommandAudited command)
+    private void RaiseAuditEvent(int owner, CommandAudited command)
     {
         _observer?.OnRaised(Self, owner, command);
-        foreach (var hearer in _routes.HearersOf(typeof(CommandAudited))) Dispatch(hearer, command, cause: 0);
+        foreach (var subscriber in _routes.HearersOf(typeof(CommandAudited))) EnqueueEvent(subscriber, command, cause: 0);
     }
 
-    private void Raise(int component, Event raised)
+    private void RaiseEvent(int component, Event raised)
     {
         // An invalid message from this node to itself is our own bug.
         Invariant.That(raised is not PeerMisbehaved { IsSenderAtFault: true } report || report.Node != Self);
         _observer?.OnRaised(Self, component, raised);
-        var cause = _dependsOn[component];
-        if (raised is Arrived arrived) Deliver(arrived.From, arrived.Message, cause);
-        foreach (var hearer in _routes.HearersOf(component, raised)) Dispatch(hearer, raised, cause);
+        var cause = _requiredWrite[component];
+        if (raised is Arrived arrived) EnqueueMessage(arrived.From, arrived.Message, cause);
+        foreach (var subscriber in _routes.HearersOf(component, raised)) EnqueueEvent(subscriber, raised, cause);
     }
 
     /// <summary>An event in the inbox. <c>Cause</c> is the last write that it may reveal.</summary>

@@ -28,7 +28,7 @@ public sealed partial record CloneTransition(
     internal static IReadOnlyList<AgentAction> Phases { get; } =
         [AgentAction.Demote, AgentAction.Stop, AgentAction.Start, AgentAction.Promote];
 
-    internal NodeSet NodesOf(AgentAction action) => action switch
+    internal NodeSet GetNodesFor(AgentAction action) => action switch
     {
         AgentAction.Demote => Demote,
         AgentAction.Stop => Stop,
@@ -37,7 +37,7 @@ public sealed partial record CloneTransition(
         _ => NodeSet.Empty,
     };
 
-    internal CloneTransition Without(AgentAction action, NodeSet nodes) => action switch
+    internal CloneTransition WithoutAction(AgentAction action, NodeSet nodes) => action switch
     {
         AgentAction.Demote => this with { Demote = Demote - nodes },
         AgentAction.Stop => this with { Stop = Stop - nodes },
@@ -47,7 +47,7 @@ public sealed partial record CloneTransition(
     };
 
     /// <summary>Returns the rest of the transition, once the action has succeeded on the nodes.</summary>
-    internal CloneTransition After(AgentAction action, NodeSet nodes) => Without(action, nodes) with
+    internal CloneTransition AfterCompleting(AgentAction action, NodeSet nodes) => WithoutAction(action, nodes) with
     {
         Active = action == AgentAction.Stop ? Active - nodes : Active | nodes,
         Promoted = action == AgentAction.Promote ? Promoted | nodes : Promoted - nodes,

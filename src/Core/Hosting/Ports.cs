@@ -22,14 +22,14 @@ public sealed record Ports(
     internal IBootNotes? BootNotes { get; init; }
 
     /// <summary>Writes the wall clock into a <see cref="DatedAlarm"/>. Any other timer is returned unchanged.</summary>
-    internal Alarm Dated(Alarm timer) => timer is DatedAlarm dated ? dated with { Date = Clock.Date } : timer;
+    internal Alarm StampDate(Alarm timer) => timer is DatedAlarm dated ? dated with { Date = Clock.Date } : timer;
 
     /// <summary>
     /// Routes an outgoing request or client answer to its port. Messages to other nodes do not pass here.
     /// </summary>
-    internal void Pass(int component, Event leaving, Standing standing)
+    internal void RouteToPort(int component, Event outgoing, Standing standing)
     {
-        switch (leaving)
+        switch (outgoing)
         {
             case PowerCall call:
                 Power.Ask(component, call);
@@ -50,7 +50,7 @@ public sealed record Ports(
                 Clients.Tell(answered, standing);
                 break;
             default:
-                Invariant.That(false, $"no port takes {leaving.GetType().Name}");
+                Invariant.That(false, $"no port takes {outgoing.GetType().Name}");
                 break;
         }
     }

@@ -14,7 +14,7 @@ namespace Ocf.Hosting;
 public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes routes, bool isRemote = false)
 {
     /// <summary>The most calls that one client may have open, unless a request allows more.</summary>
-    public const int MaxOpen = ClientRequest.UsuallyOpen;
+    public const int MaxOpen = ClientRequest.DefaultMaxOpen;
 
     /// <summary>The most answers that may wait for one client.</summary>
     public const int MaxWaiting = 1024;
@@ -31,47 +31,47 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <summary>
     /// The extra quota for each open call beyond <c>MaxOpen</c>, because all calls may be answered at once.
     /// </summary>
-    private const int WaitingPerCall = 8;
+    private const int ExtraQuotaPerCall = 8;
 
     /// <summary>
     /// The group memberships of a read-only user share <see cref="MaxWaiting"/> answers. Each has this many in
     /// addition.
     /// </summary>
-    private const int ReaderReserve = MaxWaiting / OwnRooms;
+    private const int ReadOnlyReserve = MaxWaiting / OwnRooms;
 
     /// <summary>The most lost calls that may wait to be reported before the client is disconnected.</summary>
-    private const int MaxLost = 100_000;
+    private const int MaxUnreportedLosses = 100_000;
 
     /// <summary>The timeout after which a client that reads nothing is disconnected.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
     /// <summary>The refusal of an unreadable request. It tells a newer client which protocol level to use.</summary>
-    private static readonly string Unreadable =
+    private static readonly string UnreadableRequestMessage =
         $"these bytes are no request that this release knows; its newest protocol level is {ProtocolLevel.Newest}";
 
     // The numbers of the open calls.
-    private readonly SortedSet<ulong> _open = [];
+    private readonly SortedSet<ulong> _openCalls = [];
 
     // The frames that the client has yet to read, each with the quota that it counts against.
-    private readonly Queue<(ClientTold Told, Room Room)> _waiting = new();
+    private readonly Queue<(ClientTold Told, Room Room)> _queuedFrames = new();
 
     // The lost calls that are reported once the queue of frames is empty.
-    private readonly Queue<ulong> _lost = new();
+    private readonly Queue<ulong> _unreportedLosses = new();
 
     // The quotas: one for each group membership, one for all other calls, and one for notices of lost memberships.
-    private readonly SortedDictionary<ulong, Room> _ownRooms = [];
-    private readonly Room _common = new();
-    private readonly Room _notices = new();
+    private readonly SortedDictionary<ulong, Room> _membershipQuotas = [];
+    private readonly Room _commonQuota = new();
+    private readonly Room _lossNoticeQuota = new();
 
     // The highest number of a call that ended before its last answer. That answer may still arrive, and must not be
     // mistaken for the answer to a new call.
-    private ulong _spent;
+    private ulong _highestAbandonedCall;
 
     // Whether the client has ever made a request that needs more than read access.
-    private bool _hasUsed;
+    private bool _hasNeededUseAccess;
 
     // The peak number of open calls since the queue was last empty. An ended call still needs room for its last answer.
-    private int _mostOpen;
+    private int _peakOpenCalls;
 
     /// <inheritdoc cref="ClientRequest.Caller"/>
     public string Caller { get; init; } = "";
@@ -79,60 +79,60 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <summary>
     /// A suffix for <see cref="Caller"/> that names the logged-in person. It is set at the client's first command.
     /// </summary>
-    internal string Login { get; set; } = "";
+    internal string LoginSuffix { get; set; } = "";
 
-    /// <summary>The client runs as the monitor's user; see <see cref="ClientRequest.TrustsMonitor"/>.</summary>
+    /// <summary>The client runs as the monitor's user; see <see cref="ClientRequest.IsUnrestrictedForMonitor"/>.</summary>
     internal bool IsMonitor { get; set; }
 
     /// <summary>
     /// Whether the client may hold something in the cluster, such as a lock, that would end with its connection.
     /// </summary>
-    public bool IsHolding => _hasUsed && _open.Count > 0;
+    public bool IsHolding => _hasNeededUseAccess && _openCalls.Count > 0;
 
     /// <summary>How many answers wait for the client.</summary>
-    public int Waiting => _waiting.Count;
+    public int Waiting => _queuedFrames.Count;
 
     /// <summary>How many calls were lost.</summary>
     public int Losses { get; private set; }
 
     /// <summary>Whether an answer or the notice of a lost call waits to be sent to the client.</summary>
-    public bool HasNews => _waiting.Count + _lost.Count > 0;
+    public bool HasNews => _queuedFrames.Count + _unreportedLosses.Count > 0;
 
     /// <summary>
     /// Whether the client must be disconnected, because it keeps sending requests and never reads that they were lost.
     /// </summary>
-    public bool IsHopeless => _lost.Count >= MaxLost;
+    public bool IsHopeless => _unreportedLosses.Count >= MaxUnreportedLosses;
 
     /// <summary>Handles a frame from the client: validates and opens a call, or cancels one.</summary>
     /// <param name="ask">The frame; null if this release could not decode its bytes.</param>
     /// <returns>The event to deliver to the components; null for none.</returns>
     public Event? Take(ClientAsk? ask)
     {
-        if (ask is null) return Refuse(call: 0, ClientStatus.Invalid, Unreadable);
+        if (ask is null) return Refuse(call: 0, ClientStatus.Invalid, UnreadableRequestMessage);
         var call = ask.Call;
-        if (ask.Request is null) return _open.Contains(call) ? Drop(call, ask.HasFailed) : null;
+        if (ask.Request is null) return _openCalls.Contains(call) ? AbandonCall(call, ask.HasFailed) : null;
         if (ask.Request is not ClientRequest request)
             return Refuse(call, ClientStatus.Invalid, "that is no request of a client");
         var isAllowed = access >= request.Needs;
         if (!isAllowed)
             return Refuse(call, ClientStatus.Forbidden, $"{NotAllowed} {request.Needs.ToString().ToLowerInvariant()}");
-        if (call <= _spent || _open.Contains(call))
+        if (call <= _highestAbandonedCall || _openCalls.Contains(call))
         {
-            var why = $"the number of a call is above {_spent} here, and no other open call has it";
+            var why = $"the number of a call is above {_highestAbandonedCall} here, and no other open call has it";
             return Refuse(call, ClientStatus.Invalid, why);
         }
 
-        if (_open.Count >= request.MaxOpen)
-            return Refuse(call, ClientStatus.TryAgain, $"{_open.Count} calls are open already");
+        if (_openCalls.Count >= request.MaxOpen)
+            return Refuse(call, ClientStatus.TryAgain, $"{_openCalls.Count} calls are open already");
         if (routes.OwnerOf(request.Tag) < 0)
             return Refuse(call, ClientStatus.Invalid, "no component of this node takes that request");
         if (isRemote && !routes.Kinds[routes.OwnerOf(request.Tag)].RunsOnRemoteNodes)
             return Refuse(call, ClientStatus.Invalid, "a remote node only runs resources: ask on a member");
-        _open.Add(call);
-        if (request.HasOwnRoom) _ownRooms[call] = new Room();
-        _hasUsed |= request.Needs >= ClientAccess.Use;
-        var isRestricted = access < ClientAccess.Administer && !(IsMonitor && request.TrustsMonitor);
-        return request with { Call = new(session, call), IsRestricted = isRestricted, Caller = Caller + Login };
+        _openCalls.Add(call);
+        if (request.HasOwnQuota) _membershipQuotas[call] = new Room();
+        _hasNeededUseAccess |= request.Needs >= ClientAccess.Use;
+        var isRestricted = access < ClientAccess.Administer && !(IsMonitor && request.IsUnrestrictedForMonitor);
+        return request with { Call = new(session, call), IsRestricted = isRestricted, Caller = Caller + LoginSuffix };
     }
 
     /// <summary>Builds the frame for a component's answer, and closes the call if the answer is its last.</summary>
@@ -140,8 +140,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     public ClientTold? Answer(Answered answered, Standing standing)
     {
         var (call, answer, isLast) = answered;
-        if (!_open.Contains(call.Number)) return null;
-        if (isLast) Close(call.Number);
+        if (!_openCalls.Contains(call.Number)) return null;
+        if (isLast) CloseCall(call.Number);
         return new ClientTold(call.Number, ClientStatus.Answered, Why: "", standing, isLast, answer);
     }
 
@@ -149,17 +149,17 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <returns>The event that reports the lost call to the components; otherwise null.</returns>
     public Event? Keep(ClientTold told)
     {
-        _mostOpen = Math.Max(_open.Count, _waiting.Count == 0 ? 0 : _mostOpen);
-        var room = _ownRooms.GetValueOrDefault(told.Call, _common);
+        _peakOpenCalls = Math.Max(_openCalls.Count, _queuedFrames.Count == 0 ? 0 : _peakOpenCalls);
+        var quota = _membershipQuotas.GetValueOrDefault(told.Call, _commonQuota);
         // A frame with call number zero belongs to no call, so it is just dropped.
-        if (IsFull(room)) return told.Call == 0 ? null : EndAsLost(told.Call);
-        Put(told, room);
+        if (IsQuotaExhausted(quota)) return told.Call == 0 ? null : EndAsLost(told.Call);
+        Enqueue(told, quota);
         return null;
     }
 
     /// <summary>Ends a call as lost, because no answer will come.</summary>
     /// <returns>The event for the components, as for <see cref="Keep"/>.</returns>
-    public Event? Lose(ulong call) => _open.Contains(call) ? EndAsLost(call) : null;
+    public Event? Lose(ulong call) => _openCalls.Contains(call) ? EndAsLost(call) : null;
 
     /// <summary>
     /// Returns the next frame for the client, or null. The loss of a group membership is reported in queue order, and
@@ -167,8 +167,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// </summary>
     public ClientTold? Next()
     {
-        if (!_waiting.TryDequeue(out var next)) return _lost.TryDequeue(out var lost) ? NoticeOf(lost) : null;
-        next.Room.Waiting--;
+        if (!_queuedFrames.TryDequeue(out var next)) return _unreportedLosses.TryDequeue(out var lost) ? CreateLossNotice(lost) : null;
+        next.Room.QueuedCount--;
         return next.Told;
     }
 
@@ -176,8 +176,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <returns>The events to deliver to the components.</returns>
     public IReadOnlyList<CallEnded> End()
     {
-        CallEnded[] ended = [.. _open.Select(call => new CallEnded(new ClientCall(session, call), HasDied: true))];
-        _open.Clear();
+        CallEnded[] ended = [.. _openCalls.Select(call => new CallEnded(new ClientCall(session, call), HasDied: true))];
+        _openCalls.Clear();
         return ended;
     }
 
@@ -186,54 +186,54 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     public Event? Refuse(ulong call, ClientStatus status, string why) =>
         Keep(new ClientTold(call, status, why, Standing: default, IsLast: true));
 
-    private static ClientTold NoticeOf(ulong lost) =>
+    private static ClientTold CreateLossNotice(ulong lost) =>
         new(lost, ClientStatus.Lost, Why: "", Standing: default, IsLast: true);
 
-    private bool IsFull(Room room)
+    private bool IsQuotaExhausted(Room quota)
     {
-        if (room == _common) return room.Waiting >= MaxWaiting + WaitingPerCall * Math.Max(0, _mostOpen - MaxOpen);
+        if (quota == _commonQuota) return quota.QueuedCount >= MaxWaiting + ExtraQuotaPerCall * Math.Max(0, _peakOpenCalls - MaxOpen);
 
         // The other quotas belong to group memberships, each of which is limited both by itself and with the rest.
-        var readOnlyMultiple = room.Waiting < ReaderReserve ? 2 : 1;
+        var readOnlyMultiple = quota.QueuedCount < ReadOnlyReserve ? 2 : 1;
         var multiple = access >= ClientAccess.Use ? OwnRooms : readOnlyMultiple;
-        var waitingForMemberships = _waiting.Count - _common.Waiting - _notices.Waiting;
-        return room.Waiting >= MaxWaiting || waitingForMemberships >= multiple * MaxWaiting;
+        var waitingForMemberships = _queuedFrames.Count - _commonQuota.QueuedCount - _lossNoticeQuota.QueuedCount;
+        return quota.QueuedCount >= MaxWaiting || waitingForMemberships >= multiple * MaxWaiting;
     }
 
-    private void Put(ClientTold response, Room room)
+    private void Enqueue(ClientTold response, Room quota)
     {
-        room.Waiting++;
-        _waiting.Enqueue((response, room));
+        quota.QueuedCount++;
+        _queuedFrames.Enqueue((response, quota));
     }
 
     private Event? EndAsLost(ulong call)
     {
         Losses++;
         // Queue this notice in order, because the client's other groups may keep the queue from ever emptying.
-        if (_ownRooms.ContainsKey(call) && _notices.Waiting < MaxOpen) Put(NoticeOf(call), _notices);
-        else _lost.Enqueue(call);
-        return Drop(call, isLost: true);
+        if (_membershipQuotas.ContainsKey(call) && _lossNoticeQuota.QueuedCount < MaxOpen) Enqueue(CreateLossNotice(call), _lossNoticeQuota);
+        else _unreportedLosses.Enqueue(call);
+        return AbandonCall(call, isLost: true);
     }
 
     /// <summary>
     /// Ends a call before its last answer. Returns the event for the components; null if it was not open.
     /// </summary>
-    private CallEnded? Drop(ulong call, bool isLost)
+    private CallEnded? AbandonCall(ulong call, bool isLost)
     {
-        _spent = Math.Max(_spent, call);
-        var wasOpen = Close(call);
+        _highestAbandonedCall = Math.Max(_highestAbandonedCall, call);
+        var wasOpen = CloseCall(call);
         return wasOpen ? new CallEnded(new ClientCall(session, call), HasDied: isLost) : null;
     }
 
-    private bool Close(ulong call)
+    private bool CloseCall(ulong call)
     {
-        _ownRooms.Remove(call);
-        return _open.Remove(call);
+        _membershipQuotas.Remove(call);
+        return _openCalls.Remove(call);
     }
 
     /// <summary>Counts the queued frames that are charged to one quota.</summary>
     private sealed class Room
     {
-        public int Waiting { get; set; }
+        public int QueuedCount { get; set; }
     }
 }

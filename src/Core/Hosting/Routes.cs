@@ -9,34 +9,34 @@ namespace Ocf.Hosting;
 public sealed class Routes
 {
     // Components are identified by their index in Kinds. By message family: the owning component, or -1.
-    private readonly int[] _byFamily;
+    private readonly int[] _ownerByFamily;
 
     // By component: the event types that it raises, with their subscribers.
-    private readonly Route[][] _routes;
+    private readonly Route[][] _routesByComponent;
 
     // The subscribers of the events that local clients cause, other than requests.
-    private readonly Route[] _commands;
+    private readonly Route[] _commandRoutes;
 
     /// <param name="kinds">The kinds of the components, lowest layer first, with one for each role.</param>
     /// <exception cref="CompositionFault">The kinds do not fit together.</exception>
     public Routes(IReadOnlyList<ComponentKind> kinds)
     {
         Kinds = [.. kinds];
-        _byFamily = new int[kinds.Max(kind => kind.Family) + 1];
-        Array.Fill(_byFamily, -1);
+        _ownerByFamily = new int[kinds.Max(kind => kind.Family) + 1];
+        Array.Fill(_ownerByFamily, -1);
         for (var i = 0; i < kinds.Count; i++)
         {
-            if (kinds[i].Family <= 0 || _byFamily[kinds[i].Family] >= 0)
+            if (kinds[i].Family <= 0 || _ownerByFamily[kinds[i].Family] >= 0)
                 throw new CompositionFault($"{kinds[i]}: the family {kinds[i].Family} is taken, or not above 0");
-            _byFamily[kinds[i].Family] = i;
+            _ownerByFamily[kinds[i].Family] = i;
         }
 
-        _routes = [.. kinds.Select(RoutesOf)];
-        _commands =
+        _routesByComponent = [.. kinds.Select(BuildRoutes)];
+        _commandRoutes =
         [
             .. from type in kinds.SelectMany(kind => kind.Commands).Distinct()
                where !type.IsSubclassOf(typeof(ClientRequest))
-               select new Route(type, FindHearers(type)),
+               select new Route(type, FindSubscribers(type)),
         ];
         Link = HearersOf(typeof(Outgoing)) is [var link] ? link : -1;
     }
@@ -52,29 +52,29 @@ public sealed class Routes
     {
         // A component raises a handful of types, so comparing them is quicker than a table.
         var type = raised.GetType();
-        foreach (var route in _routes[component])
+        foreach (var route in _routesByComponent[component])
             if (ReferenceEquals(route.Type, type))
-                return route.Hearers;
+                return route.Subscribers;
 
         // Any component may report a misbehaving peer without declaring it.
-        if (raised is PeerMisbehaved) return FindHearers(type);
+        if (raised is PeerMisbehaved) return FindSubscribers(type);
         throw new InvariantViolation($"{Kinds[component]} raises {type.Name}, which it does not declare");
     }
 
     /// <summary>Returns the subscribers of an event type, whichever component raises it.</summary>
     public ReadOnlySpan<int> HearersOf(Type type)
     {
-        foreach (var route in _commands)
+        foreach (var route in _commandRoutes)
             if (route.Type == type)
-                return route.Hearers;
-        return FindHearers(type);
+                return route.Subscribers;
+        return FindSubscribers(type);
     }
 
     /// <summary>The component that a message or record belongs to, or -1.</summary>
     public int OwnerOf(int tag)
     {
         var family = tag / WireForm.FamilySize;
-        return family < _byFamily.Length ? _byFamily[family] : -1;
+        return family < _ownerByFamily.Length ? _ownerByFamily[family] : -1;
     }
 
     /// <summary>
@@ -83,40 +83,40 @@ public sealed class Routes
     /// </summary>
     public List<Record>?[] ByOwner(IReadOnlyList<Record> records)
     {
-        var owned = new List<Record>?[Kinds.Length];
+        var recordsByOwner = new List<Record>?[Kinds.Length];
         foreach (var record in records)
         {
             var owner = OwnerOf(record.Tag);
             if (owner < 0) continue;
-            var ownRecords = owned[owner] ?? [];
+            var ownRecords = recordsByOwner[owner] ?? [];
             ownRecords.Add(record);
-            owned[owner] = ownRecords;
+            recordsByOwner[owner] = ownRecords;
         }
-        return owned;
+        return recordsByOwner;
     }
 
-    private int[] FindHearers(Type type) =>
-        [.. Enumerable.Range(0, Kinds.Length).Where(i => Kinds[i].Hears.Any(heard => heard.IsAssignableFrom(type)))];
+    private int[] FindSubscribers(Type type) =>
+        [.. Enumerable.Range(0, Kinds.Length).Where(i => Kinds[i].Hears.Any(subscribedType => subscribedType.IsAssignableFrom(type)))];
 
     /// <summary>Builds and validates the routes of the events that a kind declares.</summary>
-    private Route[] RoutesOf(ComponentKind kind)
+    private Route[] BuildRoutes(ComponentKind kind)
     {
         var routes = new List<Route>();
         foreach (var raised in kind.Raises)
         {
-            var hearers = FindHearers(raised);
+            var subscribers = FindSubscribers(raised);
 
             // Arrived needs no subscriber, because the host delivers its message to the owner.
-            if (hearers.Length == 0 && raised != typeof(Arrived) && !IsHiddenFromPlugIn(raised))
+            if (subscribers.Length == 0 && raised != typeof(Arrived) && !IsHiddenFromPlugIn(raised))
                 throw new CompositionFault($"{kind} raises {raised.Name}, and no component hears it");
-            routes.Add(new Route(raised, hearers));
+            routes.Add(new Route(raised, subscribers));
         }
 
-        foreach (var notified in kind.Tells)
+        foreach (var observedType in kind.Tells)
         {
-            if (FindHearers(notified).Length > 0)
-                throw new CompositionFault($"{kind} tells {notified.Name} to observers only, and a component hears it");
-            routes.Add(new Route(notified, Hearers: []));
+            if (FindSubscribers(observedType).Length > 0)
+                throw new CompositionFault($"{kind} tells {observedType.Name} to observers only, and a component hears it");
+            routes.Add(new Route(observedType, Subscribers: []));
         }
 
         return [.. routes];
@@ -130,5 +130,5 @@ public sealed class Routes
         && Kinds.Any(kind => kind.Create.Target?.GetType().Assembly != raised.Assembly);
 
     /// <summary>An event type, and the indexes of the components that subscribe to it.</summary>
-    private readonly record struct Route(Type Type, int[] Hearers);
+    private readonly record struct Route(Type Type, int[] Subscribers);
 }

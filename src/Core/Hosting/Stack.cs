@@ -6,8 +6,8 @@ namespace Ocf.Hosting;
 public sealed class Stack
 {
     // The components as their kinds have created them, before any is replaced.
-    private readonly IComponent[] _made;
-    private readonly IStanding? _standing;
+    private readonly IComponent[] _originalComponents;
+    private readonly IStanding? _standingProvider;
 
     /// <param name="replace">
     /// Replaces a component with another that receives and raises the same events. Tests use it to plant a bug.
@@ -16,16 +16,16 @@ public sealed class Stack
     {
         Routes = routes;
         Context = context;
-        _made = new IComponent[routes.Kinds.Length];
-        for (var i = 0; i < _made.Length; i++)
+        _originalComponents = new IComponent[routes.Kinds.Length];
+        for (var i = 0; i < _originalComponents.Length; i++)
         {
-            _made[i] = routes.Kinds[i].Create(context);
-            _standing ??= _made[i] as IStanding;
+            _originalComponents[i] = routes.Kinds[i].Create(context);
+            _standingProvider ??= _originalComponents[i] as IStanding;
         }
 
-        Components = replace is null ? _made : [.. _made.Select((made, index) => replace(routes.Kinds[index], made))];
+        Components = replace is null ? _originalComponents : [.. _originalComponents.Select((original, index) => replace(routes.Kinds[index], original))];
         if (context.IsRemote)
-            Components = [.. Components.Select((each, i) => routes.Kinds[i].RunsOnRemoteNodes ? each : new Absent())];
+            Components = [.. Components.Select((component, i) => routes.Kinds[i].RunsOnRemoteNodes ? component : new AbsentComponent())];
     }
 
     public Routes Routes { get; }
@@ -39,7 +39,7 @@ public sealed class Stack
     public IComponent[] Components { get; }
 
     /// <summary>The node's view and quorum state; the default if no component provides them.</summary>
-    public Standing Standing => _standing?.Standing ?? default;
+    public Standing Standing => _standingProvider?.Standing ?? default;
 
     /// <summary>The status sections of all components, lowest layer first.</summary>
     public IReadOnlyList<StatusSection> Status =>
@@ -61,14 +61,14 @@ public sealed class Stack
     public T Of<T>()
         where T : class, IComponent
     {
-        foreach (var component in _made)
-            if (component is T wanted)
-                return wanted;
+        foreach (var component in _originalComponents)
+            if (component is T match)
+                return match;
         throw new CompositionFault($"no component of this node is a {typeof(T).Name}");
     }
 
     /// <summary>A placeholder for a component that a remote node does not run.</summary>
-    private sealed class Absent : IComponent
+    private sealed class AbsentComponent : IComponent
     {
         public void Step(in Input input, Effects effects)
         {

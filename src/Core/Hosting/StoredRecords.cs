@@ -21,7 +21,7 @@ public sealed class StoredRecords
 
     // By tag, and then by key. Most records are appended to a log and deleted from its front in bulk, which a list does
     // at a fraction of the cost of a tree.
-    private readonly SortedList<int, List<Entry>> _byTag = [];
+    private readonly SortedList<int, List<Entry>> _entriesByTag = [];
 
     public StoredRecords()
     {
@@ -30,7 +30,7 @@ public sealed class StoredRecords
     /// <summary>Creates a copy that later changes of the original do not affect.</summary>
     public StoredRecords(StoredRecords other)
     {
-        foreach (var (tag, entries) in other._byTag) _byTag.Add(tag, [.. entries]);
+        foreach (var (tag, entries) in other._entriesByTag) _entriesByTag.Add(tag, [.. entries]);
         Length = other.Length;
     }
 
@@ -38,11 +38,11 @@ public sealed class StoredRecords
     public long Length { get; private set; }
 
     /// <summary>The encoded records, ordered by tag and then by key.</summary>
-    public IEnumerable<byte[]> Bytes => _byTag.Values.SelectMany(entries => entries, (_, entry) => entry.Bytes);
+    public IEnumerable<byte[]> Bytes => _entriesByTag.Values.SelectMany(entries => entries, (_, entry) => entry.Bytes);
 
     /// <summary>The writes that would recreate the current records in an empty store.</summary>
     public IEnumerable<StoreChange> Changes =>
-        _byTag.SelectMany(each => each.Value, (each, entry) => StoreChange.Write(each.Key, entry.Key, entry.Bytes));
+        _entriesByTag.SelectMany(tagEntries => tagEntries.Value, (tagEntries, entry) => StoreChange.Write(tagEntries.Key, entry.Key, entry.Bytes));
 
     /// <summary>Whether files of that length hold so much obsolete data that they should be compacted.</summary>
     public bool IsOutgrownBy(long length) => length > Math.Max(MinFold, 4 * Length);
@@ -50,14 +50,14 @@ public sealed class StoredRecords
     public void Apply(in StoreChange change)
     {
         Invariant.That(change.Key.Key <= change.Last);
-        if (!_byTag.TryGetValue(change.Key.Tag, out var entries))
+        if (!_entriesByTag.TryGetValue(change.Key.Tag, out var entries))
         {
             entries = [];
-            _byTag.Add(change.Key.Tag, entries);
+            _entriesByTag.Add(change.Key.Tag, entries);
         }
 
         // The change replaces or deletes the entries from first up to, but not including, end.
-        var first = FirstFrom(entries, change.Key.Key);
+        var first = FindLowerBound(entries, change.Key.Key);
         var end = first;
         for (; end < entries.Count && entries[end].Key <= change.Last; end++)
             Length -= StoreChange.HeaderLength + entries[end].Bytes.Length;
@@ -81,7 +81,7 @@ public sealed class StoredRecords
     }
 
     /// <summary>Returns the index of the first entry whose key is not below the given one.</summary>
-    private static int FirstFrom(List<Entry> entries, ulong key)
+    private static int FindLowerBound(List<Entry> entries, ulong key)
     {
         if (entries.Count == 0 || entries[^1].Key < key) return entries.Count;
         var found = entries.BinarySearch(new Entry(key, Bytes: []));

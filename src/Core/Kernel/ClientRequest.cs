@@ -7,7 +7,7 @@ namespace Ocf.Kernel;
 public abstract record ClientRequest : Message
 {
     /// <summary>The default of <see cref="MaxOpen"/>.</summary>
-    internal const int UsuallyOpen = 64;
+    internal const int DefaultMaxOpen = 64;
 
     public sealed override Channel Channel => Channel.Local;
 
@@ -15,13 +15,13 @@ public abstract record ClientRequest : Message
     public virtual ClientAccess Needs => ClientAccess.Read;
 
     /// <summary>The request is refused while its client has this many calls open.</summary>
-    public virtual int MaxOpen => UsuallyOpen;
+    public virtual int MaxOpen => DefaultMaxOpen;
 
     /// <summary>
     /// Whether the answers to this request have their own quota in the client's queue, instead of sharing the common
     /// one.
     /// </summary>
-    internal virtual bool HasOwnRoom => false;
+    internal virtual bool HasOwnQuota => false;
 
     /// <summary>The call that answers refer to. The host fills it in, so it is not serialized.</summary>
     public ClientCall Call { get; init; }
@@ -34,7 +34,7 @@ public abstract record ClientRequest : Message
     /// <summary>
     /// Whether the request is also unrestricted for the monitor's user, which needs some secrets for alerts.
     /// </summary>
-    internal virtual bool TrustsMonitor => false;
+    internal virtual bool IsUnrestrictedForMonitor => false;
 
     /// <summary>
     /// The user and process as reported by the kernel; empty for the node itself. It is not serialized.
@@ -44,7 +44,7 @@ public abstract record ClientRequest : Message
     /// <summary>
     /// The request as a text for the audit trail, without secrets; null unless it is an operator's command.
     /// </summary>
-    internal virtual string? Audited => null;
+    internal virtual string? AuditText => null;
 }
 
 /// <summary>A user's access level on the local socket. Each level includes those before it.</summary>
@@ -77,10 +77,10 @@ public abstract record ClientAnswer : Message
     internal virtual bool IsObservation => false;
 
     /// <summary>The outcome of a command for the audit trail, without secrets.</summary>
-    internal virtual string Audited => "answered";
+    internal virtual string AuditOutcome => "answered";
 
-    /// <summary>Formats an outcome and its optional reason for <see cref="Audited"/>.</summary>
-    private protected static string Worded(Enum outcome, string why = "") =>
+    /// <summary>Formats an outcome and its optional reason for <see cref="AuditOutcome"/>.</summary>
+    private protected static string FormatOutcome(Enum outcome, string why = "") =>
         outcome.ToString().ToLowerInvariant() + (why == "" ? "" : $": {why}");
 }
 

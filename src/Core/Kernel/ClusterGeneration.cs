@@ -28,7 +28,7 @@ public sealed partial record ClusterGeneration(
     /// Whether both generations come from the same recovery command, run on two survivors that each numbered it by
     /// their own clock. The higher number wins.
     /// </summary>
-    internal bool IsTwinOf(ClusterGeneration? other) =>
+    internal bool IsFromSameRecoveryAs(ClusterGeneration? other) =>
         other is { Lost.IsEmpty: false } && (Parent, Founders, Lost) == (other.Parent, other.Founders, other.Lost);
 }
 

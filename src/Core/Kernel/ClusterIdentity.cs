@@ -13,7 +13,7 @@ namespace Ocf.Kernel;
 [Wire, Since(FeatureLevel.Identity)]
 public sealed partial record ClusterIdentity([Fixed64] ulong Id, long Date, bool IsOriginal, ulong Epoch = 0)
 {
-    internal static string TextOf(ulong id) => id.ToString("x16", CultureInfo.InvariantCulture);
+    internal static string FormatId(ulong id) => id.ToString("x16", CultureInfo.InvariantCulture);
 }
 
 /// <summary>Raised when this node's store has recorded which cluster it belongs to.</summary>

@@ -36,7 +36,7 @@ public abstract record Message : Event
     /// Whether the message skips the wait for its component's own writes that <see cref="Record.MayBeOvertaken"/>, and
     /// so may pass messages that do wait. It still waits for every other write that caused it.
     /// </summary>
-    internal virtual bool Overtakes => false;
+    internal virtual bool MayOvertake => false;
 
     public abstract void Encode(WireWriter writer);
 }
@@ -71,7 +71,7 @@ public abstract record Record : Event
     public virtual ulong Key => 0;
 
     /// <summary>
-    /// Whether a message that <see cref="Message.Overtakes"/> may leave before this record is durable.
+    /// Whether a message that <see cref="Message.MayOvertake"/> may leave before this record is durable.
     /// </summary>
     internal virtual bool MayBeOvertaken => false;
 
@@ -167,11 +167,11 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
     internal IReadOnlyList<Record> BootNotes { get; init; } = [];
 
     /// <summary>The store is empty, and the cluster file is from a history that the peers may not share.</summary>
-    internal bool HasLeftoverFile =>
+    internal bool HasLeftoverClusterFile =>
         Cluster is null && Evidence.Cluster != 0 && Generation?.Role != GenerationRole.Founder;
 
     /// <summary>The nodes that served an unrelated history, for which this one has stood down.</summary>
-    internal NodeSet YieldsTo { get; init; }
+    internal NodeSet StoodDownFor { get; init; }
 
     /// <summary>Whether the cluster has removed this node, or the node has left in order to be removed.</summary>
     internal bool IsRemoved { get; init; }
@@ -190,5 +190,5 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
     /// <summary>
     /// Whether this node has stood down: other nodes run the resources, and it has no peers and no quorum.
     /// </summary>
-    internal bool HasStoodDown => Generation?.Role == GenerationRole.StoodDown || !YieldsTo.IsEmpty || IsRemoved;
+    internal bool HasStoodDown => Generation?.Role == GenerationRole.StoodDown || !StoodDownFor.IsEmpty || IsRemoved;
 }

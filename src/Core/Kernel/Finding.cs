@@ -15,16 +15,16 @@ internal sealed partial record Finding(
     HealthLevel Level,
     FindingForm Form,
     [Max(255)] string Node,
-    [Max(Finding.MaxValue)] string Subject,
+    [Max(Finding.MaxValueBytes)] string Subject,
     [Max(Finding.MaxArguments)] IReadOnlyList<FindingArgument> Arguments,
-    [Max(Finding.MaxText)] string Text,
-    [Max(Finding.MaxText)] string Remedy)
+    [Max(Finding.MaxTextBytes)] string Text,
+    [Max(Finding.MaxTextBytes)] string Remedy)
 {
     public const int MaxArguments = 8;
 
-    public const int MaxValue = 1000;
+    public const int MaxValueBytes = 1000;
 
-    private const int MaxText = 1500;
+    private const int MaxTextBytes = 1500;
 
     /// <summary>
     /// A prefix that shared texts keep for compatibility, because earlier releases print the reporting node before
@@ -46,12 +46,12 @@ internal sealed partial record Finding(
     /// </summary>
     public string FurtherRemedy => Text.Contains(Remedy, StringComparison.Ordinal) ? "" : Remedy;
 
-    public bool Is(FindingKind kind) => Code == kind.Code;
+    public bool IsOfKind(FindingKind kind) => Code == kind.Code;
 }
 
 /// <summary>The value of one placeholder in the text of a finding.</summary>
 [Wire]
-internal readonly partial record struct FindingArgument([Max(100)] string Name, [Max(Finding.MaxValue)] string Value);
+internal readonly partial record struct FindingArgument([Max(100)] string Name, [Max(Finding.MaxValueBytes)] string Value);
 
 /// <summary>How much attention something needs, least first.</summary>
 internal enum HealthLevel
@@ -86,8 +86,8 @@ internal enum FindingForm
 }
 
 /// <summary>Extension methods for <see cref="HealthLevel"/>.</summary>
-internal static class HealthLevels
+internal static class HealthLevelExtensions
 {
     /// <summary>Returns the level as it is spelled in JSON, metrics, traps and alerts.</summary>
-    public static string Word(this HealthLevel level) => level.ToString().ToLowerInvariant();
+    public static string ToLowerName(this HealthLevel level) => level.ToString().ToLowerInvariant();
 }

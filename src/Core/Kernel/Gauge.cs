@@ -9,13 +9,13 @@ namespace Ocf.Kernel;
 /// </param>
 internal sealed record Gauge(string Component, string Key)
 {
-    public StatusValue Of(long number) => new(Key, number);
+    public StatusValue CreateValue(long number) => new(Key, number);
 
     /// <summary>
     /// Returns the gauge's value in a status section; null if the component is absent, or does not report it.
     /// </summary>
-    public long? In(StatusSection? section) => section?.NumberOf(Key);
+    public long? ReadFrom(StatusSection? section) => section?.NumberOf(Key);
 
-    public long? In(IEnumerable<StatusSection> sections) =>
-        In(sections.FirstOrDefault(each => each.Component == Component));
+    public long? ReadFrom(IEnumerable<StatusSection> sections) =>
+        ReadFrom(sections.FirstOrDefault(section => section.Component == Component));
 }

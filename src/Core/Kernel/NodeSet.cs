@@ -82,13 +82,13 @@ public readonly record struct NodeSet(ulong Bits) : IPacked<NodeSet>
     /// <summary>
     /// Returns the nodes that pass a test. A closure allocates, so code that runs for each message uses a loop instead.
     /// </summary>
-    internal NodeSet Where(Predicate<NodeId> test)
+    internal NodeSet Where(Predicate<NodeId> predicate)
     {
-        var passed = Empty;
+        var matching = Empty;
         foreach (var node in this)
-            if (test(node))
-                passed += node;
-        return passed;
+            if (predicate(node))
+                matching += node;
+        return matching;
     }
 
     public Enumerator GetEnumerator() => new(Bits);
@@ -102,15 +102,15 @@ public readonly record struct NodeSet(ulong Bits) : IPacked<NodeSet>
 
     public struct Enumerator(ulong bits)
     {
-        private ulong _rest = bits;
+        private ulong _remainingBits = bits;
 
         public NodeId Current { get; private set; }
 
         public bool MoveNext()
         {
-            if (_rest == 0) return false;
-            Current = new NodeId((byte)BitOperations.TrailingZeroCount(_rest));
-            _rest &= _rest - 1; // Clears the lowest set bit.
+            if (_remainingBits == 0) return false;
+            Current = new NodeId((byte)BitOperations.TrailingZeroCount(_remainingBits));
+            _remainingBits &= _remainingBits - 1; // Clears the lowest set bit.
             return true;
         }
     }

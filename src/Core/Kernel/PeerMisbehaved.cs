@@ -16,10 +16,10 @@ internal sealed record PeerMisbehaved(NodeId Node, Message Message, bool IsSende
 internal static class PeerReporting
 {
     /// <summary>Reports a message that is invalid whatever other nodes have sent, so its sender is at fault.</summary>
-    public static void Reject(this Effects effects, NodeId from, Message message) =>
+    public static void ReportInvalid(this Effects effects, NodeId from, Message message) =>
         effects.Raise(new PeerMisbehaved(from, message, IsSenderAtFault: true));
 
     /// <summary>Reports a message that contradicts this node's state. A third node may be the cause.</summary>
-    public static void Dispute(this Effects effects, NodeId from, Message message) =>
+    public static void ReportInconsistent(this Effects effects, NodeId from, Message message) =>
         effects.Raise(new PeerMisbehaved(from, message, IsSenderAtFault: false));
 }

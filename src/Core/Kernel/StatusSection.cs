@@ -17,12 +17,12 @@ public interface IReported
 public sealed partial record StatusSection(
     [Max(255)] string Component,
     [Max(StatusSection.MaxValues)] IReadOnlyList<StatusValue> Values,
-    [Max(StatusSection.MaxWarnings, StatusSection.MaxWarning)] IReadOnlyList<string> Warnings)
+    [Max(StatusSection.MaxWarnings, StatusSection.MaxWarningBytes)] IReadOnlyList<string> Warnings)
 {
     // These limits ensure that a section fits in a frame.
     internal const int MaxValues = 500;
     internal const int MaxWarnings = 200;
-    internal const int MaxWarning = 1000;
+    internal const int MaxWarningBytes = 1000;
 
     /// <summary>Returns the number with that name; null if there is none.</summary>
     public long? NumberOf(string name) => Values.FirstOrDefault(value => value.Name == name)?.Number;

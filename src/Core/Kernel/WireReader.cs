@@ -18,22 +18,22 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     private const uint WireTypeMask = 7;
 
     // The wire types.
-    private const int Varint = 0;
-    private const int EightBytes = 1;
-    private const int WithLength = 2;
-    private const int FourBytes = 5;
+    private const int VarintType = 0;
+    private const int Fixed64Type = 1;
+    private const int LengthDelimitedType = 2;
+    private const int Fixed32Type = 5;
 
     /// <summary>The most bytes of a varint. The last one carries only the 64th bit.</summary>
     private const int MaxVarintBytes = 10;
 
-    private ReadOnlySpan<byte> _rest = bytes;
-    private IMessageReader? _messages = messages;
+    private ReadOnlySpan<byte> _remaining = bytes;
+    private IMessageReader? _messageReader = messages;
 
     /// <summary>True once the input has proved invalid. The values read since then are meaningless.</summary>
     public bool Failed { get; private set; }
 
     /// <summary>Whether the message, or the part of it that is being read, has no more bytes.</summary>
-    public readonly bool IsAtEnd => _rest.IsEmpty;
+    public readonly bool IsAtEnd => _remaining.IsEmpty;
 
     /// <summary>Whether the input was read to its end without an error.</summary>
     public readonly bool IsComplete => !Failed && IsAtEnd;
@@ -44,7 +44,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public uint Key()
     {
-        if (_rest.IsEmpty) return 0;
+        if (_remaining.IsEmpty) return 0;
         var key = UInt();
 
         // Field numbers start at 1.
@@ -58,17 +58,17 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     {
         switch (key & WireTypeMask)
         {
-            case Varint:
+            case VarintType:
                 UInt();
                 break;
-            case EightBytes:
-                Take(sizeof(ulong));
+            case Fixed64Type:
+                ReadBytes(sizeof(ulong));
                 break;
-            case WithLength:
-                Bytes();
+            case LengthDelimitedType:
+                ReadLengthDelimited();
                 break;
-            case FourBytes:
-                Take(sizeof(uint));
+            case Fixed32Type:
+                ReadBytes(sizeof(uint));
                 break;
             default:
                 Fail();
@@ -83,22 +83,22 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     public ulong UInt()
     {
         // Most numbers are small.
-        if (_rest is not [< 0x80 and var small, ..]) return LongUInt();
-        _rest = _rest[1..];
+        if (_remaining is not [< 0x80 and var small, ..]) return ReadMultiByteVarint();
+        _remaining = _remaining[1..];
         return small;
     }
 
-    private ulong LongUInt()
+    private ulong ReadMultiByteVarint()
     {
         ulong value = 0;
-        var rest = _rest;
+        var rest = _remaining;
         for (var i = 0; i < rest.Length && i < MaxVarintBytes; i++)
         {
-            var part = rest[i];
-            if (i == MaxVarintBytes - 1 && part > 1) break;
-            value |= (ulong)(part & 0x7f) << (7 * i);
-            if (part >= 0x80) continue;
-            _rest = rest[(i + 1)..];
+            var nextByte = rest[i];
+            if (i == MaxVarintBytes - 1 && nextByte > 1) break;
+            value |= (ulong)(nextByte & 0x7f) << (7 * i);
+            if (nextByte >= 0x80) continue;
+            _remaining = rest[(i + 1)..];
             return value;
         }
 
@@ -134,7 +134,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
 
     public ulong Fixed64()
     {
-        var span = Take(sizeof(ulong));
+        var span = ReadBytes(sizeof(ulong));
         return span.IsEmpty ? 0 : BinaryPrimitives.ReadUInt64LittleEndian(span);
     }
 
@@ -149,7 +149,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     /// <summary>Reads a text, and fails if it is not UTF-8 or has more than <paramref name="max"/> bytes.</summary>
     public string Text(int max)
     {
-        var span = Bytes();
+        var span = ReadLengthDelimited();
         if (span.Length <= max && Utf8.IsValid(span)) return Encoding.UTF8.GetString(span);
         Fail();
         return "";
@@ -157,7 +157,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
 
     public Payload Payload(int max)
     {
-        var span = Bytes();
+        var span = ReadLengthDelimited();
         if (span.Length > max) Fail();
         if (Failed || span.IsEmpty) return default;
         var bytes = GC.AllocateUninitializedArray<byte>(span.Length);
@@ -179,9 +179,9 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     public T EmptyPart<T>()
         where T : IWirePart<T>
     {
-        var nothing = default(WireReader);
-        var part = T.Decode(ref nothing);
-        if (nothing.Failed) Fail();
+        var emptyReader = default(WireReader);
+        var part = T.Decode(ref emptyReader);
+        if (emptyReader.Failed) Fail();
         return part;
     }
 
@@ -189,16 +189,16 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     /// <returns>The bytes after the field, which must be passed to <see cref="Leave"/>.</returns>
     public ReadOnlySpan<byte> Enter()
     {
-        var part = Bytes();
-        var rest = _rest;
-        _rest = part;
+        var part = ReadLengthDelimited();
+        var rest = _remaining;
+        _remaining = part;
         return rest;
     }
 
     /// <summary>Continues after the field that <see cref="Enter"/> began.</summary>
     public void Leave(ReadOnlySpan<byte> rest)
     {
-        if (!Failed) _rest = rest;
+        if (!Failed) _remaining = rest;
     }
 
     /// <summary>
@@ -224,15 +224,15 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     public Message? Message()
     {
         var rest = Enter();
-        if (_messages is not { } outer)
+        if (_messageReader is not { } messageReader)
         {
             Fail();
             return null;
         }
 
-        _messages = null;
-        var message = outer.ReadMessage(ref this);
-        _messages = outer;
+        _messageReader = null;
+        var message = messageReader.ReadMessage(ref this);
+        _messageReader = messageReader;
         if (message is null) Fail();
         Leave(rest);
         return message;
@@ -242,39 +242,39 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     public void Fail()
     {
         Failed = true;
-        _rest = default;
+        _remaining = default;
     }
 
     /// <summary>
     /// Counts the elements of the list field whose key has just been read, without consuming any bytes.
     /// </summary>
-    private int CountElements(uint first, bool numbers)
+    private int CountElements(uint firstKey, bool hasNumericElements)
     {
-        var ahead = this;
-        var packedKey = (first & ~WireTypeMask) | WithLength;
-        var elementType = numbers ? Varint : WithLength;
+        var lookahead = this;
+        var packedKey = (firstKey & ~WireTypeMask) | LengthDelimitedType;
+        var elementType = hasNumericElements ? VarintType : LengthDelimitedType;
         var count = 0;
-        for (var key = first; key != 0; key = ahead.Key())
+        for (var key = firstKey; key != 0; key = lookahead.Key())
         {
-            if (numbers && key == packedKey)
+            if (hasNumericElements && key == packedKey)
             {
-                count += ahead.CountNumbers();
+                count += lookahead.CountPackedNumbers();
                 continue;
             }
 
-            var isSameField = key >> WireTypeBits == first >> WireTypeBits;
+            var isSameField = key >> WireTypeBits == firstKey >> WireTypeBits;
             if (isSameField && (key & WireTypeMask) == elementType) count++;
-            ahead.Skip(key);
+            lookahead.Skip(key);
         }
 
-        if (ahead.Failed) Fail();
+        if (lookahead.Failed) Fail();
         return count;
     }
 
     /// <summary>Counts the numbers in a packed field. Each ends with a byte below 0x80.</summary>
-    private int CountNumbers()
+    private int CountPackedNumbers()
     {
-        var bytes = Bytes();
+        var bytes = ReadLengthDelimited();
         if (bytes is [.., >= 0x80]) Fail();
         var count = 0;
         foreach (var value in bytes)
@@ -284,19 +284,19 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private ReadOnlySpan<byte> Bytes() => Take(UInt());
+    private ReadOnlySpan<byte> ReadLengthDelimited() => ReadBytes(UInt());
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private ReadOnlySpan<byte> Take(ulong count)
+    private ReadOnlySpan<byte> ReadBytes(ulong count)
     {
-        var rest = _rest;
+        var rest = _remaining;
         if (count > (ulong)rest.Length)
         {
             Fail();
             return default;
         }
 
-        _rest = rest[(int)count..];
+        _remaining = rest[(int)count..];
         return rest[..(int)count];
     }
 }

@@ -16,12 +16,12 @@ public sealed class WireWriter(int capacity = 256)
     /// <summary>The maximum size of an encoded message in bytes. With its envelope it fits in a datagram.</summary>
     public const int MaxLength = 60_000;
 
-    private const int Places = 64;
+    private const int PredictionSlots = 64;
 
     // A part's length prefix precedes its body, so space must be reserved before the length is known. This table
     // predicts the prefix's width: the bytes beyond one that it took last time, by depth and key. After a wrong guess
     // the body has to be moved.
-    private Widths _wider;
+    private PrefixWidthTable _extraPrefixBytes;
     private byte[] _buffer = new byte[Math.Max(1, capacity)];
     private uint _depth;
 
@@ -44,7 +44,7 @@ public sealed class WireWriter(int capacity = 256)
     {
         // Most numbers are small.
         if (value < 0x80 && Length < _buffer.Length) _buffer[Length++] = (byte)value;
-        else LongUInt(value);
+        else WriteMultiByteVarint(value);
     }
 
     /// <summary>Writes a field that holds a number, unless the number is zero.</summary>
@@ -79,7 +79,7 @@ public sealed class WireWriter(int capacity = 256)
     }
 
     /// <summary>Writes a text, truncated to the whole characters that fit in <paramref name="max"/> bytes.</summary>
-    public void Text(string value, int max) => Text(Fitting(value, max));
+    public void Text(string value, int max) => Text(TruncateToBytes(value, max));
 
     /// <summary>Writes a field that holds a text, unless the text is empty.</summary>
     public void Text(uint key, string value, int max)
@@ -112,12 +112,12 @@ public sealed class WireWriter(int capacity = 256)
     {
         var start = Length;
         // Hash the field number and the nesting depth to a slot of the prediction table.
-        var place = (int)((key / 8 + 11 * _depth) % Places);
+        var slot = (int)((key / 8 + 11 * _depth) % PredictionSlots);
         _depth++;
         UInt(key);
-        var prefix = Length;
-        Reserve(1 + _wider[place]);
-        return new WirePart(start, prefix, Length, place);
+        var prefixOffset = Length;
+        Reserve(1 + _extraPrefixBytes[slot]);
+        return new WirePart(start, prefixOffset, Length, slot);
     }
 
     /// <summary>Ends a field that is left out if nothing was written into it.</summary>
@@ -144,38 +144,38 @@ public sealed class WireWriter(int capacity = 256)
         }
 
         // Each byte of the prefix holds seven bits of the length. Move the body if the prediction was wrong.
-        var wider = BitOperations.Log2((uint)length) / 7;
-        var body = part.Prefix + 1 + wider;
-        if (body != part.Body)
+        var extraPrefixBytes = BitOperations.Log2((uint)length) / 7;
+        var bodyOffset = part.Prefix + 1 + extraPrefixBytes;
+        if (bodyOffset != part.Body)
         {
-            Reserve(Math.Max(0, body - part.Body));
-            _buffer.AsSpan(part.Body, length).CopyTo(_buffer.AsSpan(body));
-            _wider[part.Place] = (byte)wider;
+            Reserve(Math.Max(0, bodyOffset - part.Body));
+            _buffer.AsSpan(part.Body, length).CopyTo(_buffer.AsSpan(bodyOffset));
+            _extraPrefixBytes[part.Place] = (byte)extraPrefixBytes;
         }
 
         Length = part.Prefix;
         UInt((ulong)length);
-        Length = body + length;
+        Length = bodyOffset + length;
         _depth--;
     }
 
-    private static string Fitting(string value, int max)
+    private static string TruncateToBytes(string value, int max)
     {
         // A UTF-16 character takes at most three bytes, so a short text need not be measured.
         if (value.Length * 3L <= max || Encoding.UTF8.GetByteCount(value) <= max) return value;
-        var kept = 0;
+        var keptLength = 0;
         var bytes = 0;
         foreach (var rune in value.EnumerateRunes())
         {
             bytes += rune.Utf8SequenceLength;
             if (bytes > max) break;
-            kept += rune.Utf16SequenceLength;
+            keptLength += rune.Utf16SequenceLength;
         }
 
-        return value[..kept];
+        return value[..keptLength];
     }
 
-    private void LongUInt(ulong value)
+    private void WriteMultiByteVarint(ulong value)
     {
         var bytes = Reserve(BitOperations.Log2(value) / 7 + 1);
         for (var i = 0; i < bytes.Length - 1; i++, value >>= 7) bytes[i] = (byte)(value & 0x7f | 0x80);
@@ -193,8 +193,8 @@ public sealed class WireWriter(int capacity = 256)
     }
 
     /// <summary>An inline array with one byte for each slot of the prediction table.</summary>
-    [InlineArray(Places)]
-    private struct Widths
+    [InlineArray(PredictionSlots)]
+    private struct PrefixWidthTable
     {
         private byte _first;
     }

@@ -15,63 +15,63 @@ namespace Ocf.Locks;
 /// it grants nothing before then. This one procedure recovers from the loss of a member, of a master and of the
 /// network.
 /// <para>
-/// This folder holds the lock component, <c>LockManager</c>, and its state for one view, <c>LockTerm</c>. The
+/// This folder holds the lock component, <c>LockManager</c>, and its state for one view, <c>LockViewState</c>. The
 /// subfolders have the side of the clients (<c>LockClients</c>), the side of the masters (<c>LockMaster</c>), and the
-/// protocol between them (<c>LockPost</c>).
+/// protocol between them (<c>LockOutbox</c>).
 /// </para>
 /// </remarks>
-public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
+public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBacklog
 {
     internal static readonly Gauge LocksGauge = new("locks", "locks of programs here");
     internal static readonly Gauge GrantsGauge = new("locks", "grants to programs here");
     internal static readonly Gauge DeadlocksGauge = new("locks", "deadlocks ended here");
     internal static readonly Gauge MasteredGauge = new("locks", "names mastered here");
 
-    private static readonly FindingKind AwaitsFencing = new(
+    private static readonly FindingKind AwaitsFencingFinding = new(
         "locks-await-fencing", "grants no locks before these nodes are known to be off: {nodes}",
         "start them, or switch them off and run 'ocf fence confirm'");
 
-    private static readonly FindingKind AwaitsLease = new(
+    private static readonly FindingKind AwaitsLeaseFinding = new(
         "locks-await-lease", "grants no locks before a majority has renewed the lease of this node",
         "start or reconnect the absent nodes");
 
     private readonly NodeId _self;
-    private readonly LockPost _post;
+    private readonly LockOutbox _outbox;
     private readonly DelegatedNames _delegated = new();
-    private readonly MasterSearch _search;
-    private readonly OwnLocks _locks = new();
+    private readonly OpenMasterTracker _openMasters;
+    private readonly OwnLockTable _locks = new();
     private readonly PendingLockRequests _pendingRequests;
     private readonly LockClients _clients;
     private readonly PendingReleases _releases;
     private readonly LockPurges _purges;
-    private readonly LockReport _report;
-    private readonly LockLists _lists = new();
+    private readonly LocalLockLister _localLister;
+    private readonly LockListQueries _lists = new();
 
     // Messages of a view that this node has not installed yet, or that must wait until its lease is confirmed.
-    private readonly List<(NodeId From, LockMessage Message)> _early = [];
-    private readonly ComponentContext _node;
-    private readonly Tenure _tenure;
+    private readonly List<(NodeId From, LockMessage Message)> _deferredMessages = [];
+    private readonly ComponentContext _context;
+    private readonly Tenure _lease;
 
     // The state for the current view; null until there is a view whose protocol level has locks.
-    private LockTerm? _term;
+    private LockViewState? _viewState;
     private bool _isQuorate;
 
     // Whether the current view's protocol level is too low to support locks.
-    private bool _isTooEarly;
+    private bool _isProtocolLevelTooLow;
 
     public LockManager(NodeId self, ClusterConfiguration configuration)
     {
         _self = self;
-        _node = new ComponentContext(self, configuration);
-        _tenure = new Tenure(_node);
-        _post = new LockPost(self);
-        _search = new MasterSearch();
+        _context = new ComponentContext(self, configuration);
+        _lease = new Tenure(_context);
+        _outbox = new LockOutbox(self);
+        _openMasters = new OpenMasterTracker();
         _pendingRequests = new PendingLockRequests(
-            _locks, _post, _search, _delegated, _tenure, configuration.Timing.Token);
-        _releases = new PendingReleases(_post);
-        _clients = new LockClients(_locks, _pendingRequests, _releases, _node);
-        _purges = new LockPurges(_locks, _pendingRequests, _releases, _node);
-        _report = new LockReport(self, _locks, _delegated, _node);
+            _locks, _outbox, _openMasters, _delegated, _lease, configuration.Timing.Token);
+        _releases = new PendingReleases(_outbox);
+        _clients = new LockClients(_locks, _pendingRequests, _releases, _context);
+        _purges = new LockPurges(_locks, _pendingRequests, _releases, _context);
+        _localLister = new LocalLockLister(self, _locks, _delegated, _context);
     }
 
     public static ComponentKind Kind { get; } = new("locks", "mastered", Family: 13)
@@ -98,86 +98,86 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
     /// <summary>How many locks clients on this node have or want.</summary>
     public int Locks => _locks.Count;
 
-    internal IEnumerable<LockspaceTally> Lockspaces => _locks.Spaces;
+    internal IEnumerable<LockspaceCounters> Lockspaces => _locks.Lockspaces;
 
     public IEnumerable<StatusValue> Status =>
     [
-        LocksGauge.Of(Locks),
-        GrantsGauge.Of(_pendingRequests.Grants),
-        DeadlocksGauge.Of(_report.Deadlocks),
-        MasteredGauge.Of(_term?.Names ?? 0),
+        LocksGauge.CreateValue(Locks),
+        GrantsGauge.CreateValue(_pendingRequests.Grants),
+        DeadlocksGauge.CreateValue(_localLister.Deadlocks),
+        MasteredGauge.CreateValue(_viewState?.NameCount ?? 0),
         new("names delegated to this node", _delegated.Count),
     ];
 
-    public IEnumerable<string> Warnings => this.Texts();
+    public IEnumerable<string> Warnings => this.GetFindingTexts();
 
-    IEnumerable<Finding> IInspected.Findings
+    IEnumerable<Finding> IFindingSource.Findings
     {
         get
         {
-            if (Waiting == 0) return [];
-            if (!Awaited.IsEmpty) return [AwaitsFencing.Of(string.Join(' ', NamesOf(Awaited)))];
-            return _tenure.IsValid ? [] : [AwaitsLease.Of()];
+            if (WaitingCount == 0) return [];
+            if (!AwaitedNodes.IsEmpty) return [AwaitsFencingFinding.Of(string.Join(' ', NamesOf(AwaitedNodes)))];
+            return _lease.IsValid ? [] : [AwaitsLeaseFinding.Of()];
         }
     }
 
-    private int Waiting => _locks.All.Count(each => each.Pending is not null);
+    private int WaitingCount => _locks.All.Count(each => each.Pending is not null);
 
     /// <summary>
     /// The nodes outside the view whose clients may still hold locks, because their leases may not have ended. No lock
     /// is granted while there is such a node. A node that never was in a view has no locks.
     /// </summary>
-    private NodeSet Awaited
+    private NodeSet AwaitedNodes
     {
         get
         {
             var awaited = NodeSet.Empty;
-            if (_term is not { View: var view }) return awaited;
-            foreach (var node in _node.Configuration.MemberNodes - view.Nodes)
-                if (view.LastLifeOf(node) > 0 && !_tenure.IsOverFor(node))
+            if (_viewState is not { View: var view }) return awaited;
+            foreach (var node in _context.Configuration.MemberNodes - view.Nodes)
+                if (view.LastLifeOf(node) > 0 && !_lease.HasOwnershipEnded(node))
                     awaited += node;
             return awaited;
         }
     }
 
-    public bool IsCongested => _post.IsCongested;
+    public bool IsCongested => _outbox.IsCongested;
 
     public bool IsStale(Alarm alarm) => alarm is LockPatienceOver over && _pendingRequests.IsStale(over);
 
     public void Step(in Input input, Effects effects)
     {
-        OnTenure(_tenure.Handle(input), input.Now, effects);
+        OnLeaseChange(_lease.Handle(input), input.Now, effects);
         switch (input.Event)
         {
             case LockMessage message:
                 OnMessage(input.Now, input.From, message, effects);
                 break;
             case ClientRequest or CallEnded or LockPatienceOver or LongWaitDue:
-                OnClient(input.Now, input.Event, effects);
+                OnClientEvent(input.Now, input.Event, effects);
                 break;
             case Reconfigured changed:
                 OnReconfigured(changed);
                 break;
             case LockPostDue:
-                _term?.Send(effects);
+                _viewState?.FlushOutbox(effects);
                 break;
-            case MastersDue due when due.View == _term?.View.Id:
-                _search.OnDue(due, effects);
+            case MastersDue due when due.View == _viewState?.View.Id:
+                _openMasters.OnRetryTimer(due, effects);
                 break;
-            case IntakeDue due when due.View == _term?.View.Id:
-                _term.OnDue(due, effects);
+            case IntakeDue due when due.View == _viewState?.View.Id:
+                _viewState.OnTimer(due, effects);
                 break;
-            case MasterAlarm due when due.View == _term?.View.Id:
-                _term.OnDue(due, effects);
+            case MasterAlarm due when due.View == _viewState?.View.Id:
+                _viewState.OnTimer(due, effects);
                 break;
             case LeaveBegun:
-                _clients.Leave(effects);
+                _clients.ReleaseAllForLeave(effects);
                 break;
             case QuorumDecided { View.Level: >= FeatureLevel.Locks } decided:
                 OnQuorumDecided(input.Now, decided, effects);
                 break;
             case QuorumDecided:
-                _isTooEarly = true;
+                _isProtocolLevelTooLow = true;
                 break;
             case IntakeDue or MastersDue or MasterAlarm:
                 // Outdated or irrelevant: the conditions above do not hold.
@@ -191,52 +191,52 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
                 break;
         }
 
-        if (_isTooEarly) _lists.AnswerTooEarly(_report, input.Now, effects);
+        if (_isProtocolLevelTooLow) _lists.AnswerWithLocalLocks(_localLister, input.Now, effects);
 
         // This node opens as a master once it has every member's locks, and no other node can hold any.
-        if (_term is { IsReady: true } && _isQuorate && Awaited.IsEmpty) _term.Open(effects);
+        if (_viewState is { IsReadyToOpen: true } && _isQuorate && AwaitedNodes.IsEmpty) _viewState.Open(effects);
         HandleOwnMessages(effects);
-        _releases.Advance(effects);
+        _releases.SendConfirmedReplies(effects);
     }
 
     private void OnReconfigured(Reconfigured changed)
     {
-        _node.Configuration = changed.Next;
-        _pendingRequests.SetTimeout(changed.Next.Timing.Token);
+        _context.Configuration = changed.Next;
+        _pendingRequests.SetTryLockTimeout(changed.Next.Timing.Token);
     }
 
     public void Describe(StateText state)
     {
         state.Add("locks of programs here", Locks);
-        state.Add("programs that wait", Waiting);
-        state.Add("names mastered here", _term?.Names ?? 0);
+        state.Add("programs that wait", WaitingCount);
+        state.Add("names mastered here", _viewState?.NameCount ?? 0);
         state.Add("names delegated to this node", _delegated.Count);
-        state.Add("grants locks", _term?.IsOpen == true);
-        state.Add("nodes that must be off before that", Awaited);
-        foreach (var own in _locks.All)
+        state.Add("grants locks", _viewState?.IsOpen == true);
+        state.Add("nodes that must be off before that", AwaitedNodes);
+        foreach (var ownLock in _locks.All)
             state.Add(
-                $"lock {own.Number}{(own.Taken.Owner == "" ? "" : " of ")}{own.Taken.Owner}",
-                $"{own.Taken.Name}: has {own.Mode}, wants {own.Pending?.Mode}, token {own.Token}");
+                $"lock {ownLock.Number}{(ownLock.AcquireRequest.Owner == "" ? "" : " of ")}{ownLock.AcquireRequest.Owner}",
+                $"{ownLock.AcquireRequest.Name}: has {ownLock.Mode}, wants {ownLock.Pending?.Mode}, token {ownLock.Token}");
     }
 
     private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
     {
         _isQuorate = decided.Quorate;
-        _isTooEarly = false;
-        if (decided.View.Id != _term?.View.Id) Begin(now, decided.View, effects);
+        _isProtocolLevelTooLow = false;
+        if (decided.View.Id != _viewState?.View.Id) StartView(now, decided.View, effects);
     }
 
-    private void OnTenure(TenureChange change, Instant now, Effects effects)
+    private void OnLeaseChange(ClientLeaseChange change, Instant now, Effects effects)
     {
         switch (change)
         {
-            case TenureChange.Ended:
-                _pendingRequests.Revoke(effects);
-                _term?.ForgetEarlierValues();
+            case ClientLeaseChange.Ended:
+                _pendingRequests.RevokeAll(effects);
+                _viewState?.ForgetInheritedValues();
                 break;
-            case TenureChange.Confirmed:
+            case ClientLeaseChange.Confirmed:
                 _pendingRequests.SendWaiting(_locks.All, now, effects);
-                HandleEarlyMessages(now, effects);
+                HandleDeferredMessages(now, effects);
                 break;
         }
 
@@ -248,94 +248,94 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
     /// </summary>
     private void HandleOwnMessages(Effects effects)
     {
-        while (_term is { } term && _post.TryTakeOwn(out var orders, out var update))
+        while (_viewState is { } viewState && _outbox.TryDequeueLocal(out var orders, out var decisions))
         {
-            Invariant.That(orders.Length + update.Length > 0);
-            foreach (var order in orders) term.OnOrder(order, effects);
-            foreach (var each in update) _pendingRequests.OnUpdate(each, effects);
+            Invariant.That(orders.Length + decisions.Length > 0);
+            foreach (var order in orders) viewState.OnOrder(order, effects);
+            foreach (var decision in decisions) _pendingRequests.ApplyDecision(decision, effects);
         }
     }
 
-    private void Begin(Instant now, View view, Effects effects)
+    private void StartView(Instant now, View view, Effects effects)
     {
         Invariant.That(view.Contains(_self));
-        _post.Clear();
+        _outbox.Clear();
         _releases.OnNewView(effects);
-        _search.Begin(view.Id, _node.Configuration.Timing.Join);
+        _openMasters.StartView(view.Id, _context.Configuration.Timing.Join);
 
         // A node that leaves, or whose lease has ended, passes on no values: the others may have granted locks without
         // it.
-        var mustForgetValues = _clients.IsLeaving || !_tenure.IsValid;
-        var legacy = mustForgetValues ? [] : _term?.Legacy ?? [];
+        var mustForgetValues = _clients.IsLeaving || !_lease.IsValid;
+        var inheritedValues = mustForgetValues ? [] : _viewState?.ValuesForNextView ?? [];
         _delegated.Clear();
-        _term = new LockTerm(view, legacy, _post, _delegated, _node.Configuration.Timing.Join);
-        _pendingRequests.Begin(view, now, effects);
-        _purges.Abort(effects);
+        _viewState = new LockViewState(view, inheritedValues, _outbox, _delegated, _context.Configuration.Timing.Join);
+        _pendingRequests.StartView(view, now, effects);
+        _purges.AbortAll(effects);
         _lists.Begin(view, effects);
-        HandleEarlyMessages(now, effects);
-        Invariant.That(!_term.IsOpen && _delegated.Count == 0);
+        HandleDeferredMessages(now, effects);
+        Invariant.That(!_viewState.IsOpen && _delegated.Count == 0);
     }
 
-    private void HandleEarlyMessages(Instant now, Effects effects)
+    private void HandleDeferredMessages(Instant now, Effects effects)
     {
-        var early = _early.ToArray();
-        _early.Clear();
-        foreach (var (from, message) in early) OnMessage(now, from, message, effects);
+        var deferred = _deferredMessages.ToArray();
+        _deferredMessages.Clear();
+        foreach (var (from, message) in deferred) OnMessage(now, from, message, effects);
     }
 
     private void OnMessage(Instant now, NodeId from, LockMessage message, Effects effects)
     {
         // If the sender has installed a newer view before this node, keep the message until this node installs it too.
-        var isFromLaterView = message.View.CompareTo(_term?.View.Id ?? ViewId.None) > 0;
-        if (isFromLaterView && !_early.Contains((from, message))) _early.Add((from, message));
-        if (_term is null || message.View != _term.View.Id) return;
+        var isFromLaterView = message.View.CompareTo(_viewState?.View.Id ?? ViewId.None) > 0;
+        if (isFromLaterView && !_deferredMessages.Contains((from, message))) _deferredMessages.Add((from, message));
+        if (_viewState is null || message.View != _viewState.View.Id) return;
         // A message after a gap in the sequence is dropped unchecked, because it may well be inconsistent.
-        if (message is PostedMessage next && !_post.IsNext(from, next)) return;
-        if (!Admits(from, message, _term, effects)) return;
+        if (message is PostedMessage next && !_outbox.IsNextInSequence(from, next)) return;
+        if (!ValidateMessage(from, message, _viewState, effects)) return;
         if (message is PostedMessage posted)
         {
-            var isAccepted = _post.TryAccept(from, posted);
+            var isAccepted = _outbox.TryAccept(from, posted);
             if (!isAccepted) return;
         }
         switch (message)
         {
-            case LocksWanted when !_tenure.IsConfirmed:
-                if (!_early.Contains((from, message))) _early.Add((from, message));
+            case LocksWanted when !_lease.IsConfirmed:
+                if (!_deferredMessages.Contains((from, message))) _deferredMessages.Add((from, message));
                 break;
             case MasterOpen:
-                _search.OnOpen(from);
+                _openMasters.OnMasterOpened(from);
                 _pendingRequests.OnMasterOpen(from, now, effects);
                 break;
             case LocksDecided decided:
-                OnDecided(from, decided, _term, now, effects);
+                OnDecisions(from, decided, _viewState, now, effects);
                 break;
-            case NameRecalled recalled when _delegated.IsInForce(recalled.Name, recalled.Delegation):
-                Invariant.That(from == LockPlace.MasterOf(recalled.Name, _term.View));
-                _term.GiveBack(recalled.Name, effects);
+            case NameRecalled recalled when _delegated.IsDelegatedBy(recalled.Name, recalled.Delegation):
+                Invariant.That(from == LockMasterSelector.MasterOf(recalled.Name, _viewState.View));
+                _viewState.ReturnDelegatedName(recalled.Name, effects);
                 break;
             case NameRecalled:
                 break; // The name was already returned, because this node had too many.
-            case LockListWanted wanted:
-                effects.Send(from, new LockListTold(wanted.View, wanted.Number, _report.Select(wanted, now)));
+            case LockListWanted request:
+                effects.Send(from, new LockListTold(request.View, request.Number, _localLister.List(request, now)));
                 break;
             case LockListTold response:
-                _lists.OnAnswer(from, response, NamesOf(Awaited), effects);
+                _lists.OnAnswer(from, response, NamesOf(AwaitedNodes), effects);
                 break;
             case DeadlockFound found:
-                if (_pendingRequests.Waiting(found.Number, found.Turn) is not { } victim) break;
-                Invariant.That(from == _term.View.Coordinator);
-                _report.AddVictim(victim, found.Cycle, now);
+                if (_pendingRequests.FindWaiting(found.Number, found.Turn) is not { } victim) break;
+                Invariant.That(from == _viewState.View.Coordinator);
+                _localLister.AddVictim(victim, found.Cycle, now);
                 effects.Raise(new DeadlockEnded(found.Cycle));
                 _pendingRequests.Withdraw(victim, LockOutcome.Deadlock, effects);
                 break;
-            case PurgeWanted wanted:
-                _purges.OnWanted(from, wanted, effects);
+            case PurgeWanted request:
+                _purges.OnPurgeRequest(from, request, effects);
                 break;
             case PurgeDone done:
-                _purges.OnDone(from, done, effects);
+                _purges.OnPurgeDone(from, done, effects);
                 break;
             default:
-                _term.OnMessage(now, from, message, _locks, effects);
+                _viewState.OnMessage(now, from, message, _locks, effects);
                 break;
         }
     }
@@ -345,68 +345,68 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
     /// that is wrong in itself is rejected. One that contradicts this node's state is only disputed, because a third
     /// node may be the cause. Both report the sender.
     /// </summary>
-    private bool Admits(NodeId from, LockMessage message, LockTerm term, Effects effects)
+    private bool ValidateMessage(NodeId from, LockMessage message, LockViewState viewState, Effects effects)
     {
-        var view = term.View;
-        var isSound = view.Contains(from) && message switch
+        var view = viewState.View;
+        var isWellFormed = view.Contains(from) && message switch
         {
-            LocksOrdered ordered => ordered.Orders.All(order => LockPlace.MasterOf(order.Name, view) == _self),
-            LocksBrought brought => brought.Locks.All(each => LockPlace.MasterOf(each.Name, view) == _self)
-                && brought.Values.All(each => LockPlace.MasterOf(each.Name, view) == _self),
+            LocksOrdered ordered => ordered.Orders.All(order => LockMasterSelector.MasterOf(order.Name, view) == _self),
+            LocksBrought brought => brought.Locks.All(each => LockMasterSelector.MasterOf(each.Name, view) == _self)
+                && brought.Values.All(each => LockMasterSelector.MasterOf(each.Name, view) == _self),
             LocksDecided decided => decided.News.All(
-                update => update.Delegated == "" || LockPlace.MasterOf(update.Delegated, view) == from),
-            NameRecalled recalled => LockKey.IsKey(recalled.Name) && LockPlace.MasterOf(recalled.Name, view) == from,
-            MasterOpen => _search.HasAsked(from),
-            LockReceipt receipt => _post.HasRequested(from, receipt),
-            LockListTold response => _lists.Expects(from, response),
-            PurgeDone done => _purges.Expects(from, done),
+                decision => decision.Delegated == "" || LockMasterSelector.MasterOf(decision.Delegated, view) == from),
+            NameRecalled recalled => LockKey.IsValidKey(recalled.Name) && LockMasterSelector.MasterOf(recalled.Name, view) == from,
+            MasterOpen => _openMasters.HasAsked(from),
+            LockReceipt receipt => _outbox.IsExpectedReceipt(from, receipt),
+            LockListTold response => _lists.IsExpectedAnswer(from, response),
+            PurgeDone done => _purges.IsExpectedAnswer(from, done),
             DeadlockSuspected => _self == view.Coordinator,
             DeadlockFound => from == view.Coordinator,
             _ => true,
         };
-        if (!isSound)
+        if (!isWellFormed)
         {
-            effects.Reject(from, message);
+            effects.ReportInvalid(from, message);
             return false;
         }
 
-        var isConsistent = term.Fits(from, message)
-            && (message is not DeadlockFound found || _pendingRequests.HasIssuedTurn(found.Turn));
-        if (!isConsistent) effects.Dispute(from, message);
+        var isConsistent = viewState.IsConsistent(from, message)
+            && (message is not DeadlockFound found || _pendingRequests.HasIssuedRequestNumber(found.Turn));
+        if (!isConsistent) effects.ReportInconsistent(from, message);
         return isConsistent;
     }
 
     /// <summary>
     /// Validates and applies a master's decisions one at a time, because each changes what is valid for the next.
     /// </summary>
-    private void OnDecided(NodeId from, LocksDecided decided, LockTerm term, Instant now, Effects effects)
+    private void OnDecisions(NodeId from, LocksDecided decided, LockViewState viewState, Instant now, Effects effects)
     {
-        foreach (var update in decided.News)
+        foreach (var decision in decided.News)
         {
-            if (!_pendingRequests.Fits(from, update) || (update.Outcome == LockOutcome.Granted && !term.Fits(update)))
+            if (!_pendingRequests.IsValidDecision(from, decision) || (decision.Outcome == LockOutcome.Granted && !viewState.IsConsistent(decision)))
             {
-                _post.Dispute(from, decided, effects);
+                _outbox.Dispute(from, decided, effects);
                 return;
             }
 
-            OnUpdate(update, term, now, effects);
+            ApplyDecision(decision, viewState, now, effects);
         }
     }
 
-    private void OnUpdate(in LockNews update, LockTerm term, Instant now, Effects effects)
+    private void ApplyDecision(in LockNews decision, LockViewState viewState, Instant now, Effects effects)
     {
-        Invariant.That(update.Delegated == "" || update.Outcome == LockOutcome.Granted);
-        _pendingRequests.OnUpdate(update, effects);
-        if (update.Outcome == LockOutcome.Granted) term.OnGranted(update, _locks, effects);
-        if (update.Delegated != "") _pendingRequests.Follow(update.Delegated, now, effects);
+        Invariant.That(decision.Delegated == "" || decision.Outcome == LockOutcome.Granted);
+        _pendingRequests.ApplyDecision(decision, effects);
+        if (decision.Outcome == LockOutcome.Granted) viewState.OnGranted(decision, _locks, effects);
+        if (decision.Delegated != "") _pendingRequests.OnDelegated(decision.Delegated, now, effects);
     }
 
-    private void OnClient(Instant now, Event @event, Effects effects)
+    private void OnClientEvent(Instant now, Event @event, Effects effects)
     {
         switch (@event)
         {
             case PurgeLocks purge:
-                _purges.Begin(purge, _term?.View, effects);
+                _purges.Begin(purge, _viewState?.View, effects);
                 break;
             case LockRequest request:
                 _clients.OnRequest(request, now, effects);
@@ -418,14 +418,14 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
                 _pendingRequests.OnTimeout(over, effects);
                 break;
             case LongWaitDue due:
-                _pendingRequests.OnLongWait(due, now, effects);
+                _pendingRequests.OnLongWaitTimer(due, now, effects);
                 break;
             case CallEnded ended:
-                _clients.End(ended, effects);
-                _lists.End(ended.Call);
+                _clients.OnCallEnded(ended, effects);
+                _lists.OnCallEnded(ended.Call);
                 break;
         }
     }
 
-    private string[] NamesOf(NodeSet nodes) => nodes.Select(_node.Configuration.NameOf);
+    private string[] NamesOf(NodeSet nodes) => nodes.Select(_context.Configuration.NameOf);
 }

@@ -16,7 +16,7 @@ namespace Ocf.Monitoring;
 [Wire(44, 0), Since(3)]
 internal sealed partial record WatchChanges(ulong Incarnation, long After) : ClientRequest
 {
-    internal override bool TrustsMonitor => true;
+    internal override bool IsUnrestrictedForMonitor => true;
 
     public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(1);
 }

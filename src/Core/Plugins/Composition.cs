@@ -45,7 +45,7 @@ public static class Composition
         GroupQuorum.Kind,
         ReplicatedState.With(
             GroupVoting.Procedure, GroupBarriers.Procedure, GroupQueues.Procedure, EventService.Procedure,
-            new DecisionLog.Format()),
+            new DecisionLog.WriteValidator()),
         GroupVoting.Kind,
         GroupBarriers.Kind,
         GroupQueues.Kind,
@@ -65,11 +65,11 @@ public static class Composition
         LockManager.Kind,
         TransactionalStore.Kind,
         AlertBroker.Kind,
-        Reconfiguration.With(LifeSettings.AtLevel),
-        MonitoringService.With(IsBuiltIn),
+        Reconfiguration.CreateKind(LifeSettings.FindRestartSettings),
+        MonitoringService.CreateKind(IsBuiltIn),
     ];
 
-    private static readonly ConditionalWeakTable<ClusterConfiguration, Routes> KnownRoutes = [];
+    private static readonly ConditionalWeakTable<ClusterConfiguration, Routes> RoutesByConfiguration = [];
 
     // Threads may overwrite each other here: routes are immutable, and follow from the kinds alone.
     private static Routes? _lastRoutes;
@@ -84,17 +84,17 @@ public static class Composition
     public static Codec CodecOf(ClusterConfiguration configuration)
     {
         // A variant of a built-in kind has the same messages and records as that kind.
-        var added = configuration.Components.OfType<ComponentKind>()
-            .Where(kind => !Kinds.Any(own => own.Messages == kind.Messages && own.Records == kind.Records))
+        var pluginKinds = configuration.Components.OfType<ComponentKind>()
+            .Where(kind => !Kinds.Any(builtIn => builtIn.Messages == kind.Messages && builtIn.Records == kind.Records))
             .ToArray();
-        if (added.Length == 0) return Codec;
-        const int first = ComponentKind.FirstPluginFamily;
-        const int last = ComponentKind.LastPluginFamily;
-        foreach (var kind in added)
-            if (kind.Messages.Count + kind.Records.Count > 0 && kind.Family is < first or > last)
+        if (pluginKinds.Length == 0) return Codec;
+        const int firstFamily = ComponentKind.FirstPluginFamily;
+        const int lastFamily = ComponentKind.LastPluginFamily;
+        foreach (var kind in pluginKinds)
+            if (kind.Messages.Count + kind.Records.Count > 0 && kind.Family is < firstFamily or > lastFamily)
                 throw new CompositionFault(
-                    $"{kind} has messages or records of family {kind.Family}; those of plug-ins are {first} to {last}");
-        return new Codec([.. Kinds, .. added]);
+                    $"{kind} has messages or records of family {kind.Family}; those of plug-ins are {firstFamily} to {lastFamily}");
+        return new Codec([.. Kinds, .. pluginKinds]);
     }
 
     /// <summary>
@@ -111,20 +111,20 @@ public static class Composition
             var kind = stack.Kinds[i];
 
             // A replacement must implement the interface of the built-in kind in its role.
-            if (Kinds.FirstOrDefault(each => each.Role == kind.Role)?.Interface is { } needed
-                && !needed.IsInstanceOfType(stack.Components[i]))
-                throw new CompositionFault($"'{kind}' does not implement {needed}, as every '{kind.Role}' must");
+            if (Kinds.FirstOrDefault(each => each.Role == kind.Role)?.Interface is { } requiredInterface
+                && !requiredInterface.IsInstanceOfType(stack.Components[i]))
+                throw new CompositionFault($"'{kind}' does not implement {requiredInterface}, as every '{kind.Role}' must");
             var replacesQuorum = kind.Role == NodeQuorum.Majority.Role && kind.Create != NodeQuorum.Majority.Create;
-            if (replacesQuorum && !PairRules.HalfHasQuorum(configuration) && Electorate.IsUsedBy(configuration))
+            if (replacesQuorum && !PairRules.HalfHasQuorum(configuration) && Electorate.IsNeededBy(configuration))
                 throw new CompositionFault($"'{kind}' would ignore the zones and the rules under 'quorum'");
         }
     }
 
     private static bool IsBuiltIn(ComponentKind kind) =>
-        Kinds.Any(own => own.Role == kind.Role && own.Name == kind.Name);
+        Kinds.Any(builtIn => builtIn.Role == kind.Role && builtIn.Name == kind.Name);
 
     /// <summary>The kind that a cluster runs in a role unless its configuration names another one.</summary>
-    private static ComponentKind DefaultOf(string role, ClusterConfiguration configuration) =>
+    private static ComponentKind GetDefaultKind(string role, ClusterConfiguration configuration) =>
         Kinds.First(kind => kind.Role == role && kind.Refuses(configuration) is null);
 
     /// <summary>
@@ -133,13 +133,13 @@ public static class Composition
     /// </summary>
     public static IReadOnlyList<ComponentKind> For(ClusterConfiguration configuration)
     {
-        var named = configuration.Components.OfType<ComponentKind>().ToList();
+        var configuredKinds = configuration.Components.OfType<ComponentKind>().ToList();
         var roles = Kinds.Where(kind => !kind.IsOnlyForRemoteNodes || !configuration.RemoteNodes.IsEmpty)
             .Select(kind => kind.Role).Distinct().ToList();
         return
         [
-            .. roles.Select(role => named.Find(kind => kind.Role == role) ?? DefaultOf(role, configuration)),
-            .. named.Where(kind => !roles.Contains(kind.Role)),
+            .. roles.Select(role => configuredKinds.Find(kind => kind.Role == role) ?? GetDefaultKind(role, configuration)),
+            .. configuredKinds.Where(kind => !roles.Contains(kind.Role)),
         ];
     }
 
@@ -148,7 +148,7 @@ public static class Composition
     /// simulated cluster starts thousands of incarnations with the same one.
     /// </summary>
     public static Routes RoutesOf(ClusterConfiguration configuration) =>
-        KnownRoutes.GetValue(configuration, configuration => RoutesBetween(For(configuration)));
+        RoutesByConfiguration.GetValue(configuration, configuration => GetOrCreateRoutes(For(configuration)));
 
     /// <summary>Creates the components of one incarnation of a node.</summary>
     public static Stack Build(
@@ -161,7 +161,7 @@ public static class Composition
     /// Returns the routes between these kinds, reusing the last result if possible. A simulator search creates a
     /// configuration for each run, and nearly all have the same kinds.
     /// </summary>
-    private static Routes RoutesBetween(IReadOnlyList<ComponentKind> kinds)
+    private static Routes GetOrCreateRoutes(IReadOnlyList<ComponentKind> kinds)
     {
         if (_lastRoutes is { } last && last.Kinds.SequenceEqual(kinds, ReferenceEqualityComparer.Instance)) return last;
         var routes = new Routes(kinds);

@@ -15,42 +15,42 @@ public static class LifeSettings
     /// Returns the settings that differ and need a restart, assuming that all nodes run this release.
     /// </summary>
     public static IReadOnlyList<string> Between(ClusterConfiguration now, ClusterConfiguration next) =>
-        AtLevel(now, next, FeatureLevel.ChangesInView);
+        FindRestartSettings(now, next, FeatureLevel.ChangesInView);
 
     /// <summary>
     /// Returns the paths of the settings that differ and need a restart, in a cluster at the given protocol level.
     /// </summary>
-    internal static IReadOnlyList<string> AtLevel(ClusterConfiguration now, ClusterConfiguration next, int level)
+    internal static IReadOnlyList<string> FindRestartSettings(ClusterConfiguration now, ClusterConfiguration next, int level)
     {
         // An earlier release restarts for more settings, and a plug-in may rely on that.
-        var paths = AtLevelTwo(now, next);
+        var paths = FindRestartSettingsAtLevelTwo(now, next);
         var usesStrictRules =
-            level < FeatureLevel.ChangesInView || HasPlugin(now) || Renumbers(now, next) || LosesQuorum(now, next);
+            level < FeatureLevel.ChangesInView || HasPlugin(now) || RenumbersNodes(now, next) || LosesQuorum(now, next);
         if (usesStrictRules) return paths;
-        return [.. paths.Where(path => !IsLive(path, now, next) && !IsLive(path, next, now))];
+        return [.. paths.Where(path => !CanChangeWithoutRestart(path, now, next) && !CanChangeWithoutRestart(path, next, now))];
     }
 
     /// <summary>
     /// Whether a setting can change without a restart, because it leaves the fence devices of every remaining node
     /// unchanged.
     /// </summary>
-    private static bool IsLive(string path, ClusterConfiguration one, ClusterConfiguration other)
+    private static bool CanChangeWithoutRestart(string path, ClusterConfiguration first, ClusterConfiguration second)
     {
-        var staying = one.AllNodes & other.AllNodes;
+        var remainingNodes = first.AllNodes & second.AllNodes;
         if (path == "properties.fencing-disarmed" || path.StartsWith("fencing-topology.", StringComparison.Ordinal))
-            return staying.Select(node => one.WatchdogOf(node)?.Id == other.WatchdogOf(node)?.Id).All(same => same);
+            return remainingNodes.Select(node => first.FindWatchdog(node)?.Id == second.FindWatchdog(node)?.Id).All(same => same);
         if (path.Split('.') is ["quorum", _] or ["properties", _] or ["nodes", .., "votes" or "number"]) return true;
-        var addedOrRemoved = one.AllNodes - staying;
-        if (addedOrRemoved.Select(one.NameOf).Any(name => path == $"nodes.{name}.remote")) return true;
-        return one.Fencing.Any(device => device.Owns(path) && IsLiveIn(device));
+        var addedOrRemoved = first.AllNodes - remainingNodes;
+        if (addedOrRemoved.Select(first.NameOf).Any(name => path == $"nodes.{name}.remote")) return true;
+        return first.Fencing.Any(device => device.Owns(path) && CanDeviceChangeWithoutRestart(device));
 
         // The device must keep its targets among the remaining nodes. If it has any, only its list of targets and its
         // delay may change.
-        bool IsLiveIn(FencingDevice device)
+        bool CanDeviceChangeWithoutRestart(FencingDevice device)
         {
-            var theirs = other.Fencing.FirstOrDefault(each => each.Id == device.Id)?.Targets ?? NodeSet.Empty;
-            if ((device.Targets & staying) != (theirs & staying)) return false;
-            if (!theirs.Overlaps(staying)) return true;
+            var otherTargets = second.Fencing.FirstOrDefault(each => each.Id == device.Id)?.Targets ?? NodeSet.Empty;
+            if ((device.Targets & remainingNodes) != (otherTargets & remainingNodes)) return false;
+            if (!otherTargets.Overlaps(remainingNodes)) return true;
             return path[$"fencing.{device.Id}.".Length..].Split('.') is ["targets"] or ["delay", ..];
         }
     }
@@ -66,19 +66,19 @@ public static class LifeSettings
         Composition.For(cluster).Any(kind => !Composition.Kinds.Contains(kind));
 
     /// <summary>Whether a node gets another number, or its number passes to another node.</summary>
-    private static bool Renumbers(ClusterConfiguration one, ClusterConfiguration other) =>
-        one.Names.Any(name => one.FindNode(name) is { } node && other.FindNode(name) != node
-            && (other.AllNodes.Contains(node) || other.FindNode(name) is not null));
+    private static bool RenumbersNodes(ClusterConfiguration first, ClusterConfiguration second) =>
+        first.Names.Any(name => first.FindNode(name) is { } node && second.FindNode(name) != node
+            && (second.AllNodes.Contains(node) || second.FindNode(name) is not null));
 
     /// <summary>
     /// Returns the differing settings that need a restart under the stricter rules of protocol level 2.
     /// </summary>
-    private static IReadOnlyList<string> AtLevelTwo(ClusterConfiguration now, ClusterConfiguration next)
+    private static IReadOnlyList<string> FindRestartSettingsAtLevelTwo(ClusterConfiguration now, ClusterConfiguration next)
     {
         var paths = new SortedSet<string>(StringComparer.Ordinal);
-        var keepsNodes = KeepsNodes(now, next) || KeepsNodes(next, now);
-        AddKept(now, next, keepsNodes, paths);
-        AddKept(next, now, keepsNodes, paths);
+        var nodeChangeNeedsRestart = DoesNodeChangeNeedRestart(now, next) || DoesNodeChangeNeedRestart(next, now);
+        AddRestartSettings(now, next, nodeChangeNeedsRestart, paths);
+        AddRestartSettings(next, now, nodeChangeNeedsRestart, paths);
         if (now.Plugins?.Folder != next.Plugins?.Folder
             || !(now.Plugins?.Licenses ?? []).SequenceEqual(next.Plugins?.Licenses ?? []))
             paths.Add("plugins");
@@ -88,33 +88,33 @@ public static class LifeSettings
     /// <summary>
     /// Whether adding nodes to the first configuration, or removing nodes from it, requires a restart.
     /// </summary>
-    private static bool KeepsNodes(ClusterConfiguration one, ClusterConfiguration other) =>
-        PairRules.HalfHasQuorum(one) || !one.RemoteNodes.IsEmpty || HasPlugin(one) || Renumbers(one, other)
-        || !new Votes(one.Nodes).IsMajority(other.MemberNodes);
+    private static bool DoesNodeChangeNeedRestart(ClusterConfiguration first, ClusterConfiguration second) =>
+        PairRules.HalfHasQuorum(first) || !first.RemoteNodes.IsEmpty || HasPlugin(first) || RenumbersNodes(first, second)
+        || !new Votes(first.Nodes).IsMajority(second.MemberNodes);
 
     /// <summary>
     /// Adds the paths of the settings that need a restart, among those of the first configuration that the second lacks
     /// or has with another value. <c>KeepsForLife</c> says that a component reads a setting only once per incarnation.
     /// </summary>
-    private static void AddKept(
-        ClusterConfiguration one, ClusterConfiguration other, bool keepsNodes, SortedSet<string> paths)
+    private static void AddRestartSettings(
+        ClusterConfiguration first, ClusterConfiguration second, bool nodeChangeNeedsRestart, SortedSet<string> paths)
     {
-        var kinds = Composition.For(one);
+        var kinds = Composition.For(first);
         // There is no way to know which settings a plug-in has read.
-        var keepsAll = kinds.Any(kind =>
+        var everyChangeNeedsRestart = kinds.Any(kind =>
             !Composition.Kinds.Contains(kind) && !kind.Hears.Contains(typeof(Reconfigured)));
-        foreach (var setting in SettingList.Of(one).Except(SettingList.Of(other)))
-            if (keepsAll || IsOfHost(setting.Path, keepsNodes)
-                || kinds.Any(kind => kind.KeepsForLife(one, setting.Path)))
+        foreach (var setting in SettingList.Of(first).Except(SettingList.Of(second)))
+            if (everyChangeNeedsRestart || IsStructuralSetting(setting.Path, nodeChangeNeedsRestart)
+                || kinds.Any(kind => kind.KeepsForLife(first, setting.Path)))
                 paths.Add(setting.Path);
     }
 
     /// <summary>Whether a setting determines which nodes and components exist.</summary>
-    private static bool IsOfHost(string path, bool keepsNodes) => path.Split('.') switch
+    private static bool IsStructuralSetting(string path, bool nodeChangeNeedsRestart) => path.Split('.') switch
     {
         ["name"] or ["components", ..] or ["quorum", "two-node"] or ["nodes", .., "remote"] => true,
         ["properties", "fencing-enabled"] => true,
-        ["nodes", .., "number"] => keepsNodes,
+        ["nodes", .., "number"] => nodeChangeNeedsRestart,
         _ => false,
     };
 }

@@ -29,7 +29,7 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
     public bool TryPrepare(ClusterConfiguration next, ulong runs)
     {
         var removed = stack.Context.Configuration.AllNodes - next.AllNodes;
-        var isRemovalSafe = removed.IsEmpty || AreOff(removed) || AreForgotten(removed, runs);
+        var isRemovalSafe = removed.IsEmpty || AreKnownOff(removed) || AreAbsentFromLaterRevision(removed, runs);
         var dismissed = isRemovalSafe ? removed : NodeSet.Empty;
 
         // A remote node agrees to no view. It waits only because the members would keep it out if it went ahead.
@@ -43,7 +43,7 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
 
     private bool HasMemberAmong(NodeSet nodes) => View?.Nodes.Overlaps(nodes) == true;
 
-    private bool AreOff(NodeSet nodes) => stack.Context.Configuration.Properties.FencingEnabled
+    private bool AreKnownOff(NodeSet nodes) => stack.Context.Configuration.Properties.FencingEnabled
         ? stack.Of<IFencing>().KnownOff.Contains(nodes)
         : !HasMemberAmong(nodes);
 
@@ -52,6 +52,6 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
     /// off, because the others keep it out until it applies the change. A report from one node that has applied it is
     /// not enough, because the removed node may have had quorum with this node since.
     /// </summary>
-    private bool AreForgotten(NodeSet nodes, ulong runs) =>
-        stack.Of<ConfigurationChanges>().Settled is var (number, rest) && number > runs && !rest.Overlaps(nodes);
+    private bool AreAbsentFromLaterRevision(NodeSet nodes, ulong storedRevision) =>
+        stack.Of<ConfigurationChanges>().Settled is var (settledRevision, settledNodes) && settledRevision > storedRevision && !settledNodes.Overlaps(nodes);
 }

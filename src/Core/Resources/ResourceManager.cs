@@ -19,7 +19,7 @@ namespace Ocf.Resources;
 /// the agents, and <c>Fencing</c> isolates lost nodes.
 /// </para>
 /// </remarks>
-public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IInspected
+public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IFindingSource
 {
     /// <summary>Declares the messages, records and events of both components, and how a node creates them.</summary>
     public static ComponentKind Kind { get; } = new("manager", "coordinator", Family: 7)
@@ -81,7 +81,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
     public ResourceManager(ClusterConfiguration configuration, NodeId self)
     {
         _manager = new ManagerComponent(configuration, self);
-        _status = new StatusComponent(_manager.View, _manager.Overview, _manager.Commands.Calls);
+        _status = new StatusComponent(_manager.View, _manager.Overview, _manager.Commands.ClientCommands);
     }
 
     public bool IsCoordinator => _manager.View.IsCoordinator;
@@ -91,17 +91,17 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
 
     bool IPlanningManager.HasLeft => _manager.HasLeft;
 
-    IEnumerable<StatusValue> IReported.Status => _manager.ShortOfSpace is { IsEmpty: false } nodes
-        ? [new(ShortDisks.StatusName, nodes.Count)]
+    IEnumerable<StatusValue> IReported.Status => _manager.NodesShortOfSpace is { IsEmpty: false } nodes
+        ? [new(DiskShortageTracker.StatusName, nodes.Count)]
         : [];
 
-    public IEnumerable<string> Warnings => this.Texts();
+    public IEnumerable<string> Warnings => this.GetFindingTexts();
 
-    IEnumerable<Finding> IInspected.Findings => _manager.Findings;
+    IEnumerable<Finding> IFindingSource.Findings => _manager.Findings;
 
     public NodeSet Standby => Decisions.Emptied;
 
-    public NodeSet Maintenance => _manager.Maintenance;
+    public NodeSet Maintenance => _manager.NodesInMaintenance;
 
     /// <summary>Commands of this node's clients that no coordinator has confirmed yet.</summary>
     public int WaitingCommands => _manager.Commands.Count;
@@ -111,7 +111,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
 
     public bool IsStable => Coordinator.IsStable;
 
-    public bool IsDisabled(int group) => !_manager.Decisions.IsWanted[group];
+    public bool IsDisabled(int group) => !_manager.Decisions.ShouldRun[group];
 
     public bool IsChanging(int group) => Coordinator.Plan.Obstacles[group].Kind == ObstacleKind.WaitsForAction;
 
@@ -119,18 +119,18 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
 
     public OperatorState Decisions => _manager.Decisions.State;
 
-    Countdowns IPlanningManager.Countdowns => _manager.Decisions.Countdowns;
+    LifetimeCountdowns IPlanningManager.Countdowns => _manager.Decisions.Countdowns;
 
     ManagerView IPlanningManager.View => _manager.View;
 
     /// <inheritdoc/>
-    public bool KnowsAll => Overview.IsWhole;
+    public bool KnowsAll => Overview.HasAllReports;
 
     ClusterOverview IPlanningManager.Overview => Overview;
 
-    NodeSet IPlanningManager.GivenUp => _manager.Readiness.GivenUp;
+    NodeSet IPlanningManager.DeclaredLostNodes => _manager.Readiness.DeclaredLost;
 
-    public Scheduling.SchedulerInput? Description => Overview.Now is { } now ? ClusterDescription.Of(now) : null;
+    public Scheduling.SchedulerInput? Description => Overview.CurrentSituation is { } situation ? ClusterDescription.Of(situation) : null;
 
     private Coordinator Coordinator => _manager.Coordinator;
 
@@ -141,13 +141,13 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
     public ResourceStatus StatusOf(NodeId node, int resource) => Overview.Reports.Table[node, resource];
 
     /// <summary>A sentence for an operator: what keeps the group from running in full. Empty if it runs.</summary>
-    public string WhyNotRunning(int group) => Overview.WhyNotRunning(Configuration.Groups[group]);
+    public string WhyNotRunning(int group) => Overview.ExplainNotRunning(Configuration.Groups[group]);
 
     /// <inheritdoc/>
-    public string WhyNotAsWanted(int group) => Overview.WhyNotAsWanted(Configuration.Groups[group]);
+    public string WhyNotAsWanted(int group) => Overview.ExplainDeviation(Configuration.Groups[group]);
 
     /// <inheritdoc/>
-    public IReadOnlyList<PlaceVerdict> WeighPlaces(int group) => Overview.WeighPlaces(Configuration.Groups[group]);
+    public IReadOnlyList<PlaceVerdict> WeighPlaces(int group) => Overview.ExplainPlacement(Configuration.Groups[group]);
 
     /// <summary>
     /// Predicts by a dry run the actions that an operator's command would cause. <paramref name="subject"/> is the
@@ -165,44 +165,44 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
     };
 
     internal IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, string subject) =>
-        Overview.Now is { } now ? DryRun.OfCommand(now, Decisions, command.Action, node, [subject]).Actions : null;
+        Overview.CurrentSituation is { } situation ? DryRun.SimulateCommand(situation, Decisions, command.Action, node, [subject]).Actions : null;
 
     /// <summary>Predicts the nodes that would be fenced, and the actions, if the ticket had the given state.</summary>
     public (NodeSet CutOff, IReadOnlyList<PlannedAction> Steps)? Foresee(string id, Scheduling.TicketState? state)
     {
-        if (Overview.Now is not { } now) return null;
-        var run = DryRun.OfTicket(now, id, state);
-        return (run.Fenced, run.Actions);
+        if (Overview.CurrentSituation is not { } situation) return null;
+        var dryRun = DryRun.SimulateTicketChange(situation, id, state);
+        return (dryRun.Fenced, dryRun.Actions);
     }
 
     /// <summary>Predicts the actions that would follow if the node were fenced.</summary>
     public IReadOnlyList<PlannedAction>? ForeseeLoss(NodeId node) =>
-        Overview.Now is { } now ? DryRun.OfFencing(now, node).Actions : null;
+        Overview.CurrentSituation is { } situation ? DryRun.SimulateFencing(situation, node).Actions : null;
 
     /// <summary>Predicts what a change to the configuration <paramref name="next"/> would cause.</summary>
     public ForeseenChange? Foresee(
         ClusterConfiguration next, AttributesChanged said, long date, IReadOnlyList<string> toStop) =>
-        Overview.Now is { } now
-            ? new ConfigurationForesight(now, Decisions, next, said, date).Foresee(toStop)
+        Overview.CurrentSituation is { } situation
+            ? new ConfigurationDryRun(situation, Decisions, next, said, date).Predict(toStop)
             : null;
 
     public void Describe(StateText state)
     {
         state.Add("coordinates", IsCoordinator);
-        state.Add("fencing wanted", Coordinator.FencingWanted);
+        state.Add("fencing wanted", Coordinator.NodesToFence);
         state.Add("standby", Standby);
         if (!IsCoordinator) return;
         foreach (var group in Configuration.Groups)
         {
             state.Add($"{group.Id} is meant for", Coordinator.Plan.Targets[group.Index]);
-            var why = WhyNotRunning(group.Index);
-            if (why != "") state.Add($"{group.Id} does not run", why);
+            var reason = WhyNotRunning(group.Index);
+            if (reason != "") state.Add($"{group.Id} does not run", reason);
         }
     }
 
     public void Step(in Input input, Effects effects)
     {
-        if (StatusComponent.Receives(input.Event)) _status.Step(input, effects);
+        if (StatusComponent.HandlesEvent(input.Event)) _status.Step(input, effects);
         else _manager.Step(input, effects);
         _manager.AfterStep(input.Now, effects);
         _status.AfterStep(input.Now, effects);

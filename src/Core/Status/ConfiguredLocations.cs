@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 internal static class ConfiguredLocations
 {
     /// <summary>Lists the scores in the group's own definition.</summary>
-    public static IEnumerable<LocationSummary> Of(ClusterConfiguration cluster, ResourceGroup group, int sign)
+    public static IEnumerable<LocationSummary> List(ClusterConfiguration cluster, ResourceGroup group, int sign)
     {
         foreach (var node in cluster.AllNodes)
         {
@@ -20,12 +20,12 @@ internal static class ConfiguredLocations
     }
 
     /// <summary>Lists the scores of the cluster's location constraints.</summary>
-    public static IEnumerable<LocationSummary> Of(ClusterConfiguration cluster, int sign)
+    public static IEnumerable<LocationSummary> List(ClusterConfiguration cluster, int sign)
     {
-        foreach (var each in cluster.Locations)
-            if (each.Node is { } name && Math.Sign(each.Score) == sign)
+        foreach (var location in cluster.Locations)
+            if (location.Node is { } name && Math.Sign(location.Score) == sign)
                 yield return new(
-                    $"location-{each.Id.Replace(' ', '-')}", each.Resources[0], name, each.Score,
-                    IsPromotedOnly: each.Role == Scheduling.Role.Promoted);
+                    $"location-{location.Id.Replace(' ', '-')}", location.Resources[0], name, location.Score,
+                    IsPromotedOnly: location.Role == Scheduling.Role.Promoted);
     }
 }

@@ -41,18 +41,18 @@ internal sealed class NodeFindings(HostFacts host)
     /// The maximum size of a report in characters. It must fit in a message between nodes even if each character takes
     /// three bytes.
     /// </summary>
-    private const int MaxReport = 12_000;
+    private const int MaxReportLength = 12_000;
 
     private Stack Stack => host.Stack;
 
     private ClusterConfiguration Cluster => Stack.Context.Configuration;
 
-    private string Name => Cluster.NameOf(Stack.Context.Self);
+    private string LocalNodeName => Cluster.NameOf(Stack.Context.Self);
 
     /// <summary>This node's own findings, which <see cref="StatusDetails"/> also contains as texts.</summary>
-    public IEnumerable<Finding> Own => Named(
+    public IEnumerable<Finding> LocalFindings => WithLocalNode(
     [
-        .. Stack.Components.SelectMany(component => Of(component).Take(StatusSection.MaxWarnings)),
+        .. Stack.Components.SelectMany(component => ReadFindings(component).Take(StatusSection.MaxWarnings)),
         .. host.Machine.Missing.Select(agent => AgentMissing.Of(agent)), .. Mismatches, .. Concerns,
     ]);
 
@@ -61,28 +61,28 @@ internal sealed class NodeFindings(HostFacts host)
     [
         .. Stack.Of<IConfigurationComparison>().Differences
             .Select(each => PeerDiffers.Of(each.Describe(Cluster)) with { Subject = Cluster.NameOf(each.Node) }),
-        .. host.Machine.Unresolved.Select(fault => HostUnresolved.Of(fault)),
+        .. host.Machine.UnresolvedHostNames.Select(fault => HostUnresolved.Of(fault)),
         .. host.Machine.Refused.Select(packets => PacketsRefused.Of(packets)),
     ];
 
     /// <summary>Problems of this machine that should be fixed, but keep nothing from running.</summary>
     public IEnumerable<Finding> Concerns => host.Machine.Findings
-        .Concat(host.Machine.Concerns.Select(text => ReleasedTexts.Other.Of(text) with { Form = FindingForm.Clause }));
+        .Concat(host.Machine.Concerns.Select(text => LegacyFindingConverter.Other.Of(text) with { Form = FindingForm.Clause }));
 
     /// <inheritdoc cref="MachineFacts.Notices"/>
-    public IEnumerable<Finding> Notices => Stack.Components.OfType<IInspected>().SelectMany(each => each.Notices)
+    public IEnumerable<Finding> Notices => Stack.Components.OfType<IFindingSource>().SelectMany(each => each.Notices)
         .Concat(host.Machine.Notices)
-        .Select(each => each.Form == FindingForm.OfCluster ? each : each with { Node = Name });
+        .Select(each => each.Form == FindingForm.OfCluster ? each : each with { Node = LocalNodeName });
 
     /// <summary>
     /// Findings about unsupported calls. They come from attributes, which every member knows, so members do not report
     /// them to each other.
     /// </summary>
-    public IEnumerable<Finding> UnsupportedCalls => Named(
+    public IEnumerable<Finding> UnsupportedCalls => WithLocalNode(
         from each in Stack.Components.OfType<IAttributes>().FirstOrDefault()?.All.Changes ?? []
         let name = each.Name
         where name.Scope == AttributeName.Transient
-            && name.Name.StartsWith(AttributeName.UnsupportedCall, StringComparison.Ordinal)
+            && name.Name.StartsWith(AttributeName.UnsupportedCallPrefix, StringComparison.Ordinal)
             && Cluster.FindNode(name.Owner) is not null
         select UnsupportedCall.About(name.Owner, each.Value ?? "", name.Name));
 
@@ -90,7 +90,7 @@ internal sealed class NodeFindings(HostFacts host)
     /// Returns findings about members with a bad link, disk or processor. A dead member counts too, because the view
     /// without it may take long to form (scenario <c>fencing-waits-no-longer-than-a-token-for-a-slow-member</c>).
     /// </summary>
-    public IEnumerable<Finding> AboutPeers(NodeSet members) => Named(
+    public IEnumerable<Finding> FindImpairedPeers(NodeSet members) => WithLocalNode(
         from watch in Stack.Components.OfType<LivenessWatch>()
         from peer in watch.Peers
         // Ignore IsOneWay: the peer's last heartbeat may predate this node's start, and a link that really is one-way
@@ -104,40 +104,40 @@ internal sealed class NodeFindings(HostFacts host)
     /// each code is chosen before the second of any, so ten unreachable fence devices do not hide that fencing is
     /// disarmed.
     /// </summary>
-    public IReadOnlyList<Finding> Report(NodeSet members, int most)
+    public IReadOnlyList<Finding> SelectForReport(NodeSet members, int maxCount)
     {
-        Finding[] all = [.. Own, .. AboutPeers(members)];
+        Finding[] all = [.. LocalFindings, .. FindImpairedPeers(members)];
         // Number the findings of each code from zero and sort by that rank. Each keeps its position in the full list.
         var groupsByCode = all.Index().GroupBy(each => each.Item.Code);
-        var withRankInCode = groupsByCode.SelectMany(same => same.Take(MaxPerCode).Index());
+        var withRankInCode = groupsByCode.SelectMany(sameCode => sameCode.Take(MaxPerCode).Index());
         var ranked = withRankInCode.OrderBy(each => each.Index).Select(each => each.Item);
         var chosen = new SortedDictionary<int, Finding>();
-        var room = MaxReport;
+        var remainingLength = MaxReportLength;
 
         // If some are left out, one slot is needed for the finding that says how many.
-        foreach (var (position, finding) in ranked.Take(all.Length <= most ? most : most - 1))
+        foreach (var (position, finding) in ranked.Take(all.Length <= maxCount ? maxCount : maxCount - 1))
         {
             var size = SizeOf(finding);
-            if (size > room) continue;
+            if (size > remainingLength) continue;
             chosen[position] = finding;
-            room -= size;
+            remainingLength -= size;
         }
         return chosen.Count == all.Length
             ? all
-            : [.. chosen.Values, MoreFindings.Of($"{all.Length - chosen.Count}") with { Node = Name }];
+            : [.. chosen.Values, MoreFindings.Of($"{all.Length - chosen.Count}") with { Node = LocalNodeName }];
     }
 
     private static int SizeOf(Finding finding) =>
         finding.Code.Length + finding.Node.Length + finding.Subject.Length + finding.Text.Length
         + finding.Remedy.Length + finding.Arguments.Sum(each => each.Name.Length + each.Value.Length);
 
-    private static IEnumerable<Finding> Of(IComponent component) => component switch
+    private static IEnumerable<Finding> ReadFindings(IComponent component) => component switch
     {
-        IInspected inspected => inspected.Findings,
-        IReported plugIn => plugIn.Warnings.Select(text => ReleasedTexts.OfWarning(node: "", text)),
+        IFindingSource inspected => inspected.Findings,
+        IReported plugIn => plugIn.Warnings.Select(text => LegacyFindingConverter.FromWarning(node: "", text)),
         _ => [],
     };
 
-    private IEnumerable<Finding> Named(IEnumerable<Finding> findings) =>
-        findings.Select(each => each with { Node = Name });
+    private IEnumerable<Finding> WithLocalNode(IEnumerable<Finding> findings) =>
+        findings.Select(each => each with { Node = LocalNodeName });
 }

@@ -10,8 +10,8 @@ namespace Ocf.Resources;
 /// Builds the status from the components of a node, at one moment. Every output format of the status starts here.
 /// </summary>
 /// <remarks>
-/// This folder produces the status of a cluster. <c>StatusCalls</c> serves the requests, and <c>StatusBuilder</c> reads
-/// the components. <c>NodeFindings</c> collects the findings of this node, and <c>MemberExchange</c> fetches those of
+/// This folder produces the status of a cluster. <c>StatusRequestHandler</c> serves the requests, and <c>StatusBuilder</c> reads
+/// the components. <c>NodeFindings</c> collects the findings of this node, and <c>FindingsExchange</c> fetches those of
 /// the others. The subfolders derive health, conditions and remedies.
 /// </remarks>
 public sealed class StatusBuilder
@@ -50,47 +50,47 @@ public sealed class StatusBuilder
     /// of all members.
     /// </summary>
     public static StatusTold Read(HostFacts host, Instant now) =>
-        ForObserver(host).Read(new GetStatus { IsDetailed = true }, now);
+        CreateForObserver(host).Read(new GetStatus { IsDetailed = true }, now);
 
     /// <summary>
     /// Judges health for an observer. The forecast and the findings of other members are left out; they could only make
     /// the verdict worse.
     /// </summary>
-    internal static HealthVerdict Judge(HostFacts host, Instant now) =>
+    internal static HealthVerdict EvaluateHealth(HostFacts host, Instant now) =>
         new(
-            new ClusterSnapshot(Read(host, now), ForObserver(host).ReadFacts(reports: [], NodeSet.Empty)),
+            new ClusterSnapshot(Read(host, now), CreateForObserver(host).ReadFacts(reports: [], NodeSet.Empty)),
             forecast: []);
 
     /// <summary>Returns the waits in an observer's status, for the simulator's operator.</summary>
-    internal static IReadOnlyList<AdvisedWait> ReadWaits(HostFacts host) => [.. ForObserver(host).FindWaits()];
+    internal static IReadOnlyList<AdvisedWait> ReadWaits(HostFacts host) => [.. CreateForObserver(host).FindWaits()];
 
     /// <summary>Collects the facts besides the status that a client needs to judge health.</summary>
     /// <param name="reports">The reports of the other members.</param>
     /// <param name="silent">The members whose reports have not arrived in time.</param>
-    internal HealthFacts ReadFacts(IReadOnlyList<MemberExchange.Report> reports, NodeSet silent)
+    internal HealthFacts ReadFacts(IReadOnlyList<FindingsExchange.Report> reports, NodeSet silent)
     {
-        var targets = new ServiceTargets(_cluster);
+        var targets = new ServiceTargetCalculator(_cluster);
         var schedule = default(ClusterSchedule);
-        if (_reported == _members && _manager is IPlanningManager { Overview: { Now: { } now } snapshot })
+        if (_reported == _members && _manager is IPlanningManager { Overview: { CurrentSituation: { } situation } overview })
         {
-            targets.MarkIdle(now.Tickets, [.. Stack.Components.OfType<ITicketStates>().SelectMany(it => it.Tickets)]);
-            schedule = snapshot.Plan.Scheduled?.Schedule;
+            targets.MarkGroupsWithoutTicket(situation.Tickets, [.. Stack.Components.OfType<ITicketStates>().SelectMany(component => component.Tickets)]);
+            schedule = overview.Plan.Scheduled?.Schedule;
         }
 
-        Finding[] further = [.. _findings.AboutPeers(_members), .. reports.SelectMany(each => each.Findings)];
+        Finding[] peerFindings = [.. _findings.FindImpairedPeers(_members), .. reports.SelectMany(each => each.Findings)];
         return new HealthFacts(
             IsFencingDisabled: !_cluster.Properties.FencingEnabled,
             Silent: silent.Select(_cluster.NameOf),
-            Warnings: [.. further.Select(ReleasedTexts.ToSentence)],
-            Targets: [.. targets.List(schedule)],
-            Disabled: [.. _cluster.Groups.SelectMany(group => ServiceTargets.DisabledIn(group, _manager.Decisions))],
+            Warnings: [.. peerFindings.Select(LegacyFindingConverter.ToSentence)],
+            Targets: [.. targets.ListTargets(schedule)],
+            Disabled: [.. _cluster.Groups.SelectMany(group => ServiceTargetCalculator.ListDisabledIds(group, _manager.Decisions))],
             Databases: ReadDatabases(),
-            Findings: [.. _findings.Own, .. _findings.UnsupportedCalls, .. further],
+            Findings: [.. _findings.LocalFindings, .. _findings.UnsupportedCalls, .. peerFindings],
             Members:
-                [MemberExchange.FactsOf(Stack, _view), .. reports.Select(each => each.Facts).OfType<MemberFacts>()],
+                [FindingsExchange.ReadLocalFacts(Stack, _view), .. reports.Select(each => each.Facts).OfType<MemberFacts>()],
             Fenced: ((Stack.Of<IFencing>() as Fencer)?.Fenced ?? NodeSet.Empty) - _members,
             StorageDevices: [.. _cluster.Fencing.Where(each => each.LeavesPower).Select(each => each.Id)],
-            EndOfMaintenance: _cluster.Properties.MaintenanceMode ? _cluster.Properties.EndOfMaintenance : "",
+            EndOfMaintenance: _cluster.Properties.MaintenanceMode ? _cluster.Properties.EndMaintenanceCommand : "",
             Notices:
             [
                 .. _findings.Notices.Concat(reports.SelectMany(each => each.Notices)).DistinctBy(each => each.Sentence),
@@ -99,31 +99,31 @@ public sealed class StatusBuilder
 
     internal DatabaseSummary[] ReadDatabases()
     {
-        if (_manager is not IPlanningManager { Overview: var snapshot }) return [];
+        if (_manager is not IPlanningManager { Overview: var overview }) return [];
         return
         [
             .. from resource in _cluster.Resources
                where resource.IsDatabase
-               select DatabaseCopies.Of(resource, snapshot.Known, node => StateOn(node, resource.Index)).Summarize(),
+               select DatabaseCopies.Create(resource, overview.PartialSituation, node => StateOn(node, resource.Index)).Summarize(),
         ];
 
         ResourceState StateOn(NodeId node, int resource) =>
-            (_reported + Self).Contains(node) ? InstanceOn(node, resource).State : ResourceState.Unknown;
+            (_reported + Self).Contains(node) ? ReadInstance(node, resource).State : ResourceState.Unknown;
     }
 
     /// <summary>Builds the answer to a request. A request for selected resources gets no obstacles.</summary>
     internal StatusTold Read(GetStatus request, Instant now) => new(
         _cluster.AllNodes.Select(Summarize),
-        [.. GroupsWith(request.Only).SelectMany(group => Summarize(group, explains: request.Only.Count == 0))],
+        [.. SelectGroups(request.Only).SelectMany(group => Summarize(group, includesObstacle: request.Only.Count == 0))],
         ReadRequestedDetails(request, now));
 
     private StatusDetails? ReadRequestedDetails(GetStatus request, Instant now)
     {
         if (!request.IsDetailed) return null;
-        return request.Only.Count == 0 ? Details(request.Explain, now) : Standing();
+        return request.Only.Count == 0 ? ReadFullDetails(request.Explain, now) : ReadBasicDetails();
     }
 
-    private static StatusBuilder ForObserver(HostFacts host)
+    private static StatusBuilder CreateForObserver(HostFacts host)
     {
         var cluster = host.Stack.Context.Configuration;
         var knowsAll = host.Stack.Of<IManager>() is { IsCoordinator: true, KnowsAll: true };
@@ -131,7 +131,7 @@ public sealed class StatusBuilder
     }
 
     /// <summary>Returns the groups that these ids select, in configuration order. No ids select all groups.</summary>
-    private IEnumerable<ResourceGroup> GroupsWith(IReadOnlyList<string> ids)
+    private IEnumerable<ResourceGroup> SelectGroups(IReadOnlyList<string> ids)
     {
         if (ids.Count == 0) return _cluster.Groups;
         var instanceIndexes = ids.SelectMany(_cluster.InstancesOf).Select(group => group.Index);
@@ -145,27 +145,27 @@ public sealed class StatusBuilder
         IsUnclean: _view is not null && !(_members | Stack.Of<IFencing>().KnownOff | Detached.Nodes).Contains(node),
         IsPending: _view is null && node == Self, IsDetached: (Detached.Nodes - _members).Contains(node));
 
-    private IEnumerable<ResourceSummary> Summarize(ResourceGroup group, bool explains)
+    private IEnumerable<ResourceSummary> Summarize(ResourceGroup group, bool includesObstacle)
     {
         var isComplete = _view is not null && _reported == _members && _manager.KnowsAll;
-        var obstacle = explains && isComplete ? _manager.WhyNotAsWanted(group.Index) : "";
+        var obstacle = includesObstacle && isComplete ? _manager.WhyNotAsWanted(group.Index) : "";
         var clone = SummarizeClone(group);
         // A disabled member also disables the members after it, so the enabled ones are a prefix of the group.
-        var enabled = _manager.IsDisabled(group.Index) ? 0 : _manager.Decisions.EnabledMembers(group);
-        foreach (var (place, resource) in group.Members.Index())
+        var enabledCount = _manager.IsDisabled(group.Index) ? 0 : _manager.Decisions.CountEnabledMembers(group);
+        foreach (var (position, resource) in group.Members.Index())
         {
             var instances = new List<InstanceSummary>();
             foreach (var node in _reported + Self)
             {
-                var instance = InstanceOn(node, resource.Index);
+                var instance = ReadInstance(node, resource.Index);
                 if (instance is not { State: ResourceState.Stopped, FailCount: 0 }) instances.Add(instance);
             }
-            foreach (var node in (Detached.Described & _cluster.AllNodes) - _members)
+            foreach (var node in (Detached.NodesWithKnownResources & _cluster.AllNodes) - _members)
                 if (Detached.IsActiveOn(node, resource.Id))
                     instances.Add(
                         new(_cluster.NameOf(node), Detached.StateOf(node, resource.Id), FailCount: 0, Reason: ""));
             yield return new ResourceSummary(
-                resource.Id, group.Id, IsDisabled: place >= enabled, _manager.IsManaged(group.Index), obstacle,
+                resource.Id, group.Id, IsDisabled: position >= enabledCount, _manager.IsManaged(group.Index), obstacle,
                 instances, resource.Agent, resource.MigrationThreshold, clone);
         }
     }
@@ -182,7 +182,7 @@ public sealed class StatusBuilder
     /// Returns the state of a resource on a node. This node's own state comes from its executor, so it is known even
     /// without a view, or while a slow disk delays its report.
     /// </summary>
-    private InstanceSummary InstanceOn(NodeId node, int resource)
+    private InstanceSummary ReadInstance(NodeId node, int resource)
     {
         var name = _cluster.NameOf(node);
         if (node == Self)
@@ -196,7 +196,7 @@ public sealed class StatusBuilder
     }
 
     /// <summary>Returns the details that identify this node, and give its view and quorum.</summary>
-    private StatusDetails Standing() => StatusDetails.Empty with
+    private StatusDetails ReadBasicDetails() => StatusDetails.Empty with
     {
         Cluster = _cluster.Name, Node = _cluster.NameOf(Self), Version = _host.Machine.Version, View = _view,
         IsQuorate = Stack.Context.IsRemote ? _view is not null : Stack.Of<IQuorum>().IsQuorate,
@@ -204,22 +204,22 @@ public sealed class StatusBuilder
     };
 
     /// <summary>Returns all details, including the placement of one resource or group if it is named.</summary>
-    private StatusDetails Details(string explained, Instant now)
+    private StatusDetails ReadFullDetails(string explainedId, Instant now)
     {
         var name = _cluster.NameOf(Self);
         var fencer = Stack.Of<IFencing>();
         var pending = fencer.Pending.Select(
             node => new FenceLine(
                 _cluster.NameOf(node), name, Executor: "", Device: "", Attempt: 0, FenceLine.Pending, fencer.Reason));
-        var places = _cluster.FindGroupWith(explained) is >= 0 and var group ? _manager.WeighPlaces(group) : [];
+        var places = _cluster.FindGroupWith(explainedId) is >= 0 and var group ? _manager.WeighPlaces(group) : [];
         var attributes = Stack.Components.OfType<IAttributes>().FirstOrDefault()?.All.Changes ?? [];
-        return Standing() with
+        return ReadBasicDetails() with
         {
             Revision = _cluster.Agreed.Number, IsCoordinator = _manager.IsCoordinator, IsStable = _manager.IsStable,
             Fencing = [.. pending, .. FenceHistory.Of(Stack).Reverse()],
             Devices = [.. Stack.Of<IFenceDevices>().Health.Select(health => Summarize(health, now))],
-            Bans = [.. Bans(), .. PromotionBans(attributes)],
-            Moves = [.. Moves()],
+            Bans = [.. ListBans(), .. ListPromotionBans(attributes)],
+            Moves = [.. ListMoves()],
             Places = [.. places.Select(each => new PlaceSummary(_cluster.NameOf(each.Node), each.Text, each.Score))],
             Components = [.. Stack.Status.Select(Summarize)],
             Missing = _host.Machine.Missing,
@@ -233,18 +233,18 @@ public sealed class StatusBuilder
     private IEnumerable<AdvisedWait> FindWaits()
     {
         if (_view is null) return [];
-        var givenUp = (_manager as IPlanningManager)?.GivenUp ?? NodeSet.Empty;
-        var recoverers = Stack.Components.OfType<IRecoveryCheck>().FirstOrDefault()?.AcceptingNodes ?? NodeSet.Empty;
-        var waits = new Waits(_cluster, Self, _members, givenUp, _manager.Decisions, recoverers);
-        if (_reported == _members && _manager is IPlanningManager { Overview: { Now: { } now } snapshot })
-            return waits.In(now, snapshot, () => FenceHistory.Of(Stack));
+        var givenUp = (_manager as IPlanningManager)?.DeclaredLostNodes ?? NodeSet.Empty;
+        var recoveryNodes = Stack.Components.OfType<IRecoveryCheck>().FirstOrDefault()?.AcceptingNodes ?? NodeSet.Empty;
+        var analyzer = new Waits(_cluster, Self, _members, givenUp, _manager.Decisions, recoveryNodes);
+        if (_reported == _members && _manager is IPlanningManager { Overview: { CurrentSituation: { } situation } overview })
+            return analyzer.FindWaits(situation, overview, () => FenceHistory.Of(Stack));
         if (Stack.Context.IsRemote || _members.Contains(_cluster.MemberNodes)) return [];
         var quorum = Stack.Of<IQuorum>();
         // Advise nothing if there is a rival history: a second recovery would split the cluster, and the node's warning
         // has its own remedy.
         return quorum is { IsQuorate: true } or NodeQuorum { HasRivalHistory: true }
             ? []
-            : [waits.ForQuorum(Stack.Of<IFencing>().KnownOff, quorum is NodeQuorum { IsWaiting: true })];
+            : [analyzer.DescribeQuorumWait(Stack.Of<IFencing>().KnownOff, quorum is NodeQuorum { IsWaiting: true })];
     }
 
     private DeviceSummary Summarize(DeviceHealth health, Instant now) => new(
@@ -254,11 +254,11 @@ public sealed class StatusBuilder
 
     private StatusSection Summarize(StatusSection section)
     {
-        List<StatusValue> values = [.. section.Values.Take(StatusSection.MaxValues).Select(Aged)];
+        List<StatusValue> values = [.. section.Values.Take(StatusSection.MaxValues).Select(ConvertDateToAge)];
         List<string> warnings = [.. section.Warnings.Take(StatusSection.MaxWarnings - 1)];
-        var more = section.Values.Count + section.Warnings.Count - values.Count - warnings.Count;
-        if (more > 0)
-            warnings.Add($"has {more} more values and warnings of {section.Component} than a status can show");
+        var omittedCount = section.Values.Count + section.Warnings.Count - values.Count - warnings.Count;
+        if (omittedCount > 0)
+            warnings.Add($"has {omittedCount} more values and warnings of {section.Component} than a status can show");
         return new StatusSection(section.Component, values, warnings);
     }
 
@@ -266,13 +266,13 @@ public sealed class StatusBuilder
     /// Converts a value that holds a date into its age. The age is never negative, even if another machine's clock is
     /// ahead.
     /// </summary>
-    private StatusValue Aged(StatusValue value) =>
-        value.Since is { } text && Scheduling.DateText.ReadDate(text) is { } since
+    private StatusValue ConvertDateToAge(StatusValue value) =>
+        value.Since is { } text && Scheduling.DateConditionSyntax.ParseDateTime(text) is { } since
             ? new StatusValue(value.Name, Math.Max(0, _host.Date - since))
             : value;
 
     /// <summary>Lists the operators' bans, and the negative location scores of the configuration.</summary>
-    private IEnumerable<LocationSummary> Bans()
+    private IEnumerable<LocationSummary> ListBans()
     {
         foreach (var group in _cluster.Groups)
         {
@@ -282,23 +282,23 @@ public sealed class StatusBuilder
                 var id = group.Id;
                 var name = _cluster.NameOf(node);
                 if (banned.Contains(node))
-                    yield return new($"cli-ban-{id}-on-{name}", id, name, Score.MinusInfinity, EndOf(id, node));
+                    yield return new($"cli-ban-{id}-on-{name}", id, name, Score.MinusInfinity, GetExpiry(id, node));
             }
 
-            foreach (var ban in ConfiguredLocations.Of(_cluster, group, sign: -1)) yield return ban;
+            foreach (var ban in ConfiguredLocations.List(_cluster, group, sign: -1)) yield return ban;
         }
 
-        foreach (var ban in ConfiguredLocations.Of(_cluster, sign: -1)) yield return ban;
+        foreach (var ban in ConfiguredLocations.List(_cluster, sign: -1)) yield return ban;
     }
 
-    private IEnumerable<LocationSummary> PromotionBans(IEnumerable<AttributeValue> attributes) =>
-        from ban in attributes.Select(each => PromotionBan.Read(each.Name, each.Value)).OfType<PromotionBan>()
+    private IEnumerable<LocationSummary> ListPromotionBans(IEnumerable<AttributeValue> attributes) =>
+        from ban in attributes.Select(each => PromotionBan.Parse(each.Name, each.Value)).OfType<PromotionBan>()
         where _cluster.FindGroup(ban.Group) >= 0
         from node in _cluster.AllNodes.Select(_cluster.NameOf)
-        where ban.Covers(node)
+        where ban.BansNode(node)
         select new LocationSummary(ban.Id, ban.Group, node, Score.MinusInfinity, IsPromotedOnly: true);
 
-    private IEnumerable<LocationSummary> Moves()
+    private IEnumerable<LocationSummary> ListMoves()
     {
         foreach (var group in _cluster.Groups)
             if (_manager.Decisions.PreferredNode(group) is { } node)
@@ -307,13 +307,13 @@ public sealed class StatusBuilder
                     group.Id,
                     _cluster.NameOf(node),
                     Score.Infinity,
-                    EndOf(group.Id, banned: null));
+                    GetExpiry(group.Id, banned: null));
     }
 
     /// <summary>
     /// Returns when an operator's ban from that node expires, or the move if the node is null. Zero means never.
     /// </summary>
-    private long EndOf(string group, NodeId? banned) => _manager.Decisions.Lifetimes
+    private long GetExpiry(string group, NodeId? banned) => _manager.Decisions.Lifetimes
         .Where(each => each.Group == group && each.Banned == banned)
-        .Select(each => (_manager as IPlanningManager)?.Countdowns.EndOf(each) ?? each.Until).FirstOrDefault();
+        .Select(each => (_manager as IPlanningManager)?.Countdowns.GetEndDate(each) ?? each.Until).FirstOrDefault();
 }

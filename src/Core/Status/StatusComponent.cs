@@ -7,15 +7,15 @@ namespace Ocf.Resources;
 /// Serves the status, the health and the previews of a cluster. It answers local clients from the manager's overview of
 /// what runs, and exchanges findings with the same component on the other members.
 /// </summary>
-internal sealed class StatusComponent(ManagerView view, ClusterOverview overview, CommandCalls commands) : IComponent
+internal sealed class StatusComponent(ManagerView view, ClusterOverview overview, ClientCommandHandler commands) : IComponent
 {
-    private readonly StatusCalls _calls = new(view, overview, commands);
+    private readonly StatusRequestHandler _requestHandler = new(view, overview, commands);
 
     /// <summary>
     /// Whether an event is for this component. That includes a new switchover without a target, because the target is
     /// chosen from a current overview before the manager gets the command.
     /// </summary>
-    public static bool Receives(Event @event) => @event
+    public static bool HandlesEvent(Event @event) => @event
         is GetStatus or GetHealthFacts or GetDatabases or GetConfiguredCib or PreviewRequest or StatusOverdue
         or WarningsWanted or WarningsReport or FindingsReport
         or OrderGiven { Action: OperatorAction.Switchover, Node: "", Once: "" };
@@ -25,10 +25,10 @@ internal sealed class StatusComponent(ManagerView view, ClusterOverview overview
         switch (input.Event)
         {
             case HostedRequest request:
-                _calls.OnRequest(input.Now, request, effects);
+                _requestHandler.OnRequest(input.Now, request, effects);
                 break;
             case WarningsWanted or WarningsReport or FindingsReport:
-                _calls.Exchange.Step(input, effects);
+                _requestHandler.Exchange.Step(input, effects);
                 break;
             case StatusOverdue:
                 // The timer only causes a step, after which the overdue requests are answered.
@@ -37,5 +37,5 @@ internal sealed class StatusComponent(ManagerView view, ClusterOverview overview
     }
 
     /// <summary>Answers the requests that no longer need to wait. Runs after each step of the manager too.</summary>
-    public void AfterStep(Instant now, Effects effects) => _calls.AnswerDue(now, effects);
+    public void AfterStep(Instant now, Effects effects) => _requestHandler.AnswerReadyRequests(now, effects);
 }

@@ -34,12 +34,12 @@ internal sealed record DatabaseCheck(string Name, params CopyRole[] Roles)
 
         var node = snapshot.Status.Details.Node;
         var copy = database.Copies.FirstOrDefault(each => each.Node == node) ?? new(node, None, CopyPhase.Stopped);
-        var description = $"{database.Id} is {(copy.Role == None ? copy.Activity : copy.Role.Word())} on {node}";
+        var description = $"{database.Id} is {(copy.Role == None ? copy.Activity : copy.Role.ToDisplayName())} on {node}";
         if (!Roles.Contains(copy.Role)) return (503, description);
         var role = copy.Role == Primary ? HealthRoutes.Promoted : HealthRoutes.Unpromoted;
         if (HealthRoutes.Evaluate(snapshot, role, database.Id) is (not 200, var reason)) return (503, reason);
         if (maxLag is null || copy.Role == Primary) return (200, description);
         if (copy.Lag is not { } lag) return (503, $"{description}, and does not stream");
-        return (lag <= maxLag ? 200 : 503, $"{description}, with a lag of {CopyWords.Size(lag)}");
+        return (lag <= maxLag ? 200 : 503, $"{description}, with a lag of {DatabaseCopyFormatter.FormatSize(lag)}");
     }
 }

@@ -7,7 +7,7 @@ namespace Ocf.Monitor;
 /// <summary>Metrics of the local daemon, its store and its clients.</summary>
 internal static class DaemonMetrics
 {
-    public static IReadOnlyList<Family> All { get; } =
+    public static IReadOnlyList<MetricFamily> All { get; } =
     [
         new Metric("ocf_daemon_info", ["cluster_name", "node", "version"], "1 for the local node.",
             s => [new(1, s.Status.Details.Cluster, s.Status.Details.Node, s.Status.Details.Version)]),
@@ -49,10 +49,10 @@ internal static class DaemonMetrics
         .Select(each => each.Finding)
         .CountBy(each => (each.Code, each.Level, each.Node, each.Subject))
         .Select(count => new Sample(
-            count.Value, count.Key.Code, count.Key.Level.Word(), count.Key.Node, count.Key.Subject));
+            count.Value, count.Key.Code, count.Key.Level.ToLowerName(), count.Key.Node, count.Key.Subject));
 
     private static IEnumerable<Sample> HealthLevelSamples(HealthLevel health) =>
         from level in Enum.GetValues<HealthLevel>()
         where level != HealthLevel.Inactive
-        select new Sample(level == health, level.Word());
+        select new Sample(level == health, level.ToLowerName());
 }

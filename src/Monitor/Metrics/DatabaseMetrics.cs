@@ -10,7 +10,7 @@ internal static class DatabaseMetrics
         new("ocf_database_copy_info", ["resource", "node", "role", "state"], "1 for each copy of a database.", s =>
             from database in s.Status.Facts.Databases
             from copy in database.Copies
-            select new Sample(1, database.Id, copy.Node, copy.Role.Word(), copy.State)),
+            select new Sample(1, database.Id, copy.Node, copy.Role.ToDisplayName(), copy.State)),
         PerCopyMetric(
             "ocf_database_timeline", "The timeline of the copy.", copy => copy.Timeline > 0 ? copy.Timeline : null),
         PerCopyMetric(

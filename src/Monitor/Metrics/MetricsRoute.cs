@@ -8,12 +8,12 @@ namespace Ocf.Monitor;
 /// Serves <c>/metrics</c>. The text is rendered once for each snapshot of the node, and shared between scrapes.
 /// </summary>
 /// <param name="monitorFamilies">Metrics of the monitor, which are served also while the node does not answer.</param>
-internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<Family> monitorFamilies, TimeProvider clock)
+internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<MetricFamily> monitorFamilies, TimeProvider clock)
 {
     private readonly SemaphoreSlim _renderLock = new(1);
     private (ClusterStatus? Reading, FamilyText[] Texts) _cache = (null, []);
 
-    public static IReadOnlyList<Family> NodeFamilies { get; } =
+    public static IReadOnlyList<MetricFamily> NodeFamilies { get; } =
     [
         .. MembershipMetrics.All, .. ResourceMetrics.All, .. DatabaseMetrics.All, .. RedundancyMetrics.All,
         .. DaemonMetrics.All, .. ExporterMetrics.All,
@@ -62,7 +62,7 @@ internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<Fami
     }
 
     private static async Task<FamilyText[]> RenderAsync(
-        IReadOnlyList<Family> families, Snapshot snapshot, FamilyText[] last)
+        IReadOnlyList<MetricFamily> families, Snapshot snapshot, FamilyText[] last)
     {
         var texts = new FamilyText[families.Count];
         foreach (var (i, family) in families.Index())

@@ -3,12 +3,12 @@ using static Ocf.Monitor.Metric;
 namespace Ocf.Monitor;
 
 /// <summary>The state of the monitor's SNMP session and alert delivery.</summary>
-internal sealed record Deliveries(bool? IsSnmpConnected, bool IsAlerting, IReadOnlyList<AlertCount> Alerts);
+internal sealed record DeliveryStatus(bool? IsSnmpConnected, bool IsAlerting, IReadOnlyList<AlertCount> Alerts);
 
 /// <summary>Metrics of the monitor itself, which are available even if the node does not answer.</summary>
 internal static class MonitorMetrics
 {
-    public static IReadOnlyList<Family> Create(IClusterObserver observer, Func<Deliveries> deliveries) =>
+    public static IReadOnlyList<MetricFamily> Create(IClusterObserver observer, Func<DeliveryStatus> deliveries) =>
     [
         Flag("ocf_up", "Whether the local node answers. If not, all that it reports is absent.", s => s.IsAnswering),
         Number("ocf_event_sequence", "The sequence number of the newest event.", _ => observer.LastSequence),

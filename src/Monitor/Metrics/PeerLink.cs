@@ -12,7 +12,7 @@ namespace Ocf.Monitor;
 internal sealed record PeerLink(string Peer, string Network, bool IsUp, bool? IsImpaired, double? LossRatio)
 {
     /// <summary>The number of recent heartbeats over which losses are counted.</summary>
-    private const double HeartbeatWindow = BeatHistory.KeptBeats;
+    private const double HeartbeatWindow = HeartbeatHistory.WindowLength;
 
     private static IEnumerable<string> NetworksOf(Snapshot snapshot) =>
         snapshot.Peers.SelectMany(peer => peer.Networks).Select(each => each.Network).Distinct().DefaultIfEmpty("");

@@ -16,7 +16,7 @@ internal sealed class ExplanationCache(Cluster cluster, TimeSpan timeout)
     /// </summary>
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
 
-    private readonly List<Question> _entries = [];
+    private readonly List<CacheEntry> _entries = [];
 
     // Completes when the next request may be sent.
     private Task _nextRequestAllowed = Task.CompletedTask;
@@ -33,7 +33,7 @@ internal sealed class ExplanationCache(Cluster cluster, TimeSpan timeout)
             if (_entries.Count == MaxEntries) return Task.FromResult<IReadOnlyList<PlaceSummary>>([]);
             var answer = RequestAsync(group, _nextRequestAllowed);
             _nextRequestAllowed = PauseAfterAsync(_nextRequestAllowed, answer);
-            _entries.Add(new Question(group, sequence, cluster.Time.GetTimestamp(), answer));
+            _entries.Add(new CacheEntry(group, sequence, cluster.Time.GetTimestamp(), answer));
             return answer;
         }
     }
@@ -62,6 +62,6 @@ internal sealed class ExplanationCache(Cluster cluster, TimeSpan timeout)
         }
     }
 
-    private sealed record Question(
+    private sealed record CacheEntry(
         string Group, long Sequence, long RequestedAt, Task<IReadOnlyList<PlaceSummary>> Answer);
 }

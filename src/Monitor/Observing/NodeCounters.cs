@@ -30,13 +30,13 @@ internal sealed record NodeCounters(
             ReadRequired(LockManager.GrantsGauge), ReadRequired(LockManager.DeadlocksGauge),
             ReadRequired(LockManager.MasteredGauge),
             ReadRequired(TransactionMonitor.OpenGauge), ReadRequired(TransactionMonitor.CommitsGauge),
-            ReadRequired(DoubtfulTransactions.InDoubt),
-            DoubtfulTransactions.OldestAge.In(details.Components), QueueHealth.FailedMessages.In(details.Components));
+            ReadRequired(InDoubtTransactions.CountGauge),
+            InDoubtTransactions.OldestAgeGauge.ReadFrom(details.Components), QueueHealth.FailedMessages.ReadFrom(details.Components));
         return isComplete ? counters : null;
 
         long ReadRequired(Gauge gauge)
         {
-            var number = gauge.In(details.Components);
+            var number = gauge.ReadFrom(details.Components);
             isComplete &= number is not null;
             return number ?? 0;
         }

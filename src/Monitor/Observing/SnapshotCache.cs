@@ -15,10 +15,10 @@ internal sealed class SnapshotCache(
     private static readonly TimeSpan MinReadInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly Lock _gate = new();
-    private Task<Reading>? _latestRead;
+    private Task<ReadResult>? _latestRead;
 
     // The last successful read. It is served, marked with the problem, while the node does not answer.
-    private volatile Reading _lastGood = new(Snapshot.None, time.GetTimestamp());
+    private volatile ReadResult _lastGood = new(Snapshot.None, time.GetTimestamp());
 
     /// <summary>
     /// Returns a snapshot that includes all changes in the feed, or the last good one if the node does not answer.
@@ -55,7 +55,7 @@ internal sealed class SnapshotCache(
     }
 
     /// <summary>Returns the read in progress, or the cached one if it is still acceptable, or starts one.</summary>
-    private Task<Reading> GetOrStartRead(Func<Snapshot, bool> isAcceptable)
+    private Task<ReadResult> GetOrStartRead(Func<Snapshot, bool> isAcceptable)
     {
         lock (_gate)
         {
@@ -73,7 +73,7 @@ internal sealed class SnapshotCache(
         }
     }
 
-    private async Task<Reading> ReadAsync(TimeSpan pause)
+    private async Task<ReadResult> ReadAsync(TimeSpan pause)
     {
         await Task.Delay(pause, time);
         var sequence = feed.LastSequence;
@@ -82,7 +82,7 @@ internal sealed class SnapshotCache(
         try
         {
             var snapshot = await read(_lastGood.Snapshot, timeout.Token);
-            var reading = new Reading(snapshot with { Sequence = sequence }, time.GetTimestamp())
+            var reading = new ReadResult(snapshot with { Sequence = sequence }, time.GetTimestamp())
             {
                 Lifetime = LifetimeOf(snapshot.Status, time.GetElapsedTime(began)),
             };
@@ -92,13 +92,13 @@ internal sealed class SnapshotCache(
         catch (Exception fault) when (fault is IOException or RequestRefusedException or OperationCanceledException)
         {
             var problem = fault is OperationCanceledException ? collector.TimeoutProblem : fault.Message;
-            return new Reading(Snapshot.None with { Problem = problem, Sequence = sequence }, time.GetTimestamp());
+            return new ReadResult(Snapshot.None with { Problem = problem, Sequence = sequence }, time.GetTimestamp());
         }
     }
 
     /// <summary>The result of one read, and how long it may be served from the cache.</summary>
     /// <param name="At">The timestamp of the node's last answer.</param>
-    private sealed record Reading(Snapshot Snapshot, long At)
+    private sealed record ReadResult(Snapshot Snapshot, long At)
     {
         public TimeSpan Lifetime { get; init; } = MaxAge;
     }

@@ -73,7 +73,7 @@ internal static class SnapshotReader
         // The empty id names nothing, whereas an empty list would ask for everything.
         var requestedIds = candidateIds?.Union([""]).ToArray();
         // With too many ids for one request, ask for everything.
-        string[] only = requestedIds is { Length: <= GetStatus.MaxOnly } ? requestedIds : [];
+        string[] only = requestedIds is { Length: <= GetStatus.MaxSelectedIds } ? requestedIds : [];
         var request = new GetStatus(IsDetailed: true, GetStatus.InteractiveTimeout, Explain: "", only);
         for (var attempt = 1; ; attempt++)
         {
@@ -150,5 +150,5 @@ internal static class SnapshotReader
     /// Removes the clause that holds for nearly every resource from a reason, which the cluster stores as text.
     /// </summary>
     private static string WithoutCommonClause(string reason) =>
-        reason.Replace(Resources.Explanations.BestScore, "").TrimStart(';', ' ');
+        reason.Replace(Resources.ScheduleExplainer.BestScoreText, "").TrimStart(';', ' ');
 }

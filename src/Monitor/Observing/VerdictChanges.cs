@@ -22,7 +22,7 @@ internal sealed class VerdictChanges(TimeProvider time)
     private static readonly TimeSpan UnknownForecastTime = TimeSpan.FromMinutes(1);
 
     // Start from the healthy verdicts, so that a cluster that is healthy at the start is not reported.
-    private readonly Topic _health = new() { Reported = HealthLevel.Ok.Word() };
+    private readonly Topic _health = new() { Reported = HealthLevel.Ok.ToLowerName() };
     private readonly Topic _forecast = new() { Reported = NoOutageText };
 
     /// <summary>
@@ -56,7 +56,7 @@ internal sealed class VerdictChanges(TimeProvider time)
         var isForecastKnown = snapshot.Forecast != SurvivalVerdict.Unknown;
         var health = CreateChange(
             snapshot, ChangeKind.HealthChanged, verdict.Level, verdict.Findings.Count,
-            $"the cluster's health is {verdict.Level.Word()}{(verdict.Summary == "" ? "" : ": ")}{verdict.Summary}");
+            $"the cluster's health is {verdict.Level.ToLowerName()}{(verdict.Summary == "" ? "" : ": ")}{verdict.Summary}");
         var forecast = CreateChange(
             snapshot, ChangeKind.ForecastChanged, snapshot.Forecast,
             snapshot.Survival.Count(each => each.Verdict == SurvivalVerdict.Outage), Describe(snapshot));

@@ -150,7 +150,7 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         {
             var setting = options.FindLast(each => each.Key == key);
             var time = setting is null ? defaultValue : CibValue.ParseDuration(setting.Value) ?? TimeSpan.MaxValue;
-            if (time > ArbitratedTicket.MaxTime)
+            if (time > ArbitratedTicket.MaxDuration)
             {
                 AddRemark(setting, Quorum, $"{key} is left out: it must be a time of at most a day");
                 time = defaultValue;
@@ -165,10 +165,10 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
     /// <summary>Returns why the ticket cannot be arbitrated, or null if it can.</summary>
     private string? FindObstacle(ArbitratedTicket ticket)
     {
-        if (_cluster.FindArbitrated(ticket.Id) is not null) return "an earlier line defines that ticket";
+        if (_cluster.FindArbitratedTicket(ticket.Id) is not null) return "an earlier line defines that ticket";
         if (_cluster.ArbitratedTickets.Count == ArbitratedTicket.MaxCount)
             return $"a cluster has at most {ArbitratedTicket.MaxCount} arbitrated tickets";
-        var bindings = TicketBinding.Of(_cluster with { ArbitratedTickets = [ticket] });
+        var bindings = TicketBinding.ListAll(_cluster with { ArbitratedTickets = [ticket] });
         if (bindings.Any(each => each.Resource.AllowsMigration)) return "first remove allow-migrate from its resources";
         return Names.Check(ticket.Id, "ticket's name");
     }

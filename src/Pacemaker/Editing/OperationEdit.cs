@@ -52,7 +52,7 @@ internal sealed class OperationEdit(
             .Where(each => !each.Annotations<object>().Contains(CibText.Guess)).ToList();
         commandOperations.ForEach(CheckAction);
         var isNew = change == OperationChange.Create;
-        var defaults = ResourceOptions.DefaultsOf(entry.TextOf("agent")) with { Id = primitive.AttributeText("id") };
+        var defaults = ResourceOptions.GetDefaultsForAgent(entry.TextOf("agent")) with { Id = primitive.AttributeText("id") };
         var inFile = isNew ? defaults : ReadResource(primitive.AttributeText("id"));
         var previous = WithAdvisedTimeouts(inFile, primitive);
         var mentionedKeys = GetMentionedKeys(commandOperations);
@@ -67,8 +67,8 @@ internal sealed class OperationEdit(
             var isMentioned = mentionedKeys.TryGetValue(option.Name, out var hasValue);
             var isReset = isMentioned && !hasValue;
             if (isReset) entry = entry.Put(option.Name, null);
-            else if (isMentioned || !option.Get(updated).Equals(option.Get(inFile)))
-                entry = entry.Put(option.Name, MappingBuilder.Word(TimeText.Write((TimeSpan)option.Get(updated))));
+            else if (isMentioned || !option.GetValue(updated).Equals(option.GetValue(inFile)))
+                entry = entry.Put(option.Name, MappingBuilder.Word(TimeText.Write((TimeSpan)option.GetValue(updated))));
         }
 
         entry = WithWatch(entry, updated, inFile);
@@ -147,7 +147,7 @@ internal sealed class OperationEdit(
                 mentionedKeys["monitor"] = interval != "";
             if (action is "start" or "stop" or "monitor" or "migrate_to" or "migrate_from"
                 && GetExplicitAttribute(operation, "timeout") is { } timeout)
-                mentionedKeys[ResourceOptions.TimeoutOf(action).Name] = timeout != "";
+                mentionedKeys[ResourceOptions.GetTimeoutOption(action).Name] = timeout != "";
         }
 
         return mentionedKeys;
@@ -161,7 +161,7 @@ internal sealed class OperationEdit(
                 && CibValue.ParseBoolean(each.AttributeText("value")) == true);
         foreach (var (name, timeout) in advisedTimeouts.Where(
             each => allowsMigration || each.Option != "migrate-timeout"))
-            resource = ResourceOptions.Operations.Options.First(each => each.Name == name).With(resource, timeout);
+            resource = ResourceOptions.Operations.Options.First(each => each.Name == name).WithValue(resource, timeout);
         return resource;
     }
 

@@ -61,7 +61,7 @@ internal sealed partial class BundleExport
     /// </summary>
     public void ReplaceCloneIn(XElement cib)
     {
-        var cloneId = Id + SchedulerModel.CloneEnding;
+        var cloneId = Id + SchedulerModel.CloneSuffix;
         if (cib.Descendants("clone").FirstOrDefault(each => ClusterFiles.IdOf(each) == cloneId) is not { } clone)
             return;
         // Drop the members' stickiness, which only divides the group's stickiness between the address and the

@@ -99,7 +99,7 @@ internal sealed class ClusterExport
         foreach (var clone in cib.Descendants("clone"))
             if (clone.Elements().Count(each => each.Name.LocalName is "primitive" or "group") > 1)
                 throw new XmlException(
-                    $"the instances of {ClusterFiles.IdOf(clone)[..^SchedulerModel.CloneEnding.Length]} differ and "
+                    $"the instances of {ClusterFiles.IdOf(clone)[..^SchedulerModel.CloneSuffix.Length]} differ and "
                     + "have roles, which no clone of Pacemaker can; give them the same parameters and constraints");
         foreach (var each in cib.Descendants().Attributes())
             if (each.Parent is { } element

@@ -93,7 +93,7 @@ internal static class ExportLosses
             foreach (var target in device.Targets)
             {
                 var level = new FencingLevel(target, [device]);
-                var delays = (cluster.MemberNodes - target).Select(node => level.DelayOf(node, draw: 0)).Distinct()
+                var delays = (cluster.MemberNodes - target).Select(node => level.DelayOf(node, random: 0)).Distinct()
                     .Order();
                 if (delays.Any(delay => delay > TimeSpan.Zero))
                     yield return (

@@ -14,7 +14,7 @@ internal sealed class ExportedIds(ClusterConfiguration cluster, List<string> war
         ClusterImport.BootstrapSetId, .. cluster.RemoteNodes.Select(cluster.NameOf),
         .. from topGroup in cluster.Groups
            from each in (ResourceGroup[])[topGroup, topGroup.Instance?.Owner.Pattern ?? topGroup]
-           from id in each.Members.Select(member => member.Id).Concat([each.Id, each.Id + SchedulerModel.CloneEnding])
+           from id in each.Members.Select(member => member.Id).Concat([each.Id, each.Id + SchedulerModel.CloneSuffix])
            select id,
     ];
 

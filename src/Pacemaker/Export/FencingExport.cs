@@ -60,7 +60,7 @@ internal sealed class FencingExport(ClusterConfiguration original)
             Topology =
             [
                 .. cluster.Topology.Where(level => level.Devices.All(IsSafe))
-                    .Select(level => new FencingLevel(level.Target, [.. level.Guards, .. level.Switches])),
+                    .Select(level => new FencingLevel(level.Target, [.. level.Heuristics, .. level.Switches])),
             ],
         };
 

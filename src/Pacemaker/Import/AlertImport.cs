@@ -75,6 +75,6 @@ internal sealed class AlertImport(ImportLedger ledger)
             timeout,
             meta.Consume("timestamp-format") ?? inherited.TimestampFormat,
             parameters.ConsumeAll(
-                parameters.Names.Where(name => ParameterText.IsValidName(name) && !Alert.IsReserved(name))));
+                parameters.Names.Where(name => ParameterText.IsValidName(name) && !Alert.IsReservedParameter(name))));
     }
 }

@@ -31,7 +31,7 @@ internal sealed class Attributes
             if (block.Rule is not null && !IsStatic(block.Rule)) continue;
             List<CibElement> sources = ledger.ElementOf(block) is { } set ? AttributeReader.PairsOf(set) : [];
             // The pairs of a set whose rule does not match this object have no effect on it.
-            if (block.Rule is not null && !context.Holds(block.Rule)) sources.ForEach(ledger.MarkOverridden);
+            if (block.Rule is not null && !context.IsSatisfied(block.Rule)) sources.ForEach(ledger.MarkOverridden);
             else _pairs.AddRange(
                 block.Values.Select((item, i) => (item.Key, item.Value, sources.ElementAtOrDefault(i))));
         }
@@ -147,8 +147,8 @@ internal sealed class Attributes
             // Pacemaker treats the promoted target role as Started: both allow a promotion, and neither forces it.
             if (option.Name == "target-role" && CibValue.ParseRole(text) is { } role)
                 text = $"{(role == Role.Promoted ? Role.Started : role)}";
-            if (Parse(option.Type, text) is { } value) record = option.With(record, value);
-            else AddRemark(option.Name, Impact, $"became '{option.TextOf(record)}'");
+            if (Parse(option.Type, text) is { } value) record = option.WithValue(record, value);
+            else AddRemark(option.Name, Impact, $"became '{option.FormatValue(record)}'");
         }
 
         return record;

@@ -165,7 +165,7 @@ internal sealed class ClusterImport(
 
     private void ReportWeakFencing(ClusterConfiguration cluster)
     {
-        if (Resources.KernelDlm.ObjectionTo(cluster) is not { } reason) return;
+        if (Resources.KernelDlm.ExplainWeakFencing(cluster) is not { } reason) return;
         var id = cluster.Resources.First(Resources.KernelDlm.IsController).Id;
         ledger.Add(id, ImportImpact.Fencing, $"{id} will not start here: {reason}");
     }

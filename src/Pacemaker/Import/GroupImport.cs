@@ -43,13 +43,13 @@ internal static class GroupImport
         };
         // Report each option of a member that the merge has changed for some member.
         foreach (var (meta, member) in memberMetas.Zip(memberOptions))
-        foreach (var option in ResourceOptions.Group.Differing(member, group))
+        foreach (var option in ResourceOptions.Group.FindDifferingOptions(member, group))
         {
             if (ResourceOptions.Member.Options.Any(each => each.Name == option.Name)) continue;
-            if (memberOptions.TrueForAll(each => option.TextOf(each) == option.TextOf(merged))) continue;
+            if (memberOptions.TrueForAll(each => option.FormatValue(each) == option.FormatValue(merged))) continue;
             meta.AddRemark(
                 option.Name, option.Name == "priority" ? ImportImpact.Operation : ImportImpact.Placement,
-                $"is an option of the whole group here: {group.Id} has {option.TextOf(merged)}");
+                $"is an option of the whole group here: {group.Id} has {option.FormatValue(merged)}");
         }
 
         return merged;

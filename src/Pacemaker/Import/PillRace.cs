@@ -75,7 +75,7 @@ internal static class PillRace
            let levels = cluster.LevelsOf((cluster.MemberNodes - node).Lowest).ToList()
            from pill in levels.SelectMany(level => level.Devices).Where(each => each.IsPoisonPill).Take(1)
            let levelsUpToPill = levels[..(levels.FindIndex(level => level.Devices.Contains(pill)) + 1)]
-           let earliest = levelsUpToPill.Max(level => level.DelayOf(node, draw: 0))
+           let earliest = levelsUpToPill.Max(level => level.DelayOf(node, random: 0))
            let maxRandomDelay = levelsUpToPill.SelectMany(level => level.Devices).Max(each => each.DelayMax)
            orderby earliest
            select new Racer(node, pill, earliest, maxRandomDelay > earliest ? maxRandomDelay : earliest),

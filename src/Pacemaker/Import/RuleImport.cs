@@ -7,7 +7,7 @@ namespace Ocf.Pacemaker;
 internal static class RuleImport
 {
     /// <summary>The built-in node attributes of Pacemaker that the rule reads, and Ocf does not have.</summary>
-    public static IEnumerable<string> FindUnknownAttributes(Rule rule) => NodeFacts.AttributesOf(rule)
+    public static IEnumerable<string> FindUnknownAttributes(Rule rule) => RuleAttributes.GetReferencedNames(rule)
         .Where(name => name.StartsWith('#') && !Leftovers.Matches("#uname #kind #health*", name));
 
     /// <summary>Returns the rule with its node names replaced by their names in Ocf.</summary>

@@ -123,7 +123,7 @@ internal sealed class SbdImport(
     private TimeSpan RaiseToMinimum(TimeSpan wait, bool isPill, Action<string> report)
     {
         var minimum = !isPill && cluster.Quorum.Witness is { } witness
-            ? WatchdogTimes.LeastWith(witness, cluster.Timing)
+            ? WatchdogTimes.GetMinimumWaitWithWitness(witness, cluster.Timing)
             : cluster.Timing.Token * WatchdogTimes.LeastTokens;
         if (wait >= minimum) return wait;
         var explanation = minimum > cluster.Timing.Token * WatchdogTimes.LeastTokens

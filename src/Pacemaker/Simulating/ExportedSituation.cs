@@ -25,20 +25,20 @@ internal static class ExportedSituation
     /// Ocf.
     /// </summary>
     public static bool HasAttributes(SchedulerInput input) =>
-        !input.IsOfPacemaker && input.Options.Any(block => block.Values.Any(each => each.Key == Cluster));
+        !input.IsOfPacemaker && input.Options.Any(block => block.Values.Any(each => each.Key == ClusterProperty));
 
     /// <summary>Rebuilds the coordinator's situation from the cluster options of the CIB.</summary>
     public static Situation Read(ClusterConfiguration configuration, SchedulerInput input)
     {
         var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var (name, value) in input.Options.SelectMany(block => block.Values)) values.TryAdd(name, value);
-        var situation = ClusterDescription.Idle(configuration, NodeSet.Empty);
-        foreach (var (each, number) in Fields.Zip(FindNumbers(Cluster) ?? [])) situation = each.With(situation, number);
+        var situation = ClusterDescription.CreateIdleSituation(configuration, NodeSet.Empty);
+        foreach (var (each, number) in Fields.Zip(FindNumbers(ClusterProperty) ?? [])) situation = each.With(situation, number);
         var scores = new int?[configuration.Resources.Count, configuration.Nodes.Count];
         foreach (var node in situation.Members)
         foreach (var (i, resource) in configuration.Resources.Index())
         {
-            if (FindNumbers(NameOf(resource, node)) is not [var state, var count, var ban, var demands, var score, ..])
+            if (FindNumbers(GetPropertyName(resource, node)) is not [var state, var count, var ban, var demands, var score, ..])
                 continue;
             situation.Table.Set(
                 node,
@@ -49,21 +49,21 @@ internal static class ExportedSituation
 
         // A group has no attribute if it was created between the client's two requests. It then gets its defaults.
         var groupFields = configuration.Groups
-            .Select(group => FindNumbers(NameOf(group))
-                ?? [Of(group.Started), Of(group.IsLookedAfter), None, 0, None, 0, None, group.StartedMembers])
+            .Select(group => FindNumbers(GetPropertyName(group))
+                ?? [Encode(group.Started), Encode(group.IsLookedAfter), None, 0, None, 0, None, group.StartedMembers])
             .ToList();
         return situation with
         {
-            Detached = ReadDetached(configuration, NodesOf(situation, FindNumbers(Detached)?[0] ?? 0), FindNumbers),
+            Detached = ReadDetached(configuration, DecodeNodes(situation, FindNumbers(DetachedProperty)?[0] ?? 0), FindNumbers),
             IsWanted = groupFields.ConvertAll(each => each[IsWantedField] != 0),
-            EnabledMembers =
+            EnabledMemberCounts =
             [
                 .. configuration.Groups.Select(
                     each => Math.Min(each.Members.Count, (int)groupFields[each.Index][EnabledMembersField])),
             ],
             IsManaged = groupFields.ConvertAll(each => each[IsManagedField] != 0),
             Preferred = groupFields.ConvertAll(each => NodeOf(each[PreferredField])),
-            Banned = groupFields.ConvertAll(each => NodesOf(situation, each[BannedField])),
+            Banned = groupFields.ConvertAll(each => DecodeNodes(situation, each[BannedField])),
             LastTargets = groupFields.ConvertAll(each => NodeOf(each[LastTargetField])),
             Locks =
             [
@@ -71,7 +71,7 @@ internal static class ExportedSituation
                    where each.Item[IsLockedField] != 0
                    select new PlacementLock(each.Index, NodeOf(each.Item[LockedNodeField])),
             ],
-            Facts = NodeSet.FirstNodes(configuration.Nodes.Count).Select(node => ValuesWithPrefix(FactsOf(node))),
+            Facts = NodeSet.FirstNodes(configuration.Nodes.Count).Select(node => ValuesWithPrefix(GetAttributePrefix(node))),
             PromotionScores = scores, Tickets = [.. input.Tickets.Where(each => each.Granted)], Date = input.Now,
         };
 
@@ -95,7 +95,7 @@ internal static class ExportedSituation
 
         IEnumerable<InstanceState> InstancesOn(NodeId node) =>
             from resource in cluster.Resources
-            from state in findNumbers(NameOf(resource, node))?.Take(1) ?? []
+            from state in findNumbers(GetPropertyName(resource, node))?.Take(1) ?? []
             select new InstanceState(resource.Id, (ResourceState)state);
     }
 

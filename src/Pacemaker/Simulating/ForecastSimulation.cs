@@ -15,7 +15,7 @@ internal static class ForecastSimulation
     public static Schedule Run(this Forecast forecast, bool? hasQuorum = null)
     {
         var steps = new ForecastSteps(forecast.Initial);
-        return steps.ToSchedule(forecast.Rounds(hasQuorum, steps).Last());
+        return steps.ToSchedule(forecast.RunRounds(hasQuorum, steps).Last());
     }
 
     /// <summary>
@@ -24,7 +24,7 @@ internal static class ForecastSimulation
     public static void InjectResult(
         this Forecast forecast, int resource, NodeId node, AgentAction action, bool isProbe, int exitCode)
     {
-        var now = forecast.Now;
+        var now = forecast.Current;
         if (!now.Members.Contains(node)) return;
         var reply = new AgentReply(Id: 0, AgentOutcome.Exited, exitCode, Reason: "");
         var status = now.Table[node, resource];
@@ -47,12 +47,12 @@ internal static class ForecastSimulation
         if (isFoundRunning)
         {
             var isRoleAcceptable =
-                !status.State.IsRunning() || status.State == role || MonitorResults.AcceptsAnyRole(resource);
+                !status.State.IsRunning() || status.State == role || MonitorResultHandler.AcceptsAnyRole(resource);
             if (isRoleAcceptable) return status with { State = role };
         }
-        else if (AgentVerdict.Exited(reply, AgentVerdict.Success)) return Foresight.AfterSuccess(status, action);
+        else if (AgentVerdict.Exited(reply, AgentVerdict.Success)) return PlanSimulator.GetStatusAfterSuccess(status, action);
 
-        var reason = isFoundRunning ? MonitorResults.WrongRole(role) : AgentVerdict.Describe(action, reply);
+        var reason = isFoundRunning ? MonitorResultHandler.DescribeWrongRole(role) : AgentVerdict.Describe(action, reply);
         status = status with { Reason = reason };
         // A monitor of a resource that is not known to run is a probe, and does not raise the fail count.
         if (action == AgentAction.Monitor && !status.State.IsRunning())
@@ -63,7 +63,7 @@ internal static class ForecastSimulation
 
         var onFail = AgentVerdict.After(action, resource.OnFail);
         if (onFail == OnFail.Ignore && action == AgentAction.Monitor) return status;
-        if (onFail == OnFail.Ignore && action == AgentAction.Start) return Foresight.AfterSuccess(status, action);
+        if (onFail == OnFail.Ignore && action == AgentAction.Start) return PlanSimulator.GetStatusAfterSuccess(status, action);
         var isFatal = action == AgentAction.Start && configuration.Properties.StartFailureIsFatal;
         if (action == AgentAction.Promote || (isFatal && ban == ResourceBan.None)) ban = ResourceBan.Here;
         var state = (action, onFail, status.State) switch
@@ -83,7 +83,7 @@ internal static class ForecastSimulation
         {
             State = next, Ban = ban > status.Ban ? ban : status.Ban,
             IsFailedPrimary = next == ResourceState.Failed && action != AgentAction.Demote
-                && (isPromoted || action == AgentAction.Promote || status.State.HasRole()),
+                && (isPromoted || action == AgentAction.Promote || status.State.MayBePromoted()),
         };
     }
 }

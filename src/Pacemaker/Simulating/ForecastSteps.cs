@@ -10,12 +10,12 @@ namespace Ocf.Pacemaker;
 
 /// <summary>
 /// Records the steps of a <see cref="Forecast"/> as a <see cref="Schedule"/>, with the notifications that
-/// <see cref="PeerRounds"/> would add, and the monitors that the nodes would begin.
+/// <see cref="CloneNotificationRounds"/> would add, and the monitors that the nodes would begin.
 /// </summary>
 internal sealed class ForecastSteps(Situation initial) : IForecastLog
 {
     private readonly ClusterConfiguration _configuration = initial.Configuration;
-    private readonly int[] _related = SchedulerModel.Of(initial.Configuration).Related;
+    private readonly int[] _related = SchedulerModel.GetOrCreate(initial.Configuration).ComponentByResource;
     private readonly List<ListedStep> _steps = [];
 
     // For each set of related resources, under its lowest resource index: the steps that its next steps must wait for.
@@ -23,15 +23,15 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     private IReadOnlyList<PlacementScore>? _scores;
     private NodeSet _knownGone = initial.KnownOff;
 
-    public void OnPlacing(in Situation now) => _scores ??= new ScoreTable(Explanations.Of(now).Schedule.State);
+    public void OnPlacing(in Situation situation) => _scores ??= new ScoreTable(ScheduleExplainer.Explain(situation).Schedule.State);
 
-    public void Fence(NodeSet nodes, Func<NodeId, string> reason)
+    public void OnFenced(NodeSet nodes, Func<NodeId, string> reason)
     {
         var fences = nodes.Select(node => Add("off", resource: null, node, reason(node), after: []));
         for (var i = 0; i < _lastSteps.Length; i++) _lastSteps[i] = [.. _lastSteps[i], .. fences];
     }
 
-    public void Shutdown(NodeSet nodes)
+    public void OnShutDown(NodeSet nodes)
     {
         foreach (var node in nodes)
         {
@@ -40,19 +40,19 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         }
     }
 
-    public void NotifyOfLost(in Situation now, NodeSet notKnownOff)
+    public void OnNodesLost(in Situation situation, NodeSet notKnownOff)
     {
-        var gone = _configuration.AllNodes - now.Members - notKnownOff;
+        var gone = _configuration.AllNodes - situation.Members - notKnownOff;
         if (_knownGone.Contains(gone)) return;
         _knownGone |= gone;
-        for (var i = 0; i < _related.Length; i++) Notify(i, now.Table.RunningOn(i), "a node is gone");
+        for (var i = 0; i < _related.Length; i++) Notify(i, situation.Table.RunningOn(i), "a node is gone");
     }
 
     /// <summary>Records an action that a node runs on its own.</summary>
     public void Add(PlannedAction action, string reason) => AddParallel([action], _ => reason);
 
     /// <summary>Records the actions of one plan, which the coordinator issues together.</summary>
-    public void Add(Situation now, Plan plan)
+    public void Add(Situation situation, Plan plan)
     {
         var actions = plan.Actions.FindAll(each => each.Action is not (AgentAction.Expect or AgentAction.Monitor));
         var rounds = actions.ToLookup(each => each.Resource);
@@ -61,15 +61,15 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
             // A failed instance is notified of its own stop.
             var stopping = round.Aggregate(
                 NodeSet.Empty, (nodes, each) => each.Action == AgentAction.Stop ? nodes + each.Node : nodes);
-            var failed = stopping & now.Table.In(round.Key, ResourceState.Failed);
-            Notify(round.Key, now.Table.RunningOn(round.Key) | failed, "peers change");
+            var failed = stopping & situation.Table.In(round.Key, ResourceState.Failed);
+            Notify(round.Key, situation.Table.RunningOn(round.Key) | failed, "peers change");
         }
 
-        AddParallel(actions, action => plan.Why.Of(action));
+        AddParallel(actions, action => plan.Explanations.Explain(action));
         foreach (var round in rounds)
         {
             var active = round.Aggregate(
-                now.Table.RunningOn(round.Key),
+                situation.Table.RunningOn(round.Key),
                 (nodes, each) => each.Action == AgentAction.Stop ? nodes - each.Node : nodes + each.Node);
             Notify(round.Key, active, "peers have changed");
         }
@@ -125,7 +125,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         while (nodesByInstance.Count < Math.Max(clone.Max, active.Count)) nodesByInstance.Add(NodeSet.Empty);
         foreach (var node in active - before)
             nodesByInstance[nodesByInstance.IndexOf(NodeSet.Empty)] = NodeSet.Of(node);
-        var id = SchedulerModel.Of(_configuration).GroupOf(resource.Index).Id + SchedulerModel.CloneEnding;
+        var id = SchedulerModel.GetOrCreate(_configuration).GroupOf(resource.Index).Id + SchedulerModel.CloneSuffix;
         return nodesByInstance.Select((nodes, number) => CreatePlacement($"{resource.Id}:{number}", id, nodes));
 
         PlacedResource CreatePlacement(string name, string? cloneId, NodeSet nodes)

@@ -22,7 +22,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
 
     private int _overrides = server.OverrideCount;
 
-    public CopyDetails Details => new() { Stall = _stall.Elapsed };
+    public CopyDetails Details => new() { StallDuration = _stall.Elapsed };
 
     public void Apply(SyncRule rule)
     {
@@ -65,7 +65,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
             where name is not null && sender[3] == "t"
             orderby name.Value.Node.Index
             select new WalStream(name.Value, WalText.ParseLsn(sender[1]), WalText.ParseLsn(sender[4]));
-        var isFlushSlow = _stall.Elapsed > PrimaryRules.SlowFlush;
+        var isFlushSlow = _stall.Elapsed > PrimaryRules.SlowFlushThreshold;
         return copy with
         {
             Server = ServerState.Primary,

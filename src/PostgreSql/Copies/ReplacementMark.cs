@@ -27,7 +27,7 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRo
             WalText.ParseHex(procedure), WalText.ParseHex(id), WalText.ParseHex(system),
             (int)WalText.ParseHex(timeline))
         {
-            Aside = aside, Result = DatabaseKeys.Parse<RestoreResult>(optionalLines.FirstOrDefault()),
+            OldDataFolder = aside, Result = DatabaseKeys.Parse<RestoreResult>(optionalLines.FirstOrDefault()),
         };
         return new ReplacementMark(replacement, aside, IsRollingBack: direction == "back");
     }
@@ -90,7 +90,7 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRo
     {
         var fields = $"{Data.Procedure:x}\n{Data.Id:x}\n{Data.System:x}\n{Data.Timeline:x}\n{Aside}\n";
         var direction = IsRollingBack ? "back" : "on";
-        var resultLine = Data.Result is { } result ? $"\n{DatabaseKeys.TextOf(result)}" : "";
+        var resultLine = Data.Result is { } result ? $"\n{DatabaseKeys.Encode(result)}" : "";
         ServerFiles.WriteIfChanged(FileOf(paths), fields + direction + resultLine);
     }
 }

@@ -78,8 +78,8 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         var history = _wal.ReadHistoryUpTo(_position);
         Details = new CopyDetails
         {
-            History = history, Stall = _stall.Elapsed, Silence = _silence.Elapsed, IsAttached = isAttached,
-            IsMisled = newest > _finalEnd?.TargetTimeline,
+            History = history, StallDuration = _stall.Elapsed, IdleDuration = _silence.Elapsed, IsAttached = isAttached,
+            HasHistoryWithoutWal = newest > _finalEnd?.TargetTimeline,
         };
         var isPaused = IsPaused(replay);
         var isStuck = _stall.Elapsed > StuckReplayTimeout;
@@ -96,7 +96,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// <summary>Discards the cached end of the WAL, which may have grown since it was last observed.</summary>
     public void ForgetEnd() => _finalEnd = null;
 
-    private static bool HasLongBacklog(Replay? replay) => replay?.Received > replay?.Lsn + LongBacklog;
+    private static bool HasLongBacklog(ReplayStatus? replay) => replay?.Received > replay?.Lsn + LongBacklog;
 
     private static string? DescribeReplayFault(bool isPaused, bool isStuck)
     {
@@ -169,7 +169,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
             : WalEnd.Find(paths, _position);
     }
 
-    private ServerProcess? FindStartupProcess(Replay? replay) => replay?.Startup is { } id
+    private ServerProcess? FindStartupProcess(ReplayStatus? replay) => replay?.Startup is { } id
         ? new ServerProcess(id)
         : server.Processes[ServerProcess.Startup].FirstOrDefault();
 
@@ -178,7 +178,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// then the limit is raised here too. An operator's pause is ended once the standby is detached, because an
     /// election may wait for the replay.
     /// </summary>
-    private bool IsPaused(Replay? replay)
+    private bool IsPaused(ReplayStatus? replay)
     {
         _wasPaused = replay is { IsPaused: true } && (_wasPaused || !server.TryRaiseLimits());
         if (_wasPaused && !server.IsAttached) server.Sessions.TryQuery("select pg_wal_replay_resume()");
@@ -189,7 +189,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// Queries the replay state. Avoids the view <c>pg_stat_activity</c>, which would wait for locks on shared
     /// catalogs.
     /// </summary>
-    private Replay? ReadReplay()
+    private ReplayStatus? ReadReplay()
     {
         var rows = server.Sessions.TryQuery("""
             select pg_last_wal_replay_lsn(), pg_last_wal_receive_lsn(), (select status from pg_stat_wal_receiver),
@@ -199,7 +199,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         if (rows is not [var row]) return null;
         // The last column is null, and so empty, on a server that is not in recovery.
         if (row[4] == "") throw new ServerEnded("the server was promoted, but not by the cluster");
-        return new Replay(
+        return new ReplayStatus(
             WalText.ParseLsn(row[0]), WalText.ParseLsn(row[1]), row[2] == "streaming",
             ServerOptions.ParseNumber(row[3]),
             row[4] == "t");
@@ -208,5 +208,5 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// <param name="Lsn">The end of the replayed WAL.</param>
     /// <param name="Received">The end of the received WAL.</param>
     /// <param name="Startup">The id of the startup process.</param>
-    private sealed record Replay(ulong Lsn, ulong Received, bool IsStreaming, int? Startup, bool IsPaused);
+    private sealed record ReplayStatus(ulong Lsn, ulong Received, bool IsStreaming, int? Startup, bool IsPaused);
 }

@@ -56,7 +56,7 @@ internal sealed class UpgradeJob(
     {
         var old = FindPaths(place);
         // Only a node whose old copy is needed for that election has anything to check.
-        var neededHere = record.Former?.ProofOn(procedure.Nodes).Where(each => each.Node == self).ToList();
+        var neededHere = record.Former?.FindCompleteCopies(procedure.Nodes).Where(each => each.Node == self).ToList();
         if (neededHere is not [var needed]) return;
         if (!old.HasData) throw new IOException($"the data of version {place.Version} is gone from {old.Data}");
         var copy = new DataFolder(old).Observe();

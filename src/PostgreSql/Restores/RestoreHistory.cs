@@ -14,7 +14,7 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
     /// <param name="known">
     /// A position that the history is known to reach; its timeline is zero if nothing is known.
     /// </param>
-    /// <param name="isAbandoned">See <see cref="KnownWal.IsLeft"/>.</param>
+    /// <param name="isAbandoned">See <see cref="KnownWal.IsAbandoned"/>.</param>
     /// <param name="start">The start position of the newest backup.</param>
     /// <param name="time">
     /// The target time. If nothing is known, timelines begun by restores after this time are not followed.

@@ -162,7 +162,7 @@ internal sealed class RestoreSource(
     }
 
     private BaseBackup? ChooseBackup(ulong system, TimelineHistory? history, ulong endsBy) =>
-        _backups.Choose(_goal.Time, system, history, mayBeForeign: !facts.Known.IsLeft, endsBy);
+        _backups.Choose(_goal.Time, system, history, mayBeForeign: !facts.Known.IsAbandoned, endsBy);
 
     private StagedData Fetch(BaseBackup backup)
     {
@@ -183,8 +183,8 @@ internal sealed class RestoreSource(
     private IOException NoBackupError()
     {
         var problem = _goal.Target is { Kind: RestoreTargetKind.Transaction or RestoreTargetKind.RestorePoint }
-            ? $"{_goal.Moment()} is not in the WAL of the present history after any backup"
-            : $"there is no backup that leads to {_goal.Moment()}";
+            ? $"{_goal.FormatRestoreTarget()} is not in the WAL of the present history after any backup"
+            : $"there is no backup that leads to {_goal.FormatRestoreTarget()}";
         return new IOException(context.Options.Stanza == ""
             ? $"{problem} that '{DatabaseSettings.BackupKey}' gives"
             : $"{problem}, and none from before an upgrade counts; "
@@ -212,12 +212,12 @@ internal sealed class RestoreSource(
 
     private RestoreHistory FindHistory(StagedData staged, ControlFile control, WalPosition start)
     {
-        if (facts.Known.IsLeft && control.System != facts.Known.System)
+        if (facts.Known.IsAbandoned && control.System != facts.Known.System)
             throw new IOException("the backup is of another database than the one of that time");
         var archive = ArchiveFor(staged);
         var isPresentDatabase = control.System == facts.Record.System;
         var time = _goal.Target is null ? _goal.Time : DatabaseGoal.Latest;
-        return RestoreHistory.Find(archive, control, FindKnownEnd(control), facts.Known.IsLeft, start, time, ReadLocal);
+        return RestoreHistory.Find(archive, control, FindKnownEnd(control), facts.Known.IsAbandoned, start, time, ReadLocal);
 
         // A history file does not identify its database, and the set-aside folders may hold files of another one.
         string? ReadLocal(int timeline)
@@ -257,7 +257,7 @@ internal sealed class RestoreSource(
         Directory.CreateDirectory(WalSupply.FolderOf(paths));
         // The segment that the primary still writes must come from this node's stream. Otherwise the check would
         // pass on a node that cannot get the last records once the other servers have stopped.
-        var remoteLimit = facts.Known.IsLeft ? ulong.MaxValue : known.Lsn;
+        var remoteLimit = facts.Known.IsAbandoned ? ulong.MaxValue : known.Lsn;
         var remote = RemoteWalOf(control);
         ReadAvailableWal();
         var waited = Stopwatch.StartNew();
@@ -269,7 +269,7 @@ internal sealed class RestoreSource(
 
         if (search.IsFinished || search.EndsAtNamedCommit) return;
         if (IsWalMissing()) throw MissingWalError(
-            search, $"before {CopyWords.Lsn(neededLsn)}{DescribeHolder(known)}: {supply.GapDescription}");
+            search, $"before {DatabaseCopyFormatter.FormatLsn(neededLsn)}{DescribeHolder(known)}: {supply.GapDescription}");
         try
         {
             if (!supply.EndsInPresentData || known == default)
@@ -283,7 +283,7 @@ internal sealed class RestoreSource(
         // Without a copy, only a later commit shows that the archive has all commits up to that time.
         var hasCopy = control.System == facts.Known.System && facts.Known.End.Timeline != 0;
         if (_goal is { Target: null, Time: not DatabaseGoal.Latest } && !hasCopy)
-            throw MissingWalError(search, $"before {_goal.Moment()}, and no copy shows whether commits are missing");
+            throw MissingWalError(search, $"before {_goal.FormatRestoreTarget()}, and no copy shows whether commits are missing");
 
         bool IsWalMissing() => !search.IsFinished && search.End.Lsn < neededLsn;
 
@@ -312,11 +312,11 @@ internal sealed class RestoreSource(
         {
             null => "",
             (_, not 0 and var time) when _goal.Target is null or { Kind: RestoreTargetKind.SetAside } =>
-                $", or accept the loss by restoring to '{CopyWords.Timestamp(time)}'",
-            var (end, _) => $", or accept the loss by restoring to lsn:{CopyWords.Lsn(end.Lsn)}",
+                $", or accept the loss by restoring to '{DatabaseCopyFormatter.FormatTimestamp(time)}'",
+            var (end, _) => $", or accept the loss by restoring to lsn:{DatabaseCopyFormatter.FormatLsn(end.Lsn)}",
         };
         return new IOException(
-            $"the WAL ends at {CopyWords.Lsn(search.End.Lsn)}, {why}. "
+            $"the WAL ends at {DatabaseCopyFormatter.FormatLsn(search.End.Lsn)}, {why}. "
             + $"Fix the archive, name a node that has this WAL{remedy}");
     }
 }

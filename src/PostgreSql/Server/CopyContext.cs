@@ -28,7 +28,7 @@ internal sealed class CopyContext(string[] variables)
     [
         .. from node in (GetVariable("OCF_NODES") ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries)
            let parts = node.Split(',')
-           where Settings.Admits(parts[1])
+           where Settings.AllowsNode(parts[1])
            select new CopyNode(new NodeId((byte)(ServerOptions.ParseNumber(parts[0]) ?? 0)), parts[1], parts[2..]),
     ];
 

@@ -42,7 +42,7 @@ internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeI
         var ownSlot = ServerSettings.GetSlotName(self);
         return query($"""
             select pg_replication_slot_advance('{ownSlot}', target)
-                from pg_control_checkpoint(), least(redo_lsn, '{CopyWords.Lsn(unarchived)}') target
+                from pg_control_checkpoint(), least(redo_lsn, '{DatabaseCopyFormatter.FormatLsn(unarchived)}') target
                 where checkpoint_lsn < all (select restart_lsn {FromOurSlots} and slot_name <> '{ownSlot}')
                 and target > (select restart_lsn {FromOurSlots} and slot_name = '{ownSlot}');
             select max(restart_lsn) {FromOurSlots} and slot_name = '{ownSlot}'
@@ -54,7 +54,7 @@ internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeI
     /// </summary>
     public void AdvanceOnStandby(ulong keptFrom)
     {
-        var target = $"least('{CopyWords.Lsn(keptFrom)}', pg_last_wal_replay_lsn())";
+        var target = $"least('{DatabaseCopyFormatter.FormatLsn(keptFrom)}', pg_last_wal_replay_lsn())";
         query($"""
             select pg_replication_slot_advance(slot_name, {target}) {FromOurSlots} and not active and restart_lsn < {target}
             """);

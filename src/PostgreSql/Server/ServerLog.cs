@@ -32,7 +32,7 @@ internal static class ServerLog
             CopyStep.Adopt => "take the new data",
             CopyStep.PutBack => "put the former data back",
             CopyStep.Resume(var rule) => $"resume as the primary, and {Describe(rule)}",
-            CopyStep.Reject({ } fork) => $"its WAL has diverged at {CopyWords.Lsn(fork)}",
+            CopyStep.Reject({ } fork) => $"its WAL has diverged at {DatabaseCopyFormatter.FormatLsn(fork)}",
             CopyStep.Reject => "the upstream has removed WAL that it needs",
             CopyStep.Kill => "kill the standby, which stands still, lacks a disk or heads for an unused timeline",
             CopyStep.Renew => "it has less WAL than it has reported, and counts as another copy",

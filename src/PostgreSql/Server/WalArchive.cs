@@ -48,7 +48,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     private Task<List<string>>? _pass;
 
     /// <summary>The state of the server's archiver when the last pass started.</summary>
-    private Archiver? _archiverAtPassStart;
+    private ArchiverStatus? _archiverAtPassStart;
     private string? _passFault;
 
     /// <summary>The timeline for which this primary has set up <c>Range</c>; zero on a standby.</summary>
@@ -85,7 +85,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         if (reader is not null) _readBack.Advance(reader, EnsureCancellationToken());
         // Until a standby streams, it cannot tell which of its WAL is abandoned.
         if (!isPrimary && (!local.IsStreaming || _queue.IsEmpty)) return;
-        var archiver = Archiver.Read(query);
+        var archiver = ArchiverStatus.Read(query);
         UnarchivedCount = isPrimary && archiver.Mode != "off" ? CountStuckFiles(archiver) : 0;
         if (isPrimary && reader is not null)
             _readBack.Observe(archiver.Failures, archiver.LastFailed, archiver.LastArchived, archiver.SegmentSize);
@@ -153,7 +153,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// Returns the number of waiting files if the server's archiver is stuck, and otherwise zero. It archives in order,
     /// so it is stuck while the oldest waiting file stays the same.
     /// </summary>
-    private int CountStuckFiles(Archiver archiver)
+    private int CountStuckFiles(ArchiverStatus archiver)
     {
         var ready = _queue.ReadyNames;
         var oldest = ready.Order(StringComparer.Ordinal).FirstOrDefault();
@@ -253,7 +253,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// failing while the server archives others without failure. If the archive can be read, a pass compares the file
     /// instead, and nothing is presumed.
     /// </summary>
-    private void EndPass(Task<List<string>> pass, Archiver archiver, bool canReadArchive)
+    private void EndPass(Task<List<string>> pass, ArchiverStatus archiver, bool canReadArchive)
     {
         var failed = pass.IsCompletedSuccessfully ? pass.Result : [];
         _pass = null;
@@ -275,11 +275,11 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     }
 
     /// <summary>The settings and counters of the server's own archiver.</summary>
-    private sealed record Archiver(
+    private sealed record ArchiverStatus(
         string Mode, string Command, ulong SegmentSize, string Successes, string Failures, string LastFailed,
         string LastArchived)
     {
-        public static Archiver Read(Func<string, List<string[]>> query)
+        public static ArchiverStatus Read(Func<string, List<string[]>> query)
         {
             var row = query("""
                 select mode, case when mode <> 'off' and current_setting('archive_library') = ''
@@ -289,7 +289,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
                 from pg_stat_get_archiver(), current_setting('archive_mode') mode
                 """)[0];
             var segmentSize = (ulong)(ServerOptions.ParseNumber(row[2]) ?? 1);
-            return new Archiver(row[0], row[1], segmentSize, row[3], row[4], row[5], row[6]);
+            return new ArchiverStatus(row[0], row[1], segmentSize, row[3], row[4], row[5], row[6]);
         }
     }
 }

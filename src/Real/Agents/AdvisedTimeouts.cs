@@ -18,14 +18,14 @@ internal static class AdvisedTimeouts
     /// </summary>
     public static IEnumerable<(string Option, TimeSpan Timeout)> ForNewResource(AgentName name, AgentDescription agent)
     {
-        var defaults = ResourceOptions.DefaultsOf(name.ToString());
+        var defaults = ResourceOptions.GetDefaultsForAgent(name.ToString());
         foreach (var option in ResourceOptions.Operations.Options)
         {
             if (option.Type is not DurationType type) continue;
             // One option may limit several actions, so use the longest timeout that is advised for any of them.
-            if (type.TimeoutOf.Max(agent.TimeoutOf) is not { } advised) continue;
+            if (type.TimeoutActions.Max(agent.TimeoutOf) is not { } advised) continue;
             if (name.IsService && advised < MinServiceTimeout) advised = MinServiceTimeout;
-            if (advised > (TimeSpan)option.Get(defaults)) yield return (option.Name, advised);
+            if (advised > (TimeSpan)option.GetValue(defaults)) yield return (option.Name, advised);
         }
     }
 

@@ -201,7 +201,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             update.Subjects.Contains(node))
         {
             Planned =
-                [.. from each in CloneTransition.Phases where transition.NodesOf(each).Contains(node)
+                [.. from each in CloneTransition.Phases where transition.GetNodesFor(each).Contains(node)
                     select each.Word()],
         });
         return new AgentNotification(update.IsBefore, update.Action.Word(), instances);

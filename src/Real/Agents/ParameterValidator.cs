@@ -67,11 +67,11 @@ internal sealed class ParameterValidator(AgentHost host)
     public async Task<string?> FindBrokenDatabaseAsync(
         ClusterConfiguration current, ClusterConfiguration next, NodeId self, Func<Resource, Task<bool>> isRunningHere)
     {
-        foreach (var (old, database) in ChangeRules.Redefined(current, next))
+        foreach (var (old, database) in ChangeRules.FindRedefinedResources(current, next))
         {
             if (old is not { IsDatabase: true }) continue;
             if (AgentName.TryParse(database.Agent) is not { IsBuiltIn: true } name) continue;
-            var runsHere = DatabaseSettings.Of(database).Admits(current.NameOf(self)) && await isRunningHere(old);
+            var runsHere = DatabaseSettings.FromResource(database).AllowsNode(current.NameOf(self)) && await isRunningHere(old);
             if (!runsHere) continue;
             var nodes = AgentEnvironment.DescribeNodes(next);
             var run = await host.RunAsync(CreateInvocation(name, database) with { Nodes = nodes });

@@ -52,8 +52,8 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
 
     ulong IArbiterPorts.NewIdentity() => (ulong)Random.Shared.NextInt64(1, long.MaxValue);
 
-    void IArbiterPorts.Answer(object call, Message? answer, string fault) =>
-        ((TaskCompletionSource<byte[]>)call).SetResult(ArbiterFrames.Encode(answer, fault));
+    void IArbiterPorts.Answer(object call, Message? answer, string error) =>
+        ((TaskCompletionSource<byte[]>)call).SetResult(ArbiterFrames.Encode(answer, error));
 
     /// <summary>Registers an authenticated connection, and closes an older one if the node has too many.</summary>
     /// <param name="authenticatedKey">The fingerprint of the key with which the node has authenticated.</param>
@@ -134,7 +134,7 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
             if (refusal is not null) return;
             _admissions.SetKeys(cluster);
             CloseUnadmitted(cluster);
-            _host.Forget(cluster);
+            _host.ForgetCluster(cluster);
             if (_host.IsDurable) return;
             _durabilityWaiter ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
             durable = _durabilityWaiter.Task;
@@ -158,7 +158,7 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
                        : null
                    select new AdmittedCluster(
                        name, _admissions.GetKeys(name), [.. nodes[name].Distinct()], vote,
-                       [.. _host.TicketsOf(name).Select(ReservedTicket.FromRecord)],
+                       [.. _host.GetTickets(name).Select(ReservedTicket.FromRecord)],
                        [.. ListWarnings(name, served.GetValueOrDefault(name))]),
             ];
         }
@@ -185,7 +185,7 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
                 + "their votes are kept apart";
         foreach (var node in served?.Copies ?? NodeSet.Empty)
             yield return $"two machines run as node {node.Index}; the one that started later gets no vote, so stop it";
-        foreach (var ticket in _host.ContestedTicketsOf(name))
+        foreach (var ticket in _host.GetContestedTickets(name))
             yield return $"a clone or a restored backup of this site asks for {ticket}, and is refused for now";
     }
 

@@ -147,22 +147,22 @@ internal sealed class ClientSession(
     /// <summary>Looks up who the client is, if this request depends on it.</summary>
     private async ValueTask IdentifyUserAsync(ClientAsk? ask, CancellationToken stopping)
     {
-        var trustsMonitor = ask?.Request is ClientRequest { TrustsMonitor: true };
+        var trustsMonitor = ask?.Request is ClientRequest { IsUnrestrictedForMonitor: true };
         if (!MayAdminister && trustsMonitor && Delegation.FromPeer(socket) is null)
             calls.IsMonitor = await Task.Run(() => MonitorUser.IsPeer(socket), stopping).ConfigureAwait(false);
 
         if (_user is not null || !MayUse) return;
         var needsLogin =
-            ask?.Request is ClientRequest { Audited: not null } or ChangeState { Needs: ClientAccess.Administer };
+            ask?.Request is ClientRequest { AuditText: not null } or ChangeState { Needs: ClientAccess.Administer };
         if (!needsLogin) return;
         _user = await LoginUser.IdentifyAsync(socket, MayAdminister).ConfigureAwait(false);
-        calls.Login = _user.AuditSuffix;
+        calls.LoginSuffix = _user.AuditSuffix;
     }
 
     /// <summary>Adds the client's identity to a request that records its author.</summary>
     private ClientAsk? AddAuthor(ClientAsk? ask)
     {
-        if (ask?.Request is IAuthored change) ask = ask with { Request = change.SignedBy(CreateAuthor()) };
+        if (ask?.Request is IAuditedRequest change) ask = ask with { Request = change.WithAuthor(CreateAuthor()) };
         if (ask?.Request is ChangeConfiguration file)
             ask = ask with { Request = file with { By = _user?.AppendToAuthor(file.By) ?? file.By } };
         if (ask?.Request is RunProcedure run)

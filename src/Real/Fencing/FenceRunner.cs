@@ -93,21 +93,21 @@ internal sealed class FenceRunner(
             return;
         }
 
-        RunAgent(component, call, agent => agent.StepOfNodeFor(call));
+        RunAgent(component, call, agent => agent.GetStepOrRefusal(call));
     }
 
     /// <summary>
     /// Reads the meta-data of the fence agents, and returns the configuration with each device that unfences marked as
-    /// cutting off storage. See <see cref="AgentScopes.Apply"/> and <see cref="AgentScopes.ToRemember"/>.
+    /// cutting off storage. See <see cref="AgentScopes.ApplyScopes"/> and <see cref="AgentScopes.GetUnfencingAgents"/>.
     /// </summary>
     /// <param name="remembered">The agents that are known to need unfencing; see <see cref="UnfencingAgents"/>.</param>
     public async Task<ClusterConfiguration> ScopeAsync(
         ClusterConfiguration next, ClusterConfiguration? running, params string[] remembered)
     {
-        var agents = AgentScopes.ToDescribe(next, running).Select(device => device.Agent).Distinct().ToList();
+        var agents = AgentScopes.GetDevicesNeedingMetaData(next, running).Select(device => device.Agent).Distinct().ToList();
         var agentAbilities =
             await Task.WhenAll(agents.Select(each => DescribeAsync(each, isUrgent: true))).ConfigureAwait(false);
-        return AgentScopes.Apply(next, running, device => AgentScopes.OrRemembered(
+        return AgentScopes.ApplyScopes(next, running, device => AgentScopes.ApplyRememberedUnfencing(
             agentAbilities[agents.IndexOf(device.Agent)], remembered.Contains(device.Agent),
             UnfencingAgents.IsLearned(device.Agent)));
     }
@@ -118,7 +118,7 @@ internal sealed class FenceRunner(
     /// </summary>
     public async Task<FencingDevice?> FindMisclassifiedDeviceAsync()
     {
-        foreach (var device in configuration.Fencing.Where(AgentScopes.IsAssumed).DistinctBy(each => each.Agent))
+        foreach (var device in configuration.Fencing.Where(AgentScopes.IsAssumedPowerSwitch).DistinctBy(each => each.Agent))
         {
             if (GetAgentPath(device.Agent) is not { } path || !FenceMetaData.HasFailed(path)) continue;
             var abilities = await DescribeAsync(device.Agent, isUrgent: false).ConfigureAwait(false);

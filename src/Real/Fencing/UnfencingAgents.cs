@@ -40,7 +40,7 @@ internal sealed class UnfencingAgents(string directory)
     /// <returns>A warning if the file cannot be written; null on success.</returns>
     public string? Save(ClusterConfiguration running)
     {
-        string[] agents = [.. AgentScopes.ToRemember(running)];
+        string[] agents = [.. AgentScopes.GetUnfencingAgents(running)];
         try
         {
             if (!agents.SequenceEqual(Read()))

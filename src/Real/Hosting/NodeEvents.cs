@@ -121,7 +121,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
                 break;
             case PeerMisbehaved misbehaviour when Environment.TickCount64 >= _quietUntil[misbehaviour.Node.Index]:
                 _quietUntil[misbehaviour.Node.Index] = Environment.TickCount64 + PeerFaultIntervalMilliseconds;
-                log.Error("peer", $"this node {Complaints.FindingOf(misbehaviour, configuration).Text}");
+                log.Error("peer", $"this node {ComplaintTracker.CreateFinding(misbehaviour, configuration).Text}");
                 break;
             case LifeOver over:
                 log.Error(

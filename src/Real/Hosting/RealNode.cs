@@ -14,7 +14,7 @@ namespace Ocf.Real;
 
 /// <summary>The paths, addresses and other machine-specific settings with which a node runs.</summary>
 /// <param name="DataDirectory">The directory of the node's durable records; no two nodes share one.</param>
-internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, ClusterKey Key)
+internal sealed record RealNodeOptions(string DataDirectory, EndPoints EndPoints, ClusterKey Key)
 {
     /// <summary>The installation's directory of resource agents (OCF_ROOT).</summary>
     public string AgentRoot { get; init; } = AgentHost.DefaultRoot;
@@ -46,7 +46,7 @@ internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, 
     /// <inheritdoc cref="NodeHost.Evidence"/>
     public Evidence Evidence { get; init; }
 
-    /// <inheritdoc cref="NodeHost.RefusedUpTo"/>
+    /// <inheritdoc cref="NodeHost.IncarnationKnownToPeers"/>
     public ulong RefusedUpTo { get; init; }
 }
 
@@ -99,7 +99,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public RealNode(
         ClusterConfiguration configuration,
         NodeId self,
-        RealNodePlace options,
+        RealNodeOptions options,
         NodeEvents? events = null)
     {
         Self = self;
@@ -213,10 +213,10 @@ internal sealed class RealNode : IClusterFile, IDisposable
 
     public void Start()
     {
-        var incarnation = Incarnations.ByClock(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
+        var incarnation = Incarnations.FromWallClock(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
         // An incarnation must not begin within the time unit of its own number, or the next one could get the same
         // number.
-        if (_disk.Recovered.Count == 0) Thread.Sleep(Incarnations.Unit);
+        if (_disk.Recovered.Count == 0) Thread.Sleep(Incarnations.ClockUnit);
         // The host's start is queued first, before anything that the network receives.
         Pump.Start(_host, [Clients, Network], () => _host.Start(
             _disk.Recovered, incarnation, _commands.Boot, DateTimeOffset.UtcNow.ToUnixTimeSeconds()));
@@ -362,20 +362,20 @@ internal sealed class RealNode : IClusterFile, IDisposable
     private bool IsCommandHandled(Type commandType) => Stack.Kinds.Any(kind => kind.Commands.Contains(commandType));
 
     /// <summary>Returns null for a node without a local socket, whose path locates the notes.</summary>
-    private BootNotesFile? OpenBootNotes(RealNodePlace options, NodeEvents? events)
+    private BootNotesFile? OpenBootNotes(RealNodeOptions options, NodeEvents? events)
     {
         if (options.Socket == "") return null;
         return new BootNotesFile(options.Socket, Codec) { Failed = why => events?.OnNotesLost(why) };
     }
 
-    private AgentHost CreateAgentHost(ClusterConfiguration configuration, RealNodePlace options)
+    private AgentHost CreateAgentHost(ClusterConfiguration configuration, RealNodeOptions options)
     {
         var host = new AgentHost(options.AgentRoot, configuration.NameOf(Self), _commands, _children, options.Socket);
         host.ApplyConfiguration(configuration);
         return host;
     }
 
-    private NodeHost CreateHost(RealNodePlace options)
+    private NodeHost CreateHost(RealNodeOptions options)
     {
         var history = new ChangeHistory(Stack.Context, () => DateTimeOffset.UtcNow.ToUnixTimeMilliseconds())
         {
@@ -391,7 +391,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         return new NodeHost(Self, Stack, ports, recorder)
         {
             Speaks = options.ProtocolLevels, Machine = ReadMachineFacts, Evidence = options.Evidence,
-            RefusedUpTo = options.RefusedUpTo,
+            IncarnationKnownToPeers = options.RefusedUpTo,
             Entropy = BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))),
         };
     }
@@ -411,7 +411,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         Version, [.. MissingAgents, .. Secrets.Unusable],
         [.. Network.Refused.Recent.Select(new PacketRefusalText(Configuration).Describe)])
     {
-        Unresolved = UnresolvedHosts,
+        UnresolvedHostNames = UnresolvedHosts,
         AddressesOf = _endPoints.AddressesOf,
         Findings =
         [

@@ -42,7 +42,7 @@ internal sealed class HostNames
     /// <summary>Resolves a name. It may block indefinitely.</summary>
     public Func<string, IPAddress[]> Resolver { get; init; } = AddressInfo.Resolve;
 
-    public AddressChoice Choice { get; init; } = AddressChoice.OfThisMachine;
+    public AddressSelector Choice { get; init; } = AddressSelector.OfThisMachine;
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
 

@@ -5,7 +5,7 @@ namespace Ocf.Real;
 
 /// <summary>
 /// Keeps a channel to each removed node whose key the cluster has since replaced. These channels are separate from the
-/// members' channel, so a retired key permits only the <see cref="RetiredKeyTraffic"/> of its own node. Not
+/// members' channel, so a retired key permits only the <see cref="RetiredKeyMessageFilter"/> of its own node. Not
 /// thread-safe.
 /// </summary>
 /// <param name="memberChannel">
@@ -49,7 +49,7 @@ internal sealed class RetiredChannels(NodeId self, SecureChannel memberChannel, 
     /// </summary>
     public void Send(NodeId to, Message message, ReadOnlySpan<byte> encoded)
     {
-        if (RetiredKeyTraffic.MaySend(message) && _channels.TryGetValue(to, out var channel) && channel.HasSession(to))
+        if (RetiredKeyMessageFilter.MaySend(message) && _channels.TryGetValue(to, out var channel) && channel.HasSession(to))
             channel.Send(to, encoded);
     }
 

@@ -350,6 +350,6 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
     private void Deliver(SecureChannel channel, NodeId sender, ReadOnlySpan<byte> bytes)
     {
         if (_codec.DecodeMessage(bytes) is not { } message) channel.Refuse(FrameFault.Undecodable, sender);
-        else if (channel == _channel || RetiredKeyTraffic.MayReceive(message)) _deliver(sender, message);
+        else if (channel == _channel || RetiredKeyMessageFilter.MayReceive(message)) _deliver(sender, message);
     }
 }

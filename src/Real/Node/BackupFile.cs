@@ -74,7 +74,7 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
         using var file = new MemoryStream();
         var length = new byte[ClientFrames.HeaderLength];
         System.Buffers.Binary.BinaryPrimitives.WriteInt32BigEndian(length, ClusterFile.Length);
-        var format = Restoration.HasAuditRecords(Parts) ? AuditedFormat : Format;
+        var format = BackupRestorer.HasAuditRecords(Parts) ? AuditedFormat : Format;
         file.Write([.. format, .. length, .. ClusterFile]);
         foreach (var part in Parts) file.Write(ClientFrames.Encode(part));
         file.Write(SHA256.HashData(file.GetBuffer().AsSpan(0, (int)file.Length)));
@@ -87,7 +87,7 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
     /// </summary>
     /// <returns>False if the directory has a store, and nothing was changed.</returns>
     public bool TryRestore(
-        Restoration restoration, ClusterConfiguration cluster, NodeId self, string configPath, string dataDirectory)
+        BackupRestorer restoration, ClusterConfiguration cluster, NodeId self, string configPath, string dataDirectory)
     {
         using var data = new DataDirectory(dataDirectory);
         using var store = new RecordFiles(data.Location);
@@ -104,7 +104,7 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
         files.Commit(restored.Agreed);
 
         var writer = new WireWriter();
-        store.Append([.. restoration.RecordsOf(self, cluster).Select(record =>
+        store.Append([.. restoration.CreateRecords(self, cluster).Select(record =>
         {
             writer.Clear();
             Codec.Encode(record, writer);

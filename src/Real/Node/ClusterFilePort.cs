@@ -33,7 +33,7 @@ internal sealed class ClusterFilePort(
     private readonly ClusterFileExporter _exporter = new(options.ConfigPath, files, log);
 
     // Caches the last file parsed, because a node usually applies a file right after checking it.
-    private Parsed? _lastParsed;
+    private ParsedClusterFile? _lastParsed;
     private ClusterKey? _preparedKey;
     private ClusterConfiguration _installed = node.Configuration;
     private NodeSettings _settings = start.Settings;
@@ -217,7 +217,7 @@ internal sealed class ClusterFilePort(
             return new FileParsed(id, File: null, [.. errors]);
         }
 
-        var parsed = new Parsed(change.File, text, cluster, settings)
+        var parsed = new ParsedClusterFile(change.File, text, cluster, settings)
         {
             By = change.By,
             HasCommandedModes = settings.HasCommandedModes,
@@ -245,7 +245,7 @@ internal sealed class ClusterFilePort(
     {
         var file = call.Content.Bytes.ToArray();
         var reply = Pack(call.Id, file, parseFile(file, "the new configuration"), call.By);
-        _lastParsed = reply.File as Parsed;
+        _lastParsed = reply.File as ParsedClusterFile;
         if (reply.File?.Cluster is not { } next) return reply;
         var names = NewNamesOf(next);
         await hosts.LookUpAsync(names).ConfigureAwait(false);
@@ -274,7 +274,7 @@ internal sealed class ClusterFilePort(
     private async Task<FileTried?> TestFileAsync(TryFile call)
     {
         var parsed = Unpack(call.Id, call.Text, "the new configuration");
-        if (parsed.File is not Parsed file) return new FileTried(call.Id, parsed.Errors[0]);
+        if (parsed.File is not ParsedClusterFile file) return new FileTried(call.Id, parsed.Errors[0]);
         _lastParsed = file;
         var names = NewNamesOf(file.Cluster);
         var trial = new MachineCheck(node, hosts);
@@ -342,7 +342,7 @@ internal sealed class ClusterFilePort(
     /// Loads the keys that a cluster file names. If the key file names are unchanged, their directory is not essential:
     /// the node keeps its current keys if the read hangs, and for a committed revision also if the read fails.
     /// </summary>
-    private ClusterKey LoadKey(Parsed file, bool isCommitted)
+    private ClusterKey LoadKey(ParsedClusterFile file, bool isCommitted)
     {
         if (file.Settings.KeyFile != _settings.KeyFile || file.Settings.FormerKeyFile != _settings.FormerKeyFile)
             return options.LoadSharedKey(file.Settings, file.Cluster);
@@ -426,7 +426,7 @@ internal sealed class ClusterFilePort(
                 _isStopped = true;
                 RestartRequested?.Invoke(new NextConfiguration(Running.File, AgreedText.None));
                 return null;
-            case PrepareRevision { File: Parsed file } prepare:
+            case PrepareRevision { File: ParsedClusterFile file } prepare:
                 var key = prepare.IsLive
                     ? LoadKey(file, isCommitted: true)
                     : options.LoadSharedKey(file.Settings, file.Cluster);
@@ -438,10 +438,10 @@ internal sealed class ClusterFilePort(
                 _preparedKey = key;
                 var keepsKey = prepare.IsLive && node.Network.PrepareFor(key);
                 return new RevisionPrepared(call.Id, KeepsKey: keepsKey);
-            case InstallRevision { File: Parsed file, IsLive: true } install:
+            case InstallRevision { File: ParsedClusterFile file, IsLive: true } install:
                 Install(file, install.Next, install.MayWriteLater);
                 return new RevisionInstalled(call.Id);
-            case InstallRevision { File: Parsed file } restart:
+            case InstallRevision { File: ParsedClusterFile file } restart:
                 using (node.Reserve.LendForConfigurationFiles())
                 {
                     hosts.Save(restart.Next);
@@ -473,7 +473,7 @@ internal sealed class ClusterFilePort(
     }
 
     /// <summary>Applies a prepared revision to the running node, without a restart.</summary>
-    private void Install(Parsed file, ClusterConfiguration next, bool mayWriteLater)
+    private void Install(ParsedClusterFile file, ClusterConfiguration next, bool mayWriteLater)
     {
         Invariant.That(_preparedKey is not null);
         var revision = new NextConfiguration(file.Bytes, next.Agreed with { IsNew = false });
@@ -551,6 +551,6 @@ internal sealed class ClusterFilePort(
         return true;
     }
 
-    private sealed record Parsed(byte[] Bytes, string Text, ClusterConfiguration Cluster, NodeSettings Settings)
+    private sealed record ParsedClusterFile(byte[] Bytes, string Text, ClusterConfiguration Cluster, NodeSettings Settings)
         : ParsedFile(new Payload(Bytes), Text, Cluster);
 }

@@ -9,7 +9,7 @@ namespace Ocf.Real;
 /// <summary>How an incarnation of a node ended.</summary>
 /// <param name="Code">The exit code of the process, if it is to end.</param>
 /// <param name="Next">The configuration with which the next incarnation begins; null if the process is to end.</param>
-/// <param name="RefusedUpTo">See <see cref="NodeHost.RefusedUpTo"/>.</param>
+/// <param name="RefusedUpTo">See <see cref="NodeHost.IncarnationKnownToPeers"/>.</param>
 internal readonly record struct IncarnationEnd(int Code, NextConfiguration? Next, ulong RefusedUpTo = 0)
 {
     /// <summary>
@@ -158,7 +158,7 @@ internal sealed class NodeIncarnation(
         return agreed with { VotesBeforeEdit = VoteChange.HashOf(cluster) };
     }
 
-    private RealNodePlace CreateNodeOptions(string name, DataDirectory data, EndPoints endPoints, ClusterKey key) =>
+    private RealNodeOptions CreateNodeOptions(string name, DataDirectory data, EndPoints endPoints, ClusterKey key) =>
         new(data.Location, endPoints, key)
         {
             Socket = options.ControlSocket ?? Path.Combine(ClientFrames.SocketFolder, name + ".sock"),
@@ -228,7 +228,7 @@ internal sealed class NodeIncarnation(
         {
             for (var retries = 0L; ; retries++)
             {
-                var pause = Task.Delay(AgentScopes.RetryAfter(port.Cluster, retries));
+                var pause = Task.Delay(AgentScopes.GetRetryDelay(port.Cluster, retries));
                 if (await Task.WhenAny(_ended.Task, pause).ConfigureAwait(false) != pause) return;
                 if (await node.FindMisjudgedDeviceAsync().ConfigureAwait(false) is not { } device) continue;
                 log.Notice("agents", $"the agent of {device.Id} now asks for unfencing, so this node starts again");

@@ -46,7 +46,7 @@ internal static class ParameterMask
         foreach (var line in value.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
             if (line.Length >= ResolvedParameters.MinRedactedLength || ParameterName.IsPassword(name))
                 yield return new(line, ParameterName.MayBeSecret(name) ? ParameterName.Redacted : $"${name}");
-        foreach (var secret in Secrets.Within(value)) yield return new(secret, ParameterName.Redacted);
+        foreach (var secret in Secrets.ExtractPasswords(value)) yield return new(secret, ParameterName.Redacted);
     }
 
     private sealed record Value(string Text, string Mask)

@@ -10,15 +10,15 @@ public sealed class ClaimJudge
     private readonly HashSet<int> _stepsThatRan = [];
 
     // By the index of each step that has decided on a fault: whether one of its faults has hit a node.
-    private readonly Dictionary<int, bool> _hasHit = [];
+    private readonly Dictionary<int, bool> _hasHitNodeByStep = [];
 
     /// <summary>The concrete faults that each step has injected.</summary>
-    private readonly Dictionary<int, Verb[]> _faults = [];
+    private readonly Dictionary<int, Verb[]> _faultsByStep = [];
 
     public ClaimJudge(Scenario scenario)
     {
         Scenario = scenario;
-        _trackers = [.. scenario.Expect.Claims.Select(Track)];
+        _trackers = [.. scenario.Expect.Claims.Select(CreateTracker)];
     }
 
     public Scenario Scenario { get; }
@@ -96,13 +96,13 @@ public sealed class ClaimJudge
     public void StepRan(int step, TimeSpan virtualNow)
     {
         _stepsThatRan.Add(step);
-        foreach (var tracker in _trackers) tracker.StepRan(step, virtualNow);
+        foreach (var tracker in _trackers) tracker.OnStepStarted(step, virtualNow);
     }
 
     /// <summary>Records that a step has finished.</summary>
     public void StepDone(int step, TimeSpan virtualNow)
     {
-        foreach (var tracker in _trackers) tracker.StepDone(step, virtualNow);
+        foreach (var tracker in _trackers) tracker.OnStepFinished(step, virtualNow);
     }
 
     /// <summary>Ends the run. Returns one result for each claim, in the order of the file.</summary>
@@ -114,19 +114,19 @@ public sealed class ClaimJudge
     }
 
     /// <summary>Records the targets that a fault step has chosen.</summary>
-    internal void NoteDecision(Decision decision)
+    internal void RecordDecision(ResolvedVerb decision)
     {
         if (decision.Verb.Kind.Role != VerbRole.Fault) return;
         var step = decision.Step.Index;
-        _hasHit[step] = _hasHit.GetValueOrDefault(step) || decision.HasEffect;
-        _faults[step] = [.. _faults.GetValueOrDefault(step, []), .. decision.Actions];
+        _hasHitNodeByStep[step] = _hasHitNodeByStep.GetValueOrDefault(step) || decision.HasEffect;
+        _faultsByStep[step] = [.. _faultsByStep.GetValueOrDefault(step, []), .. decision.Actions];
     }
 
     /// <summary>Returns remarks on the evidence that the finished run lacks, such as steps that never ran.</summary>
     /// <param name="values">The metric values by which the scenario's limits are judged.</param>
-    internal IReadOnlyList<Remark> Remarks(IReadOnlyDictionary<string, IReadOnlyList<long>> values, IFacts facts) =>
+    internal IReadOnlyList<Remark> ListRemarks(IReadOnlyDictionary<string, IReadOnlyList<long>> values, IFacts facts) =>
     [
-        .. RemarksOnSteps(facts),
+        .. ListStepRemarks(facts),
         .. _trackers.Select(tracker => tracker.Remark).OfType<Remark>(),
         .. from limit in Scenario.Expect.Limits.DistinctBy(limit => limit.Metric)
            where values.GetValueOrDefault(limit.Metric, []).Count == 0
@@ -135,10 +135,10 @@ public sealed class ClaimJudge
                $"{limit.Metric} has no value, so its limit was not judged"),
     ];
 
-    private IEnumerable<Remark> RemarksOnSteps(IFacts facts)
+    private IEnumerable<Remark> ListStepRemarks(IFacts facts)
     {
         // A swarm generates its steps, and many of them wait for a condition that only some runs reach.
-        if (Scenario.Features.Count > 0) yield break;
+        if (Scenario.FeatureIndexes.Count > 0) yield break;
         foreach (var step in Scenario.Steps)
         {
             if (DescribeMissingEffect(step.Index, facts) is not { } problem) continue;
@@ -153,13 +153,13 @@ public sealed class ClaimJudge
     private string? DescribeMissingEffect(int step, IFacts facts)
     {
         if (!_stepsThatRan.Contains(step)) return "never ran";
-        if (!_hasHit.GetValueOrDefault(step, true)) return "hit no node";
-        var faults = _faults.GetValueOrDefault(step, []);
-        var hasShown = faults is [] || faults.Any(each => each.HasShown(facts));
-        return hasShown ? null : "had no effect, because that action did not run there afterwards";
+        if (!_hasHitNodeByStep.GetValueOrDefault(step, true)) return "hit no node";
+        var faults = _faultsByStep.GetValueOrDefault(step, []);
+        var hasTakenEffect = faults is [] || faults.Any(each => each.HasTakenEffect(facts));
+        return hasTakenEffect ? null : "had no effect, because that action did not run there afterwards";
     }
 
-    private ClaimTracker Track(Claim claim) => claim.Kind switch
+    private ClaimTracker CreateTracker(Claim claim) => claim.Kind switch
     {
         ClaimKind.Eventually => new EventuallyTracker(Scenario, claim),
         ClaimKind.Recovers => new RecoveryTracker(Scenario, claim),

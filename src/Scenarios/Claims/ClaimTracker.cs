@@ -21,10 +21,10 @@ internal abstract class ClaimTracker(Scenario scenario, Claim claim)
     public abstract void Observe(TimeSpan now, IFacts facts);
 
     /// <summary>Called when the scenario's step with that index begins.</summary>
-    public abstract void StepRan(int step, TimeSpan now);
+    public abstract void OnStepStarted(int step, TimeSpan now);
 
     /// <summary>Called when the scenario's step with that index has finished.</summary>
-    public abstract void StepDone(int step, TimeSpan now);
+    public abstract void OnStepFinished(int step, TimeSpan now);
 
     /// <summary>Returns the result at the end of the run. Called only if the claim has not failed.</summary>
     public abstract ClaimResult Finish(TimeSpan now);
@@ -32,22 +32,22 @@ internal abstract class ClaimTracker(Scenario scenario, Claim claim)
     protected void Fail(TimeSpan at, FailureKind kind, string explanation) =>
         Failure = new ClaimResult(claim, Verdict.Failed, kind, at, explanation, Seen: false);
 
-    protected ClaimResult Held(TimeSpan at, string explanation, bool seen = true) =>
+    protected ClaimResult HeldResult(TimeSpan at, string explanation, bool seen = true) =>
         new(claim, Verdict.Held, Kind: null, at, explanation, seen);
 
-    protected ClaimResult Undecided(TimeSpan at, string explanation) =>
+    protected ClaimResult UndecidedResult(TimeSpan at, string explanation) =>
         new(claim, Verdict.Undecided, Kind: null, at, explanation, Seen: false);
 
     /// <summary>Formats a time for a message, rounded down to milliseconds.</summary>
-    protected static string InMilliseconds(TimeSpan span) =>
+    protected static string FormatTime(TimeSpan span) =>
         TimeText.Write(new TimeSpan(span.Ticks / TimeSpan.TicksPerMillisecond * TimeSpan.TicksPerMillisecond));
 
     /// <summary>Returns the name of the event from which the claim's time is measured.</summary>
-    protected string NameOfStart() => claim.After < 0 ? "the start" : NameOf(claim.After);
+    protected string DescribeStart() => claim.After < 0 ? "the start" : DescribeStep(claim.After);
 
-    protected string NameOf(int step)
+    protected string DescribeStep(int step)
     {
-        var found = scenario.Steps[step];
-        return found.Id == "" ? $"the step in line {found.Line}" : $"step '{found.Id}'";
+        var scenarioStep = scenario.Steps[step];
+        return scenarioStep.Id == "" ? $"the step in line {scenarioStep.Line}" : $"step '{scenarioStep.Id}'";
     }
 }

@@ -16,22 +16,22 @@ internal sealed class HistoryTracker(Scenario scenario, Claim claim, ClaimJudge 
     {
     }
 
-    public override void StepRan(int step, TimeSpan now)
+    public override void OnStepStarted(int step, TimeSpan now)
     {
     }
 
-    public override void StepDone(int step, TimeSpan now)
+    public override void OnStepFinished(int step, TimeSpan now)
     {
     }
 
     public override ClaimResult Finish(TimeSpan now)
     {
         var history = judge.Histories.FirstOrDefault(each => each.Workload == _workload)?.History;
-        var answered = history?.Operations.Count(operation => operation.IsOk) ?? 0;
-        if (history is null || answered == 0) return Undecided(now, "no operation was ever answered");
+        var answeredCount = history?.Operations.Count(operation => operation.IsOk) ?? 0;
+        if (history is null || answeredCount == 0) return UndecidedResult(now, "no operation was ever answered");
         var worst = new LinearizabilityChecker(RegisterModel.Kind).Check(history).Worst;
-        if (worst is null) return Held(now, $"{answered} of {history.Operations.Count} operations were answered");
-        if (worst.Verdict == Verdict.Undecided) return Undecided(now, worst.Explanation);
+        if (worst is null) return HeldResult(now, $"{answeredCount} of {history.Operations.Count} operations were answered");
+        if (worst.Verdict == Verdict.Undecided) return UndecidedResult(now, worst.Explanation);
         // Date the failure at the completion of the operation that cannot be linearized.
         var at = new TimeSpan((worst.Misfit?.Completion?.Time ?? 0) / TimeSpan.NanosecondsPerTick);
         return new ClaimResult(Claim, Verdict.Failed, FailureKind.Safety, at, worst.Explanation, Seen: false);

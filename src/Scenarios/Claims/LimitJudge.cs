@@ -31,10 +31,10 @@ public sealed class LimitJudge(Scenario scenario)
     /// values do not exceed.
     /// </summary>
     public static long Percentile(ReadOnlySpan<long> sorted, int percentile) =>
-        sorted[(int)Rank(sorted.Length, percentile) - 1];
+        sorted[(int)PercentileRank(sorted.Length, percentile) - 1];
 
     /// <summary>Returns the position of a percentile among sorted values, rounded up and counted from 1.</summary>
-    internal static long Rank(long count, int percentile) => Math.Max((count * percentile + 99) / 100, 1);
+    internal static long PercentileRank(long count, int percentile) => Math.Max((count * percentile + 99) / 100, 1);
 
     /// <summary>Computes the bound's statistic over sorted values.</summary>
     public static long Measure(LimitBound bound, ReadOnlySpan<long> sorted)
@@ -60,9 +60,9 @@ public sealed class LimitJudge(Scenario scenario)
     /// <param name="values">For each metric, one value per measurement, in microseconds or as a count.</param>
     public void Add(ulong seed, IReadOnlyDictionary<string, IReadOnlyList<long>> values)
     {
-        foreach (var (metric, measured) in _metrics)
-            if (values.TryGetValue(metric, out var more))
-                measured.Add(seed, more);
+        foreach (var (metric, samples) in _metrics)
+            if (values.TryGetValue(metric, out var runValues))
+                samples.Add(seed, runValues);
     }
 
     /// <summary>Returns one result for each bound of each limit, from all runs that were added.</summary>
@@ -71,14 +71,14 @@ public sealed class LimitJudge(Scenario scenario)
         var results = new List<LimitResult>();
         foreach (var limit in scenario.Expect.Limits)
         {
-            var measured = _metrics[limit.Metric];
-            long[] sorted = [.. measured.Values.Order()];
+            var samples = _metrics[limit.Metric];
+            long[] sorted = [.. samples.Values.Order()];
             var metric = scenario.Testbed.FindMetric(limit.Metric);
             foreach (var bound in limit.Bounds)
             {
                 results.Add(sorted.Length == 0
-                    ? JudgeNothing(limit, bound)
-                    : JudgeBound(limit, bound, sorted, measured, metric));
+                    ? JudgeUnmeasured(limit, bound)
+                    : JudgeBound(limit, bound, sorted, samples, metric));
             }
         }
 
@@ -86,33 +86,33 @@ public sealed class LimitJudge(Scenario scenario)
     }
 
     private static LimitResult JudgeBound(
-        Limit limit, LimitBound bound, long[] sorted, Measured measured, Metric? metric)
+        Limit limit, LimitBound bound, long[] sorted, Measured samples, Metric? metric)
     {
         var actual = Measure(bound, sorted);
         var verdict = bound.Comparison.Compare(actual, bound.Value) ? Verdict.Held : Verdict.Failed;
-        var worst = IsUpper(bound) ? measured.SeedOfGreatest : measured.SeedOfLeast;
-        var over = sorted.Length == 1 ? "one value" : $"{sorted.Length} values";
+        var worstSeed = IsUpperBound(bound) ? samples.SeedOfGreatest : samples.SeedOfLeast;
+        var sampleCountText = sorted.Length == 1 ? "one value" : $"{sorted.Length} values";
         var description = actual == OpenOutage.Duration
             ? $"{bound.Text}: {OpenOutage.Description}"
-            : $"{bound.Text}: {Show(metric, actual)} over {over}";
-        if (verdict == Verdict.Failed) description += $", worst with seed {worst}";
-        return new LimitResult(limit, bound, verdict, actual, worst, description);
+            : $"{bound.Text}: {FormatValue(metric, actual)} over {sampleCountText}";
+        if (verdict == Verdict.Failed) description += $", worst with seed {worstSeed}";
+        return new LimitResult(limit, bound, verdict, actual, worstSeed, description);
     }
 
     /// <summary>
     /// Judges a metric that was never measured. An upper bound holds, because a failover that never happened was not
     /// too slow. A lower bound is undecided.
     /// </summary>
-    private static LimitResult JudgeNothing(Limit limit, LimitBound bound)
+    private static LimitResult JudgeUnmeasured(Limit limit, LimitBound bound)
     {
-        var verdict = IsUpper(bound) ? Verdict.Held : Verdict.Undecided;
+        var verdict = IsUpperBound(bound) ? Verdict.Held : Verdict.Undecided;
         return new LimitResult(
             limit, bound, verdict, Actual: null, WorstSeed: null, $"{bound.Text}: {limit.Metric} was never measured");
     }
 
-    internal static bool IsUpper(LimitBound bound) => bound.Comparison is Comparison.Less or Comparison.LessOrEqual;
+    internal static bool IsUpperBound(LimitBound bound) => bound.Comparison is Comparison.Less or Comparison.LessOrEqual;
 
-    private static string Show(Metric? metric, long value) => metric?.Unit == MetricUnit.Microseconds
+    private static string FormatValue(Metric? metric, long value) => metric?.Unit == MetricUnit.Microseconds
         ? TimeText.Write(TimeSpan.FromMicroseconds(value))
         : value.ToString();
 

@@ -11,16 +11,16 @@ public sealed record LimitTally(
     string Metric, LimitBound Bound, long Count, long Below, long Above, decimal Sum, long Worst, ulong WorstSeed)
 {
     /// <summary>Whether the bound is violated. False for a metric that was never measured.</summary>
-    public bool IsBroken => Count > 0 && !Bound.Comparison.Compare(Side, 0);
+    public bool IsBroken => Count > 0 && !Bound.Comparison.Compare(ComparisonWithBound, 0);
 
     /// <summary>Negative, zero or positive, as the statistic is below, at or above the bound's value.</summary>
-    private int Side => Bound.Statistic switch
+    private int ComparisonWithBound => Bound.Statistic switch
     {
         Statistic.Mean when Sum >= OpenOutage.Duration => 1,
         Statistic.Mean => decimal.Truncate(Sum / Count).CompareTo(Bound.Value),
-        Statistic.Min => SideOf(1),
-        Statistic.Max => SideOf(Count),
-        _ => SideOf(LimitJudge.Rank(Count, Bound.Percentile)),
+        Statistic.Min => CompareRankWithBound(1),
+        Statistic.Max => CompareRankWithBound(Count),
+        _ => CompareRankWithBound(LimitJudge.PercentileRank(Count, Bound.Percentile)),
     };
 
     /// <summary>Creates the tally of the values that one run measured.</summary>
@@ -30,7 +30,7 @@ public sealed record LimitTally(
         var above = values.Count(each => each > bound.Value);
         var sum = values.Sum(each => (decimal)each);
         if (values.Count == 0) return new(metric, bound, Count: 0, below, above, sum, Worst: 0, WorstSeed: 0);
-        var worst = LimitJudge.IsUpper(bound) ? values.Max() : values.Min();
+        var worst = LimitJudge.IsUpperBound(bound) ? values.Max() : values.Min();
         return new(metric, bound, values.Count, below, above, sum, worst, seed);
     }
 
@@ -38,10 +38,10 @@ public sealed record LimitTally(
     public LimitTally Plus(LimitTally other)
     {
         if (Count == 0 || other.Count == 0) return Count == 0 ? other : this;
-        var isWorse = Worst == other.Worst
+        var isThisWorse = Worst == other.Worst
             ? WorstSeed < other.WorstSeed
-            : (Worst > other.Worst) == LimitJudge.IsUpper(Bound);
-        return (isWorse ? this : other) with
+            : (Worst > other.Worst) == LimitJudge.IsUpperBound(Bound);
+        return (isThisWorse ? this : other) with
         {
             Count = Count + other.Count,
             Below = Below + other.Below,
@@ -51,7 +51,7 @@ public sealed record LimitTally(
     }
 
     /// <summary>Compares the value at this position in sorted order, counted from 1, with the bound's value.</summary>
-    private int SideOf(long rank)
+    private int CompareRankWithBound(long rank)
     {
         if (rank <= Below) return -1;
         return rank <= Count - Above ? 0 : 1;

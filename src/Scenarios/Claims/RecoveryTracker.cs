@@ -10,20 +10,20 @@ internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTra
     // Null until the claim's step has run. A negative step index means that the claim refers to a time, not to a step.
     private TimeSpan? _deadline = claim.After < 0 ? claim.Within : null;
     private bool _hasReachedDeadline;
-    private bool _isClosed;
+    private bool _isWindowClosed;
     private TimeSpan _lastObserved;
 
     // The condition's values when this world last could not evaluate it; null if it always could.
-    private string? _unknown;
+    private string? _unknownValues;
 
     public override bool IsDecided =>
-        Failure is not null || _isClosed || (_hasReachedDeadline && Claim.Window.Until is null);
+        Failure is not null || _isWindowClosed || (_hasReachedDeadline && Claim.Window.Until is null);
 
     public override TimeSpan? NextDeadline
     {
         get
         {
-            if (Failure is not null || _isClosed) return null;
+            if (Failure is not null || _isWindowClosed) return null;
             if (_deadline is not { } deadline || _hasReachedDeadline) return ClosingTime;
             return ClosingTime < deadline ? ClosingTime : deadline;
         }
@@ -32,45 +32,45 @@ internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTra
     /// <summary>When the window closes; null if it has no end, or if a step ends it.</summary>
     private TimeSpan? ClosingTime => Claim.Window.Until is { Step: < 0 } until ? until.Time : null;
 
-    public override void StepRan(int step, TimeSpan now)
+    public override void OnStepStarted(int step, TimeSpan now)
     {
-        if (_deadline is not null && step == Claim.Window.Until?.Step) _isClosed = true;
-        if (_isClosed || step != Claim.After) return;
+        if (_deadline is not null && step == Claim.Window.Until?.Step) _isWindowClosed = true;
+        if (_isWindowClosed || step != Claim.After) return;
         _deadline = now + Claim.Within;
         _hasReachedDeadline = false;
     }
 
-    public override void StepDone(int step, TimeSpan now)
+    public override void OnStepFinished(int step, TimeSpan now)
     {
     }
 
     public override void Observe(TimeSpan now, IFacts facts)
     {
-        if (now >= ClosingTime) _isClosed = true;
-        if (_isClosed || _deadline is not { } deadline || now < deadline) return;
-        var holds = Claim.That.Judge(facts);
-        if (holds is null) _unknown = Claim.That.Explain(facts);
-        if (holds == false) Fail(now, FailureKind.Liveness, $"{HowItFailed()}: {Claim.That.Explain(facts)}");
+        if (now >= ClosingTime) _isWindowClosed = true;
+        if (_isWindowClosed || _deadline is not { } deadline || now < deadline) return;
+        var isTrue = Claim.That.Judge(facts);
+        if (isTrue is null) _unknownValues = Claim.That.Explain(facts);
+        if (isTrue == false) Fail(now, FailureKind.Liveness, $"{DescribeFailure()}: {Claim.That.Explain(facts)}");
         _hasReachedDeadline = true;
         _lastObserved = now;
     }
 
     public override ClaimResult Finish(TimeSpan now)
     {
-        if (_deadline is not { } deadline) return Undecided(now, $"{NameOfStart()}, after which it is due, never ran");
+        if (_deadline is not { } deadline) return UndecidedResult(now, $"{DescribeStart()}, after which it is due, never ran");
         if (!_hasReachedDeadline)
         {
-            var ended = _isClosed ? "its window closed" : "the run ended";
-            return Undecided(now, $"{ended} before its deadline at {InMilliseconds(deadline)}");
+            var ended = _isWindowClosed ? "its window closed" : "the run ended";
+            return UndecidedResult(now, $"{ended} before its deadline at {FormatTime(deadline)}");
         }
 
-        if (_unknown is not null) return Undecided(now, $"not known in this world: {_unknown}");
-        return Held(deadline, $"true from {InMilliseconds(deadline)} to {InMilliseconds(_lastObserved)}");
+        if (_unknownValues is not null) return UndecidedResult(now, $"not known in this world: {_unknownValues}");
+        return HeldResult(deadline, $"true from {FormatTime(deadline)} to {FormatTime(_lastObserved)}");
     }
 
-    private string HowItFailed()
+    private string DescribeFailure()
     {
-        var due = $"{TimeText.Write(Claim.Within)} after {NameOfStart()}";
-        return _hasReachedDeadline ? $"true {due}, but it did not stay so" : $"not true {due}";
+        var deadlineText = $"{TimeText.Write(Claim.Within)} after {DescribeStart()}";
+        return _hasReachedDeadline ? $"true {deadlineText}, but it did not stay so" : $"not true {deadlineText}";
     }
 }

@@ -10,26 +10,26 @@ namespace Ocf.Scenarios;
 /// </remarks>
 internal sealed class WindowTracker : ClaimTracker
 {
-    private bool _fromReached;
-    private bool _untilReached;
-    private bool _inDuring;
-    private bool _inOutside;
+    private bool _isStartReached;
+    private bool _isEndReached;
+    private bool _isDuringStepRunning;
+    private bool _isOutsideStepRunning;
     private bool _wasOpen;
-    private long _observations;
+    private long _observationCount;
     private TimeSpan _openedAt;
-    private TimeSpan _lastAt;
+    private TimeSpan _lastObservedAt;
 
     // When the condition of a "sometimes" claim was first true, and its values then.
     private TimeSpan? _seenAt;
-    private string _seen = "";
+    private string _seenValues = "";
 
     // The condition's values when this world last could not evaluate it; empty if it always could.
-    private string _unknown = "";
+    private string _unknownValues = "";
 
     public WindowTracker(Scenario scenario, Claim claim)
         : base(scenario, claim)
     {
-        _fromReached = claim.Window.From is null or { Step: < 0, Time.Ticks: 0 };
+        _isStartReached = claim.Window.From is null or { Step: < 0, Time.Ticks: 0 };
     }
 
     /// <summary>
@@ -40,8 +40,8 @@ internal sealed class WindowTracker : ClaimTracker
     {
         get
         {
-            if (Failure is not null || _seenAt is not null || _untilReached) return true;
-            var awaitsEnd = Claim.Window.Until is not null || (Claim.Window.During >= 0 && _inDuring);
+            if (Failure is not null || _seenAt is not null || _isEndReached) return true;
+            var awaitsEnd = Claim.Window.Until is not null || (Claim.Window.During >= 0 && _isDuringStepRunning);
             return _wasOpen && !awaitsEnd;
         }
     }
@@ -51,79 +51,79 @@ internal sealed class WindowTracker : ClaimTracker
         get
         {
             if (Failure is not null) return null;
-            if (!_fromReached && Claim.Window.From is { Step: < 0 } from) return from.Time;
-            if (!_untilReached && Claim.Window.Until is { Step: < 0 } until) return until.Time;
+            if (!_isStartReached && Claim.Window.From is { Step: < 0 } from) return from.Time;
+            if (!_isEndReached && Claim.Window.Until is { Step: < 0 } until) return until.Time;
             return null;
         }
     }
 
     private bool IsOpen =>
-        _fromReached && !_untilReached && (Claim.Window.During < 0 || _inDuring) && !_inOutside;
+        _isStartReached && !_isEndReached && (Claim.Window.During < 0 || _isDuringStepRunning) && !_isOutsideStepRunning;
 
-    public override void StepRan(int step, TimeSpan now)
+    public override void OnStepStarted(int step, TimeSpan now)
     {
-        if (Claim.Window.From?.Step == step) _fromReached = true;
-        if (Claim.Window.Until?.Step == step && _fromReached) _untilReached = true;
-        if (Claim.Window.During == step) _inDuring = true;
-        if (Claim.Window.Outside == step) _inOutside = true;
+        if (Claim.Window.From?.Step == step) _isStartReached = true;
+        if (Claim.Window.Until?.Step == step && _isStartReached) _isEndReached = true;
+        if (Claim.Window.During == step) _isDuringStepRunning = true;
+        if (Claim.Window.Outside == step) _isOutsideStepRunning = true;
     }
 
-    public override void StepDone(int step, TimeSpan now)
+    public override void OnStepFinished(int step, TimeSpan now)
     {
-        if (Claim.Window.During == step) _inDuring = false;
-        if (Claim.Window.Outside == step) _inOutside = false;
+        if (Claim.Window.During == step) _isDuringStepRunning = false;
+        if (Claim.Window.Outside == step) _isOutsideStepRunning = false;
     }
 
     public override void Observe(TimeSpan now, IFacts facts)
     {
-        if (!_fromReached && Claim.Window.From is { Step: < 0 } from && now >= from.Time) _fromReached = true;
-        if (!_untilReached && Claim.Window.Until is { Step: < 0 } until && now >= until.Time) _untilReached = true;
+        if (!_isStartReached && Claim.Window.From is { Step: < 0 } from && now >= from.Time) _isStartReached = true;
+        if (!_isEndReached && Claim.Window.Until is { Step: < 0 } until && now >= until.Time) _isEndReached = true;
         if (!IsOpen || _seenAt is not null) return;
         if (!_wasOpen) _openedAt = now;
         _wasOpen = true;
-        _lastAt = now;
-        _observations++;
-        var holds = Claim.That.Judge(facts);
-        if (holds is null) _unknown = Claim.That.Explain(facts);
+        _lastObservedAt = now;
+        _observationCount++;
+        var isTrue = Claim.That.Judge(facts);
+        if (isTrue is null) _unknownValues = Claim.That.Explain(facts);
         switch (Claim.Kind)
         {
-            case ClaimKind.Always when holds == false:
+            case ClaimKind.Always when isTrue == false:
                 Fail(now, FailureKind.Safety, $"not true: {Claim.That.Explain(facts)}");
                 break;
-            case ClaimKind.Never when holds == true:
+            case ClaimKind.Never when isTrue == true:
                 Fail(now, FailureKind.Safety, $"true: {Claim.That.Explain(facts)}");
                 break;
-            case ClaimKind.Sometimes when holds == true:
+            case ClaimKind.Sometimes when isTrue == true:
                 _seenAt = now;
-                _seen = Claim.That.Explain(facts);
+                _seenValues = Claim.That.Explain(facts);
                 break;
         }
     }
 
     public override ClaimResult Finish(TimeSpan now)
     {
-        if (!_wasOpen) return Undecided(now, WhyNeverOpen());
-        if (_unknown != "" && _seenAt is null) return Undecided(now, $"not known in this world: {_unknown}");
-        if (Claim.Kind != ClaimKind.Sometimes) return Held(now, Coverage());
-        return _seenAt is { } at ? Held(at, $"seen: {_seen}") : Undecided(now, $"not seen in this run; {Coverage()}");
+        if (!_wasOpen) return UndecidedResult(now, ExplainUnopenedWindow());
+        if (_unknownValues != "" && _seenAt is null) return UndecidedResult(now, $"not known in this world: {_unknownValues}");
+        if (Claim.Kind != ClaimKind.Sometimes) return HeldResult(now, DescribeCoverage());
+        return _seenAt is { } at ? HeldResult(at, $"seen: {_seenValues}") : UndecidedResult(now, $"not seen in this run; {DescribeCoverage()}");
     }
 
-    private string Coverage()
+    private string DescribeCoverage()
     {
-        var times = _observations == 1 ? "once" : $"{_observations} times";
-        var text = $"looked at {times} from {TimeText.Write(_openedAt)} to {TimeText.Write(_lastAt)}";
-        var stillOpen = Claim.Window.Until is not null && !_untilReached;
+        var times = _observationCount == 1 ? "once" : $"{_observationCount} times";
+        var text = $"looked at {times} from {TimeText.Write(_openedAt)} to {TimeText.Write(_lastObservedAt)}";
+        var stillOpen = Claim.Window.Until is not null && !_isEndReached;
         return stillOpen ? $"{text}; the run ended before the end of its window" : text;
     }
 
-    private string WhyNeverOpen()
+    private string ExplainUnopenedWindow()
     {
-        if (!_fromReached && Claim.Window.From is { } from)
+        if (!_isStartReached && Claim.Window.From is { } from)
             return from.Step < 0
                 ? $"its window never opened: the run ended before {TimeText.Write(from.Time)}"
-                : $"its window never opened: {NameOf(from.Step)} never ran";
+                : $"its window never opened: {DescribeStep(from.Step)} never ran";
         return Claim.Window.During >= 0
-            ? $"its window never opened: nothing was observed during {NameOf(Claim.Window.During)}"
+            ? $"its window never opened: nothing was observed during {DescribeStep(Claim.Window.During)}"
             : "nothing was observed in its window";
     }
 }

@@ -7,14 +7,14 @@ namespace Ocf.Scenarios;
 /// A workload of clients that repeatedly enter barriers with short timeouts, and sometimes withdraw. The rules of each
 /// barrier are chosen at random for the run.
 /// </summary>
-internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
+internal sealed class BarrierWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
-    private readonly Dictionary<long, JoinBarrier> _barriers = [];
+    private readonly Dictionary<long, JoinBarrier> _joinRequests = [];
 
-    protected override void BeginOn(NodeId node, RandomSource random)
+    protected override void StartClient(NodeId node, RandomSource random)
     {
-        var key = random.Below(Keys);
-        if (!_barriers.TryGetValue(key, out var join))
+        var key = random.Below(KeyCount);
+        if (!_joinRequests.TryGetValue(key, out var join))
         {
             var parties = random.OneOf(BarrierParties.Count, BarrierParties.Joined, BarrierParties.Nodes);
             var count = parties == BarrierParties.Count ? (int)random.Between(2, 4) : 0;
@@ -24,23 +24,23 @@ internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : C
                 $"{Id}/{key}", parties, count,
                 parties == BarrierParties.Nodes ? [.. Stage.Cluster.Names.Take(2)] : [],
                 (PartyLoss)random.Below(lossRuleCount));
-            _barriers[key] = join;
+            _joinRequests[key] = join;
         }
 
-        new Party(this, node, random).Begin(join);
+        new Party(this, node, random).Start(join);
     }
 
     /// <summary>A client that joins one barrier, and enters it again after each answer.</summary>
     private sealed class Party(BarrierWorkload workload, NodeId node, RandomSource random)
-        : JudgedClient(workload, node, random)
+        : CheckedClient(workload, node, random)
     {
         private bool _hasJoined;
-        private int _arrivals;
-        private ulong _entry;
+        private int _arrivalCount;
+        private ulong _enterCall;
 
         protected override void OnTurn()
         {
-            if (IsWaiting && RandomSource.Below(8) == 0) Ask(new WithdrawFromBarrier(_entry));
+            if (IsWaiting && RandomSource.Below(8) == 0) Send(new WithdrawFromBarrier(_enterCall));
             if (!_hasJoined || IsWaiting) return;
             IsWaiting = true;
             // A withdrawal sent right after the entry races with the release. It has no timeout, which would hide a
@@ -48,10 +48,10 @@ internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : C
             TimeSpan? timeout = RandomSource.Below(6) == 0
                 ? null
                 : TimeSpan.FromMilliseconds(RandomSource.OneOf(0, 300, 2000, 5000));
-            var expired = RandomSource.Below(20) == 0 ? BarrierTimeout.Break : BarrierTimeout.Withdraw;
-            _arrivals++;
-            _entry = Ask(new EnterBarrier(FirstCall, new BarrierArrival($"{_arrivals}", timeout, expired)));
-            if (timeout is null) Ask(new WithdrawFromBarrier(_entry));
+            var timeoutAction = RandomSource.Below(20) == 0 ? BarrierTimeout.Break : BarrierTimeout.Withdraw;
+            _arrivalCount++;
+            _enterCall = Send(new EnterBarrier(FirstCall, new BarrierArrival($"{_arrivalCount}", timeout, timeoutAction)));
+            if (timeout is null) Send(new WithdrawFromBarrier(_enterCall));
         }
 
         protected override void Receive(ClientAnswer answer)
@@ -59,8 +59,8 @@ internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : C
             if (answer is WithdrawalTaken) return;
             _hasJoined = true;
             IsWaiting = false;
-            if (answer is ProgramRefused) Ended();
-            if (answer is BarrierTold { Outcome: BarrierOutcome.PartyLost or BarrierOutcome.TimedOut }) Ended();
+            if (answer is ProgramRefused) OnEnded();
+            if (answer is BarrierTold { Outcome: BarrierOutcome.PartyLost or BarrierOutcome.TimedOut }) OnEnded();
         }
     }
 }

@@ -8,33 +8,33 @@ namespace Ocf.Scenarios;
 /// Clients that each open a topic of the cluster and read it from its beginning. Now and then an administrator removes
 /// a topic, which the next reader opens again.
 /// </summary>
-internal sealed class ClusterTopicWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
+internal sealed class ClusterTopicWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
-    protected override void BeginOn(NodeId node, RandomSource random)
+    protected override void StartClient(NodeId node, RandomSource random)
     {
         // The topics for views, liveness and groups are published by a separate protocol.
         var topic = random.Below(3) == 0
             ? random.OneOf(Topics.Membership, Topics.Lives, Topics.Liveness, Topics.Groups)
             : ClusterTopic.All[(int)random.Below(ClusterTopic.All.Count)].Name;
-        var open = new UseTopic(topic, TopicAct.Open, Cursor: "", Number: 0, Once: "", Timeout);
+        var openRequest = new UseTopic(topic, TopicAct.Open, Cursor: "", Number: 0, Once: "", Timeout);
         // The current view is published again after a removal, which would hide a view that is wrongly published twice.
-        var removes = random.Below(10) == 0 && topic is not (Topics.Membership or Topics.Lives or Topics.Audit);
-        var first = removes ? open with { Act = TopicAct.Remove, Number = null } : open;
-        new Reader(this, node, random, topic, first).Begin(first);
+        var removesTopic = random.Below(10) == 0 && topic is not (Topics.Membership or Topics.Lives or Topics.Audit);
+        var firstRequest = removesTopic ? openRequest with { Act = TopicAct.Remove, Number = null } : openRequest;
+        new Reader(this, node, random, topic, firstRequest).Start(firstRequest);
     }
 
     /// <summary>Reads on after each batch of events, and repeats its first request after any other answer.</summary>
     private sealed class Reader(
-        ClusterTopicWorkload workload, NodeId node, RandomSource random, string topic, UseTopic first)
+        ClusterTopicWorkload workload, NodeId node, RandomSource random, string topic, UseTopic firstRequest)
         : ChainingClient(workload, node, random)
     {
-        protected override ClientRequest After(ClientAnswer answer) => answer switch
+        protected override ClientRequest NextRequest(ClientAnswer answer) => answer switch
         {
             EventsTold response => new ReadEvents(topic, response.Last, Subjects: []),
             StateChanged { Result.Outcome: StateOutcome.Done } => new ReadEvents(topic, After: 0, Subjects: []),
-            _ => first,
+            _ => firstRequest,
         };
     }
 }

@@ -8,76 +8,76 @@ namespace Ocf.Scenarios;
 /// Its workers fail on every third message until that message has been paused twice, and return some messages
 /// unprocessed. Operators list, remove and retry messages.
 /// </summary>
-internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
+internal sealed class FailingQueueWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
     /// <summary>
     /// Marks messages that are accepted only by a cluster in which returning a message does not use up an attempt.
     /// </summary>
-    private const string Ordered = "/ordered";
+    private const string OrderedSuffix = "/ordered";
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     private Auditor? _auditor;
-    private long _put;
+    private long _messageCount;
 
-    protected override void BeginOn(NodeId node, RandomSource random)
+    protected override void StartClient(NodeId node, RandomSource random)
     {
         if (_auditor is null)
         {
             _auditor = new Auditor(this, new RandomSource(Stage.Choices, "workload", $"{Id}/audit"));
             _auditor.OnWake();
         }
-        if (random.Below(4) == 0) new AskingClient(this, node, random, NextMessage).Begin(NextMessage(random));
-        else if (random.Below(4) == 0) new Operator(this, node, random).Begin(new ListQueue(Id, After: 0));
-        else new Worker(this, node, random).Begin(new JoinQueue(Id));
+        if (random.Below(4) == 0) new RepeatingClient(this, node, random, NextPutRequest).Start(NextPutRequest(random));
+        else if (random.Below(4) == 0) new Operator(this, node, random).Start(new ListQueue(Id, After: 0));
+        else new Worker(this, node, random).Start(new JoinQueue(Id));
     }
 
-    protected override void OnClientDone() => _auditor?.Noted.Clear();
+    protected override void OnSlotFinished() => _auditor?.ReportedListings.Clear();
 
-    private ClientRequest NextMessage(RandomSource random)
+    private ClientRequest NextPutRequest(RandomSource random)
     {
-        _put++;
-        var text = $"{Id}/{_put}";
+        _messageCount++;
+        var text = $"{Id}/{_messageCount}";
         var priority = (int)random.Below(4);
         var attempts = (int)random.Between(1, 3);
         if (random.Below(2) == 0) return new PutWithLimit(Id, text, priority, attempts, Once: "", Timeout);
         var order = (QueueOrder)random.Below(3);
         return new PutWithOrder(
-            Id, text + Ordered, priority, order, random.Below(3) == 0 ? null : attempts, Once: "", Timeout);
+            Id, text + OrderedSuffix, priority, order, random.Below(3) == 0 ? null : attempts, Once: "", Timeout);
     }
 
     /// <summary>Takes messages from the queue, and finishes them, returns them or fails on them.</summary>
-    private sealed class Worker(ClientWorkload queue, NodeId node, RandomSource random)
-        : ChainingClient(queue, node, random)
+    private sealed class Worker(ClientWorkload workload, NodeId node, RandomSource random)
+        : ChainingClient(workload, node, random)
     {
-        protected override ClientRequest? After(ClientAnswer answer)
+        protected override ClientRequest? NextRequest(ClientAnswer answer)
         {
-            if (answer is QueuedMessage got)
+            if (answer is QueuedMessage message)
             {
-                if (got.Text.EndsWith(Ordered, StringComparison.Ordinal) && RandomSource.Below(8) == 0)
+                if (message.Text.EndsWith(OrderedSuffix, StringComparison.Ordinal) && RandomSource.Below(8) == 0)
                     return new ReturnToQueue(LastCall);
                 // Taking the next message without finishing this one counts as a failed attempt.
-                var succeeds = got.Number % 3 > 0 || got.Attempt > QueuedEntry.FirstAttempts + 1;
-                if (succeeds) return new FinishInQueue(FirstCall, got.Token);
+                var succeeds = message.Number % 3 > 0 || message.Attempt > QueuedEntry.AttemptsBeforeBackoff + 1;
+                if (succeeds) return new FinishInQueue(FirstCall, message.Token);
             }
 
             if (answer is not ProgramRefused) return new TakeFromQueue(FirstCall);
-            Ended();
+            OnEnded();
             return null;
         }
     }
 
     /// <summary>Alternates between listing the queue, and removing or retrying a random message of the list.</summary>
-    private sealed class Operator(ClientWorkload queue, NodeId node, RandomSource random)
-        : ChainingClient(queue, node, random)
+    private sealed class Operator(ClientWorkload workload, NodeId node, RandomSource random)
+        : ChainingClient(workload, node, random)
     {
-        private readonly string _queue = queue.Id;
+        private readonly string _queueName = workload.Id;
 
-        protected override ClientRequest? After(ClientAnswer answer)
+        protected override ClientRequest? NextRequest(ClientAnswer answer)
         {
-            if (answer is not QueueListed([_, ..] all, _)) return new ListQueue(_queue, After: 0);
-            var message = all[(int)RandomSource.Below(all.Count)];
-            return new EditQueue(_queue, message.Number, RandomSource.Below(2) == 0, Once: "", Timeout);
+            if (answer is not QueueListed([_, ..] messages, _)) return new ListQueue(_queueName, After: 0);
+            var message = messages[(int)RandomSource.Below(messages.Count)];
+            return new EditQueue(_queueName, message.Number, RandomSource.Below(2) == 0, Once: "", Timeout);
         }
     }
 
@@ -86,46 +86,46 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
     /// worker that dies before receiving it, so only a listing shows the checker that the message is no longer due for
     /// delivery.
     /// </summary>
-    private sealed class Auditor(ClientWorkload queue, RandomSource random) : IWorkingClient
+    private sealed class Auditor(ClientWorkload workload, RandomSource random) : ITimedClient
     {
-        private IClientLink? _link;
+        private IClientConnection? _link;
         private NodeId _node;
-        private ulong _call;
+        private ulong _lastCall;
 
         /// <summary>
         /// The distinct listings since the last client ended. Each is reported only once, because a run does not end
         /// while the checkers receive new events.
         /// </summary>
-        public List<ClientAnswer> Noted { get; } = [];
+        public List<ClientAnswer> ReportedListings { get; } = [];
 
         public void OnWake()
         {
-            queue.Stage.Wake(Timeout.Ticks, this);
-            Ended(); // Closes the connection of the previous listing.
-            if (queue.HasMore || queue.Stage.DrawRunning(random) is not { } node) return;
-            _link = queue.Stage.Connect(node, this);
+            workload.Stage.ScheduleWake(Timeout.Ticks, this);
+            OnEnded(); // Closes the connection of the previous listing.
+            if (workload.IsActive || workload.Stage.PickRunningNode(random) is not { } node) return;
+            _link = workload.Stage.Connect(node, this);
             _node = node;
-            List(0);
+            RequestListing(0);
         }
 
         public void OnAnswer(ClientAnswer answer, bool isLast)
         {
-            if (answer is QueueListed([.., var last], IsMore: true)) List(last.Number);
-            if (Noted.Contains(answer)) return;
-            Noted.Add(answer);
+            if (answer is QueueListed([.., var last], IsMore: true)) RequestListing(last.Number);
+            if (ReportedListings.Contains(answer)) return;
+            ReportedListings.Add(answer);
             // Report the listing as a whole client: its request, its answer, and null for its end.
-            foreach (var what in new Message?[] { new ListQueue(queue.Id, After: 0), answer, null })
-                queue.Stage.Note(_node, new ProgramTalked(this, what));
+            foreach (var message in new Message?[] { new ListQueue(workload.Id, After: 0), answer, null })
+                workload.Stage.RecordExchange(_node, new ProgramTalked(this, message));
         }
 
-        public void Ended()
+        public void OnEnded()
         {
             if (_link is not { } link) return;
             _link = null;
-            link.End(_call);
+            link.EndCall(_lastCall);
             link.Close();
         }
 
-        private void List(ulong after) => _link?.Ask(++_call, new ListQueue(queue.Id, after));
+        private void RequestListing(ulong after) => _link?.Send(++_lastCall, new ListQueue(workload.Id, after));
     }
 }

@@ -8,26 +8,26 @@ namespace Ocf.Scenarios;
 /// there. A joining client gets the state from another member. Replicas must be equal after receiving the same message,
 /// unless their nodes have been partitioned.
 /// </summary>
-/// <param name="number">A number that is unique to this replica.</param>
-/// <param name="judge">
+/// <param name="replicaId">A number that is unique to this replica.</param>
+/// <param name="matchesOtherReplicas">
 /// Receives the state after each message, and returns whether other replicas had the same state.
 /// </param>
-internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool> judge)
+internal sealed class GroupReplica(ulong replicaId, Func<ReceivedGroupEvent, ulong, bool> matchesOtherReplicas)
 {
     // The 64-bit FNV hash prime.
-    private const ulong Prime = 1_099_511_628_211;
+    private const ulong FnvPrime = 1_099_511_628_211;
 
     // The events that have arrived while this replica waits for a state transfer.
-    private readonly List<HeardInGroup> _buffered = [];
+    private readonly List<ReceivedGroupEvent> _buffered = [];
     private ulong _digest;
-    private bool _isWaiting;
+    private bool _isAwaitingState;
     private bool _isJoined;
 
     // The replica's lineage. Replicas of one lineage stay equal if they lose the same members in the same state.
-    private ulong _lineage = number;
+    private ulong _lineage = replicaId;
 
     /// <summary>The state that a joining client is sent: eight bytes of digest, then eight of lineage.</summary>
-    public Payload Content => new((byte[])[.. BitConverter.GetBytes(_digest), .. BitConverter.GetBytes(_lineage)]);
+    public Payload SerializedState => new((byte[])[.. BitConverter.GetBytes(_digest), .. BitConverter.GetBytes(_lineage)]);
 
     /// <summary>Applies a membership change, a batch of messages, or a step of a state transfer.</summary>
     /// <returns>False if another replica has another state.</returns>
@@ -42,21 +42,21 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
             case GroupChanged changed:
                 var isLoss = changed.Gone.Any(gone => gone.Reason == GoneReason.NodeGone);
                 // Hash the lost members, because they differ on each side of a partition.
-                var lost = changed.Gone.Aggregate(
+                var changeHash = changed.Gone.Aggregate(
                     (ulong)changed.Joined.Count,
                     (hash, gone) => StableHash.Mix(StableHash.Mix(hash, gone.Id.Node.Index + 1UL), gone.Id.Number));
-                return Apply(new HeardInGroup(From: default, unchecked((int)lost), isLoss));
+                return Apply(new ReceivedGroupEvent(From: default, unchecked((int)changeHash), isLoss));
             case GroupSaid delivered:
                 for (var i = 0; i < delivered.Messages.Count; i++)
                 {
                     var message = delivered.Messages[i];
-                    if (!Apply(new HeardInGroup(message.From, BitConverter.ToInt32(message.Content.Bytes.Span))))
+                    if (!Apply(new ReceivedGroupEvent(message.From, BitConverter.ToInt32(message.Content.Bytes.Span))))
                         return false;
                 }
 
                 return true;
             case GroupStateTold { Step: GroupStateStep.Coming or GroupStateStep.Begins }:
-                _isWaiting = true;
+                _isAwaitingState = true;
                 _buffered.Clear();
                 return true;
             case GroupStateTold { Step: GroupStateStep.Ends, Content.Bytes: var content }:
@@ -72,23 +72,23 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
 
     private bool ApplyBuffered()
     {
-        _isWaiting = false;
+        _isAwaitingState = false;
         return _buffered.All(Apply);
     }
 
-    private bool Apply(HeardInGroup heard)
+    private bool Apply(ReceivedGroupEvent groupEvent)
     {
-        if (_isWaiting)
+        if (_isAwaitingState)
         {
-            _buffered.Add(heard);
+            _buffered.Add(groupEvent);
             return true;
         }
 
-        ReadOnlySpan<ulong> parts = [heard.From.Node.Index, heard.From.Number, unchecked((ulong)heard.Content)];
-        foreach (var part in parts) _digest = unchecked((_digest ^ part) * Prime);
-        if (heard.IsLoss) _lineage = unchecked(_lineage * Prime ^ _digest);
+        ReadOnlySpan<ulong> parts = [groupEvent.From.Node.Index, groupEvent.From.Number, unchecked((ulong)groupEvent.Content)];
+        foreach (var part in parts) _digest = unchecked((_digest ^ part) * FnvPrime);
+        if (groupEvent.IsLoss) _lineage = unchecked(_lineage * FnvPrime ^ _digest);
         // A membership change has no sender, and is not compared.
-        return heard.From == default || judge(heard with { Line = _lineage }, _digest);
+        return groupEvent.From == default || matchesOtherReplicas(groupEvent with { Lineage = _lineage }, _digest);
     }
 }
 
@@ -96,5 +96,5 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
 /// <param name="From">The sender of a message; the default value for a membership change.</param>
 /// <param name="Content">The number in a message, or a hash of the membership change.</param>
 /// <param name="IsLoss">Whether the change has removed a member together with its node.</param>
-/// <param name="Line">The lineage of the replica that has received the event.</param>
-internal readonly record struct HeardInGroup(ProgramCall From, int Content, bool IsLoss = false, ulong Line = 0);
+/// <param name="Lineage">The lineage of the replica that has received the event.</param>
+internal readonly record struct ReceivedGroupEvent(ProgramCall From, int Content, bool IsLoss = false, ulong Lineage = 0);

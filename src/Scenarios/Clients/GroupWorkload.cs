@@ -9,48 +9,48 @@ namespace Ocf.Scenarios;
 /// messages once and in order. It also replicates its group's state (<see cref="GroupReplica"/>), and occasionally
 /// expels another member. Some messages are long, and are sent in parts with a pause between them.
 /// </summary>
-internal sealed class GroupWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
+internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
     // The state that all replicas must have after each message.
-    private readonly Dictionary<HeardInGroup, ulong> _states = [];
-    private readonly MessageOrderJudge _order = new(stage.ReportWrongAnswer);
-    private ulong _replicas;
+    private readonly Dictionary<ReceivedGroupEvent, ulong> _expectedStates = [];
+    private readonly MessageOrderChecker _orderChecker = new(stage.ReportWrongAnswer);
+    private ulong _replicaCount;
 
-    protected override void BeginOn(NodeId node, RandomSource random) =>
-        new Member(this, node, random).Join($"g{random.Below(Keys)}");
+    protected override void StartClient(NodeId node, RandomSource random) =>
+        new Member(this, node, random).Join($"g{random.Below(KeyCount)}");
 
-    private ulong NextNumber() => ++_replicas;
+    private ulong NextReplicaId() => ++_replicaCount;
 
     /// <summary>Records the first replica's state after an event, and compares later replicas with it.</summary>
-    private bool IsSame(HeardInGroup heard, ulong state) =>
-        _states.TryAdd(heard, state) || _states[heard] == state;
+    private bool MatchesOtherReplicas(ReceivedGroupEvent groupEvent, ulong state) =>
+        _expectedStates.TryAdd(groupEvent, state) || _expectedStates[groupEvent] == state;
 
     /// <summary>One client, which is a member of one process group.</summary>
-    private sealed class Member(GroupWorkload workload, NodeId node, RandomSource random) : IWorkingClient
+    private sealed class Member(GroupWorkload workload, NodeId node, RandomSource random) : ITimedClient
     {
         /// <summary>
         /// The number of the call that joins the group. Later requests use it to name the membership.
         /// </summary>
-        private const ulong Place = 1;
+        private const ulong JoinCall = 1;
 
-        private IClientLink? _link;
-        private ulong _call = Place;
+        private IClientConnection? _link;
+        private ulong _lastCall = JoinCall;
         private string _group = "";
-        private long _left = 1 + random.Below(20);
+        private long _remainingTurns = 1 + random.Below(20);
         private int _sentCount;
         private int _receivedCount;
-        private readonly List<ProgramCall> _others = [];
-        private readonly GroupReplica _replica = new(workload.NextNumber(), workload.IsSame);
-        private readonly LongMessageJudge _long = new(workload.Stage.ReportWrongAnswer);
-        private int _parts;
+        private readonly List<ProgramCall> _otherMembers = [];
+        private readonly GroupReplica _replica = new(workload.NextReplicaId(), workload.MatchesOtherReplicas);
+        private readonly LongMessageChecker _longMessageChecker = new(workload.Stage.ReportWrongAnswer);
+        private int _sentPartCount;
 
         // This client's id in the group; null until it has seen its own join.
         private ProgramCall? _self;
 
         // The latest transitional view, which lists the nodes that stay together.
-        private GroupViewEnds? _ends;
-        private MessageTold? _last;
-        private bool _isOver;
+        private GroupViewEnds? _transitionalView;
+        private MessageTold? _lastMessage;
+        private bool _hasEnded;
 
         public void Join(string group)
         {
@@ -62,37 +62,37 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
                 : new GroupRules(IsClosed: true, AsksMembers: false);
             var rules = _link.Session % 4 == 0 ? default : groupRules;
             var join = new JoinGroup(group, $"{_link.Session}", IsMember: true, rules, KeepsState: true);
-            workload.Stage.Note(node, new ProgramTalked(this, join));
-            _link.Ask(Place, join);
-            workload.Work(this, random);
+            workload.Stage.RecordExchange(node, new ProgramTalked(this, join));
+            _link.Send(JoinCall, join);
+            workload.WakeAfterThinkTime(this, random);
         }
 
         /// <summary>Sends the next message, or ends the client once it has sent enough.</summary>
         public void OnWake()
         {
-            if (_isOver) return;
-            var isFinished = _left == 0;
-            _left--;
+            if (_hasEnded) return;
+            var isFinished = _remainingTurns == 0;
+            _remainingTurns--;
             if (isFinished)
             {
-                _link?.End(Place, hasDied: random.Below(2) == 0);
-                Ended();
+                _link?.EndCall(JoinCall, hasDied: random.Below(2) == 0);
+                OnEnded();
                 return;
             }
 
-            if (_others.Count > 0 && random.Below(20) == 0)
-                Act(GroupItemKind.Expelled, _others[(int)random.Below(_others.Count)], content: default);
-            var isInLongMessage = _parts % LongMessageJudge.Parts > 0;
-            var say = isInLongMessage || random.Below(6) == 0 ? NextPart() : NextMessages();
-            _link?.Ask(++_call, say);
-            workload.Work(this, random);
+            if (_otherMembers.Count > 0 && random.Below(20) == 0)
+                SendGroupAction(GroupItemKind.Expelled, _otherMembers[(int)random.Below(_otherMembers.Count)], content: default);
+            var isInLongMessage = _sentPartCount % LongMessageChecker.PartsPerMessage > 0;
+            var sendRequest = isInLongMessage || random.Below(6) == 0 ? NextPart() : NextMessages();
+            _link?.Send(++_lastCall, sendRequest);
+            workload.WakeAfterThinkTime(this, random);
         }
 
         private SayInGroup NextMessages()
         {
             var messages = new Payload[1 + random.Below(3)];
             for (var i = 0; i < messages.Length; i++) messages[i] = new Payload(BitConverter.GetBytes(++_sentCount));
-            return new SayInGroup(_group, Place, messages, IsSafe: random.Below(5) == 0, IsPart: false);
+            return new SayInGroup(_group, JoinCall, messages, IsSafe: random.Below(5) == 0, IsPart: false);
         }
 
         /// <summary>
@@ -101,18 +101,18 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
         /// </summary>
         private SayInGroup NextPart()
         {
-            var (message, place) = Math.DivRem(_parts, LongMessageJudge.Parts);
-            _parts++;
+            var (message, partIndex) = Math.DivRem(_sentPartCount, LongMessageChecker.PartsPerMessage);
+            _sentPartCount++;
             return new SayInGroup(
-                _group, Place, [LongMessageJudge.PartOf(-1 - message, place)], IsSafe: message % 4 == 2,
-                IsPart: place < LongMessageJudge.Parts - 1, NeedsQuorum: message % 2 == 0);
+                _group, JoinCall, [LongMessageChecker.CreatePart(-1 - message, partIndex)], IsSafe: message % 4 == 2,
+                IsPart: partIndex < LongMessageChecker.PartsPerMessage - 1, NeedsQuorum: message % 2 == 0);
         }
 
         public void OnAnswer(ClientAnswer answer, bool isLast)
         {
             var stage = workload.Stage;
-            if (answer is GroupChanged or GroupQuorumTold) stage.Note(node, new ProgramTalked(this, answer));
-            answer = _long.Receive(answer);
+            if (answer is GroupChanged or GroupQuorumTold) stage.RecordExchange(node, new ProgramTalked(this, answer));
+            answer = _longMessageChecker.Receive(answer);
             if (answer is GroupChanged changed)
             {
                 foreach (var joined in changed.Joined)
@@ -120,58 +120,58 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
                     // A client recognizes itself by its node, and by the session number that it gave as its text.
                     var isSelf = joined.Node == stage.Cluster.NameOf(node) && joined.Text == $"{_link?.Session}";
                     if (isSelf) _self ??= joined.Id;
-                    else _others.Add(joined.Id);
+                    else _otherMembers.Add(joined.Id);
                 }
 
                 foreach (var (gone, reason) in changed.Gone)
                 {
-                    _others.Remove(gone);
+                    _otherMembers.Remove(gone);
                     // A member may be lost with its node only after a transitional view without that node.
-                    if (reason == GoneReason.NodeGone && _ends?.Together.Contains(gone.Node) != false)
+                    if (reason == GoneReason.NodeGone && _transitionalView?.Together.Contains(gone.Node) != false)
                         stage.ReportWrongAnswer("a member goes with its node, and no transitional view has said so");
                 }
             }
-            else if (answer is GroupViewEnds ends)
+            else if (answer is GroupViewEnds transitionalView)
             {
-                _ends = ends;
+                _transitionalView = transitionalView;
             }
-            else if (answer is GroupStateTold { Step: GroupStateStep.Wanted, Member: var joiner } wanted)
+            else if (answer is GroupStateTold { Step: GroupStateStep.Wanted, Member: var joiner } stateRequest)
             {
-                Act(GroupItemKind.StateGiven, joiner, _replica.Content, wanted.Request);
+                SendGroupAction(GroupItemKind.StateGiven, joiner, _replica.SerializedState, stateRequest.Request);
             }
             else if (answer is SaidInGroup { Outcome: GroupOutcome.Expelled or GroupOutcome.OtherRules })
             {
-                Ended();
+                OnEnded();
             }
             else if (answer is GroupSaid delivered)
             {
-                for (var i = 0; i < delivered.Messages.Count; i++) Receive(delivered.Messages[i]);
+                for (var i = 0; i < delivered.Messages.Count; i++) CheckMessage(delivered.Messages[i]);
             }
 
             if (!_replica.Receive(answer))
                 stage.ReportWrongAnswer("a client has another state of its group than others have");
         }
 
-        private void Receive(MessageTold message)
+        private void CheckMessage(MessageTold message)
         {
-            workload._order.Receive(message, ref _last);
+            workload._orderChecker.CheckDelivery(message, ref _lastMessage);
             if (message.IsRest || message.From != _self) return;
             _receivedCount++;
             if (BitConverter.ToInt32(message.Content.Bytes.Span) != _receivedCount)
                 workload.Stage.ReportWrongAnswer("a client does not hear what it has said itself, once and in order");
         }
 
-        private void Act(GroupItemKind kind, ProgramCall to, Payload content, ulong about = 0) =>
-            _link?.Ask(++_call, new ActInGroup(_group, Place, kind, to, content, IsPart: false, about));
+        private void SendGroupAction(GroupItemKind kind, ProgramCall target, Payload content, ulong requestId = 0) =>
+            _link?.Send(++_lastCall, new ActInGroup(_group, JoinCall, kind, target, content, IsPart: false, requestId));
 
-        public void Ended()
+        public void OnEnded()
         {
-            if (_isOver) return;
-            _isOver = true;
+            if (_hasEnded) return;
+            _hasEnded = true;
             // A null message tells the checkers that the client has ended.
-            workload.Stage.Note(node, new ProgramTalked(this, What: null));
+            workload.Stage.RecordExchange(node, new ProgramTalked(this, What: null));
             _link?.Close();
-            workload.BeginAnother(random);
+            workload.StartReplacementClient(random);
         }
     }
 }

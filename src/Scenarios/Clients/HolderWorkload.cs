@@ -8,45 +8,45 @@ namespace Ocf.Scenarios;
 /// whose daemon is running, holds it for a while, and releases it. It stops immediately when it learns that it has lost
 /// the entry, or when its daemon ends. Clients keep running while their daemon is frozen.
 /// </summary>
-internal sealed class HolderWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
+internal sealed class HolderWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
     private readonly bool _usesSemaphores = workload.Kind == StateTestbed.Semaphores;
-    private ulong _requests;
+    private ulong _permitRequestCount;
 
-    protected override void BeginOn(NodeId node, RandomSource random)
+    protected override void StartClient(NodeId node, RandomSource random)
     {
         var client = new Client(this, node, random);
-        var name = $"e{random.Below(Keys)}";
-        var permit = _usesSemaphores ? new HoldPermit($"{Id}/{name}", HeldKeys.Permits, ++_requests, Text: "") : null;
+        var name = $"e{random.Below(KeyCount)}";
+        var permit = _usesSemaphores ? new HoldPermit($"{Id}/{name}", HolderKeys.PermitsPerSemaphore, ++_permitRequestCount, Text: "") : null;
         if (permit is null) client.Begin(name, new HoldEntry(name, "", IsExclusive: true));
-        else client.Begin(HeldKeys.KeyOf(permit), permit);
+        else client.Begin(HolderKeys.GetKey(permit), permit);
     }
 
-    private sealed class Client(HolderWorkload workload, NodeId node, RandomSource random) : IWorkingClient
+    private sealed class Client(HolderWorkload workload, NodeId node, RandomSource random) : ITimedClient
     {
         /// <summary>The number of the client's only call. The entry is held for as long as that call lasts.</summary>
         private const ulong HoldCall = 1;
 
-        private IClientLink? _link;
+        private IClientConnection? _link;
         private string _key = "";
-        private EntryHolder? _holds;
-        private bool _isOver;
+        private EntryHolder? _holder;
+        private bool _hasEnded;
 
-        public void Begin(string key, ClientRequest hold)
+        public void Begin(string key, ClientRequest holdRequest)
         {
             _key = key;
             _link = workload.Stage.Connect(node, this);
-            workload.Stage.Note(node, new ProgramTalked(this, hold));
-            _link.Ask(HoldCall, hold);
+            workload.Stage.RecordExchange(node, new ProgramTalked(this, holdRequest));
+            _link.Send(HoldCall, holdRequest);
         }
 
         public void OnAnswer(ClientAnswer answer, bool isLast)
         {
             if (answer is HoldTold { State: HoldState.Held, Token: var token })
             {
-                _holds = new EntryHolder(node, token);
-                workload.Stage.HoldersOf(_key).Add(_holds.Value);
-                workload.Work(this, random);
+                _holder = new EntryHolder(node, token);
+                workload.Stage.HoldersOf(_key).Add(_holder.Value);
+                workload.WakeAfterThinkTime(this, random);
             }
             else if (isLast)
             {
@@ -54,25 +54,25 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
             }
         }
 
-        public void Ended() => End();
+        public void OnEnded() => End();
 
         /// <summary>Releases the entry, because the client has finished its work.</summary>
         public void OnWake()
         {
-            if (_isOver) return;
-            _link?.End(HoldCall);
+            if (_hasEnded) return;
+            _link?.EndCall(HoldCall);
             End();
         }
 
         private void End()
         {
-            if (_isOver) return;
-            _isOver = true;
+            if (_hasEnded) return;
+            _hasEnded = true;
             _link?.Close();
             // A null message tells the checkers that the client has ended.
-            workload.Stage.Note(node, new ProgramTalked(this, What: null));
-            if (_holds is { } holder) workload.Stage.HoldersOf(_key).Remove(holder);
-            workload.BeginAnother(random);
+            workload.Stage.RecordExchange(node, new ProgramTalked(this, What: null));
+            if (_holder is { } holder) workload.Stage.HoldersOf(_key).Remove(holder);
+            workload.StartReplacementClient(random);
         }
     }
 }

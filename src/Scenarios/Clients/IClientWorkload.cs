@@ -6,15 +6,15 @@ internal interface IClientWorkload
     string Id { get; }
 
     /// <summary>The history of its clients' requests and answers; null if no checker can judge it.</summary>
-    KvHistory? Seen { get; }
+    KvHistory? RecordedHistory { get; }
 
     /// <summary>Whether the workload has nothing left that the run must wait for.</summary>
-    bool IsOver { get; }
+    bool IsFinished { get; }
 
     void Begin();
 
     /// <summary>Called when the placement of resources or the set of working nodes may have changed.</summary>
-    void Check()
+    void OnClusterChanged()
     {
     }
 }

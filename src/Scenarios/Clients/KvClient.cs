@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 internal sealed class KvClient(long process, RandomSource random, int keys)
 {
     /// <summary>By key: the last value that the client read or wrote, which its next <c>cas</c> expects.</summary>
-    private readonly long?[] _known = new long?[keys];
+    private readonly long?[] _lastValues = new long?[keys];
 
     public RandomSource RandomSource { get; } = random;
 
@@ -19,10 +19,10 @@ internal sealed class KvClient(long process, RandomSource random, int keys)
     public long Process { get; set; } = process;
 
     /// <summary>The request that awaits its answer; null if there is none.</summary>
-    public KvRequest? Open { get; set; }
+    public KvRequest? PendingRequest { get; set; }
 
     /// <summary>Opens a request on a random key: 50% reads, 30% writes and 20% compare-and-set operations.</summary>
-    public KvRequest Ask(long now, long freshValue)
+    public KvRequest CreateRequest(long now, long freshValue)
     {
         var key = (int)RandomSource.Below(keys);
         var function = RandomSource.Below(10) switch
@@ -31,14 +31,14 @@ internal sealed class KvClient(long process, RandomSource random, int keys)
             < 8 => KvFunction.Write,
             _ => KvFunction.Cas,
         };
-        Open = new KvRequest(this, function, key, freshValue, _known[key]) { InvokedAt = now };
-        return Open;
+        PendingRequest = new KvRequest(this, function, key, freshValue, _lastValues[key]) { InvokedAt = now };
+        return PendingRequest;
     }
 
     /// <summary>Remembers the value and revision that a successful request has read or written.</summary>
-    public void Learn(KvRequest request)
+    public void RememberResult(KvRequest request)
     {
         Revisions[request.Key] = request.Revision;
-        _known[request.Key] = request.Function == KvFunction.Read ? request.Result : request.Given;
+        _lastValues[request.Key] = request.Function == KvFunction.Read ? request.Result : request.NewValue;
     }
 }

@@ -6,75 +6,75 @@ namespace Ocf.Scenarios;
 /// Records the requests and answers of key-value clients in the history and in the run's trace, and measures their
 /// latencies and outages.
 /// </summary>
-internal sealed class KvHistory(IClientStage stage, string workload, bool keepsLatencies) : IClientTimes
+internal sealed class KvHistory(IClientEnvironment stage, string workloadId, bool keepsLatencies) : IClientTimes
 {
     private readonly List<long> _latencies = [];
     private readonly List<long> _outages = [];
     private bool _hasAnswered;
 
     // When the first unanswered request of the current outage was made; -1 if there is no outage.
-    private long _outSince = -1;
+    private long _outageStart = -1;
 
     public History History { get; } = new();
 
     public IReadOnlyList<long> Latencies => _latencies;
 
-    bool IClientTimes.IsOutageOpen => _outSince >= 0;
+    bool IClientTimes.IsOutageOpen => _outageStart >= 0;
 
-    public void Invoked(KvRequest request) => Add(request, EntryType.Invoke, Given(request), error: "");
+    public void RecordInvocation(KvRequest request) => AddEntry(request, EntryType.Invoke, ArgumentOf(request), error: "");
 
     /// <summary>
     /// Records how a request ended. A request without a definite answer begins an outage, unless the service has never
     /// answered yet.
     /// </summary>
-    public void Ended(KvRequest request, EntryType type, string error = "")
+    public void RecordCompletion(KvRequest request, EntryType type, string error = "")
     {
         var isRead = request.Function == KvFunction.Read && type == EntryType.Ok;
-        Add(request, type, isRead ? Value(request.Result) : Given(request), error);
-        if (type == EntryType.Ok || request.IsRefused) Answered(request);
-        else if (_hasAnswered && _outSince < 0) _outSince = request.InvokedAt;
+        AddEntry(request, type, isRead ? ToHistoryValue(request.Result) : ArgumentOf(request), error);
+        if (type == EntryType.Ok || request.IsRefused) RecordAnswer(request);
+        else if (_hasAnswered && _outageStart < 0) _outageStart = request.InvokedAt;
     }
 
     /// <summary>Returns the durations of the outages in microseconds. An open outage counts up to now.</summary>
     public IReadOnlyList<long> Outages() =>
-        _outSince < 0 ? _outages : [.. _outages, Microseconds(stage.Now - _outSince)];
+        _outageStart < 0 ? _outages : [.. _outages, ToMicroseconds(stage.Now - _outageStart)];
 
-    private void Answered(KvRequest request)
+    private void RecordAnswer(KvRequest request)
     {
         var now = stage.Now;
-        if (_outSince >= 0) _outages.Add(Microseconds(now - _outSince));
-        _outSince = -1;
+        if (_outageStart >= 0) _outages.Add(ToMicroseconds(now - _outageStart));
+        _outageStart = -1;
         _hasAnswered = true;
-        if (keepsLatencies) _latencies.Add(Microseconds(now - request.InvokedAt));
+        if (keepsLatencies) _latencies.Add(ToMicroseconds(now - request.InvokedAt));
     }
 
-    private void Add(KvRequest request, EntryType type, HistoryValue value, string error)
+    private void AddEntry(KvRequest request, EntryType type, HistoryValue value, string error)
     {
         var now = stage.Now;
         var process = request.Client.Process;
-        var function = Name(request.Function);
+        var function = FormatFunction(request.Function);
         var key = $"k{request.Key}";
-        var wrong = History.Add(
+        var rejection = History.Add(
             new HistoryEntry(now * TimeSpan.NanosecondsPerTick, process, type, function, key, value, error));
-        Invariant.That(wrong is null);
-        stage.Trace($"{workload}: {process} {type} {function} {key} {value}");
+        Invariant.That(rejection is null);
+        stage.Trace($"{workloadId}: {process} {type} {function} {key} {value}");
     }
 
-    private static HistoryValue Given(KvRequest request) => request.Function switch
+    private static HistoryValue ArgumentOf(KvRequest request) => request.Function switch
     {
         KvFunction.Read => HistoryValue.None,
-        KvFunction.Write => HistoryValue.Of(request.Given),
-        _ => new HistoryValue.Many([Value(request.Expected), HistoryValue.Of(request.Given)]),
+        KvFunction.Write => HistoryValue.Of(request.NewValue),
+        _ => new HistoryValue.Many([ToHistoryValue(request.Expected), HistoryValue.Of(request.NewValue)]),
     };
 
-    private static HistoryValue Value(long? value) => value is { } number ? HistoryValue.Of(number) : HistoryValue.None;
+    private static HistoryValue ToHistoryValue(long? value) => value is { } number ? HistoryValue.Of(number) : HistoryValue.None;
 
-    private static string Name(KvFunction function) => function switch
+    private static string FormatFunction(KvFunction function) => function switch
     {
         KvFunction.Read => "read",
         KvFunction.Write => "write",
         _ => "cas",
     };
 
-    private static long Microseconds(long ticks) => ticks / TimeSpan.TicksPerMicrosecond;
+    private static long ToMicroseconds(long ticks) => ticks / TimeSpan.TicksPerMicrosecond;
 }

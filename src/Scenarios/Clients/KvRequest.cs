@@ -13,10 +13,10 @@ internal enum KvFunction
 /// <summary>One operation of a key-value client, with the state of its processing and its result.</summary>
 /// <param name="client">The client that makes the request.</param>
 /// <param name="function">The kind of operation.</param>
-/// <param name="given">
+/// <param name="newValue">
 /// The value to write. A <c>cas</c> writes it only if the current value is <paramref name="expected"/>.
 /// </param>
-internal sealed class KvRequest(KvClient client, KvFunction function, int key, long given, long? expected)
+internal sealed class KvRequest(KvClient client, KvFunction function, int key, long newValue, long? expected)
 {
     public KvClient Client => client;
 
@@ -24,7 +24,7 @@ internal sealed class KvRequest(KvClient client, KvFunction function, int key, l
 
     public int Key => key;
 
-    public long Given => given;
+    public long NewValue => newValue;
 
     public long? Expected => expected;
 
@@ -35,7 +35,7 @@ internal sealed class KvRequest(KvClient client, KvFunction function, int key, l
     /// <summary>
     /// The instance of the service that the client is connected to. The connection ends with that instance.
     /// </summary>
-    public KvCopy? Copy { get; set; }
+    public KvServiceInstance? Instance { get; set; }
 
     public bool IsDone { get; set; }
 
@@ -50,4 +50,4 @@ internal sealed class KvRequest(KvClient client, KvFunction function, int key, l
 
 /// <summary>One instance of the key-value service on a node, from the start of its resource to its end.</summary>
 /// <param name="Memory">The value of each key; null for a key without a value.</param>
-internal sealed record KvCopy(long?[] Memory);
+internal sealed record KvServiceInstance(long?[] Memory);

@@ -8,14 +8,14 @@ namespace Ocf.Scenarios;
 /// MODEL: all clocks are accurate. A leader renews its lease a few times, and then resigns or hangs. It acts as leader
 /// from its first renewal until its lease expires, it learns that it has lost the lead, or its daemon ends.
 /// </summary>
-internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
+internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
-    protected override void BeginOn(NodeId node, RandomSource random)
+    protected override void StartClient(NodeId node, RandomSource random)
     {
         var terms = new LeaseTerms(
-            $"{Id}/{random.Below(Keys)}", TimeSpan.FromMilliseconds(random.OneOf(400, 1000, 2000)));
+            $"{Id}/{random.Below(KeyCount)}", TimeSpan.FromMilliseconds(random.OneOf(400, 1000, 2000)));
         new Candidate(this, node, random, terms).Begin();
     }
 
@@ -24,157 +24,157 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
     {
         private const ulong CandidacyCall = 1;
 
-        private readonly IClientStage _stage = workload.Stage;
-        private long _renewals = random.Between(1, 12);
-        private IClientLink? _link;
+        private readonly IClientEnvironment _stage = workload.Stage;
+        private long _remainingRenewals = random.Between(1, 12);
+        private IClientConnection? _link;
 
         // The fencing token, and the end of the lease. Each is zero while this candidate has none.
         private ulong _token;
-        private long _leadsUntil;
-        private bool _isOver;
+        private long _leaseEnd;
+        private bool _hasEnded;
 
         public void Begin()
         {
             _link = _stage.Connect(node, this);
-            _link.Ask(CandidacyCall, terms.Candidacy(""));
-            After(terms.BetweenLooks.Ticks, Check);
+            _link.Send(CandidacyCall, terms.Candidacy(""));
+            Schedule(terms.BetweenLooks.Ticks, PollLeader);
         }
 
         public void OnAnswer(ClientAnswer answer, bool isLast)
         {
-            if (isLast) Ended();
+            if (isLast) OnEnded();
             if (answer is not HoldTold { State: HoldState.Held } held) return;
             _token = held.Token;
             Renew();
         }
 
-        public void Ended()
+        public void OnEnded()
         {
-            if (_isOver) return;
-            _isOver = true;
+            if (_hasEnded) return;
+            _hasEnded = true;
             StopLeading();
-            _link?.End(CandidacyCall);
+            _link?.EndCall(CandidacyCall);
             _link?.Close();
-            workload.BeginAnother(random);
+            workload.StartReplacementClient(random);
         }
 
         /// <summary>
         /// Periodically reads the leader's entries until this candidate is elected, and removes a leader whose lease
         /// has expired.
         /// </summary>
-        private void Check()
+        private void PollLeader()
         {
             if (_token > 0) return;
-            Read(terms.LeadKey, lead => Read(terms.RenewalKey, renewal =>
+            ReadEntry(terms.LeadKey, lead => ReadEntry(terms.RenewalKey, renewal =>
             {
                 var removal = terms.Look(lead.Value ?? "", lead.Changed, renewal.Changed, new TimeSpan(_stage.Now));
-                if (removal is not null && _token == 0) Change(removal, _ => After(terms.BetweenLooks.Ticks, Check));
-                else After(terms.BetweenLooks.Ticks, Check);
+                if (removal is not null && _token == 0) ApplyChange(removal, _ => Schedule(terms.BetweenLooks.Ticks, PollLeader));
+                else Schedule(terms.BetweenLooks.Ticks, PollLeader);
             }));
         }
 
         /// <summary>Renews the lease or, once the renewals are used up, resigns or hangs.</summary>
         private void Renew()
         {
-            var hasRenewalsLeft = _renewals > 0;
-            _renewals--;
+            var hasRenewalsLeft = _remainingRenewals > 0;
+            _remainingRenewals--;
             if (hasRenewalsLeft)
             {
-                var until = _stage.Now + terms.Validity.Ticks;
-                Change(terms.Renewal(_token), isDone => OnRenewed(isDone && _stage.Now < until ? until : 0));
+                var leaseEnd = _stage.Now + terms.Validity.Ticks;
+                ApplyChange(terms.Renewal(_token), isDone => OnRenewed(isDone && _stage.Now < leaseEnd ? leaseEnd : 0));
             }
             else if (random.CoinFlip())
             {
                 StopLeading();
-                Change(terms.Resignation(_token), _ => Ended());
+                ApplyChange(terms.Resignation(_token), _ => OnEnded());
             }
             else
             {
                 // The leader hangs until long after its lease has expired.
-                After(4 * terms.Validity.Ticks, Ended);
+                Schedule(4 * terms.Validity.Ticks, OnEnded);
             }
         }
 
         /// <summary>Begins or extends the time as leader. A candidate that is not leading ends on a failure.</summary>
-        /// <param name="until">The new end of the lease; zero if the lease was not renewed in time.</param>
-        private void OnRenewed(long until)
+        /// <param name="leaseEnd">The new end of the lease; zero if the lease was not renewed in time.</param>
+        private void OnRenewed(long leaseEnd)
         {
-            if (until == 0 && _leadsUntil == 0)
+            if (leaseEnd == 0 && _leaseEnd == 0)
             {
-                Ended();
+                OnEnded();
                 return;
             }
 
-            After(terms.BetweenRenewals.Ticks, Renew);
-            if (until == 0) return;
-            if (_leadsUntil == 0) _stage.HoldersOf(terms.LeadKey).Add(new EntryHolder(node, _token));
-            _leadsUntil = until;
+            Schedule(terms.BetweenRenewals.Ticks, Renew);
+            if (leaseEnd == 0) return;
+            if (_leaseEnd == 0) _stage.HoldersOf(terms.LeadKey).Add(new EntryHolder(node, _token));
+            _leaseEnd = leaseEnd;
             // Stop leading when the lease expires, unless a later renewal has extended it.
-            After(until - _stage.Now, () =>
+            Schedule(leaseEnd - _stage.Now, () =>
             {
-                if (_leadsUntil == until) StopLeading();
+                if (_leaseEnd == leaseEnd) StopLeading();
             });
         }
 
         private void StopLeading()
         {
-            if (_leadsUntil > 0) _stage.HoldersOf(terms.LeadKey).Remove(new EntryHolder(node, _token));
-            _leadsUntil = 0;
-            _renewals = 0;
+            if (_leaseEnd > 0) _stage.HoldersOf(terms.LeadKey).Remove(new EntryHolder(node, _token));
+            _leaseEnd = 0;
+            _remainingRenewals = 0;
         }
 
-        private void Read(string key, Action<EntryTold> then) => Ask(
+        private void ReadEntry(string key, Action<EntryTold> callback) => Send(
             new ReadState(key, IsPrefix: false, IsNewest: true, IsWatch: false, After: 0),
-            answer => then(answer is StateTold { Entries: [var entry] } ? entry : default));
+            answer => callback(answer is StateTold { Entries: [var entry] } ? entry : default));
 
-        private void Change(LeaseChange change, Action<bool> then) => Ask(
+        private void ApplyChange(LeaseChange change, Action<bool> callback) => Send(
             new ChangeState(change.Conditions, change.Writes, Once: "", Timeout),
-            answer => then(answer is StateChanged { Result.Outcome: StateOutcome.Done }));
+            answer => callback(answer is StateChanged { Result.Outcome: StateOutcome.Done }));
 
         /// <summary>Sends a request on its own connection. The candidate ends if no answer will come.</summary>
-        private void Ask(ClientRequest request, Action<ClientAnswer?> then)
+        private void Send(ClientRequest request, Action<ClientAnswer?> callback)
         {
-            new Question(OnResult).Ask(_stage, node, request);
+            new SingleRequest(OnResult).Send(_stage, node, request);
 
             void OnResult(ClientAnswer? answer)
             {
-                if (_isOver) return;
-                if (answer is null) Ended();
-                else then(answer);
+                if (_hasEnded) return;
+                if (answer is null) OnEnded();
+                else callback(answer);
             }
         }
 
-        private void After(long delay, Action then) => _stage.Wake(delay, new Later(() => Do(then)));
+        private void Schedule(long delay, Action callback) => _stage.ScheduleWake(delay, new CallbackTimer(() => RunUnlessEnded(callback)));
 
-        private void Do(Action action)
+        private void RunUnlessEnded(Action action)
         {
-            if (!_isOver) action();
+            if (!_hasEnded) action();
         }
     }
 
-    private sealed class Later(Action then) : IWorker
+    private sealed class CallbackTimer(Action callback) : ITimerTarget
     {
-        public void OnWake() => then();
+        public void OnWake() => callback();
     }
 
     /// <summary>One request on a connection of its own.</summary>
-    /// <param name="then">Gets null if no answer will come.</param>
-    private sealed class Question(Action<ClientAnswer?> then) : IClient
+    /// <param name="callback">Gets null if no answer will come.</param>
+    private sealed class SingleRequest(Action<ClientAnswer?> callback) : IClient
     {
-        private IClientLink? _link;
+        private IClientConnection? _link;
 
-        public void Ask(IClientStage stage, NodeId node, ClientRequest request)
+        public void Send(IClientEnvironment stage, NodeId node, ClientRequest request)
         {
             _link = stage.Connect(node, this);
-            _link.Ask(call: 1, request);
+            _link.Send(call: 1, request);
         }
 
         public void OnAnswer(ClientAnswer answer, bool isLast)
         {
             _link?.Close();
-            then(answer);
+            callback(answer);
         }
 
-        public void Ended() => then(null);
+        public void OnEnded() => callback(null);
     }
 }

@@ -9,22 +9,22 @@ namespace Ocf.Scenarios;
 /// in eight is an operator instead, and commands a member to leave. A step of the scenario must start that node again.
 /// A quarter of the other clients watch all members, not only their own node.
 /// </summary>
-internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
+internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
     /// <summary>The timeout of a leave command, the same as that of the verb <c>restart</c>.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
-    protected override void BeginOn(NodeId node, RandomSource random)
+    protected override void StartClient(NodeId node, RandomSource random)
     {
-        if (random.Below(8) == 0) new Operator(this, node, random).Begin(new WatchMembership());
-        else new Watcher(this, node, random).Begin(new WatchLeave("watcher", OfAllMembers: random.Below(4) == 0));
+        if (random.Below(8) == 0) new Operator(this, node, random).Start(new WatchMembership());
+        else new Watcher(this, node, random).Start(new WatchLeave("watcher", OfAllMembers: random.Below(4) == 0));
     }
 
     /// <summary>Commands one random member to leave, as soon as it has learned the membership.</summary>
     private sealed class Operator(LeaveWorkload workload, NodeId node, RandomSource random)
-        : JudgedClient(workload, node, random)
+        : CheckedClient(workload, node, random)
     {
-        private bool _hasOrdered;
+        private bool _hasSentCommand;
 
         protected override void OnTurn()
         {
@@ -32,10 +32,10 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
 
         protected override void Receive(ClientAnswer answer)
         {
-            if (_hasOrdered || answer is not MembershipTold { Members: [_, ..] members }) return;
-            _hasOrdered = true;
+            if (_hasSentCommand || answer is not MembershipTold { Members: [_, ..] members }) return;
+            _hasSentCommand = true;
             var member = members[(int)RandomSource.Below(members.Count)];
-            Ask(new OrderGiven(
+            Send(new OrderGiven(
                 OperatorAction.Leave,
                 member.Name,
                 Subject: "",
@@ -46,22 +46,22 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
     }
 
     /// <summary>Answers the steps of a leave, and checks their order and that its node waits for its answer.</summary>
-    private sealed class Watcher : JudgedClient
+    private sealed class Watcher : CheckedClient
     {
-        private readonly IClientStage _stage;
+        private readonly IClientEnvironment _stage;
         private readonly NodeId _node;
         private readonly bool _hangs;
 
         // The last step received, by the name of the leaving node. The name is empty for the client's own node.
-        private readonly SortedDictionary<string, LeaveStepTold> _last = new(StringComparer.Ordinal);
+        private readonly SortedDictionary<string, LeaveStepTold> _lastStepByNode = new(StringComparer.Ordinal);
 
         // The steps that this client has yet to answer.
-        private readonly List<LeaveStepTold> _open = [];
+        private readonly List<LeaveStepTold> _unansweredSteps = [];
         // A node without quorum does not wait for the client's work. Assume no quorum until the node reports otherwise.
         private bool _lacksQuorum = true;
 
         // The node must wait for the client's work until this time. It has a margin for late answers and clock drift.
-        private long _worksUntil;
+        private long _nodeMustWaitUntil;
 
         public Watcher(LeaveWorkload workload, NodeId node, RandomSource random)
             : base(workload, node, random)
@@ -73,47 +73,47 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
 
         protected override void OnTurn()
         {
-            if (_hangs || _open is not [var response, ..]) return;
-            _open.RemoveAt(0);
-            if (response.Node == "") _worksUntil = 0;
+            if (_hangs || _unansweredSteps is not [var leaveStep, ..]) return;
+            _unansweredSteps.RemoveAt(0);
+            if (leaveStep.Node == "") _nodeMustWaitUntil = 0;
             var veto = RandomSource.Below(3) == 0 ? "it is busy" : "";
-            Ask(new FinishLeaveStep(FirstCall, response.Number, veto, response.Node));
+            Send(new FinishLeaveStep(FirstCall, leaveStep.Number, veto, leaveStep.Node));
         }
 
         protected override void Receive(ClientAnswer answer)
         {
             if (answer is MembershipTold { Members: [_, ..] } membership) _lacksQuorum = !membership.IsQuorate;
-            if (_lacksQuorum) _worksUntil = 0;
-            if (answer is not LeaveStepTold response) return;
-            var last = _last.GetValueOrDefault(response.Node);
-            if (response.Number == last?.Number) return;
-            _last[response.Node] = response;
-            _open.RemoveAll(each => each.Node == response.Node);
-            if (response.Step is LeaveStep.Validate or LeaveStep.Start) _open.Add(response);
-            if (last is not null && !MayFollow(last.Step, response))
-                Blame($"is told {response.Step} after {last.Step}");
-            if (response.Node != "") return;
+            if (_lacksQuorum) _nodeMustWaitUntil = 0;
+            if (answer is not LeaveStepTold leaveStep) return;
+            var previous = _lastStepByNode.GetValueOrDefault(leaveStep.Node);
+            if (leaveStep.Number == previous?.Number) return;
+            _lastStepByNode[leaveStep.Node] = leaveStep;
+            _unansweredSteps.RemoveAll(each => each.Node == leaveStep.Node);
+            if (leaveStep.Step is LeaveStep.Validate or LeaveStep.Start) _unansweredSteps.Add(leaveStep);
+            if (previous is not null && !MayFollow(previous.Step, leaveStep))
+                ReportViolation($"is told {leaveStep.Step} after {previous.Step}");
+            if (leaveStep.Node != "") return;
 
             // The remaining checks concern only the leave of the client's own node.
-            if (last is null) Ask(new WatchMembership());
-            if (_stage.Now < _worksUntil) Blame("has yet to finish its work, and its node has left");
-            if (last is not null && response.Step == LeaveStep.Start && !_lacksQuorum)
-                _worksUntil = _stage.Now + Timeout.Ticks / 4;
+            if (previous is null) Send(new WatchMembership());
+            if (_stage.Now < _nodeMustWaitUntil) ReportViolation("has yet to finish its work, and its node has left");
+            if (previous is not null && leaveStep.Step == LeaveStep.Start && !_lacksQuorum)
+                _nodeMustWaitUntil = _stage.Now + Timeout.Ticks / 4;
         }
 
         /// <summary>
         /// Returns whether a leave step may follow the previous one. After a completed leave only another member can
         /// leave again, because it may have rejoined.
         /// </summary>
-        private static bool MayFollow(LeaveStep last, LeaveStepTold next) => (last, next.Step) switch
+        private static bool MayFollow(LeaveStep previous, LeaveStepTold next) => (previous, next.Step) switch
         {
             (LeaveStep.Validate, var step) => step is LeaveStep.Start or LeaveStep.Aborted,
             (LeaveStep.Start, var step) => step is LeaveStep.Completed,
-            (_, LeaveStep.Validate or LeaveStep.Start) => last != LeaveStep.Completed || next.Node != "",
+            (_, LeaveStep.Validate or LeaveStep.Start) => previous != LeaveStep.Completed || next.Node != "",
             _ => false,
         };
 
-        private void Blame(string what) =>
-            _stage.ReportWrongAnswer($"a client on {_stage.Cluster.NameOf(_node)} {what}");
+        private void ReportViolation(string description) =>
+            _stage.ReportWrongAnswer($"a client on {_stage.Cluster.NameOf(_node)} {description}");
     }
 }

@@ -6,9 +6,9 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class PortableWorkloads
 {
-    private static readonly Dictionary<WorkloadKind, Func<IClientStage, Workload, bool, IClientWorkload>> All = new()
+    private static readonly Dictionary<WorkloadKind, Func<IClientEnvironment, Workload, bool, IClientWorkload>> Factories = new()
     {
-        [WorkloadKind.StateRegister] = (stage, workload, isTimed) => new StateWorkload(stage, workload, isTimed),
+        [WorkloadKind.StateRegister] = (stage, workload, keepsLatencies) => new StateWorkload(stage, workload, keepsLatencies),
         [WorkloadKind.StateHolder] = (stage, workload, _) => new HolderWorkload(stage, workload),
         [WorkloadKind.GroupMember] = (stage, workload, _) => new GroupWorkload(stage, workload),
         [OperatorsTestbed.LeaveWatchers] = (stage, workload, _) => new LeaveWorkload(stage, workload),
@@ -17,25 +17,25 @@ internal static class PortableWorkloads
         [VotingTestbed.Leases] = (stage, workload, _) => new LeaseWorkload(stage, workload),
         [BarriersTestbed.Parties] = (stage, workload, _) => new BarrierWorkload(stage, workload),
         [QueuesTestbed.Users] = (stage, workload, _) => new QueueWorkload(stage, workload),
-        [QueuesTestbed.Failing] = (stage, workload, _) => new FailingQueueWorkload(stage, workload),
+        [QueuesTestbed.FailingQueues] = (stage, workload, _) => new FailingQueueWorkload(stage, workload),
         [StateTestbed.Semaphores] = (stage, workload, _) => new HolderWorkload(stage, workload),
         [StateTestbed.TransientKeys] = (stage, workload, _) => new TransientKeyWorkload(stage, workload),
-        [RetriesTestbed.Changes] = (stage, workload, _) => new RetryWorkload(stage, workload),
+        [RetriesTestbed.RetriedChanges] = (stage, workload, _) => new RetryWorkload(stage, workload),
         [EventsTestbed.Users] = (stage, workload, _) => new EventWorkload(stage, workload),
         [EventsTestbed.ClusterReaders] = (stage, workload, _) => new ClusterTopicWorkload(stage, workload),
     };
 
-    public static bool Has(WorkloadKind kind) => All.ContainsKey(kind);
+    public static bool Supports(WorkloadKind kind) => Factories.ContainsKey(kind);
 
     /// <param name="keepsLatencies">Whether to record each operation's latency, because a metric needs it.</param>
-    public static IClientWorkload Make(IClientStage stage, Workload workload, bool keepsLatencies) =>
-        All[workload.Kind](stage, workload, keepsLatencies);
+    public static IClientWorkload Create(IClientEnvironment stage, Workload workload, bool keepsLatencies) =>
+        Factories[workload.Kind](stage, workload, keepsLatencies);
 
-    public static WorkloadHistory[] HistoriesOf(IEnumerable<IClientWorkload> workloads) =>
+    public static WorkloadHistory[] CollectHistories(IEnumerable<IClientWorkload> workloads) =>
     [
         .. from workload in workloads
-           let seen = workload.Seen
-           where seen is not null
-           select new WorkloadHistory(workload.Id, seen.History),
+           let recorded = workload.RecordedHistory
+           where recorded is not null
+           select new WorkloadHistory(workload.Id, recorded.History),
     ];
 }

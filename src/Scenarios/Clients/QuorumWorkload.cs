@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 /// and some the rules of another group, so separate partitions create the same group with different rules. Members
 /// admit every client that asks to join.
 /// </summary>
-internal sealed class QuorumWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
+internal sealed class QuorumWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
     private static readonly GroupRules[] Rules =
     [
@@ -18,9 +18,9 @@ internal sealed class QuorumWorkload(IClientStage stage, Workload workload) : Cl
         new(IsClosed: false, AsksMembers: false, GroupQuorumRule.Cluster),
     ];
 
-    protected override void BeginOn(NodeId node, RandomSource random)
+    protected override void StartClient(NodeId node, RandomSource random)
     {
-        var group = random.Below(Keys);
+        var group = random.Below(KeyCount);
         // One client in twelve specifies no rules, and one in twelve those of the next group.
         var rules = random.Below(12) switch
         {
@@ -29,11 +29,11 @@ internal sealed class QuorumWorkload(IClientStage stage, Workload workload) : Cl
             _ => Rules[group % Rules.Length],
         };
         var join = new JoinGroup($"{Id}/{group}", Text: "", IsMember: true, rules);
-        new Member(this, node, random, join.Group).Begin(join);
+        new Member(this, node, random, join.Group).Start(join);
     }
 
     private sealed class Member(QuorumWorkload workload, NodeId node, RandomSource random, string group)
-        : JudgedClient(workload, node, random)
+        : CheckedClient(workload, node, random)
     {
         protected override void OnTurn()
         {
@@ -42,10 +42,10 @@ internal sealed class QuorumWorkload(IClientStage stage, Workload workload) : Cl
 
         protected override void Receive(ClientAnswer answer)
         {
-            if (answer is GroupAsked asked)
-                Ask(new ActInGroup(
-                    group, FirstCall, GroupItemKind.Allowed, asked.Program.Id, Content: default, IsPart: false));
-            else if (answer is SaidInGroup { Outcome: GroupOutcome.OtherRules }) Ended();
+            if (answer is GroupAsked admissionRequest)
+                Send(new ActInGroup(
+                    group, FirstCall, GroupItemKind.Allowed, admissionRequest.Program.Id, Content: default, IsPart: false));
+            else if (answer is SaidInGroup { Outcome: GroupOutcome.OtherRules }) OnEnded();
         }
     }
 }

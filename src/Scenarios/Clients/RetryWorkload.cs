@@ -10,23 +10,23 @@ namespace Ocf.Scenarios;
 /// effect. MODEL: each request uses a new connection to a random running node, and one answer in eight is lost with its
 /// connection.
 /// </summary>
-internal sealed class RetryWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
+internal sealed class RetryWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
     /// <summary>A client abandons a change after this multiple of the workload's timeout.</summary>
-    private const int Timeouts = 10;
+    private const int DeadlineMultiplier = 10;
 
     private readonly TimeSpan _timeout = workload.Timeout;
 
     // The sessions that no change is using, which the next clients reuse.
-    private readonly Stack<SessionSequence> _idle = new();
-    private long _last;
-    private ulong _sessions;
+    private readonly Stack<SessionSequence> _idleSessions = new();
+    private long _changeCount;
+    private ulong _sessionCount;
 
-    protected override void BeginOn(NodeId node, RandomSource random)
+    protected override void StartClient(NodeId node, RandomSource random)
     {
         // The client later reads by prefix, without the last digit of the name, so one answer shows up to ten changes.
-        _last++;
-        var name = string.Create(CultureInfo.InvariantCulture, $"{Id}/{_last:D9}");
+        _changeCount++;
+        var name = string.Create(CultureInfo.InvariantCulture, $"{Id}/{_changeCount:D9}");
         // Each kind of change leaves a trace under its key: an increment, a conditional write, a queued message or an
         // event.
         (string Key, Func<SessionSequence?, ClientRequest> Request) change = random.Below(4) switch
@@ -52,7 +52,7 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
                     _timeout,
                     Session: session)),
         };
-        var retry = new ChangeRetry(_idle.TryPop(out var idle) ? idle : null);
+        var retry = new ChangeRetry(_idleSessions.TryPop(out var idle) ? idle : null);
         new Client(this, random, retry, change.Key, change.Request).OnWake();
     }
 
@@ -62,8 +62,8 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
     private ulong NextSession()
     {
         // A hash of the workload's id fills the upper bits, so that different workloads use different numbers.
-        var workloadHash = unchecked(Id.Aggregate(0UL, (sum, each) => sum * 131 + each));
-        return unchecked(++_sessions + (workloadHash << 24));
+        var workloadHash = unchecked(Id.Aggregate(0UL, (hash, character) => hash * 131 + character));
+        return unchecked(++_sessionCount + (workloadHash << 24));
     }
 
     /// <summary>
@@ -75,90 +75,90 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
         RandomSource random,
         ChangeRetry retry,
         string key,
-        Func<SessionSequence?, ClientRequest> request)
-        : IWorker
+        Func<SessionSequence?, ClientRequest> createRequest)
+        : ITimerTarget
     {
-        private readonly long _end = workload.Stage.Now + Timeouts * workload._timeout.Ticks;
+        private readonly long _deadline = workload.Stage.Now + DeadlineMultiplier * workload._timeout.Ticks;
         private StateResult? _result;
 
         public void OnWake()
         {
-            if (!workload.HasMore) return;
-            if (workload.Stage.Now >= _end) _result ??= retry.AtTimeout;
-            if (workload.Stage.DrawRunning(random) is not { } node) workload.Stage.Wake(workload._timeout.Ticks, this);
-            else if (_result is { } result) Read(node, new ConcludedChange(key, result.Outcome));
-            else if (retry.NeedsSession) Open(node);
-            else Attempt(node);
+            if (!workload.IsActive) return;
+            if (workload.Stage.Now >= _deadline) _result ??= retry.AtTimeout;
+            if (workload.Stage.PickRunningNode(random) is not { } node) workload.Stage.ScheduleWake(workload._timeout.Ticks, this);
+            else if (_result is { } result) ReadEffect(node, new ConcludedChange(key, result.Outcome));
+            else if (retry.NeedsSession) OpenSession(node);
+            else SendAttempt(node);
         }
 
-        private void Open(NodeId node) => Ask(node, new OpenClientSession(IsLocal: false), answer =>
+        private void OpenSession(NodeId node) => Send(node, new OpenClientSession(IsLocal: false), answer =>
         {
             if (answer is not ClientSessionOpened opened)
             {
-                workload.Work(this, random);
+                workload.WakeAfterThinkTime(this, random);
                 return;
             }
 
             retry.OnOpened(opened, workload.NextSession());
-            Attempt(node);
+            SendAttempt(node);
         });
 
-        private void Attempt(NodeId node) => Ask(node, request(retry.Session), answer =>
+        private void SendAttempt(NodeId node) => Send(node, createRequest(retry.Session), answer =>
         {
             var isAnswerLost = random.Below(8) == 7;
             var changed = isAnswerLost ? null : answer as StateChanged;
-            if (changed is not null) workload.Stage.Note(node, new ProgramTalked(retry, changed));
+            if (changed is not null) workload.Stage.RecordExchange(node, new ProgramTalked(retry, changed));
             _result = retry.OnAttempt(changed?.Result);
-            if (retry.Idle is { } idle) workload._idle.Push(idle);
-            workload.Work(this, random);
+            if (retry.Idle is { } idle) workload._idleSessions.Push(idle);
+            workload.WakeAfterThinkTime(this, random);
         });
 
-        private void Read(NodeId node, ConcludedChange change) =>
-            Ask(node, new ReadState(key[..^1], IsPrefix: true, IsNewest: true, IsWatch: false, After: 0), answer =>
+        private void ReadEffect(NodeId node, ConcludedChange change) =>
+            Send(node, new ReadState(key[..^1], IsPrefix: true, IsNewest: true, IsWatch: false, After: 0), answer =>
             {
                 if (answer is null)
                 {
-                    workload.Work(this, random);
+                    workload.WakeAfterThinkTime(this, random);
                     return;
                 }
 
-                workload.Stage.Note(node, new ProgramTalked(change, answer));
-                workload.BeginAnother(random);
+                workload.Stage.RecordExchange(node, new ProgramTalked(change, answer));
+                workload.StartReplacementClient(random);
             });
 
         /// <summary>Sends a request on a new connection. The callback gets null if no answer comes in time.</summary>
-        private void Ask(NodeId node, ClientRequest asked, Action<ClientAnswer?> then)
+        private void Send(NodeId node, ClientRequest message, Action<ClientAnswer?> callback)
         {
-            var call = new Call(then);
+            var call = new Call(callback);
             call.Link = workload.Stage.Connect(node, call);
-            call.Link.Ask(call: 1, asked);
+            call.Link.Send(call: 1, message);
             // The client needs its own timeout, because a frozen node cannot report one.
-            workload.Stage.Wake(workload._timeout.Ticks * 3 / 2, call);
+            workload.Stage.ScheduleWake(workload._timeout.Ticks * 3 / 2, call);
         }
     }
 
     /// <summary>One request, which ends with its answer or with null.</summary>
-    private sealed class Call(Action<ClientAnswer?> then) : IWorkingClient
+    private sealed class Call(Action<ClientAnswer?> callback) : ITimedClient
     {
-        public IClientLink? Link { get; set; }
+        public IClientConnection? Link { get; set; }
 
-        public void OnAnswer(ClientAnswer answer, bool isLast) => End(answer);
+        public void OnAnswer(ClientAnswer answer, bool isLast) => Complete(answer);
 
-        public void Ended() => End(answer: null);
+        public void OnEnded() => Complete(answer: null);
 
         public void OnWake()
         {
             // The client has timed out.
-            Link?.End(call: 1);
-            End(answer: null);
+            Link?.EndCall(call: 1);
+            Complete(answer: null);
         }
 
-        private void End(ClientAnswer? answer)
+        private void Complete(ClientAnswer? answer)
         {
             if (Link is not { } link) return;
             Link = null;
             link.Close();
-            then(answer);
+            callback(answer);
         }
     }
 }

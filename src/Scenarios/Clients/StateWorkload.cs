@@ -18,25 +18,25 @@ internal sealed class StateWorkload : IClientWorkload
     private static readonly SpanDistribution Latency =
         SpanDistribution.Uniform(TimeSpan.FromMicroseconds(20), TimeSpan.FromMicroseconds(200));
 
-    private readonly IClientStage _stage;
+    private readonly IClientEnvironment _stage;
     private readonly Workload _workload;
-    private readonly KvHistory _seen;
-    private readonly long _end;
+    private readonly KvHistory _history;
+    private readonly long _endTicks;
     private long _lastValue;
 
-    public StateWorkload(IClientStage stage, Workload workload, bool keepsLatencies)
+    public StateWorkload(IClientEnvironment stage, Workload workload, bool keepsLatencies)
     {
         _stage = stage;
         _workload = workload;
-        _seen = new KvHistory(stage, workload.Id, keepsLatencies);
-        _end = workload.Until?.Ticks ?? long.MaxValue;
+        _history = new KvHistory(stage, workload.Id, keepsLatencies);
+        _endTicks = workload.Until?.Ticks ?? long.MaxValue;
     }
 
-    public KvHistory Seen => _seen;
+    public KvHistory RecordedHistory => _history;
 
     public string Id => _workload.Id;
 
-    public bool IsOver =>
+    public bool IsFinished =>
         _workload.Until is not { } until || _stage.Now >= (until + _workload.Timeout * 2).Ticks;
 
     public void Begin()
@@ -44,57 +44,57 @@ internal sealed class StateWorkload : IClientWorkload
         for (var i = 0; i < _workload.Clients; i++)
         {
             var random = new RandomSource(_stage.Choices, "workload", $"{Id}/{i}");
-            Rest(new KvClient(i, random, _workload.Keys), _workload.From.Ticks);
+            ScheduleNextOperation(new KvClient(i, random, _workload.Keys), _workload.From.Ticks);
         }
     }
 
     /// <summary>Schedules the client's next operation after a think time.</summary>
-    private void Rest(KvClient client, long atLeast) =>
-        _stage.Wake(atLeast + client.RandomSource.Draw(_workload.Think), new Resting(this, client));
+    private void ScheduleNextOperation(KvClient client, long minimumDelay) =>
+        _stage.ScheduleWake(minimumDelay + client.RandomSource.Draw(_workload.Think), new ThinkTimer(this, client));
 
-    private void Ask(KvClient client)
+    private void StartOperation(KvClient client)
     {
         var now = _stage.Now;
-        if (now >= _end || _seen.History.Operations.Count >= MaxOperations) return;
+        if (now >= _endTicks || _history.History.Operations.Count >= MaxOperations) return;
         _lastValue++;
-        var request = client.Ask(now, _lastValue);
-        _seen.Invoked(request);
-        if (_stage.DrawRunning(client.RandomSource) is { } node) new Operation(this, request).Begin(node);
-        else End(request, EntryType.Fail, "refused");
+        var request = client.CreateRequest(now, _lastValue);
+        _history.RecordInvocation(request);
+        if (_stage.PickRunningNode(client.RandomSource) is { } node) new Operation(this, request).Begin(node);
+        else CompleteOperation(request, EntryType.Fail, "refused");
     }
 
-    private void End(KvRequest request, EntryType type, string error = "")
+    private void CompleteOperation(KvRequest request, EntryType type, string error = "")
     {
         var client = request.Client;
-        Invariant.That(client.Open == request);
-        client.Open = null;
-        if (type == EntryType.Ok) client.Learn(request);
-        _seen.Ended(request, type, error);
+        Invariant.That(client.PendingRequest == request);
+        client.PendingRequest = null;
+        if (type == EntryType.Ok) client.RememberResult(request);
+        _history.RecordCompletion(request, type, error);
         // Info means that the outcome is unknown. The client then continues under a new process number.
         if (type == EntryType.Info) client.Process += _workload.Clients;
-        Rest(client, atLeast: 0);
+        ScheduleNextOperation(client, minimumDelay: 0);
     }
 
     /// <summary>The timer that ends a client's think time.</summary>
-    private sealed class Resting(StateWorkload workload, KvClient client) : IWorker
+    private sealed class ThinkTimer(StateWorkload workload, KvClient client) : ITimerTarget
     {
-        public void OnWake() => workload.Ask(client);
+        public void OnWake() => workload.StartOperation(client);
     }
 
     /// <summary>One operation, as a client of its own.</summary>
-    private sealed class Operation(StateWorkload workload, KvRequest request) : IWorkingClient
+    private sealed class Operation(StateWorkload workload, KvRequest request) : ITimedClient
     {
         // A compare-and-set compares the entry's revision, not its value.
-        private readonly long _expected = (long)request.Client.Revisions[request.Key];
-        private IClientLink? _link;
-        private bool _isOver;
+        private readonly long _expectedRevision = (long)request.Client.Revisions[request.Key];
+        private IClientConnection? _link;
+        private bool _hasEnded;
 
         public void Begin(NodeId node)
         {
             _link = workload._stage.Connect(node, this);
-            _link.Ask(call: 1, Ask(), request.Client.RandomSource.Draw(Latency));
+            _link.Send(call: 1, BuildRequest(), request.Client.RandomSource.Draw(Latency));
             // A node normally times a change out by itself, but a frozen node cannot, so the client has a timeout too.
-            workload._stage.Wake(workload._workload.Timeout.Ticks * 3 / 2, this);
+            workload._stage.ScheduleWake(workload._workload.Timeout.Ticks * 3 / 2, this);
         }
 
         public void OnAnswer(ClientAnswer answer, bool isLast)
@@ -103,9 +103,9 @@ internal sealed class StateWorkload : IClientWorkload
             {
                 case StateTold response:
                     var entry = response.Entries.Count > 0 ? response.Entries[0] : default;
-                    request.Result = entry.Key is null ? null : ValueOf(entry);
+                    request.Result = entry.Key is null ? null : DecodeValue(entry);
                     request.Revision = entry.Changed;
-                    End(EntryType.Ok);
+                    Complete(EntryType.Ok);
                     break;
                 case StateChanged { Result: var result }:
                     request.Revision = result.Revision;
@@ -116,37 +116,37 @@ internal sealed class StateWorkload : IClientWorkload
                         StateOutcome.Unknown => EntryType.Info,
                         _ => EntryType.Fail,
                     };
-                    End(type, type == EntryType.Ok ? "" : result.Outcome.ToString().ToLowerInvariant());
+                    Complete(type, type == EntryType.Ok ? "" : result.Outcome.ToString().ToLowerInvariant());
                     break;
             }
         }
 
-        public void Ended() => End(EntryType.Info, "the node ended");
+        public void OnEnded() => Complete(EntryType.Info, "the node ended");
 
         /// <summary>
         /// Handles the client's timeout. An unanswered read has no effect, but the outcome of a change is unknown.
         /// </summary>
         public void OnWake()
         {
-            if (_isOver) return;
-            _link?.End(call: 1);
-            End(EntryType.Info, "timeout");
+            if (_hasEnded) return;
+            _link?.EndCall(call: 1);
+            Complete(EntryType.Info, "timeout");
         }
 
-        private ClientRequest Ask()
+        private ClientRequest BuildRequest()
         {
             var key = $"k{request.Key}";
             if (request.Function == KvFunction.Read)
                 return new ReadState(key, IsPrefix: false, IsNewest: true, IsWatch: false, After: 0);
             StateCondition[] conditions =
-                request.Function == KvFunction.Cas ? [new StateCondition(key, (ulong)_expected)] : [];
-            return new ChangeState(conditions, [WriteOf(key, request.Given)], Once: "", workload._workload.Timeout);
+                request.Function == KvFunction.Cas ? [new StateCondition(key, (ulong)_expectedRevision)] : [];
+            return new ChangeState(conditions, [EncodeValue(key, request.NewValue)], Once: "", workload._workload.Timeout);
         }
 
         /// <summary>
         /// Encodes a value as text, an integer or bytes in turn, so that each register holds all three types.
         /// </summary>
-        private static StateWrite WriteOf(string key, long value) => (value % 3) switch
+        private static StateWrite EncodeValue(string key, long value) => (value % 3) switch
         {
             0 => new StateWrite(key, value.ToString(CultureInfo.InvariantCulture)),
             1 => new StateWrite(key, null, Integer: value),
@@ -156,22 +156,22 @@ internal sealed class StateWorkload : IClientWorkload
         /// <summary>
         /// Decodes a value. One that has changed its type is returned as a value that no client has written.
         /// </summary>
-        private static long ValueOf(EntryTold entry) => entry.Type switch
+        private static long DecodeValue(EntryTold entry) => entry.Type switch
         {
-            StateType.Text => Typed(long.Parse(entry.Value, CultureInfo.InvariantCulture), type: 0),
-            StateType.Integer => Typed(entry.Integer, type: 1),
-            _ => Typed(BitConverter.ToInt64(entry.Bytes.Bytes.Span), type: 2),
+            StateType.Text => NegateIfWrongType(long.Parse(entry.Value, CultureInfo.InvariantCulture), type: 0),
+            StateType.Integer => NegateIfWrongType(entry.Integer, type: 1),
+            _ => NegateIfWrongType(BitConverter.ToInt64(entry.Bytes.Bytes.Span), type: 2),
         };
 
         /// <summary>Returns the value if it was written with this type, and otherwise its negation.</summary>
-        private static long Typed(long value, int type) => value % 3 == type ? value : -value;
+        private static long NegateIfWrongType(long value, int type) => value % 3 == type ? value : -value;
 
-        private void End(EntryType type, string error = "")
+        private void Complete(EntryType type, string error = "")
         {
-            if (_isOver) return;
-            _isOver = true;
+            if (_hasEnded) return;
+            _hasEnded = true;
             _link?.Close();
-            workload.End(request, type, error);
+            workload.CompleteOperation(request, type, error);
         }
     }
 }

@@ -7,64 +7,64 @@ namespace Ocf.Scenarios;
 /// A workload of clients in voting groups, which make proposals under every rule, and vote in time, late, twice or
 /// never. From the third group on, the existing voters decide whether to admit each new one.
 /// </summary>
-internal sealed class VoterWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
+internal sealed class VoterWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan VoteTimeLimit = TimeSpan.FromSeconds(1);
 
-    protected override void BeginOn(NodeId node, RandomSource random)
+    protected override void StartClient(NodeId node, RandomSource random)
     {
         var member = new Member(this, node, random);
-        var group = random.Below(Keys);
+        var group = random.Below(KeyCount);
         var quorum = group % 2 == 0 ? GroupQuorumRule.None : GroupQuorumRule.Majority;
         var admission = group < 2
             ? null
-            : new Admission(Limit, ApprovesByDefault: group % 2 == 0, NeedsMajority: group % 2 == 1);
+            : new Admission(VoteTimeLimit, ApprovesByDefault: group % 2 == 0, NeedsMajority: group % 2 == 1);
         var weight = (int)random.Below(4);
         member.Join(new JoinVoting($"g{group}", Text: "", weight, quorum, Admission: admission));
     }
 
     /// <summary>A voter. In each turn it answers the open request for its vote, or sometimes proposes.</summary>
     private sealed class Member(VoterWorkload workload, NodeId node, RandomSource random)
-        : JudgedClient(workload, node, random)
+        : CheckedClient(workload, node, random)
     {
         private IReadOnlyList<Voter> _voters = [];
-        private VoteAsked? _asked;
-        private bool _isIn;
+        private VoteAsked? _openVoteRequest;
+        private bool _hasJoined;
 
         public void Join(JoinVoting join)
         {
             IsWaiting = true;
-            Begin(join);
+            Start(join);
         }
 
         protected override void OnTurn()
         {
             var state = RandomSource.Below(3) == 0 ? $"s{RandomSource.Below(1000)}" : null;
-            if (_asked is { } asked)
+            if (_openVoteRequest is { } voteRequest)
             {
                 var vote = RandomSource.Below(4) > 0
                     ? Vote.Approve
                     : RandomSource.OneOf(Vote.Reject, Vote.Continue, Vote.Continue);
-                bool? byDefault = RandomSource.Below(8) == 0 ? RandomSource.Below(2) == 0 : null;
-                var ballot = new Ballot(asked.Number, asked.Phase, vote, Message: "", state, byDefault);
+                bool? defaultVote = RandomSource.Below(8) == 0 ? RandomSource.Below(2) == 0 : null;
+                var ballot = new Ballot(voteRequest.Number, voteRequest.Phase, vote, Message: "", state, defaultVote);
                 // One time in ten the client does not vote, and one time in ten it keeps the request to vote again.
-                if (RandomSource.Below(10) > 0) Ask(new CastVote(FirstCall, ballot));
-                if (RandomSource.Below(10) > 0) _asked = null;
+                if (RandomSource.Below(10) > 0) Send(new CastVote(FirstCall, ballot));
+                if (RandomSource.Below(10) > 0) _openVoteRequest = null;
             }
             else if (_voters.Count > 0 && RandomSource.Below(4) == 0)
             {
                 // The rule for approval: 0 needs all voters, 1 a majority, and 2 a fixed weight of votes.
                 var rule = RandomSource.Below(3);
-                var expel = RandomSource.Below(10) == 0 ? _voters[(int)RandomSource.Below(_voters.Count)].Id : 0;
-                Ask(new ProposeVote(FirstCall, new Proposal(
+                var expelledVoter = RandomSource.Below(10) == 0 ? _voters[(int)RandomSource.Below(_voters.Count)].Id : 0;
+                Send(new ProposeVote(FirstCall, new Proposal(
                     Text: "",
-                    Limit: RandomSource.Below(8) == 0 ? null : Limit,
+                    Limit: RandomSource.Below(8) == 0 ? null : VoteTimeLimit,
                     State: state,
                     ApprovesByDefault: RandomSource.Below(2) == 0,
                     NeedsMajority: rule == 1,
                     Needed: rule == 2 ? 3 : 0,
                     Quorum: 0,
-                    Expel: expel)));
+                    Expel: expelledVoter)));
             }
         }
 
@@ -74,18 +74,18 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
             {
                 _voters = response.Voters;
                 // The first list of voters answers the join.
-                IsWaiting = IsWaiting && _isIn;
-                _isIn = true;
+                IsWaiting = IsWaiting && _hasJoined;
+                _hasJoined = true;
             }
-            else if (answer is VoteAsked asked)
+            else if (answer is VoteAsked voteRequest)
             {
-                _asked = asked;
+                _openVoteRequest = voteRequest;
                 IsWaiting = true;
             }
             else if (answer is VoteDecided) IsWaiting = false;
-            else if (answer is ProgramRefused { Reason: RefusalReason.Lost or RefusalReason.TryAgain }) Ended();
+            else if (answer is ProgramRefused { Reason: RefusalReason.Lost or RefusalReason.TryAgain }) OnEnded();
             else if (answer is ProgramRefused { Reason: RefusalReason.Expelled or RefusalReason.NotAdmitted })
-                Ended();
+                OnEnded();
         }
     }
 }

@@ -24,17 +24,17 @@ public sealed record ClusterDraw(
     /// <summary>Generates the <c>cluster</c> section of a scenario file.</summary>
     internal YamlMapping Draw(IChoices choices)
     {
-        if (!HasEverything) return new ClusterDrawer(choices, this).Draw();
+        if (!HasEverything) return new ClusterGenerator(choices, this).Draw();
         var random = new RandomSource(choices, "cluster", "shape");
         // One cluster in four gets dependencies, and another one in four gets all kinds of object.
-        var richness = random.Below(4);
+        var variant = random.Below(4);
         var shape = this with
         {
-            HasDependencies = HasDependencies || richness == 2, HasAllObjects = HasAllObjects || richness == 3,
+            HasDependencies = HasDependencies || variant == 2, HasAllObjects = HasAllObjects || variant == 3,
         };
         // Pairs are the most common clusters, and have rules of their own.
         var isPair = LeastNodes <= 2 && MostNodes >= 2 && random.OneOf(false, true, false);
-        return new ClusterDrawer(choices, shape).Draw(isPair);
+        return new ClusterGenerator(choices, shape).Draw(isPair);
     }
 
     internal YamlMapping Write() => new MappingBuilder()
@@ -54,23 +54,23 @@ public sealed record ClusterDraw(
     {
         if (cluster is not YamlMapping mapping || mapping.Find(Key) is null) return null;
         var reader = new MappingReader(mapping, "a drawn 'cluster'", values.Diagnostics);
-        var generated = values.Mapping(reader.Get(Key), $"'{Key}'");
+        var drawnSection = values.Mapping(reader.Get(Key), $"'{Key}'");
         reader.Finish();
-        if (generated is null) return Default;
-        var nodes = values.Scalar(generated.Get("nodes"), "'nodes'");
-        var draw = Default with
+        if (drawnSection is null) return Default;
+        var nodes = values.Scalar(drawnSection.Get("nodes"), "'nodes'");
+        var settings = Default with
         {
-            HasDependencies = values.Flag(generated.Get("dependencies"), "'dependencies'", otherwise: false),
-            HasAllObjects = values.Flag(generated.Get("all-objects"), "'all-objects'", otherwise: false),
-            HasEverything = values.Flag(generated.Get("everything"), "'everything'", otherwise: false),
-            HasArchitectures = values.Flag(generated.Get("architectures"), "'architectures'", otherwise: false),
+            HasDependencies = values.Flag(drawnSection.Get("dependencies"), "'dependencies'", otherwise: false),
+            HasAllObjects = values.Flag(drawnSection.Get("all-objects"), "'all-objects'", otherwise: false),
+            HasEverything = values.Flag(drawnSection.Get("everything"), "'everything'", otherwise: false),
+            HasArchitectures = values.Flag(drawnSection.Get("architectures"), "'architectures'", otherwise: false),
         };
-        generated.Finish();
-        if (nodes is null) return draw;
-        var ends = nodes.Value.Split("..");
-        if (ends.Length <= 2 && int.TryParse(ends[0], out var least) && int.TryParse(ends[^1], out var most)
-            && IsValidRange(least, most))
-            return draw with { LeastNodes = least, MostNodes = most };
+        drawnSection.Finish();
+        if (nodes is null) return settings;
+        var bounds = nodes.Value.Split("..");
+        if (bounds.Length <= 2 && int.TryParse(bounds[0], out var minNodes) && int.TryParse(bounds[^1], out var maxNodes)
+            && IsValidRange(minNodes, maxNodes))
+            return settings with { LeastNodes = minNodes, MostNodes = maxNodes };
         values.Diagnostics.Error(
             nodes.Place, Codes.BadNumber,
             $"'{nodes.Value}' is no number of nodes to draw; write one such as 5, or a range from 1..{MaxNodes}");

@@ -14,5 +14,5 @@ internal static class AsynchronousLagExemption
     /// Excuses, for S14, a promoted copy that has kept all the writes that the replication mode protects.
     /// </summary>
     public static bool Excuses(ITruth truth, DataPromotion promotion) =>
-        promotion.Kept >= promotion.Protected && truth.Exempts(Definition);
+        promotion.RetainedWrites >= promotion.ProtectedWrites && truth.Exempts(Definition);
 }

@@ -18,11 +18,11 @@ internal static class BeforeLevel3Exemption
         && truth.Exempts(Definition);
 
     /// <summary>Excuses, for S4, a view whose protocol level an absent node does not support.</summary>
-    public static bool ExcusesLevel(ITruth truth, View view) =>
-        truth.Exemptions.Quorums.IsRevived && view.Level == FeatureLevel.Generations && truth.Exempts(Definition);
+    public static bool ExcusesUnsupportedLevel(ITruth truth, View view) =>
+        truth.Exemptions.Quorums.WasRecovered && view.Level == FeatureLevel.Generations && truth.Exempts(Definition);
 
     /// <summary>Excuses, for S15, a start that relies on a transient attribute which a reboot has ended.</summary>
-    public static bool ExcusesStart(ITruth truth, IssuedOrder order, Prohibition prohibition) =>
+    public static bool ExcusesStart(ITruth truth, ActionRequest order, Prohibition prohibition) =>
         prohibition.FollowsFromBoot && truth.ViewOf(order.From) is { Level: < FeatureLevel.CatchUpMarkers }
         && truth.Exempts(Definition);
 }

@@ -13,10 +13,10 @@ internal static class BrokenAgentExemption
     /// For L1 and L11: returns whether an agent of the group is faulty. The lab knows only that something keeps the
     /// resource from running.
     /// </summary>
-    public static bool Covers(RecoveryCase recovery, ResourceGroup group) => group.Members.Any(each =>
+    public static bool Covers(RecoveryContext recovery, ResourceGroup group) => group.Members.Any(each =>
         recovery.Truth is IExactTruth exact
             ? Covers(exact, each.Index)
-            : recovery.Truth.MayRun(each.Index, recovery.Member) != true);
+            : recovery.Truth.MayRun(each.Index, recovery.FirstMember) != true);
 
     /// <summary>For L10: returns whether the resource's agent is faulty.</summary>
     public static bool Covers(IExactTruth truth, int resource) => truth.IsAgentBroken(resource);
@@ -24,6 +24,6 @@ internal static class BrokenAgentExemption
     /// <summary>
     /// Excuses, for L8, an outage whose agent was still faulty when the outage should have been noticed.
     /// </summary>
-    public static bool ExcusesHealth(ITruth truth, long? brokenAt, long due) =>
-        brokenAt > due && truth.Exempts(Definition);
+    public static bool ExcusesHealth(ITruth truth, long? brokenAt, long noticeCutoff) =>
+        brokenAt > noticeCutoff && truth.Exempts(Definition);
 }

@@ -16,11 +16,11 @@ internal static class CommandInDoubtExemption
     /// <summary>
     /// Returns the nodes on which the group need not start, because a standby or ban may be in force.
     /// </summary>
-    public static NodeSet NodesInDoubt(ITruth truth, ResourceGroup group, NodeSet nodes) =>
+    public static NodeSet FindExemptNodes(ITruth truth, ResourceGroup group, NodeSet nodes) =>
         nodes.Where(node => truth.MayBeStandby(node) || truth.MayBeBanned(group.Members[0].Index, node));
 
     /// <summary>Returns the nodes on which no stop is required, because a standby may or may not be in force.</summary>
-    public static NodeSet NodesInDoubt(ITruth truth, NodeSet nodes) => nodes.Where(truth.MayBeStandby);
+    public static NodeSet FindExemptNodes(ITruth truth, NodeSet nodes) => nodes.Where(truth.MayBeStandby);
 
     /// <summary>Returns whether the group may be disabled.</summary>
     public static bool Covers(ITruth truth, ResourceGroup group) => !truth.IsWanted(group.Index);

@@ -16,7 +16,7 @@ internal static class DegradedMemberExemption
 
     /// <summary>Excuses the fencing of a target that had no fault, if too few other nodes were running.</summary>
     public static bool ExcusesMinority(IExactTruth truth, NodeId target, long decidedAt) =>
-        !truth.HadLasted(truth.WellSince(target), decidedAt) && truth.Exempts(Definition);
+        !truth.HadLastedLongEnough(truth.WellSince(target), decidedAt) && truth.Exempts(Definition);
 
     /// <summary>
     /// Excuses the fencing of a healthy node that is outside the view, if a member was degraded while the view formed.
@@ -26,9 +26,9 @@ internal static class DegradedMemberExemption
     {
         // The view has formed after this time. A member that has been sound since before it cannot be at fault.
         var formedAt = decidedAt - 2 * (truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
-        var view = truth.ViewOf(request.By)?.Nodes ?? NodeSet.Empty;
-        var degraded = (view + request.By).Where(member => !(truth.SoundSince(member) < formedAt));
-        return !view.Contains(request.Target) && !degraded.IsEmpty && truth.Exempts(Definition);
+        var viewNodes = truth.ViewOf(request.By)?.Nodes ?? NodeSet.Empty;
+        var degraded = (viewNodes + request.By).Where(member => !(truth.SoundSince(member) < formedAt));
+        return !viewNodes.Contains(request.Target) && !degraded.IsEmpty && truth.Exempts(Definition);
     }
 
     /// <summary>
@@ -36,5 +36,5 @@ internal static class DegradedMemberExemption
     /// end may learn so only after the link has healed (the-end-of-a-healed-link-may-still-lose-its-quorum).
     /// </summary>
     /// <param name="cutAt">When the node was last at one end of a broken link whose other end was not healthy.</param>
-    public static bool CoversLostQuorum(ITruth truth, long? cutAt) => cutAt is not null && !truth.HasLasted(cutAt);
+    public static bool CoversLostQuorum(ITruth truth, long? cutAt) => cutAt is not null && !truth.HasLastedLongEnough(cutAt);
 }

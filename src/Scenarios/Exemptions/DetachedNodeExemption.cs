@@ -14,7 +14,7 @@ internal static class DetachedNodeExemption
     { AwaitsOperator = true };
 
     /// <summary>Returns whether a detached node stays unfenced, and no operator has confirmed that it is off.</summary>
-    public static bool HoldsUp(RecoveryCase recovery)
+    public static bool BlocksRecovery(RecoveryContext recovery)
     {
         if (recovery.Truth is not IExactTruth truth) return false;
         var unfenced = (truth.Detached - recovery.Core)

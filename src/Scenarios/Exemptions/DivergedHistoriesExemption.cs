@@ -14,14 +14,14 @@ internal static class DivergedHistoriesExemption
     /// Returns whether histories may have diverged and a status asks the operator to choose one. No protocol can make
     /// that choice.
     /// </summary>
-    public static bool HoldsUp(ITruth truth)
+    public static bool BlocksRecovery(ITruth truth)
     {
         if (truth is not IServiceTruth exact) return false;
         var mayHaveDiverged =
-            truth.Exemptions.Quorums.IsRevived || (truth.Exemptions.Copies.IsDamaged && !exact.ReplacedDisks.IsEmpty);
-        return mayHaveDiverged && exact.AsksToChooseHistory;
+            truth.Exemptions.Quorums.WasRecovered || (truth.Exemptions.Copies.IsDamaged && !exact.ReplacedDisks.IsEmpty);
+        return mayHaveDiverged && exact.NeedsOperatorToChooseHistory;
     }
 
     /// <summary>Excuses a core (the healthy nodes that should form the cluster) that has not formed one view.</summary>
-    public static bool ExcusesAbsence(ITruth truth) => HoldsUp(truth) && truth.Exempts(Definition);
+    public static bool ExcusesAbsence(ITruth truth) => BlocksRecovery(truth) && truth.Exempts(Definition);
 }

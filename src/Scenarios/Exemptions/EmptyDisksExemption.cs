@@ -16,34 +16,34 @@ internal static class EmptyDisksExemption
 
     /// <summary>Excuses a core that has formed one view but has no quorum.</summary>
     public static bool Excuses(ITruth truth, NodeSet core) =>
-        (MayWaitForMemory(truth, core, core) || NeedsFirstJoin(truth, core)) && truth.Exempts(Definition);
+        (LacksQuorumWithoutEmptyDisks(truth, core, core) || NeedsFirstJoin(truth, core)) && truth.Exempts(Definition);
 
     /// <summary>Excuses a core that has not formed one view.</summary>
     public static bool ExcusesAbsence(ITruth truth, NodeSet core, NodeSet degraded) =>
-        MayWaitForStalled(truth, core, degraded) && truth.Exempts(Definition);
+        MayWaitForDegradedMember(truth, core, degraded) && truth.Exempts(Definition);
 
     /// <summary>
     /// Returns whether the core lacks quorum when only nodes that have joined and kept their disks are counted. Only a
     /// majority of the other nodes can tell what a node promised on a lost disk, and until then its vote does not
     /// count.
     /// </summary>
-    private static bool MayWaitForMemory(ITruth truth, NodeSet core, NodeSet joined)
+    private static bool LacksQuorumWithoutEmptyDisks(ITruth truth, NodeSet core, NodeSet joined)
     {
-        var remember = NodeSet.Empty;
+        var nodesWithData = NodeSet.Empty;
         foreach (var node in core)
         {
             if (truth.Quorate(node)) return false;
             // Disk number zero is the disk with which the node began the run.
             if (truth.ViewOf(node) is not { } view || truth.DiskOf(node, view.IncarnationOf(node)) != 0) continue;
-            if (!truth.AddedNodes.Contains(node) || !view.Newcomers.Contains(node)) remember += node;
+            if (!truth.AddedNodes.Contains(node) || !view.Newcomers.Contains(node)) nodesWithData += node;
         }
 
-        remember &= joined;
-        var due = truth.Exemptions.Quorums.Winners;
-        if (remember == core) return false;
-        var files = due?.Files ?? [truth.Cluster];
-        if (files.All(file => MostVotes.Have(remember, file))) return false;
-        var winsByQuorumRule = due?.Include(due.Keepers(core)) == true;
+        nodesWithData &= joined;
+        var expectedWinners = truth.Exemptions.Quorums.ExpectedWinners;
+        if (nodesWithData == core) return false;
+        var files = expectedWinners?.Files ?? [truth.Cluster];
+        if (files.All(file => VoteMajority.IsHeldBy(nodesWithData, file))) return false;
+        var winsByQuorumRule = expectedWinners?.MustGetQuorum(expectedWinners.GetNodesWithSettledDisks(core)) == true;
         return !winsByQuorumRule;
     }
 
@@ -51,15 +51,15 @@ internal static class EmptyDisksExemption
     /// Returns whether nodes without a vote may be waiting outside the view, because quorum needs a member whose disk
     /// is degraded (a-first-start-beside-a-stalled-disk-keeps-quorum).
     /// </summary>
-    private static bool MayWaitForStalled(ITruth truth, NodeSet core, NodeSet degraded)
+    private static bool MayWaitForDegradedMember(ITruth truth, NodeSet core, NodeSet degraded)
     {
-        var inside = core.Where(truth.Quorate);
+        var quorateNodes = core.Where(truth.Quorate);
         var joined = truth.Exemptions.Quorums.HadQuorum;
-        if (truth is not IServiceTruth exact || degraded.Where(exact.IsDegraded).IsEmpty || inside.IsEmpty)
+        if (truth is not IServiceTruth exact || degraded.Where(exact.IsDegraded).IsEmpty || quorateNodes.IsEmpty)
             return false;
         var needsDegradedMembers =
-            truth.ViewOf(inside.Lowest)?.Nodes == (inside | degraded) && !MostVotes.Have(inside, truth.Cluster);
-        return needsDegradedMembers && !(core - inside).Overlaps(joined - exact.ReplacedDisks);
+            truth.ViewOf(quorateNodes.Lowest)?.Nodes == (quorateNodes | degraded) && !VoteMajority.IsHeldBy(quorateNodes, truth.Cluster);
+        return needsDegradedMembers && !(core - quorateNodes).Overlaps(joined - exact.ReplacedDisks);
     }
 
     /// <summary>
@@ -70,13 +70,13 @@ internal static class EmptyDisksExemption
     {
         var joined = core.Where(node =>
             truth.ViewOf(node) is { Level: >= FeatureLevel.Identity } view && truth is IServiceTruth exact
-                ? exact.HasEvidence(node) || !view.Newcomers.Contains(node)
+                ? exact.HasEvidenceOfCluster(node) || !view.Newcomers.Contains(node)
                 : truth.Exemptions.Quorums.HadQuorum.Contains(node));
         // A joining node gains evidence of the cluster with the first log entries, but its vote only with the last.
         var voting = joined - core.Where(node =>
             truth.ViewOf(node) is { Level: >= FeatureLevel.Identity } view && view.Newcomers.Contains(node)
             && truth.Exemptions.Copies.MayBeBehind(node));
         return !joined.IsEmpty && voting != core && core != truth.Cluster.MemberNodes - truth.RemovedNodes
-            && MayWaitForMemory(truth, core, voting);
+            && LacksQuorumWithoutEmptyDisks(truth, core, voting);
     }
 }

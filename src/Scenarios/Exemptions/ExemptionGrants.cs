@@ -11,5 +11,5 @@ internal static class ExemptionGrants
     /// </summary>
     /// <param name="invariant">The id of the invariant; by default that of the running checker.</param>
     public static bool Exempts(this ITruth truth, Exemption? exemption, string? invariant = null) =>
-        exemption is not null && truth.Exemptions.GrantTo(invariant ?? truth.Exemptions.Judging, exemption);
+        exemption is not null && truth.Exemptions.GrantTo(invariant ?? truth.Exemptions.CurrentInvariant, exemption);
 }

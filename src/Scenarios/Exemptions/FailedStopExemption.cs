@@ -15,22 +15,22 @@ internal static class FailedStopExemption
     /// <summary>
     /// Returns whether a stop of one of the tied resources has failed on a node that may stay unfenced.
     /// </summary>
-    public static bool HoldsUp(RecoveryCase recovery, List<Resource> tied) =>
-        recovery.StuckWith(tied).Overlaps(NodesInDoubt(recovery));
+    public static bool BlocksRecovery(RecoveryContext recovery, List<Resource> tiedResources) =>
+        recovery.FindNodesWithFailedStop(tiedResources).Overlaps(FindExemptNodes(recovery));
 
     /// <summary>
     /// Returns the nodes with a failed stop that may stay unfenced. Such a member is fenced only if the members without
     /// a failed stop are a majority, and it is not under maintenance.
     /// </summary>
-    public static NodeSet NodesInDoubt(RecoveryCase recovery)
+    public static NodeSet FindExemptNodes(RecoveryContext recovery)
     {
         var truth = recovery.Truth;
-        var stuck = recovery.StuckWith(truth.Cluster.Resources);
+        var failedStopNodes = recovery.FindNodesWithFailedStop(truth.Cluster.Resources);
         var canFence =
-            truth.Cluster.Properties.FencingEnabled && new WorkingCore(truth).HasMostVotes(recovery.Core - stuck);
-        if (!canFence) return stuck;
-        return recovery.StuckWith(truth.Cluster.Resources.Where(each => each.OnFail.Stop != OnFail.Fence))
-            | stuck.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
+            truth.Cluster.Properties.FencingEnabled && new WorkingCoreFinder(truth).HasMajority(recovery.Core - failedStopNodes);
+        if (!canFence) return failedStopNodes;
+        return recovery.FindNodesWithFailedStop(truth.Cluster.Resources.Where(each => each.OnFail.Stop != OnFail.Fence))
+            | failedStopNodes.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
     }
 
     /// <summary>For S16: returns whether a failed stop may have left the resource running on that node.</summary>

@@ -12,6 +12,6 @@ internal static class FencingDisabledExemption
         "fencing-disabled",
         "Fencing is disabled, and the resource or a tied one is still active on a node outside the core.");
 
-    public static bool HoldsUp(RecoveryCase recovery, List<Resource> tied) =>
-        !recovery.Truth.Cluster.Properties.FencingEnabled && recovery.IsAnyActiveOutside(tied);
+    public static bool BlocksRecovery(RecoveryContext recovery, List<Resource> tiedResources) =>
+        !recovery.Truth.Cluster.Properties.FencingEnabled && recovery.IsAnyActiveOutside(tiedResources);
 }

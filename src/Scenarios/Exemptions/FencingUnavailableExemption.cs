@@ -13,14 +13,14 @@ internal static class FencingUnavailableExemption
     { AwaitsOperator = true };
 
     /// <summary>Returns whether a node that must first be fenced or unfenced has no device, or a failing one.</summary>
-    public static bool HoldsUp(RecoveryCase recovery)
+    public static bool BlocksRecovery(RecoveryContext recovery)
     {
         var truth = recovery.Truth;
         if (!truth.Cluster.Properties.FencingEnabled) return false;
-        var due = recovery.DueForFencing();
-        var haveDevice = recovery.Fenceable(_ => NodeSet.Empty);
-        return !haveDevice.Contains(due) || truth.Cluster.Fencing.Any(device =>
-            CannotFence(truth, recovery.Core, device, due & device.Targets)
+        var mustBeFenced = recovery.FindNodesToFence();
+        var nodesWithDevice = recovery.FindFenceableNodes(_ => NodeSet.Empty);
+        return !nodesWithDevice.Contains(mustBeFenced) || truth.Cluster.Fencing.Any(device =>
+            CannotFence(truth, recovery.Core, device, mustBeFenced & device.Targets)
             || (device.LeavesPower && CannotUnfence(truth, recovery.Core, device)));
     }
 
@@ -65,8 +65,8 @@ internal static class FencingUnavailableExemption
     private static bool CannotUnfence(ITruth truth, NodeSet core, FencingDevice device)
     {
         if (truth is not IServiceTruth exact) return !truth.IsDeviceHealthy(device.Index);
-        var waiting = (core & device.Targets) - exact.SureOfStorage.Where(truth.HasStorage);
-        return !waiting.Where(node => exact.FailsRequest(device.Index, node, node)).IsEmpty;
+        var awaitingUnfencing = (core & device.Targets) - exact.NodesKnownUnfenced.Where(truth.HasStorage);
+        return !awaitingUnfencing.Where(node => exact.FailsRequest(device.Index, node, node)).IsEmpty;
     }
 
     /// <summary>

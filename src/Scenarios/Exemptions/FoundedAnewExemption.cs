@@ -18,19 +18,19 @@ internal static class FoundedAnewExemption
     public static Excuse AfterNewDisks => new(
         Definition.Reason,
         verb => verb is DiskFault { ChangesDisk: true },
-        invariant => UndetectableFaults.RestsOnState(invariant) || invariant.Id is "L1" or "L2")
+        invariant => UndetectableFaults.DependsOnReplicatedState(invariant) || invariant.Id is "L1" or "L2")
     {
         Name = Definition.Name,
-        When = truth => truth.Exemptions.Quorums.IsFoundedAnew,
+        AppliesWhen = truth => truth.Exemptions.Quorums.WasFoundedAgain,
     };
 
-    public static bool Excuses(ITruth truth) => truth.Exemptions.Quorums.IsFoundedAnew && truth.Exempts(Definition);
+    public static bool Excuses(ITruth truth) => truth.Exemptions.Quorums.WasFoundedAgain && truth.Exempts(Definition);
 
     /// <summary>
     /// Excuses, for S4, a protocol level that an absent node does not support. Founders with empty disks begin at their
     /// newest level, and learn of an older node only when a node with data joins them
     /// (a-majority-on-new-disks-founds-a-cluster-at-its-own-level).
     /// </summary>
-    public static bool ExcusesLevel(ITruth truth, View view, NodeId absent, (int Level, NodeSet By) founding) =>
+    public static bool ExcusesUnsupportedLevel(ITruth truth, View view, NodeId absent, (int Level, NodeSet By) founding) =>
         view.Level == founding.Level && !founding.By.Contains(absent) && Excuses(truth);
 }

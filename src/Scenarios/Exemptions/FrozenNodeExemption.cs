@@ -23,6 +23,6 @@ internal static class FrozenNodeExemption
     /// For S16: returns whether the daemon was unresponsive at some point in the period in which it had to stop the
     /// resources.
     /// </summary>
-    public static bool Covers(ITicketTruth tickets, NodeId node, long dueSince) =>
-        !(tickets.ResponsiveSince(node) < dueSince);
+    public static bool Covers(ITicketTruth tickets, NodeId node, long stopDueSince) =>
+        !(tickets.ResponsiveSince(node) < stopDueSince);
 }

@@ -11,7 +11,7 @@ public static class HolderExemptions
     /// <summary>
     /// The length of a lease, in tokens. A node whose clock stood still may need this long to notice the expiry.
     /// </summary>
-    private const int Tokens = 3;
+    private const int LeaseTokens = 3;
 
     /// <summary>
     /// The "unfenced pair" case: without fencing, nothing decides between two nodes that each have quorum.
@@ -26,7 +26,7 @@ public static class HolderExemptions
     /// The time since its daemon or clock last stood still or was slow; null for never.
     /// </param>
     public static bool IsFrozenNode(ClusterConfiguration cluster, long? ticksSinceFrozen) =>
-        ticksSinceFrozen <= Tokens * cluster.Timing.Token.Ticks && HasLeases(cluster);
+        ticksSinceFrozen <= LeaseTokens * cluster.Timing.Token.Ticks && HasLeases(cluster);
 
     /// <summary>Whether a lost node may keep running, so that its clients hold their locks under a lease.</summary>
     public static bool HasLeases(ClusterConfiguration cluster) =>

@@ -11,9 +11,9 @@ internal static class InheritedRuleExemption
 
     /// <summary>Excuses a group without quorum whose rule is any other than dynamic voting.</summary>
     /// <param name="truth">The ground truth of the run.</param>
-    /// <param name="openRule">
+    /// <param name="ruleInDoubt">
     /// The group's rule, if its members received "no quorum" where either answer could be right; otherwise null.
     /// </param>
-    public static bool Excuses(ITruth truth, GroupQuorumRule? openRule) =>
-        openRule is not (null or GroupQuorumRule.LastView) && truth.Exempts(Definition);
+    public static bool Excuses(ITruth truth, GroupQuorumRule? ruleInDoubt) =>
+        ruleInDoubt is not (null or GroupQuorumRule.LastView) && truth.Exempts(Definition);
 }

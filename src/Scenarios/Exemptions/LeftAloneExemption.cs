@@ -20,41 +20,41 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
         + "another node.");
 
     /// <summary>Excuses, for L1, the placement of a group that is tied to an unmanaged one.</summary>
-    public static bool ExcusesPlace(IServiceTruth truth, ResourceGroup group) =>
-        TiedGroups.Of(group, truth.Cluster)
-            .Exists(each => !truth.Nodes.Where(node => truth.IsLeftAlone(each.Index, node)).IsEmpty)
+    public static bool ExcusesPlacement(IServiceTruth truth, ResourceGroup group) =>
+        RelatedGroups.Find(group, truth.Cluster)
+            .Exists(each => !truth.Nodes.Where(node => truth.MayBeUnmanagedOn(each.Index, node)).IsEmpty)
         && truth.Exempts(Definition);
 
     /// <summary>
     /// Excuses, for S17, an action before which the other instance, on that node, could not be stopped or demoted.
     /// </summary>
     /// <param name="files">The configurations that some node may still have.</param>
-    public bool Excuses(BegunAction begun, InRole other, NodeId node, IEnumerable<ClusterConfiguration> files)
+    public bool Excuses(StartedAction begun, InRole other, NodeId node, IEnumerable<ClusterConfiguration> files)
     {
         var cluster = truth.Cluster;
         var group = cluster.Groups[cluster.FindGroupWith(cluster.Resources[other.Resource].Id)];
         // A member of a group cannot stop before a later one whose stop has failed.
         var hasFailed = truth.Resource(other.Resource).HasFailedIn(node, truth.LifeOf(node))
             || group.Members.Any(each => each.Index > other.Resource && truth.MayBeStuck(each.Index, node));
-        var isEnd = begun.Action is AgentAction.Stop or AgentAction.Demote;
+        var isStopOrDemotion = begun.Action is AgentAction.Stop or AgentAction.Demote;
         // A failure does not excuse stopping or demoting a resource under an unpromoted instance on the same node,
         // unless the end of a ticket's lease may have forced that.
-        var mayGoOn = !isEnd || node != begun.Node || other.IsPromoted || cluster.ArbitratedTickets.Count > 0;
-        var isLeftAlone = truth.IsLeftAlone(group.Index, node) || files.Any(file => file.Properties.MaintenanceMode)
-            || IsFrozen(group) || (hasFailed && mayGoOn);
+        var doesFailureExcuse = !isStopOrDemotion || node != begun.Node || other.IsPromoted || cluster.ArbitratedTickets.Count > 0;
+        var isLeftAlone = truth.MayBeUnmanagedOn(group.Index, node) || files.Any(file => file.Properties.MaintenanceMode)
+            || IsFrozen(group) || (hasFailed && doesFailureExcuse);
         return isLeftAlone && truth.Exempts(Definition);
     }
 
-    public void Observe()
+    public void RecordMissingTickets()
     {
         foreach (var ticket in truth.Cluster.Tickets.Where(each => each.LossPolicy == "freeze"))
             foreach (var node in truth.Cluster.MemberNodes.Where(truth.IsUp))
-                if (new AttributeRules(truth.Cluster, truth.AttributesOn(node), now: null).Lacks(ticket) != false)
+                if (new PlacementRuleEvaluator(truth.Cluster, truth.AttributesOn(node), nowUnixSeconds: null).IsTicketMissing(ticket) != false)
                     _ticketMissedAt[ticket.Ticket] = truth.Now;
     }
 
     /// <summary>Whether a ticket with <c>loss-policy: freeze</c> is missing, or was so for a recent plan.</summary>
     private bool IsFrozen(ResourceGroup group) => truth.Cluster.Tickets.Any(each =>
         each.LossPolicy == "freeze" && group.Has(each.Resource)
-        && _ticketMissedAt.TryGetValue(each.Ticket, out var at) && truth.Exemptions.Settling.IsRecent(at));
+        && _ticketMissedAt.TryGetValue(each.Ticket, out var missedAt) && truth.Exemptions.Settling.IsRecent(missedAt));
 }

@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class LossyLinkExemption(IExactTruth truth)
 {
-    private (NodeId Target, NodeSet OtherEnds, long At) _last;
+    private (NodeId Target, NodeSet OtherEnds, long At) _lastGrant;
 
     public static Exemption Definition { get; } = new(
         "lossy-link",
@@ -15,18 +15,18 @@ internal sealed class LossyLinkExemption(IExactTruth truth)
         + "end may be fenced, but only one.");
 
     /// <summary>The last node that was fenced under this exemption.</summary>
-    public NodeId Fenced => _last.Target;
+    public NodeId LastFencedNode => _lastGrant.Target;
 
     /// <summary>
     /// Excuses the fencing of a target that recently could not be told apart from the other end of a link, unless the
-    /// fencing of that end was requested too. Remembers the target for <see cref="IsSecondEnd"/>.
+    /// fencing of that end was requested too. Remembers the target for <see cref="IsOtherEndOfFencedLink"/>.
     /// </summary>
     public bool Excuses(NodeId target)
     {
-        var ends = truth.Cluster.AllNodes.Where(other => truth.LookedAlikeAt(target, other) is { } at
-            && !truth.HasLasted(at) && !WasAskedFor(other));
-        if (ends.IsEmpty || !truth.Exempts(Definition)) return false;
-        _last = (target, ends, truth.Now);
+        var indistinguishableEnds = truth.Cluster.AllNodes.Where(other => truth.LookedAlikeAt(target, other) is { } at
+            && !truth.HasLastedLongEnough(at) && !WasFencingRequested(other));
+        if (indistinguishableEnds.IsEmpty || !truth.Exempts(Definition)) return false;
+        _lastGrant = (target, indistinguishableEnds, truth.Now);
         return true;
     }
 
@@ -34,9 +34,9 @@ internal sealed class LossyLinkExemption(IExactTruth truth)
     /// Returns whether the target is the other end of a link whose first end was just fenced. This applies for only a
     /// token, because afterwards another of its lossy links may have broken, which is a separate fault.
     /// </summary>
-    public bool IsSecondEnd(NodeId target) => _last.OtherEnds.Contains(target)
-        && truth.Now - _last.At <= truth.Cluster.Timing.Token.Ticks && truth.HasLasted(truth.SoundSince(target));
+    public bool IsOtherEndOfFencedLink(NodeId target) => _lastGrant.OtherEnds.Contains(target)
+        && truth.Now - _lastGrant.At <= truth.Cluster.Timing.Token.Ticks && truth.HasLastedLongEnough(truth.SoundSince(target));
 
-    private bool WasAskedFor(NodeId node) => truth.Fencing.Entries.Any(
-        each => each.Kind == FencingKind.Asked && each.Target == node && !truth.HasLasted(each.Time));
+    private bool WasFencingRequested(NodeId node) => truth.Fencing.Entries.Any(
+        each => each.Kind == FencingKind.Asked && each.Target == node && !truth.HasLastedLongEnough(each.Time));
 }

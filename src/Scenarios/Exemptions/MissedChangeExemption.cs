@@ -17,18 +17,18 @@ internal static class MissedChangeExemption
 
     /// <summary>Excuses, for L1, a core without quorum.</summary>
     public static bool Excuses(ITruth truth, NodeSet core) =>
-        (MayLackChange(truth, core) || LacksVotes(truth, core)) && truth.Exempts(Definition);
+        (MayHaveMissedNodeChange(truth, core) || HasMissedVoteChange(truth, core)) && truth.Exempts(Definition);
 
     /// <summary>For L2: returns whether an incomplete change of votes explains the node's loss of quorum.</summary>
     public static bool CoversLostQuorum(ITruth truth, NodeId node) =>
         truth.ViewOf(node) is { Level: >= FeatureLevel.VoteChanges } view
         && (!view.Nodes.Contains(view.Required)
-            || view.Votes != VoteChange.HashOf(ClusterChange.Without(truth.RemovedNodes, truth.Cluster)));
+            || view.Votes != VoteChange.HashOf(ClusterChange.RemoveNodes(truth.RemovedNodes, truth.Cluster)));
 
     /// <summary>
     /// Returns whether the core may be a majority only by a list of nodes that none of its members has stored.
     /// </summary>
-    private static bool MayLackChange(ITruth truth, NodeSet core)
+    private static bool MayHaveMissedNodeChange(ITruth truth, NodeSet core)
     {
         if (truth is not IExactTruth exact || (truth.AddedNodes | truth.RemovedNodes).IsEmpty) return false;
         foreach (var node in core)
@@ -40,9 +40,9 @@ internal static class MissedChangeExemption
     /// <summary>
     /// Returns whether only votes have changed, and no node of the core has a majority by its own cluster file.
     /// </summary>
-    private static bool LacksVotes(ITruth truth, NodeSet core) =>
+    private static bool HasMissedVoteChange(ITruth truth, NodeSet core) =>
         truth is IExactTruth exact && !truth.Cluster.Quorum.TwoNode
-        && !truth.Exemptions.Quorums.HasRules
-        && core.Where(node => MostVotes.Have(core & exact.FileOn(node).MemberNodes, exact.FileOn(node))).IsEmpty
+        && !truth.Exemptions.Quorums.HasQuorumRules
+        && core.Where(node => VoteMajority.IsHeldBy(core & exact.FileOn(node).MemberNodes, exact.FileOn(node))).IsEmpty
         && (truth.AddedNodes | truth.RemovedNodes).IsEmpty;
 }

@@ -12,8 +12,8 @@ internal static class NoDeciderExemption
         + "commit alone, or only absent nodes may have the replicated state.");
 
     /// <summary>Excuses, for S8, a transaction branch that stays prepared.</summary>
-    public static bool ExcusesDoubt(IExactTruth truth) =>
-        truth.Cluster.MemberNodes.Where(node => CanDecide(truth, node)).IsEmpty && truth.Exempts(Definition);
+    public static bool ExcusesUndecidedTransaction(IExactTruth truth) =>
+        truth.Cluster.MemberNodes.Where(node => CanDecideTransaction(truth, node)).IsEmpty && truth.Exempts(Definition);
 
     /// <summary>Excuses, for L3, an election that stays vacant for a client on that node.</summary>
     public static bool ExcusesVacancy(IExactTruth truth, NodeId node) =>
@@ -22,16 +22,16 @@ internal static class NoDeciderExemption
     private static bool CanCommit(IExactTruth truth, NodeId node)
     {
         if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) return false;
-        var log = truth.Exemptions;
-        return MostVotes.Have(view.Nodes, truth.Cluster)
-            || (log.Quorums.Winners is { MayBePair: false } && !log.Copies.WaitsForAbsent(truth, node));
+        var history = truth.Exemptions;
+        return VoteMajority.IsHeldBy(view.Nodes, truth.Cluster)
+            || (history.Quorums.ExpectedWinners is { MayBeTwoNode: false } && !history.Copies.MayWaitForAbsentNode(truth, node));
     }
 
-    private static bool CanDecide(IExactTruth truth, NodeId node)
+    private static bool CanDecideTransaction(IExactTruth truth, NodeId node)
     {
         if (!truth.IsWell(node) || !truth.Quorate(node) || truth.ViewOf(node) is not { } view) return false;
-        if (truth.Exemptions.Copies.WaitsForAbsent(truth, node)) return false;
-        if (!truth.Exemptions.Quorums.MayBePair(truth.Cluster)) return true;
+        if (truth.Exemptions.Copies.MayWaitForAbsentNode(truth, node)) return false;
+        if (!truth.Exemptions.Quorums.MayUseTwoNodeRule(truth.Cluster)) return true;
         if (view.Nodes.Count > 1) return truth.IsWell((view.Nodes - node).Lowest);
 
         // A node that leads the log can decide, however it has learnt that its peer is off.

@@ -13,6 +13,6 @@ internal static class OutOfReachExemption
         "A resource stops before a dependent on another node, which its coordinator has lost, or because its own node "
         + "has no coordinator to wait for.");
 
-    public static bool Excuses(ITruth truth, BegunAction begun, NodeId node) =>
+    public static bool Excuses(ITruth truth, StartedAction begun, NodeId node) =>
         node != begun.Node && !(begun.Order.Members | begun.Order.Remotes).Contains(node) && truth.Exempts(Definition);
 }

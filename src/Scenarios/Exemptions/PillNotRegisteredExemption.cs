@@ -17,24 +17,24 @@ internal static class PillNotRegisteredExemption
     /// <summary>
     /// Returns whether the recovery waits for a fencing that only an unregistered or unread pill could do.
     /// </summary>
-    public static bool HoldsUp(RecoveryCase recovery) =>
+    public static bool BlocksRecovery(RecoveryContext recovery) =>
         recovery.Truth is IExactTruth truth && truth.Cluster.Properties.FencingEnabled
         && (NeedsPillForUnstarted(truth, recovery) || LacksRegistration(truth, recovery));
 
     /// <summary>The nodes that get no resources, because a fault of the disk keeps them from registering.</summary>
-    public static NodeSet NodesInDoubt(ITruth truth) => truth is IExactTruth exact
+    public static NodeSet FindExemptNodes(ITruth truth) => truth is IExactTruth exact
         ? truth.Cluster.Fencing.Where(each => !truth.IsDeviceHealthy(each.Index))
             .Aggregate(NodeSet.Empty, (all, pill) => all | exact.UnregisteredOn(pill.Index))
         : NodeSet.Empty;
 
     /// <summary>Returns whether a node that must be fenced has only devices on which it has not registered.</summary>
-    private static bool LacksRegistration(IExactTruth truth, RecoveryCase recovery) => recovery.DueForFencing()
-        .Overlaps(recovery.Fenceable(_ => NodeSet.Empty) - recovery.Fenceable(truth.UnregisteredOn));
+    private static bool LacksRegistration(IExactTruth truth, RecoveryContext recovery) => recovery.FindNodesToFence()
+        .Overlaps(recovery.FindFenceableNodes(_ => NodeSet.Empty) - recovery.FindFenceableNodes(truth.UnregisteredOn));
 
     /// <summary>
     /// Returns whether startup fencing waits for a node that has never joined, and has never read its pills.
     /// </summary>
-    private static bool NeedsPillForUnstarted(IExactTruth truth, RecoveryCase recovery)
+    private static bool NeedsPillForUnstarted(IExactTruth truth, RecoveryContext recovery)
     {
         if (!truth.Cluster.Properties.StartupFencing) return false;
         var neverJoined = truth.Cluster.AllNodes - truth.RemovedNodes - recovery.Core - truth.Exemptions.Quorums.Joined;

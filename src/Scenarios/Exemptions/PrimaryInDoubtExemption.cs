@@ -13,9 +13,9 @@ internal static class PrimaryInDoubtExemption
         + "restart, a new disk or a change of nodes. They must still agree.");
 
     /// <summary>Excuses a group without quorum whose rule is dynamic voting.</summary>
-    /// <param name="openRule">
+    /// <param name="ruleInDoubt">
     /// The group's rule, if its members received "no quorum" where either answer could be right; otherwise null.
     /// </param>
-    public static bool Excuses(ITruth truth, GroupQuorumRule? openRule) =>
-        openRule == GroupQuorumRule.LastView && truth.Exempts(Definition);
+    public static bool Excuses(ITruth truth, GroupQuorumRule? ruleInDoubt) =>
+        ruleInDoubt == GroupQuorumRule.LastView && truth.Exempts(Definition);
 }

@@ -14,7 +14,7 @@ internal static class QuorumMovedExemption
 
     /// <summary>Excuses, for L1, a core without quorum.</summary>
     public static bool Excuses(ITruth truth, NodeSet core) => core.Where(truth.Quorate).IsEmpty
-        && truth.Exemptions.Quorums.Winners?.Include(core) == false && truth.Exempts(Definition);
+        && truth.Exemptions.Quorums.ExpectedWinners?.MustGetQuorum(core) == false && truth.Exempts(Definition);
 
     /// <summary>
     /// For L2: returns whether the <c>lms</c> arbiter is faulty or was faulty within its timeout, which explains a loss
@@ -22,6 +22,6 @@ internal static class QuorumMovedExemption
     /// </summary>
     public static bool CoversLostQuorum(IServiceTruth truth, NodeId node) =>
         truth.Cluster.Quorum.Device is { Algorithm: DeviceAlgorithm.Lms } device
-        && truth.Witness is { FaultyAt: >= 0 } witness
-        && !(witness.Serves(node) && truth.HasLasted(witness.FaultyAt + device.Timeout.Ticks));
+        && truth.Witness is { LastFaultChangeAt: >= 0 } witness
+        && !(witness.IsReachableFrom(node) && truth.HasLastedLongEnough(witness.LastFaultChangeAt + device.Timeout.Ticks));
 }

@@ -15,10 +15,10 @@ internal static class ReplicatedStateLostExemption
     /// This exemption as an entry of <see cref="UndetectableFaults.All"/>, triggered by a change of disk.
     /// </summary>
     public static Excuse AfterNewDisks =>
-        new(Definition.Reason, verb => verb is DiskFault { ChangesDisk: true }, UndetectableFaults.RestsOnState)
+        new(Definition.Reason, verb => verb is DiskFault { ChangesDisk: true }, UndetectableFaults.DependsOnReplicatedState)
         {
             Name = Definition.Name,
-            When = truth => truth.Exemptions.Quorums.HasLostWriteQuorum(truth.Cluster),
+            AppliesWhen = truth => truth.Exemptions.Quorums.HasLostWriteQuorum(truth.Cluster),
         };
 
     /// <summary>Excuses any violation while the replicated state may have lost a commit.</summary>
@@ -30,7 +30,7 @@ internal static class ReplicatedStateLostExemption
     /// For L1: returns the nodes whose cluster file differs from the ground truth. The ground truth includes the last
     /// change that any node applied, and that change may have been lost with the stores.
     /// </summary>
-    public static NodeSet NodesInDoubt(ITruth truth, NodeSet nodes) =>
+    public static NodeSet FindExemptNodes(ITruth truth, NodeSet nodes) =>
         truth is IServiceTruth { MayHaveLostState: true } exact
             ? nodes.Where(node => exact.FileOn(node).Agreed != truth.Cluster.Agreed)
             : NodeSet.Empty;

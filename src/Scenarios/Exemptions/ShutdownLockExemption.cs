@@ -11,12 +11,12 @@ internal static class ShutdownLockExemption
     { AwaitsOperator = true };
 
     /// <summary>Returns whether the group, which must not be a clone, has run on a node that may hold a lock.</summary>
-    public static bool Covers(RecoveryCase recovery, ResourceGroup group)
+    public static bool Covers(RecoveryContext recovery, ResourceGroup group)
     {
         var truth = recovery.Truth;
         var leaving = truth.Cluster.Properties.ShutdownLock ? truth.Exemptions.Commands.Leaving : NodeSet.Empty;
-        var holders = (recovery.MayHoldLock - recovery.Core) | (recovery.Core & leaving);
+        var lockHolders = (recovery.MayHoldLock - recovery.Core) | (recovery.Core & leaving);
         return group.CloneOptions is null
-            && group.Members.Any(each => truth.Resource(each.Index).StartedOn.Overlaps(holders));
+            && group.Members.Any(each => truth.Resource(each.Index).StartedOn.Overlaps(lockHolders));
     }
 }

@@ -15,7 +15,7 @@ internal sealed class SlowLeaseClockExemption(ITruth truth)
         "Within the last `expire` plus `acquire-after` a node's clock stood still, or the arbiters' clocks were over "
         + "10 % faster.");
 
-    public void Observe(IServiceTruth site)
+    public void RecordSlowClocks(IServiceTruth site)
     {
         var name = site.Cluster.Name;
         if (site.Tickets?.IsAnyClockSlow == true) _slowUntil[name] = StillSlow;
@@ -24,5 +24,5 @@ internal sealed class SlowLeaseClockExemption(ITruth truth)
 
     /// <summary>For S16: returns whether a clock of the site was slow within the ticket's reservation period.</summary>
     public bool Covers(IServiceTruth site, ArbitratedTicket ticket) =>
-        _slowUntil.TryGetValue(site.Cluster.Name, out var until) && until > truth.Now - ticket.Reservation.Ticks;
+        _slowUntil.TryGetValue(site.Cluster.Name, out var slowUntil) && slowUntil > truth.Now - ticket.ReservationTime.Ticks;
 }

@@ -22,25 +22,25 @@ internal static class StaleDecisionExemption
         && truth.Cluster.Properties.NoQuorumPolicy != NoQuorumPolicy.Ignore && truth.Exempts(Definition);
 
     /// <summary>Excuses, for S17, an action if a fault or command has occurred since it was ordered.</summary>
-    public static bool ExcusesOrder(IServiceTruth truth, IssuedOrder order) =>
+    public static bool ExcusesOrder(IServiceTruth truth, ActionRequest order) =>
         truth.LastFaultAt >= order.At && truth.Exempts(Definition);
 
     /// <summary>
     /// Excuses, for S15, a start that may have been decided before the ticket change, ban or disable was committed.
     /// </summary>
-    public static bool ExcusesStart(IServiceTruth truth, IssuedOrder order, Prohibition prohibition) =>
-        MayPrecede(truth, order, prohibition) && truth.Exempts(Definition);
+    public static bool ExcusesStart(IServiceTruth truth, ActionRequest order, Prohibition prohibition) =>
+        MayPrecedeProhibition(truth, order, prohibition) && truth.Exempts(Definition);
 
     /// <summary>
     /// Returns whether the action may have been decided before the prohibition was committed. A slow disk delays an
     /// action for at most a token, measured by the clock of a running node.
     /// </summary>
-    public static bool MayPrecede(IServiceTruth truth, IssuedOrder order, Prohibition prohibition)
+    public static bool MayPrecedeProhibition(IServiceTruth truth, ActionRequest order, Prohibition prohibition)
     {
         var viewOrder = order.View.CompareTo(prohibition.View);
         if (viewOrder != 0) return viewOrder < 0;
-        var decidedAfter = order.At - 2 * truth.Cluster.Timing.Token.Ticks;
-        var isCertainlyLater = prohibition.Since < decidedAfter && truth.SoundSince(order.From) < decidedAfter;
+        var earliestDecisionTime = order.At - 2 * truth.Cluster.Timing.Token.Ticks;
+        var isCertainlyLater = prohibition.Since < earliestDecisionTime && truth.SoundSince(order.From) < earliestDecisionTime;
         return !isCertainlyLater;
     }
 }

@@ -18,37 +18,37 @@ internal static class StateNotCurrentExemption
     /// <summary>
     /// Returns whether the core may lack commits, and that prevents all starts or those of one of the tied groups.
     /// </summary>
-    public static bool HoldsUp(RecoveryCase recovery, List<ResourceGroup> tied)
+    public static bool BlocksRecovery(RecoveryContext recovery, List<ResourceGroup> tiedGroups)
     {
         var truth = recovery.Truth;
-        return LacksState(recovery) && (truth.Exemptions.Copies.IsLastAndBehind(truth, recovery.Member)
-            || tied.Exists(group => NeedsState(truth.Cluster, group)));
+        return MayLackCommits(recovery) && (truth.Exemptions.Copies.IsLastAndBehind(truth, recovery.FirstMember)
+            || tiedGroups.Exists(group => NeedsReplicatedState(truth.Cluster, group)));
     }
 
     /// <summary>The nodes on which no promotion is demanded.</summary>
-    public static NodeSet NodesInDoubt(RecoveryCase recovery, ResourceGroup group, NodeSet nodes) =>
-        LacksState(recovery) ? nodes : nodes.Where(node => LacksScore(recovery, group, node));
+    public static NodeSet FindExemptNodes(RecoveryContext recovery, ResourceGroup group, NodeSet nodes) =>
+        MayLackCommits(recovery) ? nodes : nodes.Where(node => MayLackPromotionScore(recovery, group, node));
 
-    private static bool LacksState(RecoveryCase recovery) =>
-        recovery.Truth.Exemptions.Copies.WaitsForAbsent(recovery.Truth, recovery.Member);
+    private static bool MayLackCommits(RecoveryContext recovery) =>
+        recovery.Truth.Exemptions.Copies.MayWaitForAbsentNode(recovery.Truth, recovery.FirstMember);
 
-    private static bool NeedsState(ClusterConfiguration cluster, ResourceGroup group) =>
+    private static bool NeedsReplicatedState(ClusterConfiguration cluster, ResourceGroup group) =>
         group.MultipleActive == MultipleActivePolicy.StopOnly || cluster.Properties.ShutdownLock
-        || (Placers.Of(cluster, group) & (PlacedBy.Ticket | PlacedBy.Attributes)) != 0;
+        || (PlacementInfluences.GetFactors(cluster, group) & (PlacementFactors.Ticket | PlacementFactors.Attributes)) != 0;
 
     /// <summary>
     /// Returns whether the instance on that node may lack a promotion score. An instance sets its score when it starts,
     /// and one node of a pair without fencing cannot commit it
     /// (the-last-node-of-an-unfenced-pair-promotes-after-a-confirmation).
     /// </summary>
-    private static bool LacksScore(RecoveryCase recovery, ResourceGroup group, NodeId node)
+    private static bool MayLackPromotionScore(RecoveryContext recovery, ResourceGroup group, NodeId node)
     {
         var truth = recovery.Truth;
         var peer = truth.Cluster.MemberNodes - recovery.Core;
         if (!HolderExemptions.IsUnfencedPair(truth.Cluster) || peer.Count != 1) return false;
         // Look for an instance that has started since a token before the loss. A negative end means that it still runs.
-        return !recovery.IsConfirmedByOperator(peer.Lowest) && truth.TroubledSince(peer.Lowest) is { } lost
+        return !recovery.IsConfirmedByOperator(peer.Lowest) && truth.TroubledSince(peer.Lowest) is { } lostAt
             && truth.Resource(group.Members[^1].Index).Intervals.Any(
-                each => each.Node == node && each.Until < 0 && each.From >= (lost - truth.Cluster.Timing.Token).Ticks);
+                each => each.Node == node && each.Until < 0 && each.From >= (lostAt - truth.Cluster.Timing.Token).Ticks);
     }
 }

@@ -13,12 +13,12 @@ internal static class SurplusCopyExemption
         "A node outside the core counts as off by `unseen-node` or `lost-nodes-serve`, which has excused a second "
         + "copy. The resource or a tied one still runs there, and the core cannot know that.");
 
-    public static bool HoldsUp(RecoveryCase recovery, List<Resource> tied)
+    public static bool BlocksRecovery(RecoveryContext recovery, List<Resource> tiedResources)
     {
-        var log = recovery.Truth.Exemptions;
+        var history = recovery.Truth.Exemptions;
         // A negative time means that no unseen node was ever counted as off.
         var hasExcusedSecondCopy =
-            log.Copies.IsDamaged && (log.Unseen.OverlookedAt >= 0 || log.Quorums.HaveLostNodesServed);
-        return hasExcusedSecondCopy && recovery.IsAnyActiveOutside(tied);
+            history.Copies.IsDamaged && (history.Unseen.WronglyAssumedOffAt >= 0 || history.Quorums.HaveLostNodesServed);
+        return hasExcusedSecondCopy && recovery.IsAnyActiveOutside(tiedResources);
     }
 }

@@ -21,7 +21,7 @@ internal static class SurvivorGivenUpExemption
         isGivenUp && truth.Exempts(Definition, invariant);
 
     /// <summary>Excuses, for S3, a view that no disk remembers after a recovery.</summary>
-    public static bool ExcusesForgottenView(ITruth truth) => Excuses(truth, truth.Exemptions.Quorums.IsRevived);
+    public static bool ExcusesForgottenView(ITruth truth) => Excuses(truth, truth.Exemptions.Quorums.WasRecovered);
 
     /// <summary>
     /// Excuses, for S3, two successive quorate views without a common member, because a recovery begins a new history.
@@ -30,28 +30,28 @@ internal static class SurvivorGivenUpExemption
     /// </summary>
     public static bool ExcusesGap(ITruth truth, View earlier, View later, bool isRecoveryBetween)
     {
-        var isSkipped =
-            truth.Exemptions.Quorums.IsRevived && later.Id.Epoch - earlier.Id.Epoch > EpochGaps.Recovery / 2;
-        return Excuses(truth, isSkipped || isRecoveryBetween);
+        var hasSkippedEpochs =
+            truth.Exemptions.Quorums.WasRecovered && later.Id.Epoch - earlier.Id.Epoch > EpochGaps.Recovery / 2;
+        return Excuses(truth, hasSkippedEpochs || isRecoveryBetween);
     }
 
     /// <summary>Excuses, for S6, a leader that continues without a committed entry.</summary>
     public static bool ExcusesSkippedCommit(ITruth truth)
     {
         var quorums = truth.Exemptions.Quorums;
-        return Excuses(truth, quorums.IsRevived || (quorums.MayBePair(truth.Cluster) && !quorums.WereAlone.IsEmpty));
+        return Excuses(truth, quorums.WasRecovered || (quorums.MayUseTwoNodeRule(truth.Cluster) && !quorums.HadQuorumAlone.IsEmpty));
     }
 
     /// <summary>
     /// Excuses, for L3, a confirmed command that is missing on the node of a pair that has taken over.
     /// </summary>
     public static bool ExcusesTakeover(ITruth truth, ClusterConfiguration cluster) => Excuses(
-        truth, truth.Exemptions.Quorums.MayBePair(cluster) && truth.Exemptions.Quorums.IsSurvivorGivenUp, "L3");
+        truth, truth.Exemptions.Quorums.MayUseTwoNodeRule(cluster) && truth.Exemptions.Quorums.WasSoleSurvivorConfirmedOff, "L3");
 
     /// <summary>Excuses, for S14, a promoted copy that lacks writes.</summary>
     /// <param name="wasForced">Whether an operator has previously forced a promotion of that resource.</param>
     public static bool ExcusesLostWrites(IServiceTruth truth, DataPromotion promotion, bool wasForced) =>
-        Excuses(truth, promotion.IsStatusGivenUp || IsLoneWriterGivenUp(truth, promotion.Resource, wasForced));
+        Excuses(truth, promotion.IsStatusDiscardedByOperator || IsLoneWriterGivenUp(truth, promotion.Resource, wasForced));
 
     /// <summary>
     /// Returns whether the writes of a node that served alone were abandoned. Nodes that serve alone in turn cannot
@@ -62,8 +62,8 @@ internal static class SurvivorGivenUpExemption
     private static bool IsLoneWriterGivenUp(IServiceTruth truth, int resource, bool wasForced)
     {
         var quorums = truth.Exemptions.Quorums;
-        if (quorums.IsSurvivorGivenUp && truth.Cluster.Quorum.TwoNode)
-            return truth.Database(resource) is null || wasForced;
-        return quorums.IsRevived && quorums.IsSurvivorGivenUp && truth.Database(resource) is null;
+        if (quorums.WasSoleSurvivorConfirmedOff && truth.Cluster.Quorum.TwoNode)
+            return truth.FindDatabase(resource) is null || wasForced;
+        return quorums.WasRecovered && quorums.WasSoleSurvivorConfirmedOff && truth.FindDatabase(resource) is null;
     }
 }

@@ -8,13 +8,13 @@ internal static class UndetectableFaults
     /// <summary>The exit code of a monitor that found its resource stopped (OCF_NOT_RUNNING).</summary>
     private const int NotRunning = 7;
 
-    private const string LyingDisk =
+    private const string LyingDiskReason =
         "A disk forgets what it confirmed: it loses a sync or its last record, or is rolled back and its node votes "
         + "before it meets a peer that remembers more. No other node can know what was promised. The exemption "
         + "ends when all nodes have been at rest and nothing is lost. If the disk has lost its last record, it never "
         + "ends.";
 
-    private const string LyingDevice =
+    private const string LyingDeviceReason =
         "A power switch says that a node is off which is not. The others start its resources, take its locks, and "
         + "count it out of a quorum that waits for all. Covers S6 and S8 to S13 only in a pair, and ends when the "
         + "switch is repaired and all nodes have been at rest.";
@@ -25,40 +25,40 @@ internal static class UndetectableFaults
     /// </summary>
     public static IReadOnlyList<Excuse> All { get; } =
     [
-        new(LyingDisk, verb => verb is DiskFault { How: DiskFaultKind.LoseSync }, IsNotL1)
+        new(LyingDiskReason, verb => verb is DiskFault { How: DiskFaultKind.LoseSync }, IsNotL1)
         {
             Name = "lying-disk",
             IsRepaired = truth => truth.Exemptions.Copies.IsLogComplete,
         },
 
         // This exemption never ends, because the damage shows only at the next start, however late that is.
-        new(LyingDisk, verb => verb is DiskFault { How: DiskFaultKind.RotTail }, IsNotL1) { Name = "lying-disk" },
-        new(LyingDisk, verb => verb is DiskFault { How: DiskFaultKind.RolledBack }, IsNotL1)
+        new(LyingDiskReason, verb => verb is DiskFault { How: DiskFaultKind.RotTail }, IsNotL1) { Name = "lying-disk" },
+        new(LyingDiskReason, verb => verb is DiskFault { How: DiskFaultKind.RolledBack }, IsNotL1)
         {
             Name = "lying-disk",
-            When = truth => truth.Exemptions.Copies.HasUnnoticedRollback,
+            AppliesWhen = truth => truth.Exemptions.Copies.HasUnnoticedRollback,
         },
         new(
-            LyingDisk,
+            LyingDiskReason,
             verb => verb is DiskFault { How: DiskFaultKind.RolledBack },
             invariant => invariant.Id is "S3b")
         {
             Name = "lying-disk",
-            When = truth => truth.Exemptions.Quorums.HasVotedWithOldPrimaries,
+            AppliesWhen = truth => truth.Exemptions.Quorums.HasVotedWithOldPrimaries,
         },
         new(
-            LyingDevice,
+            LyingDeviceReason,
             IsLyingDevice,
             invariant => invariant.Id is "S1" or "S2" or "S3" or "S7" or "S14" or "S15" or "S16" or "L2" or "L5")
         {
             Name = "lying-fence-device",
-            When = truth => !truth.Nodes.Where(node => truth.FenceAttempts(node) > 0).IsEmpty,
+            AppliesWhen = truth => !truth.Nodes.Where(node => truth.FenceAttempts(node) > 0).IsEmpty,
             IsRepaired = _ => true,
         },
-        new(LyingDevice, IsLyingDevice, RestsOnState)
+        new(LyingDeviceReason, IsLyingDevice, DependsOnReplicatedState)
         {
             Name = "lying-fence-device",
-            When = truth => truth.Exemptions.Quorums.MayBePair(truth.Cluster),
+            AppliesWhen = truth => truth.Exemptions.Quorums.MayUseTwoNodeRule(truth.Cluster),
             IsRepaired = _ => true,
         },
         new(
@@ -89,7 +89,7 @@ internal static class UndetectableFaults
             IsNotL1)
         {
             Name = "lost-nodes-serve",
-            When = truth => truth.Exemptions.Quorums.HaveLostNodesServed,
+            AppliesWhen = truth => truth.Exemptions.Quorums.HaveLostNodesServed,
         },
         new(
             "With `startup-fencing: false`, a node runs that no member of a quorum has seen since its own boot, or had "
@@ -98,7 +98,7 @@ internal static class UndetectableFaults
             invariant => invariant.Id is "S1" or "S2" or "S14" or "S16" or "L2" or "L5")
         {
             Name = "unseen-node",
-            When = truth => truth.Exemptions.Settling.WholeHorizon <= truth.Exemptions.Unseen.OverlookedAt,
+            AppliesWhen = truth => truth.Exemptions.Settling.FullyHealthyHorizon <= truth.Exemptions.Unseen.WronglyAssumedOffAt,
         },
         new(
             "An instance runs on that no reachable node can describe, so no probe finds it: it was deleted while "
@@ -107,7 +107,7 @@ internal static class UndetectableFaults
             invariant => invariant.Id is "S1" or "S2")
         {
             Name = "definition-lost",
-            When = truth => truth.Exemptions.Quorums.HasLeftWithDeleted,
+            AppliesWhen = truth => truth.Exemptions.Quorums.HasNodeLeftWithDeletedResource,
         },
     ];
 
@@ -123,6 +123,6 @@ internal static class UndetectableFaults
         .Select(truth.Resource).Any(resource => resource.IsDisturbed && resource.Intervals.Any(
             each => each.Until < 0 && each.From <= truth.Exemptions.Settling.AgentBrokenAt));
 
-    public static bool RestsOnState(Promise invariant) =>
+    public static bool DependsOnReplicatedState(Promise invariant) =>
         invariant.Id is "S6" or "S7" or "S8" or "S9" or "S10" or "S11" or "S12" or "S13";
 }

@@ -15,6 +15,6 @@ internal static class UnevaluatedRuleExemption
         + "version, a score attribute, or `node-attribute`.");
 
     /// <summary>Returns the nodes for which the checker cannot tell whether a rule forbids the role.</summary>
-    public static NodeSet NodesInDoubt(RecoveryCase recovery, ResourceGroup group, NodeSet nodes, Role role) =>
-        nodes.Where(node => recovery.Rules.Forbid(group, node, role) is null);
+    public static NodeSet FindExemptNodes(RecoveryContext recovery, ResourceGroup group, NodeSet nodes, Role role) =>
+        nodes.Where(node => recovery.Rules.MayForbid(group, node, role) is null);
 }

@@ -14,7 +14,7 @@ internal static class UnfencedPairExemption
 
     /// <summary>Excuses, for S7, a second lock holder, because each half may have granted locks.</summary>
     public static bool ExcusesHolder(ITruth truth, ClusterConfiguration cluster) =>
-        MayBeUnfencedPair(truth, cluster) && !truth.Exemptions.Quorums.WereAlone.IsEmpty
+        MayBeUnfencedPair(truth, cluster) && !truth.Exemptions.Quorums.HadQuorumAlone.IsEmpty
         && truth.Exempts(Definition, "S7");
 
     /// <summary>
@@ -29,7 +29,7 @@ internal static class UnfencedPairExemption
     /// </summary>
     /// <param name="invariant">The id of the invariant; needed only if the caller is not a checker.</param>
     public static bool ExcusesStart(ITruth truth, ClusterConfiguration cluster, string? invariant = null) =>
-        truth.Exemptions.Quorums.MayBePair(cluster) && !cluster.Properties.FencingEnabled
+        truth.Exemptions.Quorums.MayUseTwoNodeRule(cluster) && !cluster.Properties.FencingEnabled
         && truth.Exempts(Definition, invariant);
 
     /// <summary>
@@ -38,5 +38,5 @@ internal static class UnfencedPairExemption
     /// </summary>
     private static bool MayBeUnfencedPair(ITruth truth, ClusterConfiguration cluster) =>
         HolderExemptions.IsUnfencedPair(cluster)
-        || (truth.Exemptions.Quorums.Winners is { MayBePair: true } && !cluster.Properties.FencingEnabled);
+        || (truth.Exemptions.Quorums.ExpectedWinners is { MayBeTwoNode: true } && !cluster.Properties.FencingEnabled);
 }

@@ -13,7 +13,7 @@ internal static class UnheardNodeExemption
         "A node outside the view has power, or has had it since its fencing. Nothing tells the members what it does.");
 
     public static bool Covers(ITruth truth, StatusAnswer answer) =>
-        HasReturnedUnseen(truth, answer) || !Unheard(truth, answer).IsEmpty;
+        HasReturnedUnseen(truth, answer) || !FindRelevantAbsentNodes(truth, answer).IsEmpty;
 
     /// <summary>
     /// Returns whether a fenced node was restored without the members knowing. It counts as off, or as lacking storage,
@@ -27,7 +27,7 @@ internal static class UnheardNodeExemption
     /// Returns the absent, powered nodes on which the answer depends. <c>member</c> depends on all nodes, and any other
     /// fact about a node only on that node.
     /// </summary>
-    private static NodeSet Unheard(ITruth truth, StatusAnswer answer)
+    private static NodeSet FindRelevantAbsentNodes(ITruth truth, StatusAnswer answer)
     {
         var nodes = answer.Absent.Where(truth.HasPower);
         if (answer is { Fact: not "member", Node: { } node }) nodes &= NodeSet.Of(node);

@@ -12,6 +12,6 @@ internal static class UnmonitoredResourceExemption
     {
         var group = truth.Cluster.FindGroupWith(truth.Cluster.Resources[resource].Id);
         return truth.Resource(resource).IsDisturbed
-            || !truth.Nodes.Where(node => truth.IsLeftAlone(group, node)).IsEmpty;
+            || !truth.Nodes.Where(node => truth.MayBeUnmanagedOn(group, node)).IsEmpty;
     }
 }

@@ -11,7 +11,7 @@ internal static class UnnoticedDeathExemption
         + "node under maintenance.");
 
     public static bool Covers(ITruth truth, IEnumerable<ResourceGroup> groups) =>
-        groups.Any(group => MayPassForRunning(truth, group));
+        groups.Any(group => MayBeMistakenForRunning(truth, group));
 
     /// <summary>Excuses, for L8, a health of OK while an unmonitored resource is dead.</summary>
     public static bool ExcusesHealth(ITruth truth, Resource resource) =>
@@ -21,14 +21,14 @@ internal static class UnnoticedDeathExemption
     /// Returns whether a resource of the group may be dead but believed to be running, because its node is configured
     /// not to monitor it or to ignore its failures.
     /// </summary>
-    private static bool MayPassForRunning(ITruth truth, ResourceGroup group) =>
+    private static bool MayBeMistakenForRunning(ITruth truth, ResourceGroup group) =>
         group.Members.Any(resource => MayBeDeadUnnoticed(truth, resource));
 
     private static bool MayBeDeadUnnoticed(ITruth truth, Resource resource)
     {
-        if (truth.Resource(resource.Index) is not { IsDisturbed: true } real) return false;
-        if (!resource.IsWatched && !real.PresentOn.Contains(real.MayRunOn)) return true;
-        var underMaintenance = real.Unnoticed.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
+        if (truth.Resource(resource.Index) is not { IsDisturbed: true } state) return false;
+        if (!resource.IsWatched && !state.PresentOn.Contains(state.MayRunOn)) return true;
+        var underMaintenance = state.UnnoticedChangeOn.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
         if (!underMaintenance.IsEmpty) return true;
         return resource.OnFail.Monitor == OnFail.Ignore && truth.FailCount(resource.Index) > 0;
     }

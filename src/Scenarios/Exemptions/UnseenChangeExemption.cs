@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class UnseenChangeExemption(IServiceTruth truth)
 {
-    private readonly UnseenChanges _changes = new(truth);
+    private readonly UnseenChangeTracker _changes = new(truth);
 
     public static Exemption Definition { get; } = new(
         "unseen-change",
@@ -20,26 +20,26 @@ internal sealed class UnseenChangeExemption(IServiceTruth truth)
     /// Excuses a missing prerequisite if the instances that the coordinator may have believed in satisfy the ordering
     /// constraint.
     /// </summary>
-    public bool ExcusesMissing(IssuedOrder order, int first, NodeSet present, Func<NodeSet, bool> isMet) =>
-        isMet(present | _changes.Before(order, first)) && truth.Exempts(Definition);
+    public bool ExcusesMissingPrerequisite(ActionRequest order, int prerequisite, NodeSet present, Func<NodeSet, bool> isMet) =>
+        isMet(present | _changes.FindDifferingNodes(order, prerequisite)) && truth.Exempts(Definition);
 
     /// <summary>Excuses an action if the other instance may have been believed to be stopped or unpromoted.</summary>
-    public bool ExcusesHidden(IssuedOrder order, int resource, NodeId node) =>
+    public bool ExcusesHiddenInstance(ActionRequest order, int resource, NodeId node) =>
         _changes.IsHidden(order, resource, node) && truth.Exempts(Definition);
 
     /// <summary>Excuses a lack of capacity if the instances that the coordinator knew of left enough.</summary>
-    public bool ExcusesShortage(BegunAction begun, List<int> others, Func<List<int>, bool> fitsBeside) =>
+    public bool ExcusesCapacityShortage(StartedAction begun, List<int> others, Func<List<int>, bool> fitsBeside) =>
         fitsBeside(others.FindAll(each => !_changes.IsHidden(begun.Order, each, begun.Node)))
         && truth.Exempts(Definition);
 
     /// <summary>Excuses an action if the node has the role without the cluster knowing.</summary>
-    public bool ExcusesUnnoticed(ResourceTruth role, NodeId node) =>
-        role.Unnoticed.Contains(node) && truth.Exempts(Definition);
+    public bool ExcusesUnnoticedRole(ResourceTruth role, NodeId node) =>
+        role.UnnoticedChangeOn.Contains(node) && truth.Exempts(Definition);
 
     /// <summary>Excuses an action if a fault has hit one of these groups.</summary>
     public bool ExcusesDisturbed(List<ResourceGroup> groups) =>
         groups.SelectMany(each => each.Members).Any(each => truth.Resource(each.Index).IsDisturbed)
         && truth.Exempts(Definition);
 
-    public void Observe() => _changes.Check();
+    public void Observe() => _changes.Update();
 }

@@ -17,15 +17,15 @@ internal static class WaitsInPlaceExemption
         + "one.");
 
     /// <summary>Returns whether this exemption can explain why the group does not run.</summary>
-    public static bool Covers(RecoveryCase recovery, ResourceGroup group) => KeepsFirstChoice(recovery.Truth, group)
-        && (FollowsOneThatWaits(recovery.Truth, group) || MayWaitElsewhere(recovery, group));
+    public static bool Covers(RecoveryContext recovery, ResourceGroup group) => IsTiedToUniqueClone(recovery.Truth, group)
+        && (IsColocatedWithWaitingGroup(recovery.Truth, group) || MayWaitElsewhere(recovery, group));
 
     /// <summary>The nodes whose capacity a resource that does not run may hold.</summary>
-    public static NodeSet NodesInDoubt(RecoveryCase recovery, ResourceGroup group, NodeSet nodes)
+    public static NodeSet FindNodesWithUncertainCapacity(RecoveryContext recovery, ResourceGroup group, NodeSet nodes)
     {
         var truth = recovery.Truth;
-        if (!KeepsFirstChoice(truth, group)) return NodeSet.Empty;
-        return nodes.Where(node => !recovery.Runnable.HasRoom(node, group, each => MayUseCapacity(truth, each, node)));
+        if (!IsTiedToUniqueClone(truth, group)) return NodeSet.Empty;
+        return nodes.Where(node => !recovery.Runnable.HasCapacity(node, group, each => MayUseCapacity(truth, each, node)));
     }
 
     /// <summary>
@@ -38,13 +38,13 @@ internal static class WaitsInPlaceExemption
     }
 
     /// <summary>Returns whether the group is, or is tied to, an instance of a globally unique clone.</summary>
-    private static bool KeepsFirstChoice(ITruth truth, ResourceGroup group) =>
-        TiedGroups.Of(group, truth.Cluster).Exists(each => each.Instance is not null);
+    private static bool IsTiedToUniqueClone(ITruth truth, ResourceGroup group) =>
+        RelatedGroups.Find(group, truth.Cluster).Exists(each => each.Instance is not null);
 
     /// <summary>
     /// Returns whether a mandatory colocation or anti-colocation ties the group to one that may wait.
     /// </summary>
-    private static bool FollowsOneThatWaits(ITruth truth, ResourceGroup group) =>
+    private static bool IsColocatedWithWaitingGroup(ITruth truth, ResourceGroup group) =>
         truth.Cluster.Colocations.Any(colocation =>
             group.Has(colocation.Dependent)
             && Math.Abs(colocation.Score) >= Score.Infinity
@@ -54,13 +54,13 @@ internal static class WaitsInPlaceExemption
     /// Returns whether an instance of an interleaved clone may have been assigned to a node on which the clone that it
     /// is ordered after does not run, so that it waits there.
     /// </summary>
-    private static bool MayWaitElsewhere(RecoveryCase recovery, ResourceGroup group)
+    private static bool MayWaitElsewhere(RecoveryContext recovery, ResourceGroup group)
     {
         if (group.CloneOptions is not { IsInterleaved: true }) return false;
         var hasFewerInstancesThanNodes = group.Members[0].MaxActive < recovery.Core.Count;
         if (!hasFewerInstancesThanNodes) return false;
-        return Placers.OrdersBefore(group, recovery.Truth.Cluster).Any(order =>
-            order.Kind == OrderKind.Mandatory && !recovery.Runnable.PlacesOfFirst(order).Contains(recovery.Core));
+        return PlacementInfluences.FindPrerequisiteOrders(group, recovery.Truth.Cluster).Any(order =>
+            order.Kind == OrderKind.Mandatory && !recovery.Runnable.FindPrerequisiteNodes(order).Contains(recovery.Core));
     }
 
     /// <summary>
@@ -68,22 +68,22 @@ internal static class WaitsInPlaceExemption
     /// gets its node before ordering constraints are considered. While it waits for another group, it keeps the groups
     /// that must avoid it off that node, unless the search for a better placement changes that.
     /// </summary>
-    /// <param name="followers">
+    /// <param name="visitedGroups">
     /// The groups already visited by the recursion, because colocations may form a cycle.
     /// </param>
-    private static bool MayWaitInPlace(ITruth truth, ResourceGroup group, params int[] followers)
+    private static bool MayWaitInPlace(ITruth truth, ResourceGroup group, params int[] visitedGroups)
     {
-        if (followers.Contains(group.Index)) return false;
+        if (visitedGroups.Contains(group.Index)) return false;
         var hasInactiveInstance = truth.ActiveOn(group.Members[0].Index).Count < group.Members[0].MaxActive;
         if (!hasInactiveInstance) return false;
-        if (Placers.OrdersBefore(group, truth.Cluster).Any(order => order.Kind == OrderKind.Mandatory)) return true;
+        if (PlacementInfluences.FindPrerequisiteOrders(group, truth.Cluster).Any(order => order.Kind == OrderKind.Mandatory)) return true;
 
         // The group also waits if it must run together with a group that waits.
         foreach (var colocation in truth.Cluster.Colocations)
         {
             if (colocation.Score < Score.Infinity || !group.Has(colocation.Dependent)) continue;
             var primary = truth.Cluster.Groups[truth.Cluster.FindGroupWith(colocation.Primary)];
-            if (MayWaitInPlace(truth, primary, [.. followers, group.Index])) return true;
+            if (MayWaitInPlace(truth, primary, [.. visitedGroups, group.Index])) return true;
         }
 
         return false;

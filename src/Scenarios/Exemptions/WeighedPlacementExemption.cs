@@ -19,28 +19,28 @@ internal static class WeighedPlacementExemption
     /// For invariant L2 (<c>no-needless-fencing</c>): excuses the stop of a healthy resource after a recent change.
     /// </summary>
     /// <param name="groups">The group that stops, and those that affect its placement.</param>
-    public static bool ExcusesStop(ITruth truth, StopCauses causes, IEnumerable<ResourceGroup> groups) =>
-        groups.Any(group => IsWeighed(truth, group)) && causes.MayCauseMove && truth.Exempts(Definition);
+    public static bool ExcusesStop(ITruth truth, StopCauseTracker causes, IEnumerable<ResourceGroup> groups) =>
+        groups.Any(group => IsPlacedByScoreSum(truth, group)) && causes.MayCauseMove && truth.Exempts(Definition);
 
     /// <summary>
     /// For invariant L5 (<c>no-needless-demotion</c>): excuses the demotion of a healthy primary after a recent change.
     /// </summary>
-    /// <param name="tied">The group of the primary, followed by those that are tied to it.</param>
-    public static bool ExcusesDemotion(ITruth truth, StopCauses causes, List<ResourceGroup> tied)
+    /// <param name="tiedGroups">The group of the primary, followed by those that are tied to it.</param>
+    public static bool ExcusesDemotion(ITruth truth, StopCauseTracker causes, List<ResourceGroup> tiedGroups)
     {
         var cluster = truth.Cluster;
-        var group = tied[0];
-        var isPlaced = group.Instance is not null || Placers.OrdersBefore(group, cluster).Any()
-            || tied.Exists(each => (Placers.Of(cluster, each) & ~PlacedBy.OtherResources) != 0)
-            || cluster.Colocations.Any(each => tied.Exists(other => other.Has(each.Dependent))
+        var group = tiedGroups[0];
+        var hasPlacementConstraints = group.Instance is not null || PlacementInfluences.FindPrerequisiteOrders(group, cluster).Any()
+            || tiedGroups.Exists(each => (PlacementInfluences.GetFactors(cluster, each) & ~PlacementFactors.OtherResources) != 0)
+            || cluster.Colocations.Any(each => tiedGroups.Exists(other => other.Has(each.Dependent))
                 && (each.Score < 0 || !group.Has(each.Primary)));
-        return isPlaced && causes.MayCauseMove && truth.Exempts(Definition);
+        return hasPlacementConstraints && causes.MayCauseMove && truth.Exempts(Definition);
     }
 
     /// <summary>Whether the node of the group follows from a sum of scores.</summary>
-    private static bool IsWeighed(ITruth truth, ResourceGroup group) =>
-        Placers.Of(truth.Cluster, group).HasFlag(PlacedBy.Load)
-        || truth.Cluster.Locations.Any(each => each.Resources.Any(group.Has) && !NamedNodes.IsPlain(each, group))
+    private static bool IsPlacedByScoreSum(ITruth truth, ResourceGroup group) =>
+        PlacementInfluences.GetFactors(truth.Cluster, group).HasFlag(PlacementFactors.Load)
+        || truth.Cluster.Locations.Any(each => each.Resources.Any(group.Has) && !NodeLocationRules.IsSimpleLocation(each, group))
         || truth.Cluster.Colocations.Any(each =>
             (group.Has(each.Dependent) || group.Has(each.Primary)) && IsColocationWeighed(truth, group, each.Score));
 
@@ -49,5 +49,5 @@ internal static class WeighedPlacementExemption
     /// </summary>
     private static bool IsColocationWeighed(ITruth truth, ResourceGroup group, int colocationScore) =>
         colocationScore < Score.Infinity || group.CloneOptions is not null || group.Scores.Any(score => score != 0)
-        || Placers.Of(truth.Cluster, group) != PlacedBy.OtherResources;
+        || PlacementInfluences.GetFactors(truth.Cluster, group) != PlacementFactors.OtherResources;
 }

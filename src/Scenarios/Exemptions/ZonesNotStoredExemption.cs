@@ -14,17 +14,17 @@ internal static class ZonesNotStoredExemption
         + "counts until it has stored them. Below protocol level 4 so does each first start and recovery.");
 
     /// <summary>Returns whether the view may have quorum by a plain majority, against the zone rules.</summary>
-    /// <param name="hasPlainBeginning">
+    /// <param name="wasFoundedWithoutZones">
     /// Whether the cluster had quorum below protocol level 4, or its founders have no majority when counted by zones.
     /// </param>
-    public static bool Excuses(IServiceTruth truth, View view, bool hasPlainBeginning)
+    public static bool Excuses(IServiceTruth truth, View view, bool wasFoundedWithoutZones)
     {
-        var mayIgnoreZones = view.Level < FeatureLevel.FoundingZones || hasPlainBeginning;
+        var mayIgnoreZones = view.Level < FeatureLevel.FoundingZones || wasFoundedWithoutZones;
         if (!mayIgnoreZones) return false;
         var isFoundingOrRecovering =
-            truth.Exemptions.Quorums is { IsRevived: true } or { IsFoundedAnew: true } or { Winners.IsFounding: true };
+            truth.Exemptions.Quorums is { WasRecovered: true } or { WasFoundedAgain: true } or { ExpectedWinners.IsFounding: true };
         if (!isFoundingOrRecovering) return false;
-        var hasPlainMajority = truth.Configurations.Any(file => MostVotes.Lead(view.Nodes, file.AllNodes, file) > 0);
+        var hasPlainMajority = truth.Configurations.Any(file => VoteMajority.CountVoteMargin(view.Nodes, file.AllNodes, file) > 0);
         return hasPlainMajority && truth.Exempts(Definition);
     }
 }

@@ -4,28 +4,28 @@ namespace Ocf.Scenarios;
 /// Reads an entry of <c>expect.history</c> in a scenario file, which names a workload and the consistency check to run
 /// on the operations of its clients.
 /// </summary>
-internal sealed class HistoryReader(ReadContext context, IReadOnlyList<Workload> workloads)
+internal sealed class HistoryReader(ScenarioReadContext context, IReadOnlyList<Workload> workloads)
 {
     /// <param name="readId">Reads the claim's id, and returns its argument if the claim has none.</param>
     public Claim? Read(MappingReader reader, Func<string, string> readId)
     {
         var place = reader.Mapping.Place;
         var id = readId($"history-{place.Line}");
-        var workload = ReadWorkload(reader.Require("workload"));
+        var workloadIndex = ReadWorkload(reader.Require("workload"));
         var checkNode = reader.Require("check");
-        string[] later = ["sequential", "lock-service", "fair", "total-order", "no-lost-writes"];
+        string[] unsupportedChecks = ["sequential", "lock-service", "fair", "total-order", "no-lost-writes"];
         // Each of these keys has only one valid value, so they are read only to report errors.
-        if (!context.Values.RejectUnsupported(checkNode, "a check of histories", later))
+        if (!context.Values.RejectUnsupported(checkNode, "a check of histories", unsupportedChecks))
             context.Values.Word(checkNode, "'check'", true, ("linearizable", true));
         context.Values.Word(reader.Get("per"), "'per'", true, ("key", true));
         reader.Finish();
-        if (workload < 0) return null;
-        var text = $"what the clients of '{workloads[workload].Id}' saw is linearizable";
-        var that = new Condition(text, place, new ConstantBoolean(true), context.Names.NodesByNumber);
+        if (workloadIndex < 0) return null;
+        var text = $"what the clients of '{workloads[workloadIndex].Id}' saw is linearizable";
+        var condition = new Condition(text, place, new ConstantBoolean(true), context.Names.NodesByNumber);
         return new Claim(
-            ClaimKind.History, id, that, Window.Whole, After: -1, TimeSpan.Zero, TimeSpan.Zero, place.Line)
+            ClaimKind.History, id, condition, Window.Whole, After: -1, TimeSpan.Zero, TimeSpan.Zero, place.Line)
         {
-            Workload = workload,
+            Workload = workloadIndex,
         };
     }
 
@@ -37,7 +37,7 @@ internal sealed class HistoryReader(ReadContext context, IReadOnlyList<Workload>
             if (workloads[i].Id == name.Value && HasHistory(workloads[i]))
                 return i;
         var hint = Suggestion.Hint(name.Value, workloads.Where(HasHistory).Select(each => each.Id), "workloads");
-        context.Error(name.Place, Codes.UnknownWorkload, $"unknown workload '{name.Value}'.{hint}");
+        context.ReportError(name.Place, Codes.UnknownWorkload, $"unknown workload '{name.Value}'.{hint}");
         return -1;
     }
 

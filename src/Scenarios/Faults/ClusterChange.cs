@@ -32,10 +32,10 @@ public sealed record ClusterChange
     internal IReadOnlyList<string>? Zones { get; init; }
 
     /// <summary>The new value of <c>two-node</c>; null leaves it unchanged as long as there are two members.</summary>
-    internal bool? IsPair { get; init; }
+    internal bool? IsTwoNode { get; init; }
 
     /// <summary>
-    /// The new value of <c>wait-for-all</c>; null leaves it unchanged, or as <see cref="IsPair"/> implies.
+    /// The new value of <c>wait-for-all</c>; null leaves it unchanged, or as <see cref="IsTwoNode"/> implies.
     /// </summary>
     internal bool? WaitsForAll { get; init; }
 
@@ -58,32 +58,32 @@ public sealed record ClusterChange
     /// <summary>
     /// Whether a comment is added that makes the file too long for one value of the replicated state.
     /// </summary>
-    internal bool IsLong { get; init; }
+    internal bool HasLongComment { get; init; }
 
     /// <summary>The approximate size of that comment in bytes, after compression.</summary>
-    internal int Length => IsLong ? 70_000 : 0;
+    internal int CommentBytes => HasLongComment ? 70_000 : 0;
 
     /// <summary>Returns the configuration with every mention of these nodes removed.</summary>
-    internal static ClusterConfiguration Without(NodeSet absent, ClusterConfiguration cluster)
+    internal static ClusterConfiguration RemoveNodes(NodeSet absent, ClusterConfiguration cluster)
     {
         if (absent.IsEmpty) return cluster;
         // Blanks the entries of absent nodes in a list by node index, and drops those at its end.
-        T[] ByNode<T>(IEnumerable<T> values, T none) =>
+        T[] ClearAbsentEntries<T>(IEnumerable<T> values, T none) =>
         [
             .. values.Take((cluster.AllNodes - absent).IndexLimit)
                 .Select((value, i) => absent.Contains(new NodeId((byte)i)) ? none : value),
         ];
         return cluster with
         {
-            Nodes = ByNode(cluster.Nodes, NodeConfiguration.Gap),
-            Groups = [.. cluster.Groups.Select(group => group with { Scores = ByNode(group.Scores, none: 0) })],
+            Nodes = ClearAbsentEntries(cluster.Nodes, NodeConfiguration.Gap),
+            Groups = [.. cluster.Groups.Select(group => group with { Scores = ClearAbsentEntries(group.Scores, none: 0) })],
             Fencing =
             [
                 .. cluster.Fencing.Select(device => device with
                 {
                     Targets = device.Targets - absent,
-                    Delays = ByNode(device.Delays, TimeSpan.Zero),
-                    TargetDelays = ByNode(device.TargetDelays, TimeSpan.Zero),
+                    Delays = ClearAbsentEntries(device.Delays, TimeSpan.Zero),
+                    TargetDelays = ClearAbsentEntries(device.TargetDelays, TimeSpan.Zero),
                 }),
             ],
             Topology = [.. cluster.Topology.Where(level => !absent.Contains(level.Target))],
@@ -97,66 +97,66 @@ public sealed record ClusterChange
 
     public ClusterConfiguration AppliedTo(ClusterConfiguration cluster)
     {
-        if (Alias is var (kind, aliased)) cluster = Aliases.Apply(kind, cluster.Groups[aliased], cluster);
-        foreach (var group in Groups) cluster = group.AppliedTo(cluster);
+        if (Alias is var (kind, aliased)) cluster = ResourceAliases.Apply(kind, cluster.Groups[aliased], cluster);
+        foreach (var group in Groups) cluster = group.ApplyTo(cluster);
         var ordered = IsReversed ? cluster.Fencing.Reverse() : cluster.Fencing;
         FencingDevice[] devices =
-            [.. ordered.Select(Changed).OfType<FencingDevice>().Select((each, i) => each with { Index = i })];
-        return Without(Absent, cluster with
+            [.. ordered.Select(ApplyDeviceChange).OfType<FencingDevice>().Select((each, i) => each with { Index = i })];
+        return RemoveNodes(Absent, cluster with
         {
-            Quorum = QuorumOf(cluster),
+            Quorum = BuildQuorumOptions(cluster),
             ArbitratedTickets = Tickets ?? cluster.ArbitratedTickets,
-            Nodes = NodesOf(cluster),
+            Nodes = BuildNodes(cluster),
             // The consensus timeout keeps its default ratio of 1.2 tokens.
             Timing = Token == default
                 ? cluster.Timing
                 : cluster.Timing with { Token = Token, Consensus = new TimeSpan(Token.Ticks / 5 * 6) },
-            Groups = GroupsOf(cluster),
+            Groups = BuildGroups(cluster),
             Fencing = devices,
             // Keep only the fencing levels whose devices all still exist and still cover the level's target.
             Topology =
             [
                 .. from level in cluster.Topology
-                   where level.Devices.All(each => Changed(each)?.Targets.Contains(level.Target) == true)
+                   where level.Devices.All(each => ApplyDeviceChange(each)?.Targets.Contains(level.Target) == true)
                    select new FencingLevel(
                        level.Target, [.. level.Devices.Select(old => devices.First(each => each.Id == old.Id))]),
             ],
         });
     }
 
-    private FencingDevice? Changed(FencingDevice device) =>
-        Devices.FirstOrDefault(each => each.Id == device.Id) is { } change ? change.AppliedTo(device) : device;
+    private FencingDevice? ApplyDeviceChange(FencingDevice device) =>
+        Devices.FirstOrDefault(each => each.Id == device.Id) is { } change ? change.ApplyTo(device) : device;
 
     /// <summary>
     /// Returns the new quorum options. As an operator would, it removes options that the rest of the change rules out.
     /// </summary>
-    private QuorumOptions QuorumOf(ClusterConfiguration cluster)
+    private QuorumOptions BuildQuorumOptions(ClusterConfiguration cluster)
     {
-        var given = Quorum ?? cluster.Quorum;
-        var isPair = IsPair ?? (given.TwoNode && !Absent.Overlaps(cluster.MemberNodes) && Votes.All(one => one == 1));
+        var baseOptions = Quorum ?? cluster.Quorum;
+        var isTwoNode = IsTwoNode ?? (baseOptions.TwoNode && !Absent.Overlaps(cluster.MemberNodes) && Votes.All(votes => votes == 1));
         // If two-node is switched on or off, wait-for-all follows it unless the change says otherwise.
-        var waitsForAll = WaitsForAll ?? (isPair == given.TwoNode ? given.Waits : isPair);
-        var plain = QuorumOptions.Exactly(isPair, waitsForAll);
-        if (isPair) return plain;
-        return plain with
+        var waitsForAll = WaitsForAll ?? (isTwoNode == baseOptions.TwoNode ? baseOptions.Waits : isTwoNode);
+        var minimalOptions = QuorumOptions.Exactly(isTwoNode, waitsForAll);
+        if (isTwoNode) return minimalOptions;
+        return minimalOptions with
         {
-            AutoTieBreaker = given.AutoTieBreaker?.Nodes.Any(IsAbsent) == true
+            AutoTieBreaker = baseOptions.AutoTieBreaker?.Nodes.Any(IsAbsent) == true
                 ? AutoTieBreakerOptions.Lowest
-                : given.AutoTieBreaker,
-            LastManStanding = Votes.Any(each => each > 1) ? null : given.LastManStanding,
-            Device = WithoutAbsent(given.Device),
-            Disk = WithoutAbsent(given.Disk),
+                : baseOptions.AutoTieBreaker,
+            LastManStanding = Votes.Any(each => each > 1) ? null : baseOptions.LastManStanding,
+            Device = ReplaceAbsentTieBreaker(baseOptions.Device),
+            Disk = ReplaceAbsentTieBreaker(baseOptions.Disk),
         };
 
         bool IsAbsent(string name) => cluster.FindNode(name) is { } node && Absent.Contains(node);
 
-        T? WithoutAbsent<T>(T? witness)
+        T? ReplaceAbsentTieBreaker<T>(T? witness)
             where T : WitnessOptions => witness is not null && IsAbsent(witness.TieBreaker)
             ? witness with { TieBreaker = WitnessOptions.Lowest }
             : witness;
     }
 
-    private NodeConfiguration[] NodesOf(ClusterConfiguration cluster)
+    private NodeConfiguration[] BuildNodes(ClusterConfiguration cluster)
     {
         var nodes = cluster.Nodes.ToArray();
         var position = 0;
@@ -168,23 +168,23 @@ public sealed record ClusterChange
 
         // A cluster that becomes a pair loses its zones.
         foreach (var (i, node) in cluster.MemberNodes.Select(each => each.Index).Index())
-            if (Zones is not null || IsPair == true)
+            if (Zones is not null || IsTwoNode == true)
                 nodes[node] = nodes[node] with { Zone = Zones?.ElementAtOrDefault(i) ?? "" };
         return nodes;
     }
 
-    private List<ResourceGroup> GroupsOf(ClusterConfiguration cluster)
+    private List<ResourceGroup> BuildGroups(ClusterConfiguration cluster)
     {
-        var kept = cluster.Groups.Where(group => group.Index != Removed);
+        var remainingGroups = cluster.Groups.Where(group => group.Index != Removed);
         // The instances of a globally unique clone stay together, and in their order.
-        if (IsReversed) kept = kept.OrderByDescending(group => group.Index - (group.Instance?.Number ?? 0));
+        if (IsReversed) remainingGroups = remainingGroups.OrderByDescending(group => group.Index - (group.Instance?.Number ?? 0));
         var groups = new List<ResourceGroup>();
-        var resources = 0;
-        foreach (var group in kept)
+        var nextResourceIndex = 0;
+        foreach (var group in remainingGroups)
             groups.Add(group with
             {
                 Index = groups.Count,
-                Members = [.. group.Members.Select(member => WithMonitor(member) with { Index = resources++ })],
+                Members = [.. group.Members.Select(member => WithMonitor(member) with { Index = nextResourceIndex++ })],
                 Scores = [.. group.Scores.Select((score, node) => IsPreferred(group, node) ? Score.Infinity : score)],
             });
         return groups;

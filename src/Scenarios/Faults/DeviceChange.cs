@@ -13,7 +13,7 @@ namespace Ocf.Scenarios;
 internal sealed record DeviceChange(string Id, NodeSet? Targets, TimeSpan Timeout)
 {
     /// <summary>Returns the changed device, or null if the change removes it.</summary>
-    public FencingDevice? AppliedTo(FencingDevice device) => Targets is { IsEmpty: true }
+    public FencingDevice? ApplyTo(FencingDevice device) => Targets is { IsEmpty: true }
         ? null
         : device with { Targets = Targets ?? device.Targets, Timeout = Timeout == default ? device.Timeout : Timeout };
 }

@@ -34,11 +34,11 @@ internal readonly record struct FailureDomain(
     public static FailureDomain Network => new(FailureDomainKind.Network);
 
     /// <param name="nodes">The nodes of a concrete verb, whose selector has been resolved to names.</param>
-    public static FailureDomain Of(NodeSelector nodes) => new(FailureDomainKind.Nodes, nodes.Named);
+    public static FailureDomain ForNodes(NodeSelector nodes) => new(FailureDomainKind.Nodes, nodes.Named);
 
-    /// <param name="from">The nodes for which the device or the witness fails.</param>
-    public static FailureDomain OfSharedPart(NodeSelector from) =>
-        from == NodeSelector.All ? new(FailureDomainKind.SharedPart) : Of(from);
+    /// <param name="affectedNodes">The nodes for which the device or the witness fails.</param>
+    public static FailureDomain ForSharedComponent(NodeSelector affectedNodes) =>
+        affectedNodes == NodeSelector.All ? new(FailureDomainKind.SharedPart) : ForNodes(affectedNodes);
 }
 
 /// <summary>Records when a fault was injected, and which components it affects.</summary>

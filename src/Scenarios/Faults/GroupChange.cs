@@ -11,36 +11,36 @@ namespace Ocf.Scenarios;
 internal sealed record GroupChange(string Id, IReadOnlyList<string>? Members, int CloneMax)
 {
     /// <summary>The error message with which the simulator and the lab refuse such a change in a normal run.</summary>
-    public const string WhyOnlyCompared =
+    public const string UnsupportedMessage =
         "the checkers judge by the groups of the scenario, so only 'ocf real compare' plays 'groups'";
 
     /// <summary>
     /// Applies the change, and removes the constraints on removed resources. The caller must renumber the indexes.
     /// </summary>
-    public ClusterConfiguration AppliedTo(ClusterConfiguration file)
+    public ClusterConfiguration ApplyTo(ClusterConfiguration file)
     {
-        var changed = file.Groups.First(each => each.Id == Id);
-        var members = Members?.Select(id => changed.Members.First(it => it.Id == id)) ?? changed.Members;
-        Resource[] kept =
+        var changedGroup = file.Groups.First(each => each.Id == Id);
+        var members = Members?.Select(id => changedGroup.Members.First(member => member.Id == id)) ?? changedGroup.Members;
+        Resource[] remainingMembers =
         [
             .. from each in members
                select CloneMax > 0 && each.CloneOptions is { } clone
                    ? each with { CloneOptions = clone with { Max = CloneMax } }
                    : each,
         ];
-        var gone = changed.Members.Select(each => each.Id).Except(kept.Select(each => each.Id)).ToHashSet();
-        if (kept.Length == 0) gone.Add(Id);
+        var removedIds = changedGroup.Members.Select(each => each.Id).Except(remainingMembers.Select(each => each.Id)).ToHashSet();
+        if (remainingMembers.Length == 0) removedIds.Add(Id);
         return file with
         {
-            Locations = [.. file.Locations.Where(each => !gone.Overlaps(each.Resources))],
-            Tickets = [.. file.Tickets.Where(each => !gone.Contains(each.Resource))],
-            Colocations = [.. file.Colocations.Where(each => !gone.Overlaps([each.Dependent, each.Primary]))],
-            Orders = [.. file.Orders.Where(each => !gone.Overlaps(each.Firsts.Append(each.Then)))],
+            Locations = [.. file.Locations.Where(each => !removedIds.Overlaps(each.Resources))],
+            Tickets = [.. file.Tickets.Where(each => !removedIds.Contains(each.Resource))],
+            Colocations = [.. file.Colocations.Where(each => !removedIds.Overlaps([each.Dependent, each.Primary]))],
+            Orders = [.. file.Orders.Where(each => !removedIds.Overlaps(each.Firsts.Append(each.Then)))],
             Groups =
             [
                 .. from each in file.Groups
-                   where !gone.Contains(each.Id)
-                   select each.Id == Id ? each with { Members = kept } : each,
+                   where !removedIds.Contains(each.Id)
+                   select each.Id == Id ? each with { Members = remainingMembers } : each,
             ],
         };
     }

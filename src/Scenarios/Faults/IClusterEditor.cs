@@ -10,9 +10,9 @@ internal interface IClusterEditor
     string? Apply(ClusterChange change);
 
     /// <param name="edit">Arguments of <c>ocf</c>, such as <c>property set batch-limit=1</c>.</param>
-    string? Add(string edit);
+    string? AddEdit(string edit);
 
-    string? Remove(string edit);
+    string? RemoveEdit(string edit);
 
     /// <returns>False if no client is at work.</returns>
     bool KillClient();

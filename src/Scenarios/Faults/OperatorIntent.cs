@@ -15,13 +15,13 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
         cluster.Colocations.Count > 0 || cluster.Groups.Any(group => group.CloneOptions is not null);
 
     // By group: whether the commands so far leave it started and managed.
-    private readonly bool[] _isWanted = [.. cluster.Groups.Select(each => each.Started && each.IsLookedAfter)];
+    private readonly bool[] _shouldRun = [.. cluster.Groups.Select(each => each.Started && each.IsLookedAfter)];
 
     // The settings whose outcome is unknown, because two opposite commands were in progress at once.
-    private readonly HashSet<(OperatorAction Kind, int Subject)> _open = [];
+    private readonly HashSet<(OperatorAction Kind, int Subject)> _uncertainSettings = [];
 
     // By group: the nodes from which it may be banned, and those from which it certainly is.
-    private readonly NodeSet[] _banned = new NodeSet[cluster.Groups.Count];
+    private readonly NodeSet[] _possiblyBanned = new NodeSet[cluster.Groups.Count];
     private readonly NodeSet[] _surelyBanned = new NodeSet[cluster.Groups.Count];
 
     // By attribute or ticket: how many changes have been requested.
@@ -31,39 +31,39 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     private NodeSet _everStandby;
 
     /// <summary>The ticket of each grant whose step has not ended.</summary>
-    public List<string> Grants { get; } = [];
+    public List<string> PendingGrants { get; } = [];
 
     /// <summary>
     /// Returns the key of the setting that a command changes. Commands with the same key can undo each other.
     /// </summary>
-    public static (OperatorAction Kind, int Subject) SettingKeyOf(OperatorAction action, NodeId node, int subject)
+    public static (OperatorAction Kind, int Subject) GetSettingKey(OperatorAction action, NodeId node, int subject)
     {
         var kind = OperatorActionKind.Of(action == OperatorAction.Ban ? OperatorAction.Move : action);
         return (kind.Undoes, kind.Subject == OperatorSubject.Node ? node.Index : subject);
     }
 
     /// <summary>Records a command. Its subject is the index of a group, unless the command is about the node.</summary>
-    /// <param name="overtakes">
+    /// <param name="racesEarlierCommand">
     /// Whether an earlier command about the same setting, sent through another node, is still unanswered, so that
     /// either may take effect last.
     /// </param>
-    public void Add(OperatorAction action, NodeId node, int subject, bool overtakes, bool hasLifetime = false)
+    public void RecordCommand(OperatorAction action, NodeId node, int subject, bool racesEarlierCommand, bool hasLifetime = false)
     {
         var kind = OperatorActionKind.Of(action);
         if (kind.Change is null || kind.IsSwitchover) return;
         var isAboutNode = kind.Subject == OperatorSubject.Node;
-        if (overtakes) _open.Add(SettingKeyOf(action, node, subject));
-        else _open.Remove(SettingKeyOf(action, node, subject));
+        if (racesEarlierCommand) _uncertainSettings.Add(GetSettingKey(action, node, subject));
+        else _uncertainSettings.Remove(GetSettingKey(action, node, subject));
 
         if (action == OperatorAction.Ban)
         {
-            _banned[subject] += node;
+            _possiblyBanned[subject] += node;
             // A ban with a lifetime may expire at any time, so it is not certain.
             _surelyBanned[subject] = hasLifetime ? _surelyBanned[subject] - node : _surelyBanned[subject] + node;
         }
         else if (action == OperatorAction.Unmove)
         {
-            if (!overtakes) _banned[subject] = NodeSet.Empty;
+            if (!racesEarlierCommand) _possiblyBanned[subject] = NodeSet.Empty;
             _surelyBanned[subject] = NodeSet.Empty;
         }
 
@@ -72,22 +72,22 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
         // Nodes under maintenance count too, because nothing can be demanded of them either.
         _everStandby |= _state.Emptied | _state.Maintenance;
         foreach (var each in cluster.Groups)
-            _isWanted[each.Index] = _state.IsWanted(each) && _state.IsManaged(each);
+            _shouldRun[each.Index] = _state.IsWanted(each) && _state.IsManaged(each);
     }
 
     public bool IsInMaintenance(NodeId node) => _state.Maintenance.Contains(node);
 
     /// <summary>An <c>enable</c> or <c>manage</c> is pending until it is answered with "done", or superseded.</summary>
-    public void NoteEnable(int group, Func<bool> isPending) => _enables.Add((group, isPending));
+    public void RecordEnable(int group, Func<bool> isPending) => _enables.Add((group, isPending));
 
     public bool IsEnablePending(int group) => _enables.Exists(each => each.Group == group && each.IsPending());
 
     /// <summary>Whether the cluster has to leave the group as it is on that node.</summary>
-    public bool IsLeftAlone(int group, NodeId node) =>
+    public bool IsUnmanagedOn(int group, NodeId node) =>
         !_state.IsManaged(cluster.Groups[group]) || IsInMaintenance(node);
 
     /// <summary>Returns whether the last commands leave the group started, but an earlier one may undo them.</summary>
-    public bool IsWantedInDoubt(int group) => _isWanted[group] && !IsWanted(group);
+    public bool IsUncertainWhetherToRun(int group) => _shouldRun[group] && !ShouldRun(group);
 
     public bool IsStandby(NodeId node) => _state.Emptied.Contains(node);
 
@@ -98,17 +98,17 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     /// </summary>
     public bool MayBeStandby(NodeId node)
     {
-        if ((_state.Emptied | _state.Maintenance).Contains(node) || HasSettingInDoubt(node)) return true;
+        if ((_state.Emptied | _state.Maintenance).Contains(node) || HasUncertainSetting(node)) return true;
         return (cluster.Quorum.TwoNode || _isEachNodeNeeded) && _everStandby.Contains(node);
     }
 
-    private bool HasSettingInDoubt(NodeId node) =>
-        _open.Contains((OperatorAction.Standby, node.Index)) || _open.Contains((OperatorAction.Maintenance, node.Index))
-        || _open.Contains((OperatorAction.Lock, node.Index));
+    private bool HasUncertainSetting(NodeId node) =>
+        _uncertainSettings.Contains((OperatorAction.Standby, node.Index)) || _uncertainSettings.Contains((OperatorAction.Maintenance, node.Index))
+        || _uncertainSettings.Contains((OperatorAction.Lock, node.Index));
 
     /// <summary>Returns whether the group is certainly meant to be started and managed.</summary>
-    public bool IsWanted(int group) => _isWanted[group]
-        && !_open.Contains((OperatorAction.Disable, group)) && !_open.Contains((OperatorAction.Unmanage, group));
+    public bool ShouldRun(int group) => _shouldRun[group]
+        && !_uncertainSettings.Contains((OperatorAction.Disable, group)) && !_uncertainSettings.Contains((OperatorAction.Unmanage, group));
 
     public bool IsBanned(int resource, NodeId node) =>
         _surelyBanned[cluster.FindGroupWith(cluster.Resources[resource].Id)].Contains(node);
@@ -118,13 +118,13 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     /// because its expiry depends on the coordinator's clock.
     /// </summary>
     public bool MayBeBanned(int resource, NodeId node) =>
-        _banned[cluster.FindGroupWith(cluster.Resources[resource].Id)].Contains(node);
+        _possiblyBanned[cluster.FindGroupWith(cluster.Resources[resource].Id)].Contains(node);
 
     /// <summary>
     /// Records a request to change an attribute or ticket. Returns a function that tells whether it is still the latest
     /// request for that key.
     /// </summary>
-    public Func<bool> NoteChangeOf(string key)
+    public Func<bool> RecordChangeRequest(string key)
     {
         var number = _attributeChanges.GetValueOrDefault(key) + 1;
         _attributeChanges[key] = number;

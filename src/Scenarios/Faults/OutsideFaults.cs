@@ -4,43 +4,43 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>A fault of a power switch that lasts for a given number of requests, or until it is removed.</summary>
-internal sealed class DeviceFault(DeviceFaultKind how, int? count, SpanDistribution takes)
+internal sealed class DeviceFault(DeviceFaultKind kind, int? count, SpanDistribution duration)
 {
-    public DeviceFaultKind How { get; } = how;
+    public DeviceFaultKind Kind { get; } = kind;
 
     /// <summary>How many more requests the fault affects; null for no limit.</summary>
     public int? Remaining { get; set; } = count;
 
-    public SpanDistribution Takes { get; } = takes;
+    public SpanDistribution Duration { get; } = duration;
 
     /// <summary>The nodes whose requests go wrong; null for all.</summary>
-    public NodeSet? From { get; init; }
+    public NodeSet? AffectedNodes { get; init; }
 
-    public bool Concerns(NodeId requester) => Remaining != 0 && From?.Contains(requester) != false;
+    public bool Affects(NodeId requester) => Remaining != 0 && AffectedNodes?.Contains(requester) != false;
 }
 
 /// <summary>
 /// A fault in one action of a resource's agent, which lasts for a given number of calls or until it is removed. All
 /// affected nodes share one object, and so share the count.
 /// </summary>
-internal sealed class AgentFault(int resource, AgentAction action, ResourceFaultKind how, int? count)
+internal sealed class AgentFault(int resource, AgentAction action, ResourceFaultKind kind, int? count)
 {
     public int Resource { get; } = resource;
 
     public AgentAction Action { get; } = action;
 
-    public ResourceFaultKind How { get; } = how;
+    public ResourceFaultKind Kind { get; } = kind;
 
     /// <summary>How many more calls the fault affects; null for no limit.</summary>
     public int? Remaining { get; set; } = count;
 
     public int ExitCode { get; init; }
 
-    public SpanDistribution Takes { get; init; } = SpanDistribution.Zero;
+    public SpanDistribution Duration { get; init; } = SpanDistribution.Zero;
 
     /// <summary>Identifies the verb of the scenario that has set this fault; null if the world has.</summary>
     public object? Cause { get; init; }
 
     /// <summary>Whether an action with this fault has ended, so that the cluster has had to deal with it.</summary>
-    public bool HasShown { get; set; }
+    public bool HasTakenEffect { get; set; }
 }

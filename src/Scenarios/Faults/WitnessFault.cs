@@ -27,14 +27,14 @@ internal enum WitnessFaultKind
 
 /// <summary>A fault of an arbiter, a quorum disk or the heuristics.</summary>
 /// <param name="Name">The host of an arbiter or the path of a disk; empty for all.</param>
-/// <param name="From">The nodes that are affected; null for all.</param>
+/// <param name="AffectedNodes">The nodes that are affected; null for all.</param>
 internal sealed record WitnessFault(
-    WitnessFaultKind How, string Name = "", NodeSet? From = null, SpanDistribution? Takes = null)
+    WitnessFaultKind Kind, string Name = "", NodeSet? AffectedNodes = null, SpanDistribution? Delay = null)
 {
     public bool Affects(string name, NodeId? node = null)
     {
         if (Name != "" && Name != name) return false;
-        if (From is not { } nodes) return true;
-        return node is { } one && nodes.Contains(one);
+        if (AffectedNodes is not { } nodes) return true;
+        return node is { } requester && nodes.Contains(requester);
     }
 }

@@ -13,7 +13,7 @@ internal static class DeliveryRules
 
     public static GroupRule SameView { get; } = new("same-view", "a message is delivered in one view")
     {
-        OnDelivered = (process, message) => message.View is { } view && view != process.View
+        OnDelivered = (process, message) => message.DeliveredIn is { } view && view != process.View
             ? $"{process} is told {message} in {process.View}, and others in {view}"
             : null,
     };
@@ -26,19 +26,19 @@ internal static class DeliveryRules
             : null,
     };
 
-    public static GroupRule Safe { get; } = new(
+    public static GroupRule SafeDelivery { get; } = new(
         "safe", "a safe message is delivered only when every member has it, or has crashed")
     {
         OnDelivered = (process, message) =>
         {
-            if (message.Level < GroupLevel.Safe || process.IsEnding || process.View is not { } view) return null;
-            foreach (var other in view.Passed)
+            if (message.Level < GroupLevel.Safe || process.IsViewEnding || process.View is not { } view) return null;
+            foreach (var other in view.DepartedMembers)
                 if (!message.WasDeliveredTo(other))
                     return $"{process} is told {message} as safe, and {other} left {view} without it";
             return null;
         },
-        OnPassed = (process, view) =>
-            view.Safe.Find(message => !message.WasDeliveredTo(process)) is { } message
+        OnViewLeft = (process, view) =>
+            view.SafeMessages.Find(message => !message.WasDeliveredTo(process)) is { } message
                 ? $"{process} leaves {view} without {message}, which others were told as safe"
                 : null,
     };

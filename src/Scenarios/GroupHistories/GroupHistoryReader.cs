@@ -29,40 +29,40 @@ public static class GroupHistoryReader
     {
         var entries = new List<GroupEntry>();
         var messages = new HashSet<string>();
-        for (var number = 1; lines.ReadLine() is { } line; number++)
+        for (var lineNumber = 1; lines.ReadLine() is { } line; lineNumber++)
         {
             if (string.IsNullOrWhiteSpace(line)) continue;
             try
             {
-                if (number > MaxLines) throw new FormatException($"more than {MaxLines} lines");
+                if (lineNumber > MaxLines) throw new FormatException($"more than {MaxLines} lines");
                 using var parsed = JsonDocument.Parse(line);
-                entries.Add(ReadEntry(parsed.RootElement) with { Line = number });
+                entries.Add(ReadEntry(parsed.RootElement) with { Line = lineNumber });
                 if (entries[^1] is GroupSentEntry { Message: var message } && !messages.Add(message))
                     throw new FormatException($"message '{message}' was sent before; each needs a name of its own");
             }
-            catch (Exception fault) when (fault is JsonException or FormatException)
+            catch (Exception exception) when (exception is JsonException or FormatException)
             {
-                return new GroupHistoryRead(Entries: [], $"{fileName}:{number}: {fault.Message}");
+                return new GroupHistoryRead(Entries: [], $"{fileName}:{lineNumber}: {exception.Message}");
             }
         }
 
         return entries.Count == 0
             ? new GroupHistoryRead(Entries: [], $"{fileName}: it is empty")
-            : new GroupHistoryRead(SentFirst(entries, messages), Error: "");
+            : new GroupHistoryRead(SortSendsBeforeDeliveries(entries, messages), Error: "");
     }
 
     private static GroupEntry ReadEntry(JsonElement entry)
     {
         if (entry.ValueKind != JsonValueKind.Object)
             throw new FormatException("not a JSON object; write {\"process\": \"a\", \"event\": \"send\", ...}");
-        var process = TextOf(entry, "process");
-        return TextOf(entry, "event") switch
+        var process = ReadText(entry, "process");
+        return ReadText(entry, "event") switch
         {
             "view" => new GroupViewEntry(
-                process, ViewOf(entry), NamesOf(entry, "members") ?? throw new FormatException("lacks 'members'"),
-                NamesOf(entry, "together")),
-            "send" => new GroupSentEntry(process, TextOf(entry, "message"), LevelOf(entry), ContentOf(entry)),
-            "deliver" => new GroupDeliveredEntry(process, TextOf(entry, "message"), ContentOf(entry)),
+                process, ReadView(entry), ReadProcessNames(entry, "members") ?? throw new FormatException("lacks 'members'"),
+                ReadProcessNames(entry, "together")),
+            "send" => new GroupSentEntry(process, ReadText(entry, "message"), ReadLevel(entry), ReadContent(entry)),
+            "deliver" => new GroupDeliveredEntry(process, ReadText(entry, "message"), ReadContent(entry)),
             "ending" => new GroupEndingEntry(process),
             "over" => new GroupOverEntry(process),
             var other => throw new FormatException($"'event' is view, send, deliver, ending or over, not '{other}'"),
@@ -72,7 +72,7 @@ public static class GroupHistoryReader
     /// <summary>
     /// Reorders the entries so that each message is sent before it is delivered, keeping the order within each process.
     /// </summary>
-    private static List<GroupEntry> SentFirst(List<GroupEntry> entries, HashSet<string> unsent)
+    private static List<GroupEntry> SortSendsBeforeDeliveries(List<GroupEntry> entries, HashSet<string> unsent)
     {
         var ordered = new List<GroupEntry>();
         Queue<GroupEntry>[] processes =
@@ -98,43 +98,43 @@ public static class GroupHistoryReader
     }
 
     /// <summary>Returns the value of a required key, which may be a string or a number, as text.</summary>
-    private static string TextOf(JsonElement entry, string key)
+    private static string ReadText(JsonElement entry, string key)
     {
         if (!entry.TryGetProperty(key, out var value)) throw new FormatException($"lacks '{key}'");
-        return TextOf(value) ?? throw new FormatException($"'{key}' is a text or a number, not {value.GetRawText()}");
+        return ReadText(value) ?? throw new FormatException($"'{key}' is a text or a number, not {value.GetRawText()}");
     }
 
-    private static string? TextOf(JsonElement value) => value.ValueKind switch
+    private static string? ReadText(JsonElement value) => value.ValueKind switch
     {
         JsonValueKind.String => value.GetString(),
         JsonValueKind.Number => value.GetRawText(),
         _ => null,
     };
 
-    private static string ViewOf(JsonElement entry)
+    private static string ReadView(JsonElement entry)
     {
-        var view = TextOf(entry, "view");
+        var view = ReadText(entry, "view");
         return ulong.TryParse(view.Split('.')[0], NumberStyles.None, CultureInfo.InvariantCulture, out _)
             ? view
             : throw new FormatException($"'view' begins with its number, as 12 or \"12.n1\", not '{view}'");
     }
 
-    private static GroupLevel LevelOf(JsonElement entry)
+    private static GroupLevel ReadLevel(JsonElement entry)
     {
         if (!entry.TryGetProperty("level", out _)) return GroupLevel.Agreed;
-        var word = TextOf(entry, "level");
+        var word = ReadText(entry, "level");
         return Levels.TryGetValue(word, out var level)
             ? level
             : throw new FormatException($"'level' is one of {string.Join(", ", Levels.Keys)}, not '{word}'");
     }
 
-    private static string ContentOf(JsonElement entry) =>
-        entry.TryGetProperty("content", out _) ? TextOf(entry, "content") : "";
+    private static string ReadContent(JsonElement entry) =>
+        entry.TryGetProperty("content", out _) ? ReadText(entry, "content") : "";
 
-    private static string[]? NamesOf(JsonElement entry, string key)
+    private static string[]? ReadProcessNames(JsonElement entry, string key)
     {
         if (!entry.TryGetProperty(key, out var value)) return null;
-        string?[] names = value.ValueKind == JsonValueKind.Array ? [.. value.EnumerateArray().Select(TextOf)] : [null];
+        string?[] names = value.ValueKind == JsonValueKind.Array ? [.. value.EnumerateArray().Select(ReadText)] : [null];
         return names.Contains(null)
             ? throw new FormatException($"'{key}' is a list of processes, not {value.GetRawText()}")
             : [.. names.OfType<string>()];

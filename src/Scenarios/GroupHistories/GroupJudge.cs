@@ -13,9 +13,9 @@ public sealed record GroupOffence(GroupRule Rule, string Sentence, int Line);
 public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
 {
     private readonly GroupRule[] _rules = [.. AllRules.Except(except)];
-    private readonly Dictionary<string, SeenProcess> _processes = [];
-    private readonly Dictionary<string, SeenMessage> _messages = [];
-    private readonly SortedDictionary<string, SeenView> _views = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, TrackedProcess> _processes = [];
+    private readonly Dictionary<string, TrackedMessage> _messages = [];
+    private readonly SortedDictionary<string, TrackedView> _views = new(StringComparer.Ordinal);
     private readonly List<GroupOffence> _offences = [];
 
     /// <summary>
@@ -28,7 +28,7 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
         ViewRules.SelfInclusion, ViewRules.SameMembers, ViewRules.LocalMonotonicity, ViewRules.InitialView,
         ViewRules.TransitionalSet, ViewRules.VirtualSynchrony, DeliveryRules.Integrity, DeliveryRules.NoDuplication,
         DeliveryRules.SameView, DeliveryRules.SendingView, OrderRules.Fifo, OrderRules.Causal, OrderRules.TotalOrder,
-        DeliveryRules.Safe,
+        DeliveryRules.SafeDelivery,
     ];
 
     /// <summary>The rules that are checked.</summary>
@@ -41,7 +41,7 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
     {
         if (!_processes.TryGetValue(entry.Process, out var process))
         {
-            process = new SeenProcess(entry.Process, _processes.Count);
+            process = new TrackedProcess(entry.Process, _processes.Count);
             _processes.Add(entry.Process, process);
         }
         switch (entry)
@@ -50,18 +50,18 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
                 OnView(process, viewEntry);
                 break;
             case GroupSentEntry sent:
-                foreach (var rule in _rules) Blame(rule, rule.OnSent(process), entry.Line);
-                _messages[sent.Message] = process.Send(sent);
+                foreach (var rule in _rules) RecordViolation(rule, rule.OnSent(process), entry.Line);
+                _messages[sent.Message] = process.RecordSend(sent);
                 break;
             case GroupDeliveredEntry delivered:
                 OnDelivered(process, delivered);
                 break;
             case GroupEndingEntry:
-                process.IsEnding = true;
+                process.IsViewEnding = true;
                 break;
             case GroupOverEntry:
-                process.IsOver = true;
-                ForgetViews(entry.Line);
+                process.HasTerminated = true;
+                DiscardFinishedViews(entry.Line);
                 break;
         }
     }
@@ -69,85 +69,85 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
     /// <summary>Ends the history, and runs the final checks on the views that are still open.</summary>
     public void End()
     {
-        foreach (var view in _views.Values) Blame(line: 0, rule => rule.OnViewOver(view));
+        foreach (var view in _views.Values) RecordViolation(line: 0, rule => rule.OnViewFinished(view));
         _views.Clear();
     }
 
-    private void OnView(SeenProcess process, GroupViewEntry entry)
+    private void OnView(TrackedProcess process, GroupViewEntry entry)
     {
         if (!_views.TryGetValue(entry.View, out var view))
         {
-            view = new SeenView(entry.View, entry.Members);
+            view = new TrackedView(entry.View, entry.Members);
             _views.Add(entry.View, view);
         }
 
-        Blame(entry.Line, rule => rule.OnView(process, view, entry));
+        RecordViolation(entry.Line, rule => rule.OnView(process, view, entry));
 
         // The process has now left every earlier view that lists it, even one that it never installed.
-        foreach (var last in _views.Values)
+        foreach (var earlierView in _views.Values)
         {
-            if (last == view || last.Number > view.Number || last.Passed.Contains(process)) continue;
-            if (!last.Members.Contains(entry.Process)) continue;
-            Blame(entry.Line, rule => rule.OnPassed(process, last));
-            last.Passed.Add(process);
+            if (earlierView == view || earlierView.Number > view.Number || earlierView.DepartedMembers.Contains(process)) continue;
+            if (!earlierView.Members.Contains(entry.Process)) continue;
+            RecordViolation(entry.Line, rule => rule.OnViewLeft(process, earlierView));
+            earlierView.DepartedMembers.Add(process);
         }
 
-        view.Arrivals.Add((process, process.View, entry.Together));
+        view.Installations.Add((process, process.View, entry.Together));
         process.View = view;
-        process.IsEnding = false;
-        process.Place = 0;
-        ForgetViews(entry.Line);
+        process.IsViewEnding = false;
+        process.AgreedMessageCount = 0;
+        DiscardFinishedViews(entry.Line);
     }
 
-    private void OnDelivered(SeenProcess process, GroupDeliveredEntry delivered)
+    private void OnDelivered(TrackedProcess process, GroupDeliveredEntry delivered)
     {
         if (!_messages.TryGetValue(delivered.Message, out var message))
         {
-            Blame(delivered, $"{process} is told '{delivered.Message}', which was not sent, or is long over");
+            RecordViolation(delivered, $"{process} is told '{delivered.Message}', which was not sent, or is long over");
             return;
         }
 
         if (message.Content != delivered.Content)
-            Blame(delivered, $"{process} is told another {message} than was sent");
-        foreach (var rule in _rules) Blame(rule, rule.OnDelivered(process, message), delivered.Line);
+            RecordViolation(delivered, $"{process} is told another {message} than was sent");
+        foreach (var rule in _rules) RecordViolation(rule, rule.OnDelivered(process, message), delivered.Line);
         if (process.View is not { } view) return;
-        if (message.View is null) view.Messages.Add(message);
-        process.Deliver(message);
-        message.View?.Receivers.Add(process);
+        if (message.DeliveredIn is null) view.Messages.Add(message);
+        process.RecordDelivery(message);
+        message.DeliveredIn?.Receivers.Add(process);
         if (message.Level >= GroupLevel.Agreed)
         {
             // The first process to reach a position defines the agreed order there.
-            if (process.Place == view.Order.Count) view.Order.Add(message);
-            process.Place++;
+            if (process.AgreedMessageCount == view.AgreedOrder.Count) view.AgreedOrder.Add(message);
+            process.AgreedMessageCount++;
         }
-        if (message.Level >= GroupLevel.Safe && !process.IsEnding) view.Safe.Add(message);
+        if (message.Level >= GroupLevel.Safe && !process.IsViewEnding) view.SafeMessages.Add(message);
     }
 
     /// <summary>Forgets the views that all members have left.</summary>
-    private void ForgetViews(int line)
+    private void DiscardFinishedViews(int line)
     {
-        var over = _views.Values.Where(view => view.Members.All(name =>
-            _processes.TryGetValue(name, out var member) && (member.IsOver || view.Passed.Contains(member)))).ToArray();
-        foreach (var view in over)
+        var finishedViews = _views.Values.Where(view => view.Members.All(name =>
+            _processes.TryGetValue(name, out var member) && (member.HasTerminated || view.DepartedMembers.Contains(member)))).ToArray();
+        foreach (var view in finishedViews)
         {
-            Blame(line, rule => rule.OnViewOver(view));
+            RecordViolation(line, rule => rule.OnViewFinished(view));
             foreach (var message in view.Messages) _messages.Remove(message.Name);
             _views.Remove(view.Name);
         }
     }
 
-    private void Blame(GroupEntry entry, string sentence) =>
-        Blame(entry.Line, rule => rule == DeliveryRules.Integrity ? sentence : null);
+    private void RecordViolation(GroupEntry entry, string description) =>
+        RecordViolation(entry.Line, rule => rule == DeliveryRules.Integrity ? description : null);
 
-    private void Blame(int line, Func<GroupRule, string?> judge)
+    private void RecordViolation(int line, Func<GroupRule, string?> check)
     {
-        foreach (var rule in _rules) Blame(rule, judge(rule), line);
+        foreach (var rule in _rules) RecordViolation(rule, check(rule), line);
     }
 
-    private void Blame(GroupRule rule, string? sentence, int line)
+    private void RecordViolation(GroupRule rule, string? description, int line)
     {
-        if (sentence is not null && !IsBroken(rule)) _offences.Add(new GroupOffence(rule, sentence, line));
+        if (description is not null && !HasViolation(rule)) _offences.Add(new GroupOffence(rule, description, line));
     }
 
-    private bool IsBroken(GroupRule rule) => _offences.Exists(offence => offence.Rule == rule);
+    private bool HasViolation(GroupRule rule) => _offences.Exists(offence => offence.Rule == rule);
 }

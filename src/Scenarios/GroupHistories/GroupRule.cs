@@ -8,19 +8,19 @@ namespace Ocf.Scenarios;
 /// <param name="Id">The name of the rule in reports and commands.</param>
 public sealed record GroupRule(string Id, string Sentence)
 {
-    internal Func<SeenProcess, SeenView, GroupViewEntry, string?> OnView { get; init; } = (_, _, _) => null;
+    internal Func<TrackedProcess, TrackedView, GroupViewEntry, string?> OnView { get; init; } = (_, _, _) => null;
 
-    internal Func<SeenProcess, string?> OnSent { get; init; } = _ => null;
+    internal Func<TrackedProcess, string?> OnSent { get; init; } = _ => null;
 
-    internal Func<SeenProcess, SeenMessage, string?> OnDelivered { get; init; } = (_, _) => null;
+    internal Func<TrackedProcess, TrackedMessage, string?> OnDelivered { get; init; } = (_, _) => null;
 
     /// <summary>
     /// Called when a member of the view installs a later view, whether or not it ever installed this one.
     /// </summary>
-    internal Func<SeenProcess, SeenView, string?> OnPassed { get; init; } = (_, _) => null;
+    internal Func<TrackedProcess, TrackedView, string?> OnViewLeft { get; init; } = (_, _) => null;
 
     /// <summary>Called when no more events can occur in the view.</summary>
-    internal Func<SeenView, string?> OnViewOver { get; init; } = _ => null;
+    internal Func<TrackedView, string?> OnViewFinished { get; init; } = _ => null;
 
     public override string ToString() => Id;
 }

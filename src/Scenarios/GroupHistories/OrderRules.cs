@@ -6,20 +6,20 @@ internal static class OrderRules
     public static GroupRule Fifo { get; } = new("fifo", "the messages of a process arrive in its own order")
     {
         OnDelivered = (process, message) =>
-            message.Level >= GroupLevel.Fifo && message.Number < process.Heard[message.Sender]
+            message.Level >= GroupLevel.Fifo && message.Number < process.LastFifoDelivered[message.Sender]
                 ? $"{process} is told {message} after a later message of {message.Sender}"
                 : null,
-        OnViewOver = view =>
-            Gap(view, GroupLevel.Fifo, static (needed, message) => needed.Raise(message.Sender, message.Number)),
+        OnViewFinished = view =>
+            FindGap(view, GroupLevel.Fifo, static (needed, message) => needed.Raise(message.Sender, message.Number)),
     };
 
     public static GroupRule Causal { get; } = new("causal", "a message arrives after all that its sender knew")
     {
         OnDelivered = (process, message) =>
-            message.Level >= GroupLevel.Causal && message.Number <= process.Needed[message.Sender]
+            message.Level >= GroupLevel.Causal && message.Number <= process.CausalDependencies[message.Sender]
                 ? $"{process} is told {message} after a message that depends on it"
                 : null,
-        OnViewOver = view => Gap(view, GroupLevel.Causal, static (needed, message) => needed.Raise(message.Past)),
+        OnViewFinished = view => FindGap(view, GroupLevel.Causal, static (needed, message) => needed.Raise(message.CausalPast)),
     };
 
     public static GroupRule TotalOrder { get; } = new(
@@ -28,8 +28,8 @@ internal static class OrderRules
         OnDelivered = (process, message) =>
         {
             if (message.Level < GroupLevel.Agreed || process.View is not { } view) return null;
-            if (process.Place == view.Order.Count || view.Order[process.Place] == message) return null;
-            var other = view.Order[process.Place];
+            if (process.AgreedMessageCount == view.AgreedOrder.Count || view.AgreedOrder[process.AgreedMessageCount] == message) return null;
+            var other = view.AgreedOrder[process.AgreedMessageCount];
             return $"{process} is told {message} in the place of {other}, which {other.FirstReceiver} was told";
         },
     };
@@ -41,7 +41,7 @@ internal static class OrderRules
     /// <param name="addPast">
     /// Raises a vector clock so that it covers the messages that precede the given message.
     /// </param>
-    private static string? Gap(SeenView view, GroupLevel level, Action<VectorClock, SeenMessage> addPast)
+    private static string? FindGap(TrackedView view, GroupLevel level, Action<VectorClock, TrackedMessage> addPast)
     {
         var ordered = view.Messages.FindAll(message => message.Level >= level);
         foreach (var process in view.Receivers)

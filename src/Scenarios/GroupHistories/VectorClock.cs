@@ -5,11 +5,11 @@ internal sealed class VectorClock
 {
     private int[] _numbers = [];
 
-    public int this[SeenProcess process] => process.Index < _numbers.Length ? _numbers[process.Index] : 0;
+    public int this[TrackedProcess process] => process.Index < _numbers.Length ? _numbers[process.Index] : 0;
 
     public VectorClock Copy() => new() { _numbers = [.. _numbers] };
 
-    public void Raise(SeenProcess process, int number)
+    public void Raise(TrackedProcess process, int number)
     {
         if (process.Index >= _numbers.Length) Array.Resize(ref _numbers, process.Index + 1);
         _numbers[process.Index] = Math.Max(_numbers[process.Index], number);

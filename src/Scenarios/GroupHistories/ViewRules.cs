@@ -15,20 +15,20 @@ internal static class ViewRules
         OnView = (process, view, entry) =>
             entry.Members.All(view.Members.Contains) && view.Members.All(entry.Members.Contains)
                 ? null
-                : $"{process} is told other members of {view} than {view.Arrivals[0].Process} is",
+                : $"{process} is told other members of {view} than {view.Installations[0].Process} is",
     };
 
     public static GroupRule LocalMonotonicity { get; } = new("local-monotonicity", "the views of a process only grow")
     {
-        OnView = (process, view, _) => process.View is { } last && last.Number >= view.Number
-            ? $"{process} is told of {view} after {last}"
+        OnView = (process, view, _) => process.View is { } previousView && previousView.Number >= view.Number
+            ? $"{process} is told of {view} after {previousView}"
             : null,
     };
 
     public static GroupRule InitialView { get; } = new("initial-view", "a process has a view before its first message")
     {
-        OnSent = BeforeAnyView,
-        OnDelivered = (process, _) => BeforeAnyView(process),
+        OnSent = CheckHasView,
+        OnDelivered = (process, _) => CheckHasView(process),
     };
 
     public static GroupRule TransitionalSet { get; } = new(
@@ -36,22 +36,22 @@ internal static class ViewRules
     {
         OnView = (process, view, entry) =>
         {
-            var together = entry.Together;
+            var transitionalSet = entry.Together;
             // A member of the transitional set must be in the new view and, unless it is the process itself, in the
             // previous one.
-            var stranger = together?.FirstOrDefault(name =>
+            var wronglyListed = transitionalSet?.FirstOrDefault(name =>
                 !view.Members.Contains(name) || (name != $"{process}" && process.View?.Members.Contains(name) != true));
-            if (stranger is not null)
-                return $"{process} is told that {stranger} comes to {view} with it, and it was not in both views";
-            foreach (var (other, last, theirs) in view.Arrivals)
+            if (wronglyListed is not null)
+                return $"{process} is told that {wronglyListed} comes to {view} with it, and it was not in both views";
+            foreach (var (other, previousView, otherTransitionalSet) in view.Installations)
             {
-                var isTogether = last is not null && last == process.View;
+                var comeFromSameView = previousView is not null && previousView == process.View;
                 // A process that was given no transitional set cannot be wrong about it.
-                var isProcessWrong = together is not null && together.Contains($"{other}") != isTogether;
-                var isOtherWrong = theirs is not null && theirs.Contains($"{process}") != isTogether;
+                var isProcessWrong = transitionalSet is not null && transitionalSet.Contains($"{other}") != comeFromSameView;
+                var isOtherWrong = otherTransitionalSet is not null && otherTransitionalSet.Contains($"{process}") != comeFromSameView;
                 if (isProcessWrong || isOtherWrong)
                     return $"{process} and {other} come to {view} from "
-                        + $"{(isTogether ? "the same view" : "different views")}, and one of them is told otherwise";
+                        + $"{(comeFromSameView ? "the same view" : "different views")}, and one of them is told otherwise";
             }
 
             return null;
@@ -63,17 +63,17 @@ internal static class ViewRules
     {
         OnView = (process, view, _) =>
         {
-            if (process.View is not { } last) return null;
-            var other = view.Arrivals.Find(arrival => arrival.Last == last).Process;
+            if (process.View is not { } previousView) return null;
+            var other = view.Installations.Find(arrival => arrival.Last == previousView).Process;
             if (other is null) return null;
-            var message = last.Messages.Find(each => each.Level >= GroupLevel.Reliable
+            var message = previousView.Messages.Find(each => each.Level >= GroupLevel.Reliable
                 && each.WasDeliveredTo(process) != each.WasDeliveredTo(other));
             if (message is null) return null;
-            var (had, lacked) = message.WasDeliveredTo(process) ? (process, other) : (other, process);
-            return $"{had} and {lacked} go from {last} to {view}, and only {had} was told {message}";
+            var (receiver, nonReceiver) = message.WasDeliveredTo(process) ? (process, other) : (other, process);
+            return $"{receiver} and {nonReceiver} go from {previousView} to {view}, and only {receiver} was told {message}";
         },
     };
 
-    private static string? BeforeAnyView(SeenProcess process) =>
+    private static string? CheckHasView(TrackedProcess process) =>
         process.View is null ? $"{process} sends or is told something before its first view" : null;
 }

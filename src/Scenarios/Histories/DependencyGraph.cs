@@ -6,16 +6,16 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class DependencyGraph
 {
-    private readonly SortedDictionary<string, List<Dependency>> _after = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, List<Dependency>> _outgoingEdges = new(StringComparer.Ordinal);
 
     public DependencyGraph(IEnumerable<Dependency> dependencies)
     {
         foreach (var dependency in dependencies)
         {
-            if (!_after.TryGetValue(dependency.Before, out var edges))
+            if (!_outgoingEdges.TryGetValue(dependency.Before, out var edges))
             {
                 edges = [];
-                _after.Add(dependency.Before, edges);
+                _outgoingEdges.Add(dependency.Before, edges);
             }
             edges.Add(dependency);
         }
@@ -24,39 +24,39 @@ internal sealed class DependencyGraph
     /// <summary>Returns the edges of a shortest cycle, or null if the graph has no cycle.</summary>
     public IReadOnlyList<Dependency>? FindCycle()
     {
-        var left = _after.ToDictionary(each => each.Key, _ => 0);
-        foreach (var edge in _after.Values.SelectMany(edges => edges))
-            if (left.ContainsKey(edge.After))
-                left[edge.After]++;
+        var inDegrees = _outgoingEdges.ToDictionary(each => each.Key, _ => 0);
+        foreach (var edge in _outgoingEdges.Values.SelectMany(edges => edges))
+            if (inDegrees.ContainsKey(edge.After))
+                inDegrees[edge.After]++;
         // Repeatedly remove transactions without a predecessor, because they cannot be part of a cycle.
-        var free = new Queue<string>(_after.Keys.Where(each => left[each] == 0));
-        while (free.TryDequeue(out var first))
+        var sources = new Queue<string>(_outgoingEdges.Keys.Where(each => inDegrees[each] == 0));
+        while (sources.TryDequeue(out var source))
         {
-            left.Remove(first);
-            foreach (var edge in _after[first])
+            inDegrees.Remove(source);
+            foreach (var edge in _outgoingEdges[source])
             {
-                if (!left.TryGetValue(edge.After, out var count)) continue;
-                left[edge.After] = count - 1;
-                if (count == 1) free.Enqueue(edge.After);
+                if (!inDegrees.TryGetValue(edge.After, out var count)) continue;
+                inDegrees[edge.After] = count - 1;
+                if (count == 1) sources.Enqueue(edge.After);
             }
         }
 
-        return left.Keys.Order(StringComparer.Ordinal).Select(FindShortest).OfType<IReadOnlyList<Dependency>>()
+        return inDegrees.Keys.Order(StringComparer.Ordinal).Select(FindShortestCycleThrough).OfType<IReadOnlyList<Dependency>>()
             .MinBy(cycle => cycle.Count);
     }
 
     /// <summary>Returns the shortest cycle through a transaction, or null if there is none.</summary>
-    private List<Dependency>? FindShortest(string start)
+    private List<Dependency>? FindShortestCycleThrough(string start)
     {
-        var cameBy = new Dictionary<string, Dependency>();
-        var next = new Queue<string>([start]);
-        while (!cameBy.ContainsKey(start) && next.TryDequeue(out var at))
-            foreach (var edge in _after.GetValueOrDefault(at) ?? [])
-                if (cameBy.TryAdd(edge.After, edge))
-                    next.Enqueue(edge.After);
-        if (!cameBy.TryGetValue(start, out var last)) return null;
+        var incomingEdge = new Dictionary<string, Dependency>();
+        var queue = new Queue<string>([start]);
+        while (!incomingEdge.ContainsKey(start) && queue.TryDequeue(out var current))
+            foreach (var edge in _outgoingEdges.GetValueOrDefault(current) ?? [])
+                if (incomingEdge.TryAdd(edge.After, edge))
+                    queue.Enqueue(edge.After);
+        if (!incomingEdge.TryGetValue(start, out var last)) return null;
         var cycle = new List<Dependency> { last };
-        while (cycle[0].Before != start) cycle.Insert(0, cameBy[cycle[0].Before]);
+        while (cycle[0].Before != start) cycle.Insert(0, incomingEdge[cycle[0].Before]);
         return cycle;
     }
 }

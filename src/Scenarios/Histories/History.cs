@@ -10,7 +10,7 @@ public sealed class History
     private readonly List<HistoryOperation> _operations = [];
 
     // The operation in progress of each process. It is never enumerated, so its order cannot affect a result.
-    private readonly Dictionary<long, HistoryOperation> _underWay = [];
+    private readonly Dictionary<long, HistoryOperation> _pendingByProcess = [];
 
     public IReadOnlyList<HistoryEntry> Entries => _entries;
 
@@ -20,29 +20,29 @@ public sealed class History
     /// <summary>Appends an entry. Returns null on success, or the reason why the entry cannot come next.</summary>
     public string? Add(HistoryEntry entry)
     {
-        _underWay.TryGetValue(entry.Process, out var open);
+        _pendingByProcess.TryGetValue(entry.Process, out var pending);
         if (entry.Type == EntryType.Invoke)
         {
-            if (open is not null)
+            if (pending is not null)
                 return $"process {entry.Process} invokes '{entry.Function}' before its last one ended";
             var operation = new HistoryOperation(entry, _entries.Count);
             _operations.Add(operation);
-            _underWay.Add(entry.Process, operation);
+            _pendingByProcess.Add(entry.Process, operation);
         }
         else
         {
-            if (open is null) return $"process {entry.Process} ends '{entry.Function}', which it did not invoke";
-            if (open.Function != entry.Function || open.Key != entry.Key)
-                return $"process {entry.Process} ends '{entry.Function}'{Of(entry.Key)}, " +
-                    $"but what it invoked is '{open.Function}'{Of(open.Key)}";
-            open.Completion = entry;
-            open.CompletedAt = _entries.Count;
-            _underWay.Remove(entry.Process);
+            if (pending is null) return $"process {entry.Process} ends '{entry.Function}', which it did not invoke";
+            if (pending.Function != entry.Function || pending.Key != entry.Key)
+                return $"process {entry.Process} ends '{entry.Function}'{DescribeKey(entry.Key)}, " +
+                    $"but what it invoked is '{pending.Function}'{DescribeKey(pending.Key)}";
+            pending.Completion = entry;
+            pending.CompletedAt = _entries.Count;
+            _pendingByProcess.Remove(entry.Process);
         }
 
         _entries.Add(entry);
         return null;
     }
 
-    private static string Of(string key) => key == "" ? "" : $" of key '{key}'";
+    private static string DescribeKey(string key) => key == "" ? "" : $" of key '{key}'";
 }

@@ -28,14 +28,14 @@ public sealed class HistoryOperation(HistoryEntry invocation, int invokedAt)
     /// <summary>Formats the operation for people, as in <c>read -&gt; 3 by process 2 (1.25 s to 1.26 s)</c>.</summary>
     public override string ToString()
     {
-        var given = invocation.Value is HistoryValue.Nothing ? "" : $" {invocation.Value}";
-        var same = Completion is null || Completion.Value.ToString() == invocation.Value.ToString();
-        var answer = IsOk && (!same || given == "") ? $" -> {Completion?.Value}" : "";
-        var end = IsOk && Completion is { } completion ? $"to {Seconds(completion.Time)}" : "without an answer";
-        return $"{Function}{given}{answer} by process {invocation.Process} ({Seconds(invocation.Time)} {end})";
+        var argument = invocation.Value is HistoryValue.Nothing ? "" : $" {invocation.Value}";
+        var resultEqualsArgument = Completion is null || Completion.Value.ToString() == invocation.Value.ToString();
+        var answer = IsOk && (!resultEqualsArgument || argument == "") ? $" -> {Completion?.Value}" : "";
+        var end = IsOk && Completion is { } completion ? $"to {FormatSeconds(completion.Time)}" : "without an answer";
+        return $"{Function}{argument}{answer} by process {invocation.Process} ({FormatSeconds(invocation.Time)} {end})";
     }
 
-    private static string Seconds(long nanoseconds)
+    private static string FormatSeconds(long nanoseconds)
     {
         var (whole, rest) = Math.DivRem(nanoseconds, 1_000_000_000);
         var fraction = rest.ToString("D9", CultureInfo.InvariantCulture).TrimEnd('0');

@@ -21,8 +21,8 @@ public static class JepsenReader
         var history = new History();
         for (var number = 1; lines.ReadLine() is { } line; number++)
         {
-            var wrong = number > MaxLines ? $"more than {MaxLines} lines" : ReadLine(line, history, model);
-            if (wrong is not null) return new HistoryRead(History: null, $"{fileName}:{number}: {wrong}");
+            var lineError = number > MaxLines ? $"more than {MaxLines} lines" : ReadLine(line, history, model);
+            if (lineError is not null) return new HistoryRead(History: null, $"{fileName}:{number}: {lineError}");
         }
 
         return history.Operations.Count == 0
@@ -38,9 +38,9 @@ public static class JepsenReader
             using var parsed = JsonDocument.Parse(line);
             return ReadEntry(parsed.RootElement, history, model);
         }
-        catch (JsonException fault)
+        catch (JsonException exception)
         {
-            return $"not a JSON object: {fault.Message}";
+            return $"not a JSON object: {exception.Message}";
         }
     }
 
@@ -51,25 +51,25 @@ public static class JepsenReader
         if (processValue.ValueKind == JsonValueKind.String) return null; // ":nemesis" and its like.
         if (processValue.ValueKind != JsonValueKind.Number || !processValue.TryGetInt64(out var process))
             return $"'process' must be a whole number, not {processValue.GetRawText()}";
-        var word = TextOf(entry, "type");
-        if (JepsenWords.TypeOf(word) is not { } type)
-            return $"'type' must be invoke, ok, fail or info, not {word ?? "nothing"}";
-        if (TextOf(entry, "f") is not { } function) return "lacks 'f': what is done, such as \"read\"";
+        var typeName = ReadKeyword(entry, "type");
+        if (JepsenEntryTypes.Parse(typeName) is not { } type)
+            return $"'type' must be invoke, ok, fail or info, not {typeName ?? "nothing"}";
+        if (ReadKeyword(entry, "f") is not { } function) return "lacks 'f': what is done, such as \"read\"";
         var time = 0L;
         if (entry.TryGetProperty("time", out var timeValue)
             && (timeValue.ValueKind != JsonValueKind.Number || !timeValue.TryGetInt64(out time)))
             return $"'time' must be whole nanoseconds, not {timeValue.GetRawText()}";
         var value = HistoryValue.None;
-        if (entry.TryGetProperty("value", out var given) && ReadValue(given, out value) is { } wrong) return wrong;
+        if (entry.TryGetProperty("value", out var valueElement) && ReadValue(valueElement, out value) is { } valueError) return valueError;
         var key = ExtractKey(function, ref value);
-        var error = entry.TryGetProperty("error", out var reason) ? TextOf(entry, "error") ?? reason.GetRawText() : "";
-        var read = new HistoryEntry(time, process, type, function, key, value, error);
-        if (history.Add(read) is { } misplaced) return misplaced;
+        var error = entry.TryGetProperty("error", out var reason) ? ReadKeyword(entry, "error") ?? reason.GetRawText() : "";
+        var historyEntry = new HistoryEntry(time, process, type, function, key, value, error);
+        if (history.Add(historyEntry) is { } orderError) return orderError;
         return type == EntryType.Invoke ? model.Refuse(history.Operations[^1]) : null;
     }
 
     /// <summary>Returns a string property without the colon of a Clojure keyword; null if there is none.</summary>
-    private static string? TextOf(JsonElement entry, string key) =>
+    private static string? ReadKeyword(JsonElement entry, string key) =>
         entry.TryGetProperty(key, out var value) && value.ValueKind == JsonValueKind.String
             ? value.GetString()?.TrimStart(':')
             : null;
@@ -104,7 +104,7 @@ public static class JepsenReader
                 var items = new List<HistoryValue>();
                 foreach (var each in element.EnumerateArray())
                 {
-                    if (ReadValue(each, out var item) is { } wrong) return wrong;
+                    if (ReadValue(each, out var item) is { } error) return error;
                     items.Add(item);
                 }
 

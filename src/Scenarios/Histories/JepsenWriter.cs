@@ -32,7 +32,7 @@ public static class JepsenWriter
         json.WriteStartObject();
         json.WriteNumber("index", index);
         json.WriteNumber("time", entry.Time);
-        json.WriteString("type", JepsenWords.Of(entry.Type));
+        json.WriteString("type", JepsenEntryTypes.GetName(entry.Type));
         json.WriteNumber("process", entry.Process);
         json.WriteString("f", entry.Function);
         json.WritePropertyName("value");

@@ -11,30 +11,30 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
 
     public HistoryResult Check(History history)
     {
-        var parts = new SortedDictionary<string, List<HistoryOperation>>(StringComparer.Ordinal);
+        var operationsByKey = new SortedDictionary<string, List<HistoryOperation>>(StringComparer.Ordinal);
         foreach (var operation in history.Operations)
         {
-            if (!parts.TryGetValue(operation.Key, out var part))
+            if (!operationsByKey.TryGetValue(operation.Key, out var part))
             {
                 part = [];
-                parts.Add(operation.Key, part);
+                operationsByKey.Add(operation.Key, part);
             }
             if (!operation.HasFailed) part.Add(operation);
         }
 
-        return new HistoryResult([.. parts.Select(part => Check(part.Key, part.Value))]);
+        return new HistoryResult([.. operationsByKey.Select(part => Check(part.Key, part.Value))]);
     }
 
     private HistoryFinding Check(string key, List<HistoryOperation> operations)
     {
-        var made = model.Create(operations);
-        var search = new LinearizationSearch(operations, made, _bound);
+        var keyModel = model.Create(operations);
+        var search = new LinearizationSearch(operations, keyModel, _bound);
         var verdict = search.Run();
         if (verdict == Verdict.Held)
             return new HistoryFinding(key, verdict, operations.Count, Explanation: "", Misfit: null, Prefix: []);
-        if (verdict == Verdict.Failed) return Explain(key, operations, made, operations[search.Misfit]);
-        var why = $"{Of(key)}undecided after {search.Configurations} configurations of {operations.Count} operations";
-        return new HistoryFinding(key, verdict, operations.Count, why, Misfit: null, Prefix: []);
+        if (verdict == Verdict.Failed) return Explain(key, operations, keyModel, operations[search.MisfitIndex]);
+        var explanation = $"{FormatKeyPrefix(key)}undecided after {search.Configurations} configurations of {operations.Count} operations";
+        return new HistoryFinding(key, verdict, operations.Count, explanation, Misfit: null, Prefix: []);
     }
 
     /// <summary>
@@ -43,14 +43,14 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
     /// with the resulting state.
     /// </summary>
     private HistoryFinding Explain(
-        string key, List<HistoryOperation> operations, ISequentialModel made, HistoryOperation misfit)
+        string key, List<HistoryOperation> operations, ISequentialModel keyModel, HistoryOperation misfit)
     {
-        var prefix = new LinearizationSearch(operations, made, _bound, misfit.CompletedAt);
-        HistoryOperation[] order = prefix.Run() == Verdict.Held ? [.. prefix.Order.Select(at => operations[at])] : [];
+        var prefixSearch = new LinearizationSearch(operations, keyModel, _bound, misfit.CompletedAt);
+        HistoryOperation[] order = prefixSearch.Run() == Verdict.Held ? [.. prefixSearch.Order.Select(index => operations[index])] : [];
         var last = order.Length == 0 ? "" : $", and the last of the {order.Length} that can be ordered is {order[^1]}";
-        var why = $"{Of(key)}no place for {misfit}: {made.Describe(prefix.State)}{last}";
-        return new HistoryFinding(key, Verdict.Failed, operations.Count, why, misfit, order);
+        var explanation = $"{FormatKeyPrefix(key)}no place for {misfit}: {keyModel.Describe(prefixSearch.State)}{last}";
+        return new HistoryFinding(key, Verdict.Failed, operations.Count, explanation, misfit, order);
     }
 
-    private static string Of(string key) => key == "" ? "" : $"key '{key}': ";
+    private static string FormatKeyPrefix(string key) => key == "" ? "" : $"key '{key}': ";
 }

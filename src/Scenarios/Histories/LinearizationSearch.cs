@@ -14,11 +14,11 @@ namespace Ocf.Scenarios;
 /// </remarks>
 internal sealed class LinearizationSearch
 {
-    private const int End = 0;
+    private const int Sentinel = 0;
 
     private readonly ISequentialModel _model;
     private readonly SearchBound _bound;
-    private readonly ConfigurationSet _tried = new();
+    private readonly UInt128HashSet _visited = new();
 
     // Indexed by position in the circular list, where 0 is the sentinel: the operation, and the position of its
     // completion (0 if it has none).
@@ -30,14 +30,14 @@ internal sealed class LinearizationSearch
 
     // The invocations linearized so far, each with the model's state before it.
     private readonly Stack<(int Place, int State)> _path = new();
-    private readonly int[] _placeOfCompletion;
+    private readonly int[] _completionPositionByOperation;
 
     // How many completions are still in the list. The search has succeeded when none is.
-    private int _open;
+    private int _remainingCompletions;
     private int _state;
 
     // The XOR of the hashes of the linearized operations.
-    private UInt128 _done;
+    private UInt128 _linearizedHash;
     private long _steps;
 
     /// <param name="operations">The operations in order of invocation, without those that failed.</param>
@@ -67,42 +67,42 @@ internal sealed class LinearizationSearch
         _isCompletion = new bool[count];
         _next = new int[count];
         _previous = new int[count];
-        _placeOfCompletion = new int[operations.Count];
-        for (var place = 1; place < count; place++)
-            (_, _operation[place], _isCompletion[place]) = lines[place - 1];
-        Link();
+        _completionPositionByOperation = new int[operations.Count];
+        for (var position = 1; position < count; position++)
+            (_, _operation[position], _isCompletion[position]) = lines[position - 1];
+        BuildLinkedList();
     }
 
     /// <summary>After a failed search, the index of the operation whose completion the search never got past.</summary>
-    public int Misfit => _operation[Furthest];
+    public int MisfitIndex => _operation[FurthestPosition];
 
     /// <summary>The number of configurations visited.</summary>
-    public int Configurations => _tried.Count;
+    public int Configurations => _visited.Count;
 
     public int State => _state;
 
-    private int Furthest { get; set; }
+    private int FurthestPosition { get; set; }
 
     /// <summary>The order that was found.</summary>
     public IEnumerable<int> Order => _path.Reverse().Select(step => _operation[step.Place]);
 
     public Verdict Run()
     {
-        var place = _next[End];
-        while (_open > 0)
+        var position = _next[Sentinel];
+        while (_remainingCompletions > 0)
         {
-            if (_isCompletion[place])
+            if (_isCompletion[position])
             {
                 // This operation has completed, so it must be linearized by now, but no candidate worked. Backtrack.
-                Furthest = Math.Max(Furthest, place);
+                FurthestPosition = Math.Max(FurthestPosition, position);
                 if (_path.Count == 0) return Verdict.Failed;
-                place = GoBack();
+                position = Backtrack();
                 continue;
             }
 
             _steps++;
-            if (_steps > _bound.Steps || _tried.Count >= _bound.Configurations) return Verdict.Undecided;
-            place = TryNext(place) ? _next[End] : _next[place];
+            if (_steps > _bound.Steps || _visited.Count >= _bound.Configurations) return Verdict.Undecided;
+            position = TryLinearize(position) ? _next[Sentinel] : _next[position];
         }
 
         return Verdict.Held;
@@ -111,65 +111,65 @@ internal sealed class LinearizationSearch
     /// <summary>
     /// Linearizes the invocation next, unless the model forbids it or the resulting configuration was visited.
     /// </summary>
-    private bool TryNext(int place)
+    private bool TryLinearize(int position)
     {
-        var operation = _operation[place];
-        if (!_model.TryApply(_state, operation, out var next)) return false;
+        var operation = _operation[position];
+        if (!_model.TryApply(_state, operation, out var nextState)) return false;
         // Operations are hashed as even numbers and states as odd ones, so that they cannot cancel each other.
-        var done = _done ^ Hash(2 * (ulong)operation);
-        if (!_tried.Add(done ^ Hash(2 * (ulong)next + 1))) return false;
-        _path.Push((place, _state));
-        _state = next;
-        _done = done;
-        Unlink(place);
-        if (_completion[place] == 0) return true;
-        Unlink(_completion[place]);
-        _open--;
+        var linearizedHash = _linearizedHash ^ Hash(2 * (ulong)operation);
+        if (!_visited.Add(linearizedHash ^ Hash(2 * (ulong)nextState + 1))) return false;
+        _path.Push((position, _state));
+        _state = nextState;
+        _linearizedHash = linearizedHash;
+        Unlink(position);
+        if (_completion[position] == 0) return true;
+        Unlink(_completion[position]);
+        _remainingCompletions--;
         return true;
     }
 
     /// <summary>Undoes the last choice, and returns the position of the next candidate.</summary>
-    private int GoBack()
+    private int Backtrack()
     {
-        (var place, _state) = _path.Pop();
-        _done ^= Hash(2 * (ulong)_operation[place]);
-        if (_completion[place] != 0)
+        (var position, _state) = _path.Pop();
+        _linearizedHash ^= Hash(2 * (ulong)_operation[position]);
+        if (_completion[position] != 0)
         {
-            Relink(_completion[place]);
-            _open++;
+            Relink(_completion[position]);
+            _remainingCompletions++;
         }
 
-        Relink(place);
-        return _next[place];
+        Relink(position);
+        return _next[position];
     }
 
-    private void Link()
+    private void BuildLinkedList()
     {
         var count = _next.Length;
-        for (var place = 0; place < count; place++)
+        for (var position = 0; position < count; position++)
         {
-            _next[place] = (place + 1) % count;
-            _previous[place] = (place + count - 1) % count;
-            if (!_isCompletion[place]) continue;
-            _placeOfCompletion[_operation[place]] = place;
-            _open++;
+            _next[position] = (position + 1) % count;
+            _previous[position] = (position + count - 1) % count;
+            if (!_isCompletion[position]) continue;
+            _completionPositionByOperation[_operation[position]] = position;
+            _remainingCompletions++;
         }
 
-        for (var place = 1; place < count; place++)
-            if (!_isCompletion[place])
-                _completion[place] = _placeOfCompletion[_operation[place]];
+        for (var position = 1; position < count; position++)
+            if (!_isCompletion[position])
+                _completion[position] = _completionPositionByOperation[_operation[position]];
     }
 
-    private void Unlink(int place)
+    private void Unlink(int position)
     {
-        _next[_previous[place]] = _next[place];
-        _previous[_next[place]] = _previous[place];
+        _next[_previous[position]] = _next[position];
+        _previous[_next[position]] = _previous[position];
     }
 
-    private void Relink(int place)
+    private void Relink(int position)
     {
-        _next[_previous[place]] = place;
-        _previous[_next[place]] = place;
+        _next[_previous[position]] = position;
+        _previous[_next[position]] = position;
     }
 
     /// <summary>Hashes a number to 128 well-mixed bits. The result is the same on every machine.</summary>

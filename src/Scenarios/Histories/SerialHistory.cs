@@ -8,12 +8,12 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed class SerialHistory
 {
-    private readonly SortedDictionary<string, ListTransaction> _known = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, ListTransaction> _transactions = new(StringComparer.Ordinal);
     private readonly HashSet<string> _committed = [];
     private readonly HashSet<string> _rolledBack = [];
 
     /// <summary>Records a transaction before it is committed or rolled back.</summary>
-    public void Add(ListTransaction transaction) => _known.Add(transaction.Value, transaction);
+    public void Add(ListTransaction transaction) => _transactions.Add(transaction.Value, transaction);
 
     public void Committed(string value) => _committed.Add(value);
 
@@ -26,21 +26,21 @@ public sealed class SerialHistory
     public string? FindAnomaly()
     {
         var committed = FindCommitted();
-        var lists = new SortedDictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
+        var longestReads = new SortedDictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
         foreach (var transaction in committed)
             foreach (var (key, read) in transaction.Reads)
             {
                 var name = transaction.Value;
-                if (read.FirstOrDefault(_rolledBack.Contains) is { } undone)
-                    return $"dirty read: {name} has read {undone} in '{key}', which was rolled back";
-                var longest = lists.GetValueOrDefault(key, []);
+                if (read.FirstOrDefault(_rolledBack.Contains) is { } rolledBackValue)
+                    return $"dirty read: {name} has read {rolledBackValue} in '{key}', which was rolled back";
+                var longest = longestReads.GetValueOrDefault(key, []);
                 var common = Math.Min(longest.Count, read.Count);
                 if (!longest.Take(common).SequenceEqual(read.Take(common)))
-                    return $"lost update: {name} reads {TextOf(read)} in '{key}', where others read {TextOf(longest)}";
-                lists[key] = read.Count > longest.Count ? read : longest;
+                    return $"lost update: {name} reads {FormatList(read)} in '{key}', where others read {FormatList(longest)}";
+                longestReads[key] = read.Count > longest.Count ? read : longest;
             }
 
-        return new DependencyGraph(EdgesBetween(committed, lists)).FindCycle() is { } cycle ? Describe(cycle) : null;
+        return new DependencyGraph(FindDependencies(committed, longestReads)).FindCycle() is { } cycle ? Describe(cycle) : null;
     }
 
     /// <summary>
@@ -51,35 +51,35 @@ public sealed class SerialHistory
     {
         var found = new HashSet<string>(_committed);
         var all = new List<ListTransaction>();
-        var next = new Queue<string>(_committed);
-        while (next.TryDequeue(out var value))
+        var queue = new Queue<string>(_committed);
+        while (queue.TryDequeue(out var value))
         {
-            if (!_known.TryGetValue(value, out var transaction)) continue;
+            if (!_transactions.TryGetValue(value, out var transaction)) continue;
             all.Add(transaction);
             foreach (var read in transaction.Reads.Values.SelectMany(list => list))
                 if (found.Add(read))
-                    next.Enqueue(read);
+                    queue.Enqueue(read);
         }
 
         return all;
     }
 
-    private static IEnumerable<Dependency> EdgesBetween(
-        List<ListTransaction> committed, SortedDictionary<string, IReadOnlyList<string>> lists)
+    private static IEnumerable<Dependency> FindDependencies(
+        List<ListTransaction> committed, SortedDictionary<string, IReadOnlyList<string>> longestReads)
     {
         // No transaction has read these appends, so they are ordered after every read of their list.
         var unread = committed.SelectMany(each => each.Appends.Select(key => (Key: key, each.Value)))
-            .Where(each => !lists.GetValueOrDefault(each.Key, []).Contains(each.Value)).ToLookup(each => each.Key);
+            .Where(each => !longestReads.GetValueOrDefault(each.Key, []).Contains(each.Value)).ToLookup(each => each.Key);
         foreach (var transaction in committed)
         {
             var reader = transaction.Value;
             foreach (var (key, read) in transaction.Reads)
             {
                 if (read.Count > 0) yield return new Dependency(read[^1], reader, key, IsOverwritten: false);
-                var list = lists.GetValueOrDefault(key, []);
+                var list = longestReads.GetValueOrDefault(key, []);
                 // The reader precedes the writer of the first value that it has not seen.
-                var next = read.Count < list.Count ? [list[read.Count]] : unread[key].Select(each => each.Value);
-                foreach (var writer in next)
+                var nextWriters = read.Count < list.Count ? [list[read.Count]] : unread[key].Select(each => each.Value);
+                foreach (var writer in nextWriters)
                     if (writer != reader)
                         yield return new Dependency(reader, writer, key, IsOverwritten: true);
             }
@@ -88,11 +88,11 @@ public sealed class SerialHistory
 
     private static string Describe(IReadOnlyList<Dependency> cycle)
     {
-        var overwritten = cycle.Count(each => each.IsOverwritten);
+        var antiDependencyCount = cycle.Count(each => each.IsOverwritten);
         string name;
-        if (overwritten == 0) name = "circular information";
+        if (antiDependencyCount == 0) name = "circular information";
         else if (cycle.All(each => each.Key == cycle[0].Key)) name = "lost update";
-        else if (overwritten == 1) name = "read skew";
+        else if (antiDependencyCount == 1) name = "read skew";
         else name = "write skew";
 
         var edges = cycle.Select(each => each.IsOverwritten
@@ -101,7 +101,7 @@ public sealed class SerialHistory
         return $"{name}: " + string.Join(", and ", edges);
     }
 
-    private static string TextOf(IReadOnlyList<string> list) => $"[{string.Join(' ', list)}]";
+    private static string FormatList(IReadOnlyList<string> list) => $"[{string.Join(' ', list)}]";
 }
 
 /// <summary>One list-append transaction.</summary>

@@ -14,7 +14,7 @@ public sealed record Expectations(
     public IReadOnlyList<Promise> Named { get; init; } = [];
 
     /// <summary>The invariants to which no exemption applies (<c>no-exemptions</c>).</summary>
-    internal IReadOnlyList<Promise> Unexcused { get; init; } = [];
+    internal IReadOnlyList<Promise> WithoutExemptions { get; init; } = [];
 }
 
 /// <summary>When and how a claim must hold.</summary>

@@ -54,7 +54,7 @@ public sealed record Scenario(
     public string Text { get; init; } = "";
 
     /// <summary>The file's own text, and the cluster file that it names; null if it contains its cluster.</summary>
-    internal (string Text, string ClusterFile)? Naming { get; init; }
+    internal (string Text, string ClusterFile)? ExternalClusterSource { get; init; }
 
     /// <summary>The newest protocol level of a node before its upgrade and after it, if the file names them.</summary>
     internal LevelRange? ProtocolLevels { get; init; }
@@ -63,17 +63,17 @@ public sealed record Scenario(
     internal ClusterParts? OtherCluster { get; init; }
 
     /// <summary>For a run of the swarm, the indices of its features in <see cref="Testbed.Features"/>.</summary>
-    internal IReadOnlyList<int> Features { get; init; } = [];
+    internal IReadOnlyList<int> FeatureIndexes { get; init; } = [];
 
     /// <summary>For a run with a generated cluster, the file that its seed generated.</summary>
-    internal YamlMapping? Generated { get; init; }
+    internal YamlMapping? GeneratedFile { get; init; }
 
-    internal Func<ulong, Scenario>? GeneratedBy { get; init; }
+    internal Func<ulong, Scenario>? Generator { get; init; }
 
     /// <summary>
     /// Returns the scenario to run for a seed: a generated one if the cluster is generated, and otherwise this one.
     /// </summary>
-    public Scenario For(ulong seed) => GeneratedBy is null ? this : GeneratedBy(seed);
+    public Scenario For(ulong seed) => Generator is null ? this : Generator(seed);
 }
 
 /// <summary>The expected outcome of running a scenario.</summary>

@@ -25,9 +25,9 @@ internal sealed class LinkState(LinkQuality defaultQuality, int networks)
     /// <summary>
     /// The machines whose firewalls reject packets on this link. Empty if another fault cuts the link.
     /// </summary>
-    public NodeSet Rejecting => _faults.Exists(fault => fault.Cut && fault.Rejects.IsEmpty)
+    public NodeSet RejectingNodes => _faults.Exists(fault => fault.IsCut && fault.RejectingNodes.IsEmpty)
         ? NodeSet.Empty
-        : _faults.Aggregate(NodeSet.Empty, (all, fault) => all | fault.Rejects);
+        : _faults.Aggregate(NodeSet.Empty, (all, fault) => all | fault.RejectingNodes);
 
     /// <summary>Whether the link has no fault on at least one network.</summary>
     public bool IsHealthy { get; private set; } = true;
@@ -73,35 +73,35 @@ internal sealed class LinkState(LinkQuality defaultQuality, int networks)
         Array.Clear(_losses);
         foreach (var fault in _faults)
         {
-            if (fault.OfOneNetwork is var (network, loss)) _losses[network] = Either(_losses[network], loss);
+            if (fault.SingleNetworkLoss is var (network, loss)) _losses[network] = ProbabilityOfEither(_losses[network], loss);
             Quality = Quality.With(fault.Change);
-            IsCut |= fault.Cut;
-            Unplugged |= fault.Unplugs;
-            IsCutUntilRepaired |= fault.Cut && !fault.IsFlapping;
+            IsCut |= fault.IsCut;
+            Unplugged |= fault.UnpluggedNodes;
+            IsCutUntilRepaired |= fault.IsCut && !fault.IsFlapping;
         }
 
         // The probability that a packet is lost on every network.
-        var onAll = _losses.Aggregate(Both);
-        IsHealthy = onAll == Probability.Never && _faults.TrueForAll(fault => fault.OfOneNetwork is not null);
+        var lossOnAllNetworks = _losses.Aggregate(ProbabilityOfBoth);
+        IsHealthy = lossOnAllNetworks == Probability.Never && _faults.TrueForAll(fault => fault.SingleNetworkLoss is not null);
         CommonLoss = Quality.Loss;
-        if (onAll == Probability.Always)
+        if (lossOnAllNetworks == Probability.Always)
         {
             IsCut = true;
             IsCutUntilRepaired = true;
         }
-        else if (onAll != Probability.Never)
+        else if (lossOnAllNetworks != Probability.Never)
         {
-            Quality = Quality with { Loss = Either(CommonLoss, onAll) };
+            Quality = Quality with { Loss = ProbabilityOfEither(CommonLoss, lossOnAllNetworks) };
         }
     }
 
     /// <summary>Returns the probability that two independent events both occur.</summary>
-    private static Probability Both(Probability one, Probability other) =>
-        new((int)((long)one.PerMillion * other.PerMillion / Probability.Always.PerMillion));
+    private static Probability ProbabilityOfBoth(Probability first, Probability second) =>
+        new((int)((long)first.PerMillion * second.PerMillion / Probability.Always.PerMillion));
 
     /// <summary>Returns the probability that at least one of two independent events occurs.</summary>
-    private static Probability Either(Probability one, Probability other) =>
-        new(one.PerMillion + other.PerMillion - Both(one, other).PerMillion);
+    private static Probability ProbabilityOfEither(Probability first, Probability second) =>
+        new(first.PerMillion + second.PerMillion - ProbabilityOfBoth(first, second).PerMillion);
 }
 
 /// <summary>
@@ -111,21 +111,21 @@ internal sealed class LinkState(LinkQuality defaultQuality, int networks)
 internal sealed class LinkFault
 {
     /// <summary>
-    /// Whether the fault blocks all packets. After changing this on an active fault, call <see cref="Cables.Refresh"/>.
+    /// Whether the fault blocks all packets. After changing this on an active fault, call <see cref="NetworkLinks.Refresh"/>.
     /// </summary>
-    public bool Cut { get; set; }
+    public bool IsCut { get; set; }
 
     /// <summary>Whether the fault switches on and off by itself (flapping).</summary>
     public bool IsFlapping { get; init; }
 
     /// <summary>The machines that lose their carrier because of this fault.</summary>
-    public NodeSet Unplugs { get; init; }
+    public NodeSet UnpluggedNodes { get; init; }
 
     /// <summary>The machines that answer packets as if their port were closed.</summary>
-    public NodeSet Rejects { get; init; }
+    public NodeSet RejectingNodes { get; init; }
 
     /// <summary>Set if the fault is only packet loss on one of several networks.</summary>
-    public (int Network, Probability Loss)? OfOneNetwork { get; init; }
+    public (int Network, Probability Loss)? SingleNetworkLoss { get; init; }
 
     public LinkChange Change { get; init; } = LinkChange.None;
 }

@@ -21,9 +21,9 @@ public sealed record NetworkModel(LinkQuality Default, IReadOnlyList<LinkRule> L
         return quality;
     }
 
-    private static bool Covers(LinkRule rule, NodeId from, NodeId to) => Names(rule.From, from) && Names(rule.To, to);
+    private static bool Covers(LinkRule rule, NodeId from, NodeId to) => Selects(rule.From, from) && Selects(rule.To, to);
 
-    private static bool Names(NodeSelector selector, NodeId node)
+    private static bool Selects(NodeSelector selector, NodeId node)
     {
         foreach (var choice in selector.Choices)
             if (choice.Kind == ChoiceKind.All || choice.Nodes.Contains(node))

@@ -10,11 +10,11 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class StepDriver
 {
-    private readonly IStage _stage;
+    private readonly IScenarioHost _stage;
     private readonly ClaimJudge _judge;
     private readonly StepState[] _steps;
 
-    public StepDriver(IReadOnlyList<Step> steps, IStage stage, ClaimJudge judge)
+    public StepDriver(IReadOnlyList<Step> steps, IScenarioHost stage, ClaimJudge judge)
     {
         _stage = stage;
         _judge = judge;
@@ -39,25 +39,25 @@ internal sealed class StepDriver
     /// <summary>
     /// Whether a step is running or is scheduled to repeat on a timer. Waiting for a condition does not count.
     /// </summary>
-    public bool AreUnderWay =>
-        _steps.Any(step => step is { Open: > 0 } or { Runs: > 0, IsDone: false, Step.Repeat.Every: not null });
+    public bool HasActiveSteps =>
+        _steps.Any(step => step is { ActiveExecutions: > 0 } or { FireCount: > 0, IsDone: false, Step.Repeat.Every: not null });
 
     /// <summary>The first step that still waits, and so holds up the rest of the scenario.</summary>
-    public Step? Blocked => Array.Find(_steps, step => step is { Open: > 0, Step.Verb.Kind.HoldsUp: true })?.Step;
+    public Step? BlockingStep => Array.Find(_steps, step => step is { ActiveExecutions: > 0, Step.Verb.Kind.HoldsUp: true })?.Step;
 
     /// <summary>The first step whose trigger has not fired.</summary>
-    public Step? NotBegun => Array.Find(_steps, step => step is { Runs: 0, IsDone: false })?.Step;
+    public Step? FirstUnstartedStep => Array.Find(_steps, step => step is { FireCount: 0, IsDone: false })?.Step;
 
     public bool IsDone(int step) => _steps[step].IsDone;
 
-    public void Begin()
+    public void Start()
     {
         foreach (var state in _steps)
         {
             var trigger = state.Step.Trigger;
-            if (trigger.At is { } at) After(state, at, () => Fire(state));
-            if (trigger is { From: { } from, When: { } when }) After(state, from, () => Await(state, when));
-            if (trigger.Until is { } until) After(state, until, () => Expire(state));
+            if (trigger.At is { } at) Schedule(state, at, () => Fire(state));
+            if (trigger is { From: { } from, When: { } when }) Schedule(state, from, () => FireWhenTrue(state, when));
+            if (trigger.Until is { } until) Schedule(state, until, () => Expire(state));
         }
 
         Arm(0);
@@ -70,29 +70,29 @@ internal sealed class StepDriver
         var state = _steps[index];
         var trigger = state.Step.Trigger;
         var hasOwnStartTime = (trigger.At ?? trigger.From) is not null;
-        if (hasOwnStartTime || state.IsBoundToAnother || state.IsArmed) return;
+        if (hasOwnStartTime || state.RepeatsDuringAnotherStep || state.IsArmed) return;
         state.IsArmed = true;
-        if (trigger.When is { } condition) Await(state, condition);
-        else FireAfter(state);
+        if (trigger.When is { } condition) FireWhenTrue(state, condition);
+        else FireAfterDelay(state);
     }
 
-    private void Await(StepState state, Condition condition) =>
-        _stage.When(() => state.IsDone || condition.Holds(_stage.Facts), () => FireAfter(state));
+    private void FireWhenTrue(StepState state, Condition condition) =>
+        _stage.RunWhen(() => state.IsDone || condition.Holds(_stage.Facts), () => FireAfterDelay(state));
 
-    private void FireAfter(StepState state)
+    private void FireAfterDelay(StepState state)
     {
-        var node = NodeInTransition(state);
-        After(state, state.Step.Trigger.After, () => Fire(state, node));
+        var node = FindNodeInTransition(state);
+        Schedule(state, state.Step.Trigger.After, () => Fire(state, node));
     }
 
     /// <summary>
     /// Returns the node that <c>$node</c> stands for in a step that waits for a transition. Each event belongs to a
     /// single node.
     /// </summary>
-    private NodeId NodeInTransition(StepState state)
+    private NodeId FindNodeInTransition(StepState state)
     {
         if (state.IsDone || _stage.Facts is not ITransitionTruth truth) return default;
-        foreach (var transition in Transition.In(state.Step.Trigger.When))
+        foreach (var transition in Transition.FindReferencedBy(state.Step.Trigger.When))
             if (truth.NodesAt(transition) is { IsEmpty: false } nodes)
                 return nodes.Lowest;
         return _stage.Cluster.AllNodes.Lowest;
@@ -104,15 +104,15 @@ internal sealed class StepDriver
     /// </summary>
     private void Expire(StepState state)
     {
-        state.IsLast = true;
+        state.IsLastExecution = true;
         state.IsExpired = true;
-        if (state.Open > 0 || state.IsDone) return;
+        if (state.ActiveExecutions > 0 || state.IsDone) return;
         Finish(state);
-        if (state.Runs == 0) Arm(state.Step.Index + 1);
+        if (state.FireCount == 0) Arm(state.Step.Index + 1);
     }
 
-    private void After(StepState state, SpanDistribution delay, Action then) =>
-        _stage.After(state.RandomSource.DrawTime(delay), then);
+    private void Schedule(StepState state, SpanDistribution delay, Action action) =>
+        _stage.Schedule(state.RandomSource.DrawTime(delay), action);
 
     private void Fire(StepState state, NodeId node = default)
     {
@@ -124,28 +124,28 @@ internal sealed class StepDriver
             return;
         }
 
-        state.Runs++;
+        state.FireCount++;
         LastActivity = _stage.Now;
-        state.IsLast = repeat is null || repeat.Times == state.Runs;
+        state.IsLastExecution = repeat is null || repeat.Times == state.FireCount;
         if (repeat is null || state.RandomSource.Happens(repeat.Chance)) Run(state, node);
-        else if (state is { IsLast: true, Open: 0 }) Finish(state);
-        if (state.Runs == 1) ArmFollowingSteps(state);
-        if (!state.IsLast && repeat is not null) Again(state, repeat, node);
+        else if (state is { IsLastExecution: true, ActiveExecutions: 0 }) Finish(state);
+        if (state.FireCount == 1) ArmFollowingSteps(state);
+        if (!state.IsLastExecution && repeat is not null) ScheduleRepetition(state, repeat, node);
     }
 
     private void Run(StepState state, NodeId node)
     {
-        state.Open++;
+        state.ActiveExecutions++;
         _stage.IsRecoveryPending = null; // This step may mean to leave the cluster down.
-        _stage.Changed();
+        _stage.NotifyChanged();
         _judge.StepRan(state.Step.Index, _stage.Now);
-        StepRun.Begin(_stage, state.Step, state.RandomSource, node, OnDone, _judge.NoteDecision);
+        StepExecution.Start(_stage, state.Step, state.RandomSource, node, OnDone, _judge.RecordDecision);
 
         void OnDone()
         {
             LastActivity = _stage.Now;
-            state.Open--;
-            if (state is { IsLast: true, Open: 0 }) Finish(state);
+            state.ActiveExecutions--;
+            if (state is { IsLastExecution: true, ActiveExecutions: 0 }) Finish(state);
         }
     }
 
@@ -155,40 +155,40 @@ internal sealed class StepDriver
     private void ArmFollowingSteps(StepState state)
     {
         foreach (var other in _steps)
-            if (other.IsBoundToAnother && other.Step.Repeat is { Every: { } every } repeat
+            if (other.RepeatsDuringAnotherStep && other.Step.Repeat is { Every: { } every } repeat
                 && repeat.During == state.Step.Index)
-                After(other, every, () => Fire(other));
+                Schedule(other, every, () => Fire(other));
         if (!state.Step.Verb.Kind.HoldsUp) Arm(state.Step.Index + 1);
     }
 
-    private void Again(StepState state, Repeat repeat, NodeId node)
+    private void ScheduleRepetition(StepState state, Repeat repeat, NodeId node)
     {
         if (repeat.Every is { } every)
         {
-            After(state, every, () => Fire(state, node));
+            Schedule(state, every, () => Fire(state, node));
             return;
         }
 
         if (state.Step.Trigger.When is not { } condition || repeat.Once)
         {
-            state.IsLast = true;
-            if (state.Open == 0) Finish(state);
+            state.IsLastExecution = true;
+            if (state.ActiveExecutions == 0) Finish(state);
             return;
         }
 
         // The condition must become false before it can trigger the step again.
-        _stage.When(() => state.IsDone || !condition.Holds(_stage.Facts), () => Await(state, condition));
+        _stage.RunWhen(() => state.IsDone || !condition.Holds(_stage.Facts), () => FireWhenTrue(state, condition));
     }
 
     private void Finish(StepState state)
     {
         if (state.IsDone) return;
         state.IsDone = true;
-        _stage.Changed();
+        _stage.NotifyChanged();
         _judge.StepDone(state.Step.Index, _stage.Now);
         if (state.Step.Verb.Kind.HoldsUp) Arm(state.Step.Index + 1);
         foreach (var other in _steps)
-            if (other is { IsDone: false, Open: 0, Step.Repeat: { } repeat } && repeat.During == state.Step.Index)
+            if (other is { IsDone: false, ActiveExecutions: 0, Step.Repeat: { } repeat } && repeat.During == state.Step.Index)
                 Finish(other);
     }
 }

@@ -11,13 +11,13 @@ internal sealed class StepState(Step step, RandomSource random)
     public bool IsArmed { get; set; }
 
     /// <summary>How often the step was due, including repetitions that were skipped by chance.</summary>
-    public int Runs { get; set; }
+    public int FireCount { get; set; }
 
     /// <summary>The number of executions that have started and not yet ended.</summary>
-    public int Open { get; set; }
+    public int ActiveExecutions { get; set; }
 
     /// <summary>Whether no further execution will start.</summary>
-    public bool IsLast { get; set; }
+    public bool IsLastExecution { get; set; }
 
     /// <summary>The time of <see cref="Trigger.Until"/> has come.</summary>
     public bool IsExpired { get; set; }
@@ -27,7 +27,7 @@ internal sealed class StepState(Step step, RandomSource random)
     /// <summary>
     /// Whether the step has no trigger of its own, and instead repeats while another step is in progress.
     /// </summary>
-    public bool IsBoundToAnother =>
+    public bool RepeatsDuringAnotherStep =>
         Step is { Repeat.During: >= 0, Trigger: { At: null, When: null } }
         && Step.Trigger.After == SpanDistribution.Zero;
 }

@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 public static class ClusterFileSchema
 {
     /// <summary>The outer schema. Its properties and definitions are copied from the scenario schema.</summary>
-    private const string Own = """
+    private const string SchemaSkeleton = """
         {
           "$schema": "http://json-schema.org/draft-07/schema#",
           "title": "Ocf cluster file, version 1",
@@ -26,29 +26,29 @@ public static class ClusterFileSchema
     private const string FlagPattern =
         "^([Tt][Rr][Uu][Ee]|[Ff][Aa][Ll][Ss][Ee]|[Yy]([Ee][Ss])?|[Nn][Oo]?|[Oo][Nn]|[Oo][Ff][Ff]|[01])$";
 
-    public static string Text { get; } = Make();
+    public static string Text { get; } = BuildSchema();
 
-    private static string Make()
+    private static string BuildSchema()
     {
         var definitions = JsonNode.Parse(ScenarioSchema.Text)?["definitions"];
-        if (JsonNode.Parse(Own) is not { } root || root["properties"] is not JsonObject keys
-            || definitions?["cluster"]?["properties"] is not JsonObject shared)
+        if (JsonNode.Parse(SchemaSkeleton) is not { } root || root["properties"] is not JsonObject properties
+            || definitions?["cluster"]?["properties"] is not JsonObject clusterProperties)
             throw new InvariantViolation("the schema has no cluster");
-        foreach (var (key, schema) in shared) keys[key] = schema?.DeepClone();
+        foreach (var (key, schema) in clusterProperties) properties[key] = schema?.DeepClone();
         root["definitions"] = definitions.DeepClone();
-        WidenFlags(root);
-        return VerbSchema.TextOf(root);
+        AllowBooleanSpellings(root);
+        return VerbSchemaWriter.Serialize(root);
     }
 
     /// <summary>
     /// Lets each boolean in the schema also accept strings and integers, because an editor parses most spellings of
     /// <see cref="YamlScalar.Flag"/> as such.
     /// </summary>
-    private static void WidenFlags(JsonNode? node)
+    private static void AllowBooleanSpellings(JsonNode? node)
     {
-        foreach (var item in node as JsonArray ?? []) WidenFlags(item);
+        foreach (var item in node as JsonArray ?? []) AllowBooleanSpellings(item);
         if (node is not JsonObject schema) return;
-        foreach (var (_, value) in schema) WidenFlags(value);
+        foreach (var (_, value) in schema) AllowBooleanSpellings(value);
         if (schema["type"] is not JsonValue type || $"{type}" != "boolean") return;
         schema["type"] = new JsonArray("boolean", "string", "integer");
         schema["pattern"] = FlagPattern;

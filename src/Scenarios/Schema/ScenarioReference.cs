@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public static class ScenarioReference
 {
-    private const string Head = """
+    private const string Introduction = """
         # Scenario files: every key
 
         Made from the schema by `ocf sim schema reference`; a test holds the two together. A required key is marked
@@ -34,7 +34,7 @@ public static class ScenarioReference
         it out like all others and leaves comments alone, `ocf sim run FILE` runs it.
         """;
 
-    private const string Conditions = """
+    private const string ConditionsHeader = """
 
         ## Conditions
 
@@ -49,7 +49,7 @@ public static class ScenarioReference
 
         """;
 
-    private const string MetricsHead = """
+    private const string MetricsHeader = """
 
         ## Metrics
 
@@ -60,7 +60,7 @@ public static class ScenarioReference
 
         """;
 
-    private const string KindsHead = """
+    private const string FaultKindsHeader = """
 
         ## The kinds of fault of a swarm
 
@@ -76,47 +76,47 @@ public static class ScenarioReference
     public static string Markdown()
     {
         using var schema = JsonDocument.Parse(ScenarioSchema.Text);
-        var page = new StringBuilder().Append(Head).Append('\n');
-        new ReferenceTables(schema.RootElement, page).Write();
+        var page = new StringBuilder().Append(Introduction).Append('\n');
+        new ReferenceTableWriter(schema.RootElement, page).Write();
         WriteConditions(page);
         WriteMetrics(page);
-        WriteKinds(page);
+        WriteFaultKinds(page);
         return page.ToString();
     }
 
     private static void WriteConditions(StringBuilder page)
     {
-        page.Append(Conditions);
+        page.Append(ConditionsHeader);
         foreach (var usage in StandardTestbed.Testbed.Facts.Select(fact => fact.Usage))
         {
             var parts = usage.Split(": ", 2);
-            page.Append($"| {string.Join(", ", Calls(parts[0]))} | {parts[1]} |\n");
+            page.Append($"| {string.Join(", ", FormatCalls(parts[0]))} | {parts[1]} |\n");
         }
     }
 
     /// <summary>
     /// Splits a usage into its calls and formats each as code. Commas inside parentheses do not separate calls.
     /// </summary>
-    private static IEnumerable<string> Calls(string usage) =>
+    private static IEnumerable<string> FormatCalls(string usage) =>
         usage.Split("), ").Select(call => call.Contains('(') && !call.EndsWith(')') ? $"`{call})`" : $"`{call}`");
 
     private static void WriteMetrics(StringBuilder page)
     {
-        page.Append(MetricsHead);
+        page.Append(MetricsHeader);
         foreach (var metric in StandardTestbed.Testbed.Metrics)
             page.Append($"| `{metric.Name}` | {(metric.Unit == MetricUnit.Count ? "number" : "time")} | ")
                 .Append($"{metric.Meaning} |\n");
     }
 
-    private static void WriteKinds(StringBuilder page)
+    private static void WriteFaultKinds(StringBuilder page)
     {
-        page.Append(KindsHead);
+        page.Append(FaultKindsHeader);
         foreach (var kind in StandardVerbs.All.Faults)
-            page.Append($"| `{kind.Name}` | {kind.Weight} | {Needs(kind.Needs)} | {(kind.IsSafe ? "yes" : "no")} | ")
+            page.Append($"| `{kind.Name}` | {kind.Weight} | {DescribeRequirement(kind.Needs)} | {(kind.IsSafe ? "yes" : "no")} | ")
                 .Append($"{kind.Meaning} |\n");
     }
 
-    private static string Needs(ChaosNeeds needs) => needs switch
+    private static string DescribeRequirement(ChaosNeeds needs) => needs switch
     {
         ChaosNeeds.TwoNodes => "two nodes",
         ChaosNeeds.Switches => "a fencing device",

@@ -6,5 +6,5 @@ namespace Ocf.Scenarios;
 /// </summary>
 public static class ScenarioSchema
 {
-    public static string Text { get; } = VerbSchema.With(EmbeddedFile.Schema, StandardVerbs.All);
+    public static string Text { get; } = VerbSchemaWriter.InsertVerbs(EmbeddedFile.Schema, StandardVerbs.All);
 }

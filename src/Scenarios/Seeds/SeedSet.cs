@@ -41,7 +41,7 @@ public readonly record struct SeedRange(ulong First, ulong Count)
         var low = dots < 0 ? text : text[..dots];
         var high = dots < 0 ? text : text[(dots + 2)..];
         wrong = $"'{text}' is not a seed; write one such as 42, or a range such as 1..200";
-        if (!TryParseOne(low, out var first) || !TryParseOne(high, out var last)) return false;
+        if (!TryParseSeed(low, out var first) || !TryParseSeed(high, out var last)) return false;
         wrong = $"the range {text} is the wrong way round; write {high}..{low}";
         if (first > last) return false;
         wrong = "";
@@ -51,6 +51,6 @@ public readonly record struct SeedRange(ulong First, ulong Count)
 
     public override string ToString() => Count == 1 ? $"{First}" : $"{First}..{First + Count - 1}";
 
-    private static bool TryParseOne(string text, out ulong seed) =>
+    private static bool TryParseSeed(string text, out ulong seed) =>
         ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out seed) && seed <= Max;
 }

@@ -10,27 +10,27 @@ internal static class SeedsReader
             case null:
                 return SeedSet.One;
             case YamlSequence { Items.Count: > 0 } list:
-                return new SeedSet([.. list.Items.Select(item => ReadText(values, item))]);
+                return new SeedSet([.. list.Items.Select(item => ReadRange(values, item))]);
             case YamlMapping mapping:
-                return ReadCount(values, new MappingReader(mapping, "'seeds'", values.Diagnostics));
+                return ReadFromAndCount(values, new MappingReader(mapping, "'seeds'", values.Diagnostics));
             default:
-                return new SeedSet([ReadText(values, node)]);
+                return new SeedSet([ReadRange(values, node)]);
         }
     }
 
-    private static SeedSet ReadCount(ValueReader values, MappingReader seeds)
+    private static SeedSet ReadFromAndCount(ValueReader values, MappingReader seeds)
     {
-        var from = seeds.Get("from") is { } first ? ReadText(values, first).First : 1;
+        var from = seeds.Get("from") is { } first ? ReadRange(values, first).First : 1;
         var count = values.Number(seeds.Require("count"), "'count'", otherwise: 1, least: 1, most: 1_000_000_000);
         seeds.Finish();
         return new SeedSet([new SeedRange(from, (ulong)count)]);
     }
 
-    private static SeedRange ReadText(ValueReader values, YamlNode node)
+    private static SeedRange ReadRange(ValueReader values, YamlNode node)
     {
         if (values.Scalar(node, "'seeds'") is not { } scalar) return new SeedRange(First: 1, Count: 1);
-        if (SeedRange.TryParse(scalar.Value, out var range, out var wrong)) return range;
-        values.Diagnostics.Error(scalar.Place, Codes.BadNumber, wrong);
+        if (SeedRange.TryParse(scalar.Value, out var range, out var error)) return range;
+        values.Diagnostics.Error(scalar.Place, Codes.BadNumber, error);
         return new SeedRange(First: 1, Count: 1);
     }
 }

@@ -19,7 +19,7 @@ public sealed record Excuse(string Lie, Predicate<Verb> Fault, Predicate<Promise
     public Predicate<ClusterConfiguration>? Where { get; init; }
 
     /// <summary>A further condition that must hold when the invariant is violated, or null for none.</summary>
-    internal Predicate<ITruth>? When { get; init; }
+    internal Predicate<ITruth>? AppliesWhen { get; init; }
 
     /// <summary>Tests whether the fault is over, once all nodes have settled after it. Null if it never ends.</summary>
     internal Predicate<ITruth>? IsRepaired { get; init; }

@@ -14,19 +14,19 @@ public sealed record Metric(string Name, MetricUnit Unit, string Meaning, Func<I
     /// <summary>Creates a metric that is computed from the true state when the run ends.</summary>
     public static Metric AtEnd(
         string name, MetricUnit unit, string meaning, Func<ITruth, IReadOnlyList<long>?> measure) =>
-        new(name, unit, meaning, truth => new LastCheck(truth, measure));
+        new(name, unit, meaning, truth => new EndOfRunMeter(truth, measure));
 
     /// <summary>Creates a metric of outage durations that is computed from the true state when the run ends.</summary>
     /// <param name="measureForLimits">
     /// Returns the same values, with <see cref="OpenOutage.Duration"/> for an outage that has not ended.
     /// </param>
-    internal static Metric OfOutages(
+    internal static Metric ForOutages(
         string name, string meaning, Func<ITruth, IReadOnlyList<long>?> measure,
         Func<ITruth, IReadOnlyList<long>?> measureForLimits) =>
-        new(name, MetricUnit.Microseconds, meaning, truth => new LastCheck(truth, measure, measureForLimits));
+        new(name, MetricUnit.Microseconds, meaning, truth => new EndOfRunMeter(truth, measure, measureForLimits));
 
     /// <summary>A meter that samples nothing during the run, and measures once at its end.</summary>
-    internal sealed class LastCheck(
+    internal sealed class EndOfRunMeter(
         ITruth truth, Func<ITruth, IReadOnlyList<long>?> measure,
         Func<ITruth, IReadOnlyList<long>?>? measureForLimits = null) : IMeter
     {

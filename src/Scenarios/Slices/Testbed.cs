@@ -13,7 +13,7 @@ namespace Ocf.Scenarios;
 public sealed class Testbed
 {
     private readonly VerbList _standardVerbs;
-    private readonly Dictionary<Probe, int> _places = [];
+    private readonly Dictionary<Probe, int> _probeIndexes = [];
 
     /// <param name="slices">The slices, in the order in which reference pages list them.</param>
     /// <param name="excuses">Which faults excuse which invariants.</param>
@@ -33,18 +33,18 @@ public sealed class Testbed
         Promises = [.. AllPromises.Where(invariant => !invariant.IsOnRequest)];
         Story = [.. slices.SelectMany(slice => slice.Story)];
         Probes = [.. slices.SelectMany(slice => slice.Probes)];
-        Observed = slices.SelectMany(slice => slice.Observes).Distinct().ToFrozenDictionary(type => type, ProbesOf);
+        Observed = slices.SelectMany(slice => slice.Observes).Distinct().ToFrozenDictionary(type => type, FindProbeIndexes);
         Workloads = [.. slices.SelectMany(slice => slice.Workloads)];
-        Features = [.. slices.SelectMany(slice => slice.Features).Concat(Workloads.Select(WorkloadFeature.Of))
+        Features = [.. slices.SelectMany(slice => slice.Features).Concat(Workloads.Select(WorkloadFeature.Create))
             .OrderBy(feature => feature.IsLate)];
         Messages =
         [
             .. from kind in Composition.Kinds.Concat(Components)
-               from form in kind.Messages
-               group $"{kind.Role}: {form.Name}" by form.Tag into names
+               from message in kind.Messages
+               group $"{kind.Role}: {message.Name}" by message.Tag into names
                select (names.Key, names.First()),
         ];
-        for (var i = 0; i < Probes.Count; i++) _places.Add(Probes[i], i);
+        for (var i = 0; i < Probes.Count; i++) _probeIndexes.Add(Probes[i], i);
         Names.ThrowIfDuplicate("fact", Facts.Select(fact => $"{fact.Name}/{fact.Parameters.Count > 0}"));
         Names.ThrowIfDuplicate("workload", Workloads.Select(workload => workload.Name));
         Names.ThrowIfDuplicate("metric", Metrics.Select(metric => metric.Name));
@@ -92,7 +92,7 @@ public sealed class Testbed
 
     /// <summary>Returns the index of a probe in <see cref="Probes"/>.</summary>
     /// <exception cref="KeyNotFoundException">No slice declares it.</exception>
-    public int PlaceOf(Probe probe) => _places[probe];
+    public int PlaceOf(Probe probe) => _probeIndexes[probe];
 
     public Metric? FindMetric(string name) => Metrics.FirstOrDefault(metric => metric.Name == name);
 
@@ -106,8 +106,8 @@ public sealed class Testbed
         {
             if (!Excuses[i].Fault(fault)) continue;
             // Skip exemptions that depend only on the course of the run, because they are not a property of the fault.
-            if (Excuses[i] is { Where: null, When: not null, IsRepaired: null }) continue;
-            if (Excuses[i].Where is { } where && (cluster is null || !where(cluster))) continue;
+            if (Excuses[i] is { Where: null, AppliesWhen: not null, IsRepaired: null }) continue;
+            if (Excuses[i].Where is { } appliesTo && (cluster is null || !appliesTo(cluster))) continue;
             foreach (var invariant in AllPromises)
             {
                 if (!Excuses[i].Excuses(invariant)) continue;
@@ -119,6 +119,6 @@ public sealed class Testbed
         return excused ?? (IReadOnlyList<Promise>)[];
     }
 
-    private int[] ProbesOf(Type type) =>
-        [.. Enumerable.Range(0, Probes.Count).Where(place => Probes[place].Watches?.IsAssignableFrom(type) == true)];
+    private int[] FindProbeIndexes(Type type) =>
+        [.. Enumerable.Range(0, Probes.Count).Where(index => Probes[index].Watches?.IsAssignableFrom(type) == true)];
 }

@@ -8,36 +8,36 @@ internal static class WorkloadFeature
     /// <summary>
     /// Makes clients send many requests. Few runs have this feature, because it makes them take several times as long.
     /// </summary>
-    public static Feature Busy { get; } = new("busy clients", OneIn: 10, _ => { });
+    public static Feature BusyClients { get; } = new("busy clients", OneIn: 10, _ => { });
 
     /// <summary>Makes clients hold a lock or a lead for longer than a failover takes.</summary>
-    public static Feature Slow { get; } = new("slow clients", OneIn: 6, _ => { }) { Excludes = [Busy.Name] };
+    public static Feature SlowClients { get; } = new("slow clients", OneIn: 6, _ => { }) { Excludes = [BusyClients.Name] };
 
-    public static Feature Of(WorkloadKind kind) => new($"workload {kind.Name}", OneIn: 8, draft =>
+    public static Feature Create(WorkloadKind kind) => new($"workload {kind.Name}", OneIn: 8, draft =>
     {
         var id = $"drawn-{kind.Name}";
-        var isBusy = draft.Has(Busy);
+        var isBusy = draft.Has(BusyClients);
         // With more keys than clients, some keys are used on one node only.
         var keys = isBusy ? draft.OneOf("2", "4") : draft.OneOf("1", "2", "4");
-        var more = kind.Command is null ? $", keys: {keys}" : "";
+        var extraOptions = kind.Command is null ? $", keys: {keys}" : "";
         if (kind.UsesResource)
         {
             // Clients of a service need it running. Clients that send commands get a stopped resource, which they
             // cannot disturb.
             var role = kind.HasHistory ? "Started" : "Stopped";
             draft.Add("resources", $"id: {id}, agent: 'ocf:heartbeat:Dummy', meta: {{target-role: {role}}}");
-            more += $", via: {id}";
+            extraOptions += $", via: {id}";
         }
 
         // The search for a linearization grows exponentially with the clients.
         var clients = isBusy && !kind.HasHistory ? draft.OneOf("8", "15") : draft.OneOf("2", "3", "5");
-        string think;
-        if (isBusy) think = "300ms";
-        else if (draft.Has(Slow)) think = "8s";
-        else think = draft.OneOf("500ms", "1s", "2s");
+        string thinkTime;
+        if (isBusy) thinkTime = "300ms";
+        else if (draft.Has(SlowClients)) thinkTime = "8s";
+        else thinkTime = draft.OneOf("500ms", "1s", "2s");
         draft.AddWorkload(
             $"id: {id}, kind: {kind.Name}, clients: {clients}, "
-            + $"think: 'exp({think})', from: 1s, until: {Draft.End}{more}");
+            + $"think: 'exp({thinkTime})', from: 1s, until: {ScenarioDraft.WorkloadEnd}{extraOptions}");
         if (kind.HasHistory) draft.AddClaim("history", $"id: {id}, workload: {id}, check: linearizable, per: key");
     });
 }

@@ -26,10 +26,10 @@ public sealed class ChaosDraw(ClusterConfiguration cluster, Func<long, long> bel
     /// A random group that is enabled and managed, so that <c>enable</c> and <c>manage</c> restore its configured
     /// state.
     /// </summary>
-    internal int ManagedGroup =>
+    internal int RandomManagedGroup =>
         OneOf<int>([.. from each in cluster.Groups where each.Started && each.IsLookedAfter select each.Index]);
 
-    internal string Ticket => cluster.Tickets[(int)below(cluster.Tickets.Count)].Ticket;
+    internal string RandomTicket => cluster.Tickets[(int)below(cluster.Tickets.Count)].Ticket;
 
     public bool CoinFlip => below(2) == 0;
 
@@ -43,15 +43,15 @@ public sealed class ChaosDraw(ClusterConfiguration cluster, Func<long, long> bel
         {
             // Out of ten: six for any node, two for the coordinator, and one each for a minority and an owner.
             var drawn = below(10);
-            if (drawn < 6) return One(ChoiceKind.Any);
-            if (drawn < 8) return One(ChoiceKind.Coordinator);
-            if (drawn < 9 || cluster.Resources.Count == 0) return One(ChoiceKind.Minority);
+            if (drawn < 6) return CreateSelector(ChoiceKind.Any);
+            if (drawn < 8) return CreateSelector(ChoiceKind.Coordinator);
+            if (drawn < 9 || cluster.Resources.Count == 0) return CreateSelector(ChoiceKind.Minority);
             return new NodeSelector([new NodeChoice(ChoiceKind.Owner, NodeSet.Empty, Resource)]);
         }
     }
 
     /// <summary>One random node, whether it is up or not.</summary>
-    public NodeSelector RandomNode => One(ChoiceKind.Random);
+    public NodeSelector RandomNode => CreateSelector(ChoiceKind.Random);
 
     public long Between(long least, long most) => least + below(most - least + 1);
 
@@ -68,7 +68,7 @@ public sealed class ChaosDraw(ClusterConfiguration cluster, Func<long, long> bel
     /// </summary>
     public TimeSpan Lasts(int leastMs, int mostMs)
     {
-        var span = Magnitude(leastMs, mostMs);
+        var span = DrawLogUniformDuration(leastMs, mostMs);
         return span < left ? span : left;
     }
 
@@ -79,21 +79,21 @@ public sealed class ChaosDraw(ClusterConfiguration cluster, Func<long, long> bel
     /// </summary>
     public SpanDistribution UpTo(int leastMs, int mostMs)
     {
-        var most = Magnitude(leastMs, mostMs);
-        return SpanDistribution.Uniform(new TimeSpan(most.Ticks / 4), most);
+        var maximum = DrawLogUniformDuration(leastMs, mostMs);
+        return SpanDistribution.Uniform(new TimeSpan(maximum.Ticks / 4), maximum);
     }
 
     /// <summary>
     /// Doubles the minimum a random number of times, and returns a time between the result and twice the result, up to
     /// the maximum.
     /// </summary>
-    private TimeSpan Magnitude(int leastMs, int mostMs)
+    private TimeSpan DrawLogUniformDuration(int minMs, int maxMs)
     {
         var doublings = 0;
-        while ((long)leastMs << (doublings + 1) <= mostMs) doublings++;
-        var least = (long)leastMs << (int)below(doublings + 1);
-        return TimeSpan.FromMilliseconds(Math.Min(Between(least, least * 2), mostMs));
+        while ((long)minMs << (doublings + 1) <= maxMs) doublings++;
+        var lowerMs = (long)minMs << (int)below(doublings + 1);
+        return TimeSpan.FromMilliseconds(Math.Min(Between(lowerMs, lowerMs * 2), maxMs));
     }
 
-    private static NodeSelector One(ChoiceKind kind) => new([new NodeChoice(kind)]);
+    private static NodeSelector CreateSelector(ChoiceKind kind) => new([new NodeChoice(kind)]);
 }

@@ -30,11 +30,11 @@ public sealed record ChaosKind(
     /// their mix.
     /// </summary>
     /// <param name="isUndone">False for a command that leaves nothing to undo.</param>
-    internal static ChaosKind OfCommand(
-        string name, string meaning, ChaosNeeds needs, Func<Verb, bool> isOfKind, Func<ChaosDraw, Verb> make,
+    internal static ChaosKind ForCommand(
+        string name, string meaning, ChaosNeeds needs, Func<Verb, bool> isOfKind, Func<ChaosDraw, Verb> createVerb,
         bool isUndone = true) =>
         new(name, $"{meaning} On request only.", Weight: isUndone ? 3 : 1, needs, IsSafe: true, isOfKind,
-            draw => new(make(draw), isUndone ? draw.Lasts(leastMs: 500, mostMs: 20_000) : null))
+            draw => new(createVerb(draw), isUndone ? draw.Lasts(leastMs: 500, mostMs: 20_000) : null))
         {
             IsOnRequest = true,
         };

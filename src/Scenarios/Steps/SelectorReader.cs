@@ -3,15 +3,15 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>Parses a <c>NodeSelector</c>: a node name, a keyword such as <c>any</c>, or a list of them.</summary>
-internal sealed class SelectorReader(ReadContext context, bool loopNodeAllowed)
+internal sealed class SelectorReader(ScenarioReadContext context, bool loopNodeAllowed)
 {
-    public NodeSelector? Read(YamlNode? node, string where)
+    public NodeSelector? Read(YamlNode? node, string keyName)
     {
         if (node is null) return null;
         IReadOnlyList<YamlNode> items = node is YamlSequence list ? list.Items : [node];
         if (items.Count == 0)
         {
-            context.Error(node.Place, Codes.WrongType, $"{where} names no node");
+            context.ReportError(node.Place, Codes.WrongType, $"{keyName} names no node");
             return null;
         }
 
@@ -19,12 +19,12 @@ internal sealed class SelectorReader(ReadContext context, bool loopNodeAllowed)
         var choices = new List<NodeChoice>();
         foreach (var item in items)
         {
-            if (context.Values.Scalar(item, $"a node in {where}") is not { } word) continue;
-            if (ReadSelector(word) is { } choice) choices.Add(choice);
-            else if (context.Node(word) is { } found)
+            if (context.Values.Scalar(item, $"a node in {keyName}") is not { } word) continue;
+            if (ReadKeyword(word) is { } choice) choices.Add(choice);
+            else if (context.ResolveNode(word) is { } found)
             {
                 if (named.Contains(found))
-                    context.Error(word.Place, Codes.DuplicateName, $"node '{word.Value}' is named twice in {where}");
+                    context.ReportError(word.Place, Codes.DuplicateName, $"node '{word.Value}' is named twice in {keyName}");
                 named += found;
             }
         }
@@ -33,7 +33,7 @@ internal sealed class SelectorReader(ReadContext context, bool loopNodeAllowed)
         return new NodeSelector(choices);
     }
 
-    private NodeChoice? ReadSelector(YamlScalar word)
+    private NodeChoice? ReadKeyword(YamlScalar word)
     {
         switch (word.Value)
         {
@@ -45,7 +45,7 @@ internal sealed class SelectorReader(ReadContext context, bool loopNodeAllowed)
                 return new NodeChoice(ChoiceKind.Random);
             case "minority":
                 if (context.Cluster.AllNodes.Count < 3)
-                    context.Error(
+                    context.ReportError(
                         word.Place,
                         Codes.BadCluster,
                         $"there is no minority of {context.Cluster.AllNodes.Count}: it needs three nodes");
@@ -56,29 +56,29 @@ internal sealed class SelectorReader(ReadContext context, bool loopNodeAllowed)
                 return new NodeChoice(ChoiceKind.Coordinator);
             case "$node":
                 if (!loopNodeAllowed)
-                    context.Error(
+                    context.ReportError(
                         word.Place,
                         Codes.UnknownNode,
                         "'$node' means something only inside the 'each' of a 'rolling' step, or in a step whose "
                         + "'when' waits for a transition, such as at_view(any), and not inside 'other-site'");
                 return new NodeChoice(ChoiceKind.LoopNode);
             default:
-                return ReadPlace(word, "owner(", ChoiceKind.Owner) ?? ReadPlace(word, "primary(", ChoiceKind.Primary)
-                    ?? ReadPlace(word, "any-owner(", ChoiceKind.AnyOwner)
-                    ?? ReadPlace(word, "any-primary(", ChoiceKind.AnyPrimary);
+                return ReadResourceSelector(word, "owner(", ChoiceKind.Owner) ?? ReadResourceSelector(word, "primary(", ChoiceKind.Primary)
+                    ?? ReadResourceSelector(word, "any-owner(", ChoiceKind.AnyOwner)
+                    ?? ReadResourceSelector(word, "any-primary(", ChoiceKind.AnyPrimary);
         }
     }
 
     /// <summary>Parses a selector such as <c>owner(vip)</c>. Returns null if the word lacks the prefix.</summary>
-    private NodeChoice? ReadPlace(YamlScalar word, string start, ChoiceKind kind)
+    private NodeChoice? ReadResourceSelector(YamlScalar word, string prefix, ChoiceKind kind)
     {
-        if (!word.Value.StartsWith(start, StringComparison.Ordinal)) return null;
-        var id = word.Value[start.Length..].TrimEnd(')').Trim();
+        if (!word.Value.StartsWith(prefix, StringComparison.Ordinal)) return null;
+        var id = word.Value[prefix.Length..].TrimEnd(')').Trim();
         var resources = context.Names.FindResources(id);
         if (!word.Value.EndsWith(')'))
-            context.Error(word.Place, Codes.WrongArguments, $"'{word.Value}' lacks its closing parenthesis");
+            context.ReportError(word.Place, Codes.WrongArguments, $"'{word.Value}' lacks its closing parenthesis");
         else if (resources is null)
-            context.Error(
+            context.ReportError(
                 word.Place,
                 Codes.UnknownResource,
                 $"unknown resource '{id}'.{Suggestion.Hint(id, context.Names.Resources, "resources")}");

@@ -1,7 +1,7 @@
 namespace Ocf.Scenarios;
 
 /// <summary>Parses and validates the steps of a scenario, with their triggers and repetitions.</summary>
-internal sealed class StepReader(ReadContext context)
+internal sealed class StepReader(ScenarioReadContext context)
 {
     /// <summary>Every key that a step can have beside its verb.</summary>
     public static readonly string[] Keys =
@@ -11,7 +11,7 @@ internal sealed class StepReader(ReadContext context)
     /// Collects the step ids in file order. This happens before anything else is parsed, because conditions may refer
     /// to later steps.
     /// </summary>
-    public static IReadOnlyList<string> Ids(ValueReader values, YamlNode? steps)
+    public static IReadOnlyList<string> CollectIds(ValueReader values, YamlNode? steps)
     {
         var ids = new List<string>();
         foreach (var item in (steps as YamlSequence)?.Items ?? [])
@@ -19,8 +19,8 @@ internal sealed class StepReader(ReadContext context)
             var id = (item as YamlMapping)?.Find("id") as YamlScalar;
             ids.Add(id?.Value ?? "");
             if (id is null) continue;
-            if (Names.CheckReferable(id.Value, "step's id") is { } wrong)
-                values.Diagnostics.Error(id.Place, Codes.BadName, wrong);
+            if (Names.CheckReferable(id.Value, "step's id") is { } error)
+                values.Diagnostics.Error(id.Place, Codes.BadName, error);
             if (ids.IndexOf(id.Value) < ids.Count - 1)
                 values.Diagnostics.Error(
                     id.Place, Codes.DuplicateName, $"another step has the id '{id.Value}' already");
@@ -41,7 +41,7 @@ internal sealed class StepReader(ReadContext context)
     /// <summary>
     /// Reads the steps inside <c>rolling</c>. Each follows the previous one, so they need no trigger.
     /// </summary>
-    public IReadOnlyList<Step> ReadEach(IReadOnlyList<YamlNode> items)
+    public IReadOnlyList<Step> ReadRollingSteps(IReadOnlyList<YamlNode> items)
     {
         var steps = new List<Step>();
         for (var i = 0; i < items.Count; i++)
@@ -50,28 +50,28 @@ internal sealed class StepReader(ReadContext context)
             var after = context.Values.Span(reader.Get("after"), "'after'") ?? SpanDistribution.Zero;
             var verb = new VerbReader(context, inRolling: true).Read(reader);
             reader.Get("note");
-            RefuseInEach(reader);
+            RejectKeysInRollingStep(reader);
             reader.Finish();
-            if (verb is { } read)
+            if (verb is { } parsed)
                 steps.Add(
                     new Step(
                         i,
                         Id: "",
                         new Trigger(At: null, after, When: null),
                         Repeat: null,
-                        read.For,
-                        read.Verb,
+                        parsed.For,
+                        parsed.Verb,
                         items[i].Place.Line));
         }
 
         return steps;
     }
 
-    private void RefuseInEach(MappingReader step)
+    private void RejectKeysInRollingStep(MappingReader step)
     {
         foreach (var key in Keys.Except(["note", "after", "for"]))
             if (step.Get(key) is { } node)
-                context.Error(
+                context.ReportError(
                     node.Place,
                     Codes.Contradiction,
                     $"'{key}' has no place in 'each': its steps follow one another, for each node");
@@ -80,17 +80,17 @@ internal sealed class StepReader(ReadContext context)
     private Step? ReadStep(YamlNode item, int index)
     {
         var id = context.Names.Steps[index];
-        var where = id == "" ? $"step {index + 1}" : $"step '{id}'";
-        if (context.Values.Mapping(item, where) is not { } reader) return null;
+        var stepLabel = id == "" ? $"step {index + 1}" : $"step '{id}'";
+        if (context.Values.Mapping(item, stepLabel) is not { } reader) return null;
         context.Values.Scalar(reader.Get("id"), "'id'");
         context.Values.Scalar(reader.Get("note"), "'note'");
         var repeat = ReadRepeat(reader);
         var trigger = ReadTrigger(reader, repeat);
-        var isAimed = Transition.In(trigger.When).Any();
-        var verb = new VerbReader(context, inRolling: false, isAimed).Read(reader);
+        var waitsForTransition = Transition.FindReferencedBy(trigger.When).Any();
+        var verb = new VerbReader(context, inRolling: false, waitsForTransition).Read(reader);
         reader.Finish();
-        return verb is { } read
-            ? new Step(index, id, trigger, repeat, read.For, read.Verb, item.Place.Line)
+        return verb is { } parsed
+            ? new Step(index, id, trigger, repeat, parsed.For, parsed.Verb, item.Place.Line)
             : null;
     }
 
@@ -103,7 +103,7 @@ internal sealed class StepReader(ReadContext context)
         var after = context.Values.Span(afterNode, "'after'");
         var when = ConditionBinder.Read(context.Values, whenNode, "'when'", context.Names);
         if (atNode is not null && (afterNode ?? whenNode) is { } other)
-            context.Error(
+            context.ReportError(
                 other.Place,
                 Codes.Contradiction,
                 $"{step.Where} has 'at' and '{(other == afterNode ? "after" : "when")}'; a step begins in one way "
@@ -111,23 +111,23 @@ internal sealed class StepReader(ReadContext context)
         var hasTriggerKey = atNode is not null || afterNode is not null || whenNode is not null;
         var repeatsDuringStep = repeat is { During: >= 0 } || step.Mapping.Find("during") is not null;
         if (!hasTriggerKey && !repeatsDuringStep)
-            context.Error(
+            context.ReportError(
                 step.Mapping.Place,
                 Codes.NoTrigger,
                 $"{step.Where} does not say when it runs; give it at, after, when, or during with every");
-        var from = ReadEdge(step, "from");
-        var until = ReadEdge(step, "until");
+        var from = ReadWaitBound(step, "from");
+        var until = ReadWaitBound(step, "until");
         if (from is { Kind: DistributionKind.Fixed or DistributionKind.Uniform } && from.First >= until?.High)
-            context.Error(
+            context.ReportError(
                 step.Mapping.Place, Codes.Contradiction, $"{step.Where} can never run: 'from' must be before 'until'");
         return new Trigger(at, after ?? SpanDistribution.Zero, when) { From = from, Until = until };
     }
 
-    private SpanDistribution? ReadEdge(MappingReader step, string key)
+    private SpanDistribution? ReadWaitBound(MappingReader step, string key)
     {
         if (step.Get(key) is not { } node) return null;
         if (step.Mapping.Find("when") is null)
-            context.Error(
+            context.ReportError(
                 node.Place,
                 Codes.Contradiction,
                 $"'{key}' belongs to 'when', whose wait it bounds; a step by the clock has 'at' and 'for'");
@@ -142,22 +142,22 @@ internal sealed class StepReader(ReadContext context)
         var chanceNode = step.Get("chance");
         var onceNode = step.Get("once");
         var every = context.Values.Span(everyNode, "'every'");
-        var during = duringNode is null ? -1 : context.Step(duringNode, "'during'");
+        var during = duringNode is null ? -1 : context.ResolveStep(duringNode, "'during'");
         var chance = context.Values.Percent(chanceNode, "'chance'") ?? Probability.Always;
         var once = context.Values.Flag(onceNode, "'once'", otherwise: true);
         var times = timesNode is null
             ? (int?)null
             : context.Values.Number(timesNode, "'times'", otherwise: 1, least: 1, most: 1_000_000);
         if (every is { First.Ticks: 0 } && everyNode is not null)
-            context.Error(everyNode.Place, Codes.OutOfBounds, "'every' must be longer than zero");
+            context.ReportError(everyNode.Place, Codes.OutOfBounds, "'every' must be longer than zero");
         if (timesNode is not null && everyNode is null && once)
-            context.Error(
+            context.ReportError(
                 timesNode.Place, Codes.Contradiction, "'times' needs 'every': how long from one run to the next");
         if (duringNode is not null && everyNode is null)
-            context.Error(
+            context.ReportError(
                 duringNode.Place, Codes.Contradiction, "'during' needs 'every': how long from one run to the next");
         if (onceNode is not null && step.Mapping.Find("when") is null)
-            context.Error(onceNode.Place, Codes.Contradiction, "'once' belongs to 'when'; other steps run once anyway");
+            context.ReportError(onceNode.Place, Codes.Contradiction, "'once' belongs to 'when'; other steps run once anyway");
         if ((everyNode ?? timesNode ?? duringNode ?? chanceNode ?? onceNode) is null) return null;
         int? defaultTimes = every is null && once ? 1 : null;
         return new Repeat(every, times ?? defaultTimes, during, chance, once);

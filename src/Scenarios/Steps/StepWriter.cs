@@ -11,52 +11,52 @@ internal sealed class StepWriter
     {
         _steps = steps;
         Cluster = cluster;
-        Nodes = new SelectorText(cluster);
+        Nodes = new SelectorWriter(cluster);
     }
 
     public ClusterConfiguration Cluster { get; }
 
-    public SelectorText Nodes { get; }
+    public SelectorWriter Nodes { get; }
 
     /// <summary>Starts the mapping for a verb that takes <c>node</c> and further keys.</summary>
-    public MappingBuilder Node(NodeSelector nodes) => new MappingBuilder().Add("node", Nodes.Write(nodes));
+    public MappingBuilder CreateNodeMapping(NodeSelector nodes) => new MappingBuilder().Add("node", Nodes.Write(nodes));
 
     public YamlSequence Write() => new(Place: default, [.. _steps.Select(Write)]);
 
-    public YamlMapping WriteEach(Step step)
+    public YamlMapping WriteRollingStep(Step step)
     {
-        var text = new MappingBuilder();
-        if (step.Trigger.After != SpanDistribution.Zero) text.AddSpan("after", step.Trigger.After);
-        return AddVerb(text, step).Mapping;
+        var mapping = new MappingBuilder();
+        if (step.Trigger.After != SpanDistribution.Zero) mapping.AddSpan("after", step.Trigger.After);
+        return AddVerb(mapping, step).Mapping;
     }
 
     private YamlMapping Write(Step step)
     {
-        var text = new MappingBuilder().AddUnless(step.Id == "", "id", step.Id);
-        AddTrigger(text, step);
-        if (step.Repeat is { } repeat) AddRepeat(text, repeat, step.Trigger.When is not null);
-        return AddVerb(text, step).Mapping;
+        var mapping = new MappingBuilder().AddUnless(step.Id == "", "id", step.Id);
+        AddTrigger(mapping, step);
+        if (step.Repeat is { } repeat) AddRepeat(mapping, repeat, step.Trigger.When is not null);
+        return AddVerb(mapping, step).Mapping;
     }
 
-    private static void AddTrigger(MappingBuilder text, Step step)
+    private static void AddTrigger(MappingBuilder mapping, Step step)
     {
         var (at, after, when) = step.Trigger;
-        text.AddSpan("at", at);
-        if (when is not null) text.Add("when", MappingBuilder.Quote(when.Text));
-        text.AddSpan("from", step.Trigger.From).AddSpan("until", step.Trigger.Until);
-        var begins = at is not null || when is not null || step.Repeat is { During: >= 0 };
-        if (after != SpanDistribution.Zero || !begins) text.AddSpan("after", after);
+        mapping.AddSpan("at", at);
+        if (when is not null) mapping.Add("when", MappingBuilder.Quote(when.Text));
+        mapping.AddSpan("from", step.Trigger.From).AddSpan("until", step.Trigger.Until);
+        var hasOtherTrigger = at is not null || when is not null || step.Repeat is { During: >= 0 };
+        if (after != SpanDistribution.Zero || !hasOtherTrigger) mapping.AddSpan("after", after);
     }
 
-    private void AddRepeat(MappingBuilder text, Repeat repeat, bool hasCondition)
+    private void AddRepeat(MappingBuilder mapping, Repeat repeat, bool hasCondition)
     {
         var defaultTimes = repeat.Every is null && repeat.Once ? 1 : (int?)null;
-        var isPlain = repeat is { Every: null, During: < 0, Once: true } && repeat.Chance == Probability.Always;
+        var hasOnlyDefaults = repeat is { Every: null, During: < 0, Once: true } && repeat.Chance == Probability.Always;
         // A repeat with only default values still needs one key, or it would be read back as no repeat. That key is
         // 'once' if the step has a condition, and otherwise 'chance'.
-        var mustWriteOnce = isPlain && hasCondition;
-        var mustWriteChance = isPlain && !hasCondition;
-        text.AddSpan("every", repeat.Every)
+        var mustWriteOnce = hasOnlyDefaults && hasCondition;
+        var mustWriteChance = hasOnlyDefaults && !hasCondition;
+        mapping.AddSpan("every", repeat.Every)
             .AddUnless(repeat.Times == defaultTimes, "times", $"{repeat.Times}")
             .AddUnless(repeat.During < 0, "during", repeat.During < 0 ? "" : _steps[repeat.During].Id)
             .AddUnless(repeat.Once && !mustWriteOnce, "once", repeat.Once ? "true" : "false")
@@ -65,6 +65,6 @@ internal sealed class StepWriter
                 PartsText.WritePercent(repeat.Chance));
     }
 
-    private MappingBuilder AddVerb(MappingBuilder text, Step step) =>
-        text.Add(step.Verb.Kind.Name, step.Verb.Write(this)).AddSpan("for", step.For);
+    private MappingBuilder AddVerb(MappingBuilder mapping, Step step) =>
+        mapping.Add(step.Verb.Kind.Name, step.Verb.Write(this)).AddSpan("for", step.For);
 }

@@ -4,7 +4,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// The action of a step, such as a fault or a command. Each verb has one file, which holds its record, its schema, how
-/// it is parsed and written, how it is resolved when its step runs, what it does in terms of <see cref="IActs"/>, and
+/// it is parsed and written, how it is resolved when its step runs, what it does in terms of <see cref="IFaultInjector"/>, and
 /// how it is undone. <see cref="StandardVerbs"/> lists them.
 /// </summary>
 public abstract record Verb
@@ -17,13 +17,13 @@ public abstract record Verb
     /// <summary>
     /// The capabilities that the verb needs. A test environment that lacks one rejects the scenario before the run.
     /// </summary>
-    internal abstract IReadOnlyList<Act> Needs { get; }
+    internal abstract IReadOnlyList<Act> RequiredOperations { get; }
 
     /// <summary>The part of the cluster that the concrete verb makes unavailable.</summary>
     internal virtual FailureDomain Domain => new(FailureDomainKind.Unknown);
 
     /// <summary>Returns the verbs that this one executes: only itself, unless it is a composite.</summary>
-    internal virtual IEnumerable<Verb> Parts(ClusterConfiguration cluster) => [this];
+    internal virtual IEnumerable<Verb> GetParts(ClusterConfiguration cluster) => [this];
 
     /// <summary>Returns whether a later verb undoes this one. Used for <see cref="Lasting.UntilEnded"/>.</summary>
     public virtual bool IsEndedBy(Verb later) => false;
@@ -37,7 +37,7 @@ public abstract record Verb
     /// <summary>
     /// For a fault that takes effect only on some occasion, returns whether that has happened by the end of the run.
     /// </summary>
-    internal virtual bool HasShown(IFacts facts) => true;
+    internal virtual bool HasTakenEffect(IFacts facts) => true;
 
     /// <summary>Writes the verb's value in the form that its <see cref="VerbKind"/> parses.</summary>
     internal abstract YamlNode Write(StepWriter steps);
@@ -47,23 +47,23 @@ public abstract record Verb
     /// fixed ones. The result always does the same thing, and can be written into a scenario as is. It is usually one
     /// verb, but is one per node if each node gets its own random time.
     /// </summary>
-    internal virtual IReadOnlyList<Verb> Decide(NodeChooser choose) => [this];
+    internal virtual IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this];
 
     /// <summary>Executes the verb.</summary>
-    /// <param name="done">Must be called when the verb has ended.</param>
-    internal abstract void Run(StepRun run, Action done);
+    /// <param name="onDone">Must be called when the verb has ended.</param>
+    internal abstract void Run(StepExecution run, Action onDone);
 }
 
 /// <summary>A verb that is carried out at once, and undone when <see cref="Step.For"/> has passed.</summary>
 public abstract record DirectVerb : Verb
 {
     /// <summary>Executes a concrete verb, and returns an action that undoes it.</summary>
-    internal abstract Action Do(IStage stage);
+    internal abstract Action Execute(IScenarioHost stage);
 
-    internal sealed override void Run(StepRun run, Action done) => run.DoFor(this, done);
+    internal sealed override void Run(StepExecution run, Action onDone) => run.ExecuteForDuration(this, onDone);
 
     /// <summary>The undo action for verbs that cannot be undone.</summary>
-    private protected static Action Nothing { get; } = () => { };
+    private protected static Action NoUndo { get; } = () => { };
 }
 
 /// <summary>How long the effect of a verb lasts, unless its step specifies a duration.</summary>

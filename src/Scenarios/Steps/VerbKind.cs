@@ -5,7 +5,7 @@ public sealed class VerbKind
 {
     /// <param name="schema">What its value looks like: a JSON schema in YAML, with a description and examples.</param>
     /// <param name="read">Parses the verb's value. Returns null after reporting an error.</param>
-    internal VerbKind(string name, VerbFamily family, string schema, Func<VerbReading, YamlNode, Verb?> read)
+    internal VerbKind(string name, VerbFamily family, string schema, Func<VerbParseContext, YamlNode, Verb?> read)
     {
         Name = name;
         Family = family;
@@ -38,7 +38,7 @@ public sealed class VerbKind
 
     internal string Schema { get; }
 
-    internal Func<VerbReading, YamlNode, Verb?> Read { get; }
+    internal Func<VerbParseContext, YamlNode, Verb?> Read { get; }
 
     public override string ToString() => Name;
 }

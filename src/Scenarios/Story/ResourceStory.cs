@@ -41,13 +41,13 @@ public sealed record AgentFailed(int Resource, AgentAction Action, AgentOutcome 
 {
     internal override string Describe(ClusterConfiguration cluster)
     {
-        var how = Outcome switch
+        var outcomeText = Outcome switch
         {
             AgentOutcome.Exited => $"exits with {ExitCode}",
             AgentOutcome.TimedOut => "does not end in time",
             _ => "is killed",
         };
-        return $"{Action.Word()} of {cluster.Resources[Resource].Id} {how}";
+        return $"{Action.Word()} of {cluster.Resources[Resource].Id} {outcomeText}";
     }
 }
 

@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <param name="addresses">The addresses that are placed with it, by which its clients reach it.</param>
 internal sealed class ClientService(
-    string id, IReadOnlyList<ServiceReplica> replicas, IReadOnlyList<RunningPart> addresses)
+    string id, IReadOnlyList<ServiceReplica> replicas, IReadOnlyList<GroupPrefix> addresses)
 {
     private bool? _usesDlm;
 
@@ -17,14 +17,14 @@ internal sealed class ClientService(
 
     public IReadOnlyList<ServiceReplica> Replicas => replicas;
 
-    public IReadOnlyList<RunningPart> Addresses => addresses;
+    public IReadOnlyList<GroupPrefix> Addresses => addresses;
 
-    public bool NeedsPrimary => replicas[0].Own.Role == Role.Promoted;
+    public bool NeedsPrimary => replicas[0].OwnMembers.Role == Role.Promoted;
 
     /// <summary>The service's own groups, everything that they depend on, and its addresses.</summary>
-    public IReadOnlyList<RunningPart> Parts { get; } =
+    public IReadOnlyList<GroupPrefix> Parts { get; } =
     [
-        .. replicas.SelectMany(replica => replica.Needs.SelectMany(need => need.AnyOf).Prepend(replica.Own))
+        .. replicas.SelectMany(replica => replica.Dependencies.SelectMany(need => need.AnyOf).Prepend(replica.OwnMembers))
             .Concat(addresses).DistinctBy(part => (part.Group.Index, part.MemberCount, part.Role)),
     ];
 
@@ -32,18 +32,18 @@ internal sealed class ClientService(
     /// Whether the service uses the kernel's lock manager, which grants nothing between the loss of a node and its
     /// fencing.
     /// </summary>
-    public bool UsesDlm => _usesDlm ??= KernelLocks.AreUsedBy([.. Parts.SelectMany(part => part.Members)]);
+    public bool UsesDlm => _usesDlm ??= KernelDlmModel.IsUsedBy([.. Parts.SelectMany(part => part.Members)]);
 
-    public static string IdOf(ResourceGroup group) => group.Instance?.Owner.Id ?? group.Id;
+    public static string GetServiceId(ResourceGroup group) => group.Instance?.Owner.Id ?? group.Id;
 
     /// <summary>
     /// Returns false while an operator has disabled the service, one of its addresses, or something that it requires.
     /// </summary>
-    public bool IsWanted(ITruth truth)
+    public bool ShouldRun(ITruth truth)
     {
         return addresses.All(IsEnabled) && replicas.Any(
-            replica => IsEnabled(replica.Own) && replica.Needs.All(need => need.AnyOf.Any(IsEnabled)));
+            replica => IsEnabled(replica.OwnMembers) && replica.Dependencies.All(need => need.AnyOf.Any(IsEnabled)));
 
-        bool IsEnabled(RunningPart part) => truth.IsWanted(part.Group.Index);
+        bool IsEnabled(GroupPrefix part) => truth.IsWanted(part.Group.Index);
     }
 }

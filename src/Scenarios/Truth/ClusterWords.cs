@@ -10,12 +10,12 @@ public static class ClusterWords
     public static string NamesOf(this ClusterConfiguration cluster, NodeSet nodes)
     {
         var names = "";
-        var left = nodes.Count;
+        var remaining = nodes.Count;
         foreach (var node in nodes)
         {
-            if (names != "") names += left == 1 ? " and " : ", ";
+            if (names != "") names += remaining == 1 ? " and " : ", ";
             names += cluster.NameOf(node);
-            left--;
+            remaining--;
         }
 
         return names == "" ? "no node" : names;

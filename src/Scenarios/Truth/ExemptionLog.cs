@@ -8,13 +8,13 @@ public sealed class ExemptionLog
 {
     private readonly List<(string? Invariant, Exemption Exemption)> _granted = [];
     private readonly Dictionary<string, string> _refused = [];
-    private readonly List<(string? Invariant, string Part)> _unjudged = [];
+    private readonly List<(string? Invariant, string Part)> _uncheckedParts = [];
 
     /// <summary>The ids of the invariants to which the scenario allows no exemption.</summary>
-    internal IReadOnlyList<string> Unexcused { get; set; } = [];
+    internal IReadOnlyList<string> InvariantsWithoutExemptions { get; set; } = [];
 
     /// <summary>The name of an exemption that a test has disabled.</summary>
-    internal string? Denied { get; set; }
+    internal string? DisabledExemption { get; set; }
 
     /// <summary>Set temporarily to try a check without any exemptions.</summary>
     internal bool DeniesAll { get; set; }
@@ -22,22 +22,22 @@ public sealed class ExemptionLog
     /// <summary>
     /// The id of the invariant that no longer gets exemptions for awaiting an operator, because an operator has come.
     /// </summary>
-    internal string? ServedByOperator { get; set; }
+    internal string? InvariantServedByOperator { get; set; }
 
-    internal Settling Settling { get; } = new();
+    internal SettlingTracker Settling { get; } = new();
 
     internal CommandHistory Commands => field ??= new CommandHistory(Settling);
 
-    internal StateCopies Copies => field ??= new StateCopies(Settling);
+    internal ReplicaLagTracker Copies => field ??= new ReplicaLagTracker(Settling);
 
     internal QuorumHistory Quorums => field ??= new QuorumHistory(Copies);
 
-    internal UnseenNodes Unseen { get; } = new();
+    internal UnseenNodeTracker Unseen { get; } = new();
 
     /// <summary>
     /// The id of the invariant whose checker is running, or null while the test environment runs its own checks.
     /// </summary>
-    internal string? Judging { get; set; }
+    internal string? CurrentInvariant { get; set; }
 
     /// <summary>
     /// Set while a run waits for recovery. Grants are not recorded then, because only the final state counts.
@@ -49,12 +49,12 @@ public sealed class ExemptionLog
     /// grant marks the invariant as not judged in this run.
     /// </summary>
     /// <returns>False if the exemption is denied, so that the violation must be reported.</returns>
-    public bool Grant(Exemption exemption) => GrantTo(Judging, exemption);
+    public bool Grant(Exemption exemption) => GrantTo(CurrentInvariant, exemption);
 
     /// <param name="invariant">The invariant's id, or null for every invariant that declares the exemption.</param>
     internal bool GrantTo(string? invariant, Exemption exemption)
     {
-        if (invariant is not null && Unexcused.Contains(invariant))
+        if (invariant is not null && InvariantsWithoutExemptions.Contains(invariant))
         {
             _refused[invariant] = exemption.Name;
             return false;
@@ -66,39 +66,39 @@ public sealed class ExemptionLog
     }
 
     /// <summary>Updates the histories before the checkers run.</summary>
-    internal void Check(ITruth truth, Aspect changed)
+    internal void UpdateHistories(ITruth truth, Aspect changed)
     {
-        Settling.Check(truth, changed, Commands);
-        Commands.Check(truth);
-        var isLogIntact = Copies.Check(truth);
-        if (isLogIntact) Quorums.Winners?.OnLogIntact();
-        Quorums.Check(truth, changed);
-        Unseen.Check(truth, changed);
+        Settling.Update(truth, changed, Commands);
+        Commands.Update(truth);
+        var isLogIntact = Copies.Update(truth);
+        if (isLogIntact) Quorums.ExpectedWinners?.OnLogIntact();
+        Quorums.Update(truth, changed);
+        Unseen.Update(truth, changed);
     }
 
     /// <summary>Returns whether the exemption would be granted.</summary>
     internal bool Allows(Exemption exemption)
     {
-        if (DeniesAll || exemption.Name == Denied) return false;
-        if (Judging is not null && Unexcused.Contains(Judging)) return false;
-        var hasOperatorCome = ServedByOperator is not null && Judging == ServedByOperator;
+        if (DeniesAll || exemption.Name == DisabledExemption) return false;
+        if (CurrentInvariant is not null && InvariantsWithoutExemptions.Contains(CurrentInvariant)) return false;
+        var hasOperatorCome = InvariantServedByOperator is not null && CurrentInvariant == InvariantServedByOperator;
         return !(exemption.AwaitsOperator && hasOperatorCome);
     }
 
-    /// <summary>The last exemption that the invariant would have got, if it were not <see cref="Unexcused"/>.</summary>
-    internal string? RefusedTo(string invariant) => _refused.GetValueOrDefault(invariant);
+    /// <summary>The last exemption that the invariant would have got, if it were not <see cref="InvariantsWithoutExemptions"/>.</summary>
+    internal string? GetRefusedExemption(string invariant) => _refused.GetValueOrDefault(invariant);
 
     /// <summary>Records that the running checker lacks the facts to check this part of its invariant.</summary>
-    internal void NoteUnjudged(string part)
+    internal void RecordUncheckedPart(string part)
     {
-        if (!_unjudged.Contains((Judging, part))) _unjudged.Add((Judging, part));
+        if (!_uncheckedParts.Contains((CurrentInvariant, part))) _uncheckedParts.Add((CurrentInvariant, part));
     }
 
-    internal IEnumerable<string> UnjudgedOf(string invariant) =>
-        _unjudged.Where(each => each.Invariant == invariant).Select(each => each.Part);
+    internal IEnumerable<string> GetUncheckedParts(string invariant) =>
+        _uncheckedParts.Where(each => each.Invariant == invariant).Select(each => each.Part);
 
     /// <summary>Returns the names of the exemptions granted to the invariant, or to all that declare them.</summary>
-    internal IEnumerable<string> GrantedTo(string invariant, IReadOnlyList<Exemption> declared) =>
+    internal IEnumerable<string> GetGrantedExemptions(string invariant, IReadOnlyList<Exemption> declared) =>
         from each in _granted
         where each.Invariant == invariant || (each.Invariant is null && declared.Contains(each.Exemption))
         select each.Exemption.Name;

@@ -20,7 +20,7 @@ public sealed class FencingHistory(int nodes)
     public long Count { get; private set; }
 
     /// <summary>The nodes that an operator has ever confirmed as off.</summary>
-    internal NodeSet ByOperator { get; private set; }
+    internal NodeSet ConfirmedByOperator { get; private set; }
 
     public int AttemptsOn(NodeId target) => _attempts[target.Index];
 
@@ -30,10 +30,10 @@ public sealed class FencingHistory(int nodes)
     public bool IsConfirmed(NodeId target) => _confirmed.Contains(target);
 
     /// <summary>Records that an operator has correctly confirmed the node as off.</summary>
-    internal void Confirm(NodeId target)
+    internal void RecordOperatorConfirmation(NodeId target)
     {
         _confirmed += target;
-        ByOperator += target;
+        ConfirmedByOperator += target;
     }
 
     public void Add(FencingEntry entry)

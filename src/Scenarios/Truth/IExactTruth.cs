@@ -96,10 +96,10 @@ public interface IExactTruth : IProgramTruth
     internal bool IsClusterInMaintenance => Cluster.Properties.MaintenanceMode;
 
     /// <summary>Returns whether an agent action has started under the fault that this verb instance injected.</summary>
-    internal bool HasAgentFaultShown(object cause) => true;
+    internal bool HasAgentFaultTakenEffect(object cause) => true;
 
     /// <summary>Whether an action of a resource agent is under way on the node.</summary>
-    internal bool RunsAgent(NodeId node) => true;
+    internal bool IsAgentRunning(NodeId node) => true;
 
     /// <summary>Whether failures ban the resource from the node: a fatal one, or as many as its threshold.</summary>
     bool IsBarred(int resource, NodeId node) => MayRun(resource, node) != true;
@@ -155,5 +155,5 @@ public interface IExactTruth : IProgramTruth
     // not count while two-node may be in force.
     bool IProgramTruth.OwesAnswers(NodeId node) =>
         WellSince(node) is not null
-        || (Exemptions.Quorums.Winners is { MayBePair: false } due && due.Calm.Contains(node));
+        || (Exemptions.Quorums.ExpectedWinners is { MayBeTwoNode: false } oracle && oracle.FaultFreeMembers.Contains(node));
 }

@@ -15,7 +15,7 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>
     /// The actions that change a resource's role or location and have started since the checkers last ran.
     /// </summary>
-    IReadOnlyList<BegunAction> NewlyBegun { get; }
+    IReadOnlyList<StartedAction> NewlyStartedActions { get; }
 
     /// <summary>The promotions of resources with data since the checkers last looked.</summary>
     IReadOnlyList<DataPromotion> NewlyPromoted { get; }
@@ -35,7 +35,7 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>
     /// Returns whether the move or ban with that expiry date may have expired, and whether it certainly has.
     /// </summary>
-    (bool MayBeOver, bool IsOver) LifetimeOf(int group, long until);
+    (bool MayBeOver, bool IsOver) GetExpiryState(int group, long expiresAt);
 
     /// <summary>All that the steps of the scenario have done so far, in order.</summary>
     IReadOnlyList<InjectedFault> InjectedFaults { get; }
@@ -44,16 +44,16 @@ internal interface IServiceTruth : IExactTruth
     bool FailsRequest(int device, NodeId requester, NodeId target);
 
     /// <summary>The nodes whose daemon knows that no fence device keeps it from its storage.</summary>
-    NodeSet SureOfStorage { get; }
+    NodeSet NodesKnownUnfenced { get; }
 
     /// <summary>The nodes whose daemon takes long for each input.</summary>
-    NodeSet Starved { get; }
+    NodeSet SlowNodes { get; }
 
     /// <summary>When a fault or command last began, ended or made an agent fail.</summary>
     long LastFaultAt { get; }
 
     /// <summary>Like <c>LastFaultAt</c>, but ignores faults that affect only another machine.</summary>
-    long LastFaultOf(NodeId node);
+    long LastFaultAffecting(NodeId node);
 
     /// <summary>
     /// Like <c>LastFaultAt</c>, but counts only faults of a node's machine, and not those of a resource agent alone.
@@ -69,15 +69,15 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>
     /// Whether some node's status asks the operator to discard a store, or offers to force the promotion of a copy.
     /// </summary>
-    bool AsksToChooseHistory { get; }
+    bool NeedsOperatorToChooseHistory { get; }
 
     /// <summary>Whether something outside the data directory of that machine shows that the cluster exists.</summary>
-    bool HasEvidence(NodeId node);
+    bool HasEvidenceOfCluster(NodeId node);
 
     /// <summary>
     /// Returns the id of the cluster that the node's store belongs to. Zero if there is none, or no daemon runs.
     /// </summary>
-    ulong ClusterOf(NodeId node);
+    ulong GetClusterId(NodeId node);
 
     /// <summary>The nodes whose cable is pulled, so that their fencing heuristics fail.</summary>
     NodeSet Unplugged { get; }
@@ -94,7 +94,7 @@ internal interface IServiceTruth : IExactTruth
     IWitnessTruth Witness { get; }
 
     /// <summary>Returns whether a command may keep the cluster from stopping the group on that node.</summary>
-    bool IsLeftAlone(int group, NodeId node);
+    bool MayBeUnmanagedOn(int group, NodeId node);
 
     /// <summary>When the <c>disable</c> of the group was committed; null if it is not disabled.</summary>
     long? DisabledSince(ResourceGroup group);
@@ -112,7 +112,7 @@ internal interface IServiceTruth : IExactTruth
     bool IsEnablePending(int group);
 
     /// <summary>The timing by which a node runs. It may lag behind a change of the configuration.</summary>
-    TimingOptions TimingOf(NodeId node);
+    TimingOptions GetTiming(NodeId node);
 
     /// <summary>Returns whether the node's processor, clock or disk has a fault that survives a reboot.</summary>
     bool IsDegraded(NodeId node);
@@ -121,13 +121,13 @@ internal interface IServiceTruth : IExactTruth
     bool HasFileFault(NodeId node);
 
     /// <summary>The nodes whose agents will ask for the promoted role; all, for a group without data.</summary>
-    NodeSet Candidates(ResourceGroup group);
+    NodeSet GetPromotionCandidates(ResourceGroup group);
 
     /// <summary>The nodes that a committed promotion ban of the resource's clone covers now.</summary>
     NodeSet BannedFromPromotion(int resource);
 
     /// <summary>Null unless the resource has Ocf's own agent for PostgreSQL.</summary>
-    IDatabaseTruth? Database(int resource);
+    IDatabaseTruth? FindDatabase(int resource);
 }
 
 /// <summary>The true state of the copies of a database.</summary>
@@ -146,10 +146,10 @@ internal interface IDatabaseTruth
     NodeSet OnFullDisks { get; }
 
     /// <summary>The number of procedures that have completed successfully.</summary>
-    int Finished { get; }
+    int CompletedProcedureCount { get; }
 
     /// <summary>The nodes of a procedure that a primary knows as open, and that waits for no operator.</summary>
-    NodeSet Unfinished { get; }
+    NodeSet NodesInOpenProcedure { get; }
 }
 
 /// <summary>An action that a resource agent has started.</summary>
@@ -157,9 +157,9 @@ internal interface IDatabaseTruth
 /// <param name="Order">
 /// The coordinator's request for the action. For a stop or demotion that the node performs on its own, it has no view.
 /// </param>
-/// <param name="Against">The entries of the replicated state that forbid the action.</param>
-internal sealed record BegunAction(
-    NodeId Node, int Resource, AgentAction Action, IssuedOrder Order, IReadOnlyList<Prohibition> Against)
+/// <param name="Prohibitions">The entries of the replicated state that forbid the action.</param>
+internal sealed record StartedAction(
+    NodeId Node, int Resource, AgentAction Action, ActionRequest Order, IReadOnlyList<Prohibition> Prohibitions)
 {
     /// <summary>
     /// For a clone with <c>notify</c>, whether the last notification of this instance was not about this action.
@@ -171,17 +171,17 @@ internal sealed record BegunAction(
 /// A coordinator's request for an action, with the coordinator's view at the time when it first sent the request.
 /// </summary>
 /// <param name="Configuration">The configuration that the coordinator had applied.</param>
-internal readonly record struct IssuedOrder(
+internal readonly record struct ActionRequest(
     NodeId From, ViewId View, ulong Token, long At, NodeSet Members, bool IsQuorate,
     ClusterConfiguration? Configuration, NodeSet Remotes = default);
 
 /// <summary>A committed fact that forbids an action: a missing ticket, a ban or a disable.</summary>
-/// <param name="What">Its description, as a clause.</param>
+/// <param name="Description">Its description, as a clause.</param>
 /// <param name="View">The view of its log entry; none for a ticket that was never granted.</param>
-internal sealed record Prohibition(string What, bool IsTicket, ViewId View, long Since)
+internal sealed record Prohibition(string Description, bool IsTicket, ViewId View, long Since)
 {
     /// <summary>Whether an operator has let nodes continue whose logs lack this prohibition.</summary>
-    public bool IsGivenUp { get; init; }
+    public bool IsDiscardedByOperator { get; init; }
 
     /// <summary>
     /// Whether the cause is an attribute that a reboot has cleared, which the log does not record yet.
@@ -195,18 +195,18 @@ internal sealed record Prohibition(string What, bool IsTicket, ViewId View, long
 }
 
 /// <summary>A copy of the data has become the primary.</summary>
-/// <param name="Acknowledged">How many writes earlier primaries have acknowledged.</param>
-/// <param name="Protected">
+/// <param name="AcknowledgedWrites">How many writes earlier primaries have acknowledged.</param>
+/// <param name="ProtectedWrites">
 /// How many of those writes are on every copy that a primary has declared fit. With synchronous replication, all of
 /// them.
 /// </param>
-/// <param name="Kept">How many of the acknowledged writes this copy has.</param>
+/// <param name="RetainedWrites">How many of the acknowledged writes this copy has.</param>
 /// <param name="IsForced">True if an operator has accepted the loss of data.</param>
 internal sealed record DataPromotion(
-    NodeId Node, int Resource, long Acknowledged, long Protected, long Kept, bool IsForced = false)
+    NodeId Node, int Resource, long AcknowledgedWrites, long ProtectedWrites, long RetainedWrites, bool IsForced = false)
 {
     /// <summary>
     /// For <c>pgsql</c>, whether an operator has let nodes continue whose logs lack this copy's data status.
     /// </summary>
-    public bool IsStatusGivenUp { get; init; }
+    public bool IsStatusDiscardedByOperator { get; init; }
 }

@@ -7,10 +7,10 @@ namespace Ocf.Scenarios;
 internal interface ITicketTruth
 {
     /// <summary>One for each ticket at each other site.</summary>
-    IReadOnlyList<IRivalSite> Rivals { get; }
+    IReadOnlyList<IRivalSite> OtherSites { get; }
 
     /// <summary>The nodes that would start the resources of the ticket now, each by its own clock.</summary>
-    NodeSet HoldersOf(string ticket);
+    NodeSet GetHolders(string ticket);
 
     /// <summary>
     /// Returns whether a majority of the arbiters has stored a grant, and the node can reach them without a fault.
@@ -45,5 +45,5 @@ internal interface IRivalSite
     bool IsCandidate { get; }
 
     /// <summary>The site that has yet to release a revoked lease, as reported to this site by the arbiters.</summary>
-    string? Awaited { get; }
+    string? AwaitedSite { get; }
 }

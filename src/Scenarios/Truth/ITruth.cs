@@ -33,10 +33,10 @@ public interface ITruth : IFacts
     internal ServiceAvailability Availability => new();
 
     /// <summary>The machines that answer clients on the network: they run, and have their cable and route.</summary>
-    internal NodeSet Connected => Nodes.Where(HasPower);
+    internal NodeSet ReachableNodes => Nodes.Where(HasPower);
 
     /// <summary>The nodes that are paused or suspended. They serve no client, but keep what they hold.</summary>
-    internal NodeSet Hanging => NodeSet.Empty;
+    internal NodeSet FrozenNodes => NodeSet.Empty;
 
     /// <summary>The nodes that are known to be under maintenance.</summary>
     internal NodeSet InMaintenance => this is IExactTruth exact ? Nodes.Where(exact.IsInMaintenance) : NodeSet.Empty;

@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 internal interface IWitnessTruth
 {
     /// <summary>When a fault last began or ended; -1 if none has.</summary>
-    long FaultyAt { get; }
+    long LastFaultChangeAt { get; }
 
     /// <summary>When a store was last lost; -1 if none was.</summary>
     long WipedAt { get; }
@@ -21,5 +21,5 @@ internal interface IWitnessTruth
     List<WitnessGrant> StolenGrants { get; }
 
     /// <summary>Whether no fault lies between that node and the arbiter, or a majority of the quorum disks.</summary>
-    bool Serves(NodeId node);
+    bool IsReachableFrom(NodeId node);
 }

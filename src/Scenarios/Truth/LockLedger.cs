@@ -12,7 +12,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed class LockLedger(ClusterConfiguration cluster)
 {
-    private readonly Dictionary<string, LockedName> _names = [];
+    private readonly Dictionary<string, LockState> _locks = [];
 
     // The names of locks with conflicting holders, of which one is on a frozen node.
     private readonly SortedSet<string> _contested = new(StringComparer.Ordinal);
@@ -21,15 +21,15 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     public Predicate<NodeId> MayRevokeLate { get; init; } = _ => false;
 
     /// <summary>Requests the exemption <c>frozen-node</c>, which is granted unless the scenario refuses it.</summary>
-    internal Func<bool> ExcusesLateHolder { get; init; } = () => true;
+    internal Func<bool> TryExemptFrozenNode { get; init; } = () => true;
 
     /// <summary>Requests the exemption <c>unfenced-pair</c>, which is granted if it applies.</summary>
-    internal Func<bool> ExcusesRival { get; init; } = () => false;
+    internal Func<bool> TryExemptUnfencedPair { get; init; } = () => false;
 
     /// <summary>A sentence about the first violation, or null.</summary>
     public string? Offence { get; private set; }
 
-    internal bool IsUsed => _names.Count > 0;
+    internal bool IsUsed => _locks.Count > 0;
 
     /// <summary>Encodes a number as a lock value. The bits are inverted so that the value is not valid text.</summary>
     public static Payload ValueOf(long number)
@@ -43,37 +43,37 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     /// <param name="program">An object that identifies the client.</param>
     public void Granted(string name, object program, NodeId node, LockTold told, LockRange? range = null)
     {
-        var known = NameOf(name);
-        var holder = Hold(name, program, node, told.Mode, range);
+        var state = GetOrAddLock(name);
+        var holder = RecordHolder(name, program, node, told.Mode, range);
         // A frozen node may deliver an old grant, and cannot keep a value alive.
-        known.MayBeGone |= known.Holders.TrueForAll(each => each == holder || MayRevokeLate(each.Node))
-            && known.Holders.Count > 1;
+        state.MayHaveLostValue |= state.Holders.TrueForAll(each => each == holder || MayRevokeLate(each.Node))
+            && state.Holders.Count > 1;
         // Writers of other ranges hold other tokens at the same time, and range locks have no value.
         if (range is not null) return;
-        var isValueSure = !told.Value.IsStale && holder.Rights.Excludes(LockRights.Of(LockMode.ProtectedWrite));
+        var isValueReliable = !told.Value.IsStale && holder.Rights.ConflictsWith(LockRights.ForMode(LockMode.ProtectedWrite));
         if (MayRevokeLate(node))
         {
-            var isOld = (holder.Rights.WritesAlone && told.Token <= known.LastToken)
-                || (isValueSure && !known.Allows(NumberIn(told.Value.Content)));
-            if (isOld && !ExcusesLateHolder())
-                Blame($"a client on {NodeOf(holder)} gets '{name}' with an old token or value");
+            var isOld = (holder.Rights.IsSoleWriter && told.Token <= state.LastToken)
+                || (isValueReliable && !state.Allows(DecodeValue(told.Value.Content)));
+            if (isOld && !TryExemptFrozenNode())
+                Blame($"a client on {GetNodeName(holder)} gets '{name}' with an old token or value");
             return;
         }
 
-        if (holder.Rights.WritesAlone && told.Token <= known.LastToken && !ExcusesRival())
-            Blame($"a client on {NodeOf(holder)} gets '{name}' with token {told.Token} after {known.LastToken}");
-        if (holder.Rights.WritesAlone) known.LastToken = told.Token;
+        if (holder.Rights.IsSoleWriter && told.Token <= state.LastToken && !TryExemptUnfencedPair())
+            Blame($"a client on {GetNodeName(holder)} gets '{name}' with token {told.Token} after {state.LastToken}");
+        if (holder.Rights.IsSoleWriter) state.LastToken = told.Token;
         // With a concurrent writer, the value may have changed by the time the client receives it.
-        if (!isValueSure) return;
-        var value = NumberIn(told.Value.Content);
-        if (!known.TryAcceptValue(value) && !ExcusesRival())
-            Blame($"a client on {NodeOf(holder)} reads {value} in '{name}', where {known.Value} was left"
-                + (known.IsSpoilt ? " before a writer ended without a word" : ""));
+        if (!isValueReliable) return;
+        var value = DecodeValue(told.Value.Content);
+        if (!state.TryAcceptValue(value) && !TryExemptUnfencedPair())
+            Blame($"a client on {GetNodeName(holder)} reads {value} in '{name}', where {state.Value} was left"
+                + (state.IsValueInvalidated ? " before a writer ended without a word" : ""));
     }
 
     /// <summary>Records that a conversion failed, so that the client keeps its lock in the previous mode.</summary>
     public void Kept(string name, object program, NodeId node, LockMode mode, LockRange? range) =>
-        Hold(name, program, node, mode, range);
+        RecordHolder(name, program, node, mode, range);
 
     /// <summary>
     /// Records that a client requests another mode, optionally writing a value. Meanwhile it has only the rights that
@@ -81,33 +81,33 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     /// </summary>
     public void Converts(string name, object program, LockMode mode, long? value)
     {
-        var known = NameOf(name);
-        var place = known.Holders.FindIndex(each => each.Client == program);
-        known.Holders[place] = known.Holders[place] with
+        var state = GetOrAddLock(name);
+        var index = state.Holders.FindIndex(each => each.Client == program);
+        state.Holders[index] = state.Holders[index] with
         {
-            Rights = known.Holders[place].Rights & LockRights.Of(mode), Leaves = value,
+            Rights = state.Holders[index].Rights & LockRights.ForMode(mode), PendingValue = value,
         };
-        if (value is { } left) known.Left.Add(left);
+        if (value is { } unconfirmed) state.UnconfirmedValues.Add(unconfirmed);
     }
 
     /// <summary>Records that a client received confirmation that its value is now visible to others.</summary>
     public void Wrote(string name, long value)
     {
-        var known = NameOf(name);
-        if (!known.Holders.Exists(each => each.Leaves == value && MayRevokeLate(each.Node))) known.Write(value);
+        var state = GetOrAddLock(name);
+        if (!state.Holders.Exists(each => each.PendingValue == value && MayRevokeLate(each.Node))) state.Write(value);
     }
 
     /// <summary>Records that a client no longer holds the lock.</summary>
     /// <param name="isClean">True if the client did not die, and the lock value reflects all its changes.</param>
     public void Ended(string name, object program, bool isClean)
     {
-        var known = NameOf(name);
-        if (known.Holders.Find(each => each.Client == program) is not { } holder) return;
-        known.Holders.Remove(holder);
+        var state = GetOrAddLock(name);
+        if (state.Holders.Find(each => each.Client == program) is not { } holder) return;
+        state.Holders.Remove(holder);
         var wasUncleanWholeLock = !isClean && holder.Range is null && !MayRevokeLate(holder.Node);
         // Another client may have read the value before its writer received the confirmation.
-        known.IsSpoilt |= wasUncleanWholeLock && (holder.Rights.WritesAlone || holder.Leaves > known.Value);
-        known.MayBeGone |= known.Holders.TrueForAll(each => MayRevokeLate(each.Node));
+        state.IsValueInvalidated |= wasUncleanWholeLock && (holder.Rights.IsSoleWriter || holder.PendingValue > state.Value);
+        state.MayHaveLostValue |= state.Holders.TrueForAll(each => MayRevokeLate(each.Node));
     }
 
     /// <summary>Records a violation of the locking rules. Only the first is kept.</summary>
@@ -117,65 +117,65 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     /// Returns the first violation, or null. Rechecks contested locks first, to catch a node that has resumed without
     /// revoking a lock.
     /// </summary>
-    internal string? Check()
+    internal string? FindViolation()
     {
         if (_contested.Count == 0) return Offence;
         var names = _contested.ToArray();
         _contested.Clear();
         foreach (var name in names)
-        foreach (var holder in _names[name].Holders)
-            JudgeRivals(name, holder);
+        foreach (var holder in _locks[name].Holders)
+            CheckConflicts(name, holder);
         return Offence;
     }
 
-    private void JudgeRivals(string name, LockHolder holder)
+    private void CheckConflicts(string name, LockHolder holder)
     {
-        foreach (var rival in _names[name].Holders)
+        foreach (var otherHolder in _locks[name].Holders)
         {
-            if (rival == holder || !rival.Rights.Excludes(holder.Rights) || !Overlap(rival.Range, holder.Range))
+            if (otherHolder == holder || !otherHolder.Rights.ConflictsWith(holder.Rights) || !Overlap(otherHolder.Range, holder.Range))
                 continue;
-            var isAnyFrozen = rival.Node != holder.Node && (MayRevokeLate(rival.Node) || MayRevokeLate(holder.Node));
-            if (isAnyFrozen && ExcusesLateHolder())
+            var isAnyFrozen = otherHolder.Node != holder.Node && (MayRevokeLate(otherHolder.Node) || MayRevokeLate(holder.Node));
+            if (isAnyFrozen && TryExemptFrozenNode())
                 _contested.Add(name);
-            else if (!ExcusesRival())
-                Blame($"clients on {NodeOf(rival)} and {NodeOf(holder)} have '{name}' at once, "
+            else if (!TryExemptUnfencedPair())
+                Blame($"clients on {GetNodeName(otherHolder)} and {GetNodeName(holder)} have '{name}' at once, "
                     + "and exclude each other");
         }
     }
 
-    private LockHolder Hold(string name, object client, NodeId node, LockMode mode, LockRange? range)
+    private LockHolder RecordHolder(string name, object client, NodeId node, LockMode mode, LockRange? range)
     {
-        var known = NameOf(name);
-        var holder = new LockHolder(client, node, LockRights.Of(mode), range);
-        known.Holders.RemoveAll(each => each.Client == client);
-        JudgeRivals(name, holder);
-        known.Holders.Add(holder);
+        var state = GetOrAddLock(name);
+        var holder = new LockHolder(client, node, LockRights.ForMode(mode), range);
+        state.Holders.RemoveAll(each => each.Client == client);
+        CheckConflicts(name, holder);
+        state.Holders.Add(holder);
         return holder;
     }
 
-    private static long NumberIn(Payload value) =>
+    private static long DecodeValue(Payload value) =>
         value == default ? 0 : ~BinaryPrimitives.ReadInt64BigEndian(value.Bytes.Span);
 
     private static bool Overlap(LockRange? left, LockRange? right) =>
         left is null || right is null || Math.Max(left.First, right.First) <= Math.Min(left.Last, right.Last);
 
-    private string NodeOf(LockHolder holder) => cluster.NameOf(holder.Node);
+    private string GetNodeName(LockHolder holder) => cluster.NameOf(holder.Node);
 
-    private LockedName NameOf(string name)
+    private LockState GetOrAddLock(string name)
     {
-        if (_names.TryGetValue(name, out var known)) return known;
-        known = new LockedName();
-        _names.Add(name, known);
-        return known;
+        if (_locks.TryGetValue(name, out var state)) return state;
+        state = new LockState();
+        _locks.Add(name, state);
+        return state;
     }
 
     /// <summary>A client that holds a lock.</summary>
-    /// <param name="Leaves">A value that the client has sent and that is not confirmed yet.</param>
+    /// <param name="PendingValue">A value that the client has sent and that is not confirmed yet.</param>
     private sealed record LockHolder(
-        object Client, NodeId Node, LockRights Rights, LockRange? Range, long? Leaves = null);
+        object Client, NodeId Node, LockRights Rights, LockRange? Range, long? PendingValue = null);
 
     /// <summary>The holders, last token and value of the lock with one name.</summary>
-    private sealed class LockedName
+    private sealed class LockState
     {
         public List<LockHolder> Holders { get; } = [];
 
@@ -185,31 +185,31 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         public long Value { get; private set; }
 
         /// <summary>Unconfirmed values, which may have been stored or lost.</summary>
-        public HashSet<long> Left { get; } = [];
+        public HashSet<long> UnconfirmedValues { get; } = [];
 
         /// <summary>Whether a writer has ended uncleanly since the last write.</summary>
-        public bool IsSpoilt { get; set; }
+        public bool IsValueInvalidated { get; set; }
 
         /// <summary>Whether no client held the lock at some moment, so that its value may be gone.</summary>
-        public bool MayBeGone { get; set; } = true;
+        public bool MayHaveLostValue { get; set; } = true;
 
         public void Write(long value)
         {
             if (value < Value) return; // The confirmation arrived after the next writer had written.
             Value = value;
-            IsSpoilt = false;
-            MayBeGone = false;
-            Left.RemoveWhere(left => left <= value);
+            IsValueInvalidated = false;
+            MayHaveLostValue = false;
+            UnconfirmedValues.RemoveWhere(unconfirmed => unconfirmed <= value);
         }
 
         /// <summary>Returns whether a client may read that value as the latest one.</summary>
         public bool Allows(long value) =>
-            (value == Value && !IsSpoilt) || Left.Contains(value) || (value == 0 && MayBeGone);
+            (value == Value && !IsValueInvalidated) || UnconfirmedValues.Contains(value) || (value == 0 && MayHaveLostValue);
 
         /// <summary>Like <c>Allows</c>, but also records an allowed value as the latest one.</summary>
         public bool TryAcceptValue(long value)
         {
-            if (value == Value && !IsSpoilt) return true;
+            if (value == Value && !IsValueInvalidated) return true;
             if (!Allows(value)) return false;
             // Reset the value first, because Write ignores one that is lower than the current one.
             Value = 0;

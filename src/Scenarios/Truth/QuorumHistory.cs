@@ -7,13 +7,13 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Tracks the history of quorate views, disk replacements and rollbacks in a run, as far as exemptions depend on it.
 /// </summary>
-internal sealed class QuorumHistory(StateCopies copies)
+internal sealed class QuorumHistory(ReplicaLagTracker copies)
 {
-    private readonly RollbackWitnesses _witnesses = new();
+    private readonly RollbackDetectionTracker _rollbackDetection = new();
 
     // Nodes that were the only one with quorum, and have shared no quorate view since. View ids cannot show this,
     // because the loser of a split pair may have the higher id.
-    private NodeSet _survivors;
+    private NodeSet _soleSurvivors;
 
     // Nodes whose disk was rolled back to a snapshot, until a peer notices that or could have noticed it.
     private NodeSet _rolledBack;
@@ -25,10 +25,10 @@ internal sealed class QuorumHistory(StateCopies copies)
     // The nodes that have had quorum on their current disks, and the subset whose cluster was then founded again
     // without them.
     private NodeSet _withData;
-    private NodeSet _foreign;
+    private NodeSet _leftOutOfRefounding;
 
     // The nodes that the last recovery declared lost, and that still have the disks of that time.
-    private NodeSet _lost;
+    private NodeSet _declaredLost;
 
     /// <summary>The nodes, remote ones too, that have been in a view with quorum and were not removed since.</summary>
     public NodeSet Joined { get; private set; }
@@ -37,7 +37,7 @@ internal sealed class QuorumHistory(StateCopies copies)
     public NodeSet HadQuorum { get; private set; }
 
     /// <summary>The nodes that have had quorum as the only member of a view.</summary>
-    public NodeSet WereAlone { get; private set; }
+    public NodeSet HadQuorumAlone { get; private set; }
 
     /// <summary>
     /// Whether the cluster was founded a second time: a quorate view had only empty disks, at least one of them a
@@ -45,23 +45,23 @@ internal sealed class QuorumHistory(StateCopies copies)
     /// or the protocol level was below 4. It also counts if the view lacked only removed nodes, and one of them is
     /// added again with its data.
     /// </summary>
-    public bool IsFoundedAnew { get; private set; }
+    public bool WasFoundedAgain { get; private set; }
 
     /// <summary>
     /// Returns whether all disks of a set of nodes that could commit were replaced before any other node had caught up.
     /// </summary>
     public bool HasLostWriteQuorum(ClusterConfiguration cluster) => copies.HasLostMajority
-        || Winners is { HasLostWriteQuorum: true }
-        || (cluster.Quorum.TwoNode && copies.Replaced.Overlaps(copies.WereAlone));
+        || ExpectedWinners is { HasLostWriteQuorum: true }
+        || (cluster.Quorum.TwoNode && copies.Replaced.Overlaps(copies.HadQuorumAlone));
 
     /// <summary>Whether a node has left the cluster while it ran an instance of a deleted resource.</summary>
-    public bool HasLeftWithDeleted { get; set; }
+    public bool HasNodeLeftWithDeletedResource { get; set; }
 
     /// <summary>How often an operator has recovered the cluster, or restored a node.</summary>
-    public int Revivals { get; set; }
+    public int RecoveryCount { get; set; }
 
     /// <summary>Whether an operator has ever recovered the cluster, or restored a node.</summary>
-    public bool IsRevived => Revivals > 0;
+    public bool WasRecovered => RecoveryCount > 0;
 
     /// <summary>
     /// Whether a rolled-back newcomer has voted in a process group, in a case where no peer could notice the rollback.
@@ -76,33 +76,33 @@ internal sealed class QuorumHistory(StateCopies copies)
     /// <summary>
     /// Whether an operator has confirmed as off a node that has worked alone since it last met another.
     /// </summary>
-    public bool IsSurvivorGivenUp { get; private set; }
+    public bool WasSoleSurvivorConfirmedOff { get; private set; }
 
     /// <summary>Whether an operator has confirmed any node as off.</summary>
-    public bool HasConfirmation { get; private set; }
+    public bool WasAnyNodeConfirmedOff { get; private set; }
 
     /// <summary>
     /// Predicts which nodes must get quorum. Null until the cluster has zones, or a rule besides the majority and
     /// <c>two-node</c>.
     /// </summary>
-    public DueWinners? Winners { get; private set; }
+    public QuorumOracle? ExpectedWinners { get; private set; }
 
-    public bool HasRules => Winners is not null;
+    public bool HasQuorumRules => ExpectedWinners is not null;
 
     /// <summary>Whether <c>two-node</c> is in force, or may still be after a rule has replaced it.</summary>
-    public bool MayBePair(ClusterConfiguration cluster) => cluster.Quorum.TwoNode || Winners is { MayBePair: true };
+    public bool MayUseTwoNodeRule(ClusterConfiguration cluster) => cluster.Quorum.TwoNode || ExpectedWinners is { MayBeTwoNode: true };
 
     public void OnConfirmedOff(NodeId node)
     {
-        HasConfirmation = true;
-        IsSurvivorGivenUp |= _survivors.Contains(node);
+        WasAnyNodeConfirmedOff = true;
+        WasSoleSurvivorConfirmedOff |= _soleSurvivors.Contains(node);
     }
 
     public void OnRecovered(NodeSet lost)
     {
-        Winners?.OnRecovered(lost);
-        IsSurvivorGivenUp |= _survivors.Overlaps(lost);
-        _lost = lost;
+        ExpectedWinners?.OnRecovered(lost);
+        WasSoleSurvivorConfirmedOff |= _soleSurvivors.Overlaps(lost);
+        _declaredLost = lost;
     }
 
     /// <summary>
@@ -115,38 +115,38 @@ internal sealed class QuorumHistory(StateCopies copies)
         HasVotedWithOldPrimaries |= nodes.Overlaps(_withOldPrimaries);
     }
 
-    public void OnSnapshot(NodeId node) => _witnesses.OnSnapshot(node);
+    public void OnSnapshot(NodeId node) => _rollbackDetection.OnSnapshot(node);
 
     public void OnNewDisk(NodeId node, bool isRolledBack)
     {
-        _witnesses.OnNewDisk(node);
+        _rollbackDetection.OnNewDisk(node);
         _rolledBack = isRolledBack ? _rolledBack + node : _rolledBack - node;
-        _lost -= node;
+        _declaredLost -= node;
         _withData -= node;
-        _foreign -= node;
+        _leftOutOfRefounding -= node;
         _withOldPrimaries -= node;
         copies.OnNewDisk(node);
     }
 
     /// <summary>Updates the history after an event of the run.</summary>
     /// <param name="changed">What the event may have changed.</param>
-    public void Check(ITruth truth, Aspect changed)
+    public void Update(ITruth truth, Aspect changed)
     {
         if (truth is IExactTruth exact)
         {
-            _witnesses.Check(exact, _rolledBack);
-            Winners?.Handovers.Check(exact);
+            _rollbackDetection.Update(exact, _rolledBack);
+            ExpectedWinners?.Handovers.Update(exact);
         }
 
         if ((changed & (Aspect.Views | Aspect.Machines | Aspect.Scenario)) == 0) return;
-        if (truth.Cluster.Quorum.HasRules || MostVotes.HasZones(truth.Cluster)) Winners ??= new DueWinners(truth);
-        Winners?.Check();
+        if (truth.Cluster.Quorum.HasRules || VoteMajority.HasZones(truth.Cluster)) ExpectedWinners ??= new QuorumOracle(truth);
+        ExpectedWinners?.Update();
         if ((changed & Aspect.Views) == 0) return;
         var quorate = NodeSet.Empty;
         foreach (var node in truth.Nodes - truth.RemoteNodes)
         {
             if (truth.ViewOf(node) is not { } view) continue;
-            FollowRollback(truth, view, node);
+            TrackRollback(truth, view, node);
             if (!truth.Quorate(node)) continue;
             Joined |= view.Nodes | view.Remotes;
             HadQuorum += node;
@@ -154,21 +154,21 @@ internal sealed class QuorumHistory(StateCopies copies)
             quorate |= view.Nodes;
             if (view.Nodes.Count == 1)
             {
-                WereAlone += node;
-                copies.OnAlone(node);
+                HadQuorumAlone += node;
+                copies.OnQuorateAlone(node);
             }
             else
             {
-                _survivors -= node;
+                _soleSurvivors -= node;
             }
 
-            CheckDisks(truth, view);
-            HaveLostNodesServed |= _lost.Contains(view.Nodes) && (truth.Cluster.MemberNodes - _lost)
+            TrackDiskDependence(truth, view);
+            HaveLostNodesServed |= _declaredLost.Contains(view.Nodes) && (truth.Cluster.MemberNodes - _declaredLost)
                 .Where(other => truth.IsUp(other) && truth.AreInContact(node, other)).IsEmpty;
         }
 
-        if (quorate.Count == 1) _survivors |= quorate;
-        IsFoundedAnew |= _foreign.Overlaps(truth.Cluster.MemberNodes - truth.RemovedNodes);
+        if (quorate.Count == 1) _soleSurvivors |= quorate;
+        WasFoundedAgain |= _leftOutOfRefounding.Overlaps(truth.Cluster.MemberNodes - truth.RemovedNodes);
         Joined -= truth.RemovedNodes;
         HadQuorum &= Joined;
     }
@@ -177,43 +177,43 @@ internal sealed class QuorumHistory(StateCopies copies)
     /// Updates the state of a rolled-back node from its view. With a snapshot from before its first quorum, a node is a
     /// newcomer anyway, but keeps its old primary views of process groups.
     /// </summary>
-    private void FollowRollback(ITruth truth, View view, NodeId node)
+    private void TrackRollback(ITruth truth, View view, NodeId node)
     {
         if (view.WentBack.Contains(node)) _withOldPrimaries -= node;
-        if (!_rolledBack.Contains(node) || !IsNoticed(view, node)) return;
+        if (!_rolledBack.Contains(node) || !IsRollbackDetectable(view, node)) return;
         var keepsPrimaries = (view.Newcomers - view.WentBack).Contains(node);
         if (keepsPrimaries && !truth.Quorate(node)) return;
         _rolledBack -= node;
-        if (keepsPrimaries && !_witnesses.MayDetect(view, node)) _withOldPrimaries += node;
+        if (keepsPrimaries && !_rollbackDetection.MayDetect(view, node)) _withOldPrimaries += node;
     }
 
     /// <summary>
     /// Returns whether the node's rollback was noticed, or a peer could have noticed it. Its vote is then not exempt,
     /// whatever the view says about the node.
     /// </summary>
-    private bool IsNoticed(View view, NodeId node) =>
-        view.Newcomers.Contains(node) || (!IsRevived && _witnesses.CanDetect(view, node));
+    private bool IsRollbackDetectable(View view, NodeId node) =>
+        view.Newcomers.Contains(node) || (!WasRecovered && _rollbackDetection.CanDetect(view, node));
 
     /// <summary>Records whether a quorate view depends on a rolled-back disk, or on replaced disks.</summary>
-    private void CheckDisks(ITruth truth, View view)
+    private void TrackDiskDependence(ITruth truth, View view)
     {
         // A rollback counts only if the incarnation in the view runs on the node's newest disk.
         const ulong NewestIncarnation = ulong.MaxValue;
         foreach (var node in view.Nodes & _rolledBack)
-            copies.HasUnnoticedRollback |= !IsNoticed(view, node)
+            copies.HasUnnoticedRollback |= !IsRollbackDetectable(view, node)
                 && truth.DiskOf(node, view.IncarnationOf(node)) == truth.DiskOf(node, NewestIncarnation);
 
         // A newcomer may have forgotten what earlier views agreed on. Disk 0 is a node's original one.
         var onReplacedDisks = view.Newcomers.Where(node => truth.DiskOf(node, view.IncarnationOf(node)) > 0);
         if (onReplacedDisks.IsEmpty) return;
-        var file = truth.Cluster;
+        var cluster = truth.Cluster;
         var hasOnlyNewcomers = view.Newcomers == view.Nodes;
-        var hasAllMembers = view.Nodes.Contains(file.MemberNodes - truth.RemovedNodes);
-        if (hasOnlyNewcomers && hasAllMembers) _foreign |= _withData - view.Nodes;
+        var hasAllMembers = view.Nodes.Contains(cluster.MemberNodes - truth.RemovedNodes);
+        if (hasOnlyNewcomers && hasAllMembers) _leftOutOfRefounding |= _withData - view.Nodes;
         if (hasAllMembers)
-            copies.HasLostMajority |= hasOnlyNewcomers || MostVotes.Have(view.Newcomers, file);
+            copies.HasLostMajority |= hasOnlyNewcomers || VoteMajority.IsHeldBy(view.Newcomers, cluster);
         else if (hasOnlyNewcomers)
-            IsFoundedAnew |= view.Level < FeatureLevel.Identity
-                || truth is not IServiceTruth exact || view.Nodes.Where(exact.HasEvidence).IsEmpty;
+            WasFoundedAgain |= view.Level < FeatureLevel.Identity
+                || truth is not IServiceTruth exact || view.Nodes.Where(exact.HasEvidenceOfCluster).IsEmpty;
     }
 }

@@ -26,15 +26,15 @@ public sealed class ResourceTruth(int nodes)
 
     // By node index: the daemon's incarnation and the machine's boot in which an action last failed, the number of
     // failures in that boot, and the boot in which a failure last banned the resource.
-    private readonly int[] _failedIn = new int[nodes];
-    private readonly int[] _failedSince = new int[nodes];
-    private readonly int[] _failuresSince = new int[nodes];
-    private readonly int[] _barredSince = new int[nodes];
+    private readonly int[] _failedInIncarnation = new int[nodes];
+    private readonly int[] _failedInBoot = new int[nodes];
+    private readonly int[] _failureCountInBoot = new int[nodes];
+    private readonly int[] _bannedInBoot = new int[nodes];
     private readonly List<BegunStart> _starting = [];
 
     // When the current outage began (-1 if there is none), and the total length of the earlier ones, in ticks.
-    private long _lostAt = -1;
-    private long _unavailable;
+    private long _outageStartedAt = -1;
+    private long _pastOutageTicks;
     private NodeSet _mayRunOn;
     private NodeSet _withoutStorage;
 
@@ -79,12 +79,12 @@ public sealed class ResourceTruth(int nodes)
         set
         {
             field = value;
-            if (value) Disturbances++;
+            if (value) DisturbanceCount++;
         }
     }
 
     /// <summary>How many times <c>IsDisturbed</c> was set.</summary>
-    internal int Disturbances { get; private set; }
+    internal int DisturbanceCount { get; private set; }
 
     /// <summary>The nodes on which the resource has failed since the checkers last ran.</summary>
     internal NodeSet NewlyFailedOn { get; private set; }
@@ -111,16 +111,16 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>
     /// The nodes on which the resource was started outside the cluster's control while the cluster was managing it.
     /// </summary>
-    internal NodeSet Unordered { get; set; }
+    internal NodeSet StartedExternallyOn { get; set; }
 
-    /// <summary>The nodes of <see cref="Unordered"/> on which a probe has found the resource.</summary>
-    internal NodeSet Probed { get; set; }
+    /// <summary>The nodes of <see cref="StartedExternallyOn"/> on which a probe has found the resource.</summary>
+    internal NodeSet FoundByProbeOn { get; set; }
 
     /// <summary>
     /// The nodes on which the resource started or ended without the cluster, or its agent reported a false result. A
     /// node stays here until the agent gives a true answer.
     /// </summary>
-    internal NodeSet Unnoticed { get; set; }
+    internal NodeSet UnnoticedChangeOn { get; set; }
 
     /// <summary>The node on which the resource last became active.</summary>
     public NodeId? Owner { get; private set; }
@@ -143,44 +143,44 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>
     /// Returns the total time for which the resource has been active nowhere, since it was first active.
     /// </summary>
-    public long Unavailable(long now) => _unavailable + (_lostAt >= 0 ? now - _lostAt : 0);
+    public long Unavailable(long now) => _pastOutageTicks + (_outageStartedAt >= 0 ? now - _outageStartedAt : 0);
 
     /// <summary>Whether it has been active, and is active nowhere now.</summary>
-    internal bool IsUnavailable => _lostAt >= 0;
+    internal bool IsUnavailable => _outageStartedAt >= 0;
 
     /// <summary>Whether an action failed in this incarnation of the node, which may keep it off there.</summary>
-    public bool HasFailedIn(NodeId node, int life) => _failedIn[node.Index] == life;
+    public bool HasFailedIn(NodeId node, int life) => _failedInIncarnation[node.Index] == life;
 
     /// <summary>Returns whether an action has failed on the node since that boot of its machine.</summary>
-    public bool HasFailedSince(NodeId node, int boot) => _failedSince[node.Index] == boot;
+    public bool HasFailedSince(NodeId node, int boot) => _failedInBoot[node.Index] == boot;
 
     /// <summary>Records that a failure has banned the resource from the node until the next boot.</summary>
-    internal void Bar(NodeId node, int boot) => _barredSince[node.Index] = boot;
+    internal void Ban(NodeId node, int boot) => _bannedInBoot[node.Index] = boot;
 
     /// <param name="threshold">The number of failures that also bans the resource, or zero for no limit.</param>
-    internal bool IsBarred(NodeId node, int boot, int threshold) => IsHopeless || _barredSince[node.Index] == boot
-        || (threshold > 0 && HasFailedSince(node, boot) && _failuresSince[node.Index] >= threshold);
+    internal bool IsBanned(NodeId node, int boot, int threshold) => IsHopeless || _bannedInBoot[node.Index] == boot
+        || (threshold > 0 && HasFailedSince(node, boot) && _failureCountInBoot[node.Index] >= threshold);
 
     /// <summary>Records that an action has failed on the node.</summary>
     /// <param name="life">The incarnation of the node's daemon.</param>
     /// <param name="boot">The number of the machine's boot.</param>
     public void Failed(NodeId node, int life, int boot, int exitCode)
     {
-        _failuresSince[node.Index] = HasFailedSince(node, boot) ? _failuresSince[node.Index] + 1 : 1;
+        _failureCountInBoot[node.Index] = HasFailedSince(node, boot) ? _failureCountInBoot[node.Index] + 1 : 1;
         // OCF's hard errors: invalid arguments, no permission, not installed.
-        if (exitCode is 2 or 4 or 5) Bar(node, boot);
+        if (exitCode is 2 or 4 or 5) Ban(node, boot);
         FailedOn += node;
         NewlyFailedOn += node;
-        _failedSince[node.Index] = boot;
+        _failedInBoot[node.Index] = boot;
         Failures++;
         IsDisturbed = true;
         IsHopeless |= exitCode == NotConfigured;
-        _failedIn[node.Index] = life;
+        _failedInIncarnation[node.Index] = life;
     }
 
     public void StartBegins(NodeId node)
     {
-        if (!_withoutStorage.Contains(node)) _starting.Add(new BegunStart(node, MayRunOn - Unordered - node));
+        if (!_withoutStorage.Contains(node)) _starting.Add(new BegunStart(node, MayRunOn - StartedExternallyOn - node));
         StartedOn += node;
         _mayRunOn += node;
         _ending -= node;
@@ -191,11 +191,11 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>
     /// Records the beginning of a stop, or of the demotion that ends this role. A live migration is neither.
     /// </summary>
-    internal void EndBegins(NodeId node) => _ending |= PresentOn & NodeSet.Of(node);
+    internal void BeginEnding(NodeId node) => _ending |= PresentOn & NodeSet.Of(node);
 
     /// <summary>Records that a monitor has found the resource running, so that a failed stop did not end it.</summary>
     /// <returns>False if no stop had begun there.</returns>
-    internal bool CancelEnd(NodeId node)
+    internal bool CancelEnding(NodeId node)
     {
         var wasEnding = _ending.Contains(node);
         _ending -= node;
@@ -225,8 +225,8 @@ public sealed class ResourceTruth(int nodes)
 
     private void Activate(NodeId node, long now)
     {
-        if (ActiveOn.IsEmpty && _lostAt >= 0) _unavailable += now - _lostAt;
-        _lostAt = -1;
+        if (ActiveOn.IsEmpty && _outageStartedAt >= 0) _pastOutageTicks += now - _outageStartedAt;
+        _outageStartedAt = -1;
         if (Owner is { } owner && owner != node)
         {
             if (_isHeld) TakeoverNow = true;
@@ -252,8 +252,8 @@ public sealed class ResourceTruth(int nodes)
     public void Released(NodeId node)
     {
         _mayRunOn -= node;
-        Unordered -= node;
-        Probed -= node;
+        StartedExternallyOn -= node;
+        FoundByProbeOn -= node;
         ForgetDemotion(node);
     }
 
@@ -292,7 +292,7 @@ public sealed class ResourceTruth(int nodes)
     {
         if (!ActiveOn.Contains(node)) return;
         ActiveOn -= node;
-        if (ActiveOn.IsEmpty) _lostAt = now;
+        if (ActiveOn.IsEmpty) _outageStartedAt = now;
         for (var i = _intervals.Count - 1; i >= 0; i--)
         {
             if (_intervals[i].Node != node || _intervals[i].Until >= 0) continue;

@@ -13,14 +13,14 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class ServiceAvailability
 {
-    private const Aspect OfCommands = Aspect.Scenario | Aspect.Operators;
+    private const Aspect CommandAspects = Aspect.Scenario | Aspect.Operators;
 
     private readonly Dictionary<string, ServiceHistory> _histories = [];
     private ITruth? _truth;
     private ClusterConfiguration? _cluster;
     private ServiceCatalog? _catalog;
-    private ClientService[] _usersOfDlm = [];
-    private KernelLocks? _locks;
+    private ClientService[] _dlmServices = [];
+    private KernelDlmModel? _locks;
     private NodeSet _connected;
 
     public IReadOnlyList<ClientService> Services => _catalog?.All ?? [];
@@ -30,7 +30,7 @@ internal sealed class ServiceAvailability
 
     private ITruth Truth => _truth ?? throw new InvariantViolation("the run has not begun");
 
-    public ServiceHistory HistoryOf(string service)
+    public ServiceHistory GetHistory(string service)
     {
         if (_histories.TryGetValue(service, out var history)) return history;
         history = new ServiceHistory();
@@ -38,129 +38,129 @@ internal sealed class ServiceAvailability
         return history;
     }
 
-    public bool IsServed(string service) => !HistoryOf(service).Nodes.IsEmpty;
+    public bool IsServed(string service) => !GetHistory(service).Nodes.IsEmpty;
 
     /// <summary>Updates the histories of the services that the last event may have affected.</summary>
     public void Observe(ITruth truth, Aspect changed)
     {
         _truth = truth;
-        var isNew = !ReferenceEquals(_cluster, truth.Cluster);
-        if (isNew) Load(truth.Cluster);
-        var mustRefreshNodes = isNew || (changed & (Aspect.Machines | Aspect.Scenario)) != 0;
+        var isNewConfiguration = !ReferenceEquals(_cluster, truth.Cluster);
+        if (isNewConfiguration) Load(truth.Cluster);
+        var mustRefreshNodes = isNewConfiguration || (changed & (Aspect.Machines | Aspect.Scenario)) != 0;
         var haveNodesChanged = false;
         if (mustRefreshNodes) haveNodesChanged = RefreshNodes();
-        _locks?.Observe();
-        if (isNew || haveNodesChanged)
+        _locks?.UpdateJoinedNodes();
+        if (isNewConfiguration || haveNodesChanged)
         {
             foreach (var service in Services) Record(service);
             return;
         }
 
-        if ((changed & Aspect.Resources) != 0) RecordUsersOf(truth.ChangedResources);
-        foreach (var service in _usersOfDlm) Record(service);
-        if ((changed & OfCommands) == 0) return;
+        if ((changed & Aspect.Resources) != 0) RecordServicesUsing(truth.ChangedResources);
+        foreach (var service in _dlmServices) Record(service);
+        if ((changed & CommandAspects) == 0) return;
 
         // A command can end an outage, because a service that is no longer wanted does not count as down.
         foreach (var service in Services)
-            if (HistoryOf(service.Id).DownSince is not null)
+            if (GetHistory(service.Id).DownSince is not null)
                 Record(service);
     }
 
     /// <summary>The outages of a service that began at this time or later, in ticks.</summary>
-    public (long From, long Until)[] OutagesSince(string service, long time)
+    public (long From, long Until)[] GetOutagesSince(string service, long time)
     {
-        var outages = HistoryOf(service).Outages(Truth.Now).Where(each => each.From >= time).ToArray();
+        var outages = GetHistory(service).GetOutages(Truth.Now).Where(each => each.From >= time).ToArray();
         for (var i = 0; i < outages.Length; i++)
-            outages[i].From = Math.Max(RealBeginning(outages[i].From), i == 0 ? 0 : outages[i - 1].Until);
+            outages[i].From = Math.Max(EstimateRealOutageStart(outages[i].From), i == 0 ? 0 : outages[i - 1].Until);
         return outages;
     }
 
     /// <summary>Returns the nodes on which clients could use the part now, ignoring its dependencies.</summary>
-    public NodeSet NodesOf(RunningPart part)
+    public NodeSet GetServingNodes(GroupPrefix part)
     {
         var nodes = Responsive;
-        for (var i = 0; i < part.MemberCount && !nodes.IsEmpty; i++) nodes &= NodesOf(part.Group.Members[i], part.Role);
+        for (var i = 0; i < part.MemberCount && !nodes.IsEmpty; i++) nodes &= GetServingNodes(part.Group.Members[i], part.Role);
         return nodes;
     }
 
-    private NodeSet NodesOf(Resource resource, Role role)
+    private NodeSet GetServingNodes(Resource resource, Role role)
     {
-        var known = Truth.Resource(resource.Index);
-        var holders = known.ActiveOn & _connected;
+        var state = Truth.Resource(resource.Index);
+        var holders = state.ActiveOn & _connected;
         // An address that is active on too many connected nodes is usable on none.
         if (holders.Count > resource.MaxActive && resource.IsAddress) return NodeSet.Empty;
-        if (role == Role.Started || !resource.IsPromotable) return known.ServingOn;
+        if (role == Role.Started || !resource.IsPromotable) return state.ServingOn;
         var primaries = Truth.Promotion(resource.Index);
-        if (role == Role.Unpromoted) return known.ServingOn - primaries.ActiveOn;
+        if (role == Role.Unpromoted) return state.ServingOn - primaries.ActiveOn;
         // The primary of a database serves only while it acknowledges commits.
-        var committing = (Truth as IServiceTruth)?.Database(resource.Index)?.Acknowledging ?? primaries.ActiveOn;
-        return known.ServingOn & primaries.ServingOn & committing;
+        var committing = (Truth as IServiceTruth)?.FindDatabase(resource.Index)?.Acknowledging ?? primaries.ActiveOn;
+        return state.ServingOn & primaries.ServingOn & committing;
     }
 
-    private NodeSet NodesOf(ServiceReplica replica)
+    private NodeSet GetServingNodes(ServiceReplica replica)
     {
-        var nodes = NodesOf(replica.Own);
-        for (var i = 0; i < replica.Needs.Count && !nodes.IsEmpty; i++)
+        var nodes = GetServingNodes(replica.OwnMembers);
+        for (var i = 0; i < replica.Dependencies.Count && !nodes.IsEmpty; i++)
         {
-            var need = replica.Needs[i];
+            var dependency = replica.Dependencies[i];
             var providers = NodeSet.Empty;
-            for (var j = 0; j < need.AnyOf.Count; j++) providers |= NodesOf(need.AnyOf[j]);
+            for (var j = 0; j < dependency.AnyOf.Count; j++) providers |= GetServingNodes(dependency.AnyOf[j]);
             // A local dependency must run on the serving node. Any other must only run somewhere.
-            if (need.IsLocal || providers.IsEmpty) nodes &= providers;
+            if (dependency.IsLocal || providers.IsEmpty) nodes &= providers;
         }
 
         return nodes;
     }
 
-    private NodeSet NodesOf(ClientService service)
+    private NodeSet GetServingNodes(ClientService service)
     {
         var nodes = NodeSet.Empty;
-        for (var i = 0; i < service.Replicas.Count; i++) nodes |= NodesOf(service.Replicas[i]);
-        if (service.UsesDlm && _locks is not null) nodes = nodes.Where(_locks.AreGrantedOn);
+        for (var i = 0; i < service.Replicas.Count; i++) nodes |= GetServingNodes(service.Replicas[i]);
+        if (service.UsesDlm && _locks is not null) nodes = nodes.Where(_locks.GrantsLocksOn);
         if (service.Addresses.Count == 0) return nodes;
 
         // The addresses of a clone may be on different nodes.
-        var addressed = NodeSet.Empty;
+        var addressHolders = NodeSet.Empty;
         foreach (var address in service.Addresses)
         {
-            var holder = NodesOf(address) & nodes;
+            var holder = GetServingNodes(address) & nodes;
             if (holder.IsEmpty) return NodeSet.Empty;
-            addressed |= holder;
+            addressHolders |= holder;
         }
 
-        return addressed;
+        return addressHolders;
     }
 
     private void Load(ClusterConfiguration cluster)
     {
         _cluster = cluster;
-        _catalog = ServiceCatalog.Of(cluster);
-        _usersOfDlm = [.. _catalog.All.Where(service => service.UsesDlm)];
-        if (_usersOfDlm.Length > 0) _locks ??= new KernelLocks(Truth);
+        _catalog = ServiceCatalog.ForCluster(cluster);
+        _dlmServices = [.. _catalog.All.Where(service => service.UsesDlm)];
+        if (_dlmServices.Length > 0) _locks ??= new KernelDlmModel(Truth);
     }
 
     /// <returns>Whether the nodes that clients can use have changed.</returns>
     private bool RefreshNodes()
     {
         var before = (_connected, Responsive);
-        _connected = Truth.Connected;
-        Responsive = _connected - Truth.Hanging;
+        _connected = Truth.ReachableNodes;
+        Responsive = _connected - Truth.FrozenNodes;
         return before != (_connected, Responsive);
     }
 
-    private void RecordUsersOf(IReadOnlyList<int> resources)
+    private void RecordServicesUsing(IReadOnlyList<int> resources)
     {
         for (var i = 0; i < resources.Count; i++)
-            foreach (var service in _catalog?.UsersOf(resources[i]) ?? [])
+            foreach (var service in _catalog?.GetServicesUsing(resources[i]) ?? [])
                 Record(service);
     }
 
     private void Record(ClientService service)
     {
-        var nodes = NodesOf(service);
-        var history = HistoryOf(service.Id);
+        var nodes = GetServingNodes(service);
+        var history = GetHistory(service.Id);
         if (nodes == history.Nodes && history.DownSince is null) return;
-        history.Record(Truth.Now, nodes, isWanted: !nodes.IsEmpty || service.IsWanted(Truth));
+        history.Record(Truth.Now, nodes, shouldRun: !nodes.IsEmpty || service.ShouldRun(Truth));
     }
 
     /// <summary>
@@ -168,16 +168,16 @@ internal sealed class ServiceAvailability
     /// action, but a real one cuts it first and then verifies. An outage caused by simulated fencing therefore counts
     /// from the request.
     /// </summary>
-    private long RealBeginning(long from)
+    private long EstimateRealOutageStart(long from)
     {
         if (Truth is not IExactTruth) return from;
         var entries = Truth.Fencing.Entries;
-        if (entries.FirstOrDefault(each => each.Kind == FencingKind.Cut && each.Time == from) is not { } cut)
+        if (entries.FirstOrDefault(each => each.Kind == FencingKind.Cut && each.Time == from) is not { } powerCut)
             return from;
-        var asked = entries.LastOrDefault(each =>
-            each.Kind == FencingKind.Asked && each.By == cut.By && each.Target == cut.Target && each.Time <= from);
-        var delay = Truth.Cluster.Fencing.Where(each => each.Targets.Contains(cut.Target))
+        var request = entries.LastOrDefault(each =>
+            each.Kind == FencingKind.Asked && each.By == powerCut.By && each.Target == powerCut.Target && each.Time <= from);
+        var delay = Truth.Cluster.Fencing.Where(each => each.Targets.Contains(powerCut.Target))
             .Max(each => each.AgentDelay);
-        return asked is null ? from : Math.Min(asked.Time + delay.Ticks, from);
+        return request is null ? from : Math.Min(request.Time + delay.Ticks, from);
     }
 }

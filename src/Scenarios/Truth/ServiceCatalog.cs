@@ -14,25 +14,25 @@ internal sealed class ServiceCatalog
     /// <summary>
     /// Only this many of the nearest dependencies count, because a long chain of orders would cost quadratic time.
     /// </summary>
-    private const int MostNeeds = 64;
+    private const int MaxDependencies = 64;
 
-    private static readonly ConditionalWeakTable<ClusterConfiguration, ServiceCatalog> Known = [];
+    private static readonly ConditionalWeakTable<ClusterConfiguration, ServiceCatalog> Cache = [];
 
-    private readonly ILookup<string, RunningPart> _partsByName;
-    private readonly ILookup<int, (Role DependentRole, ServiceNeed Need)> _needsByGroup;
-    private readonly ILookup<string, (Role PrimaryRole, RunningPart Address)> _addressesByService;
-    private readonly ILookup<int, ClientService> _usersByResource;
+    private readonly ILookup<string, GroupPrefix> _partsByName;
+    private readonly ILookup<int, (Role DependentRole, ServiceDependency Need)> _dependenciesByGroup;
+    private readonly ILookup<string, (Role PrimaryRole, GroupPrefix Address)> _addressesByService;
+    private readonly ILookup<int, ClientService> _servicesByResource;
 
     private ServiceCatalog(ClusterConfiguration cluster)
     {
         // A part is the first members of a group in a role: what a constraint refers to, and what a service needs.
-        _partsByName = cluster.Groups.SelectMany(NamesOf).ToLookup(each => each.Name, each => each.Part);
-        _needsByGroup = cluster.Colocations.SelectMany(NeedsOf).Concat(cluster.Orders.SelectMany(NeedsOf))
+        _partsByName = cluster.Groups.SelectMany(GetNamedParts).ToLookup(each => each.Name, each => each.Part);
+        _dependenciesByGroup = cluster.Colocations.SelectMany(GetDependencies).Concat(cluster.Orders.SelectMany(GetDependencies))
             .ToLookup(each => each.Group, each => (each.DependentRole, each.Need));
-        _addressesByService = cluster.Colocations.SelectMany(AddressesOf)
+        _addressesByService = cluster.Colocations.SelectMany(GetColocatedAddresses)
             .ToLookup(each => each.Service, each => (each.PrimaryRole, each.Address));
-        All = [.. cluster.Groups.Where(IsEnabled).GroupBy(ClientService.IdOf).Select(ServiceOf)];
-        _usersByResource = All
+        All = [.. cluster.Groups.Where(IsEnabled).GroupBy(ClientService.GetServiceId).Select(CreateService)];
+        _servicesByResource = All
             .SelectMany(service => service.Parts.SelectMany(part => part.Members).Select(each => each.Index).Distinct()
                 .Select(resource => (Resource: resource, Service: service)))
             .ToLookup(each => each.Resource, each => each.Service);
@@ -41,11 +41,11 @@ internal sealed class ServiceCatalog
     /// <summary>All services, except those that the configuration disables.</summary>
     public IReadOnlyList<ClientService> All { get; }
 
-    public static ServiceCatalog Of(ClusterConfiguration cluster) =>
-        Known.GetValue(cluster, static each => new ServiceCatalog(each));
+    public static ServiceCatalog ForCluster(ClusterConfiguration cluster) =>
+        Cache.GetValue(cluster, static each => new ServiceCatalog(each));
 
     /// <summary>The services that have the resource among their parts.</summary>
-    public IEnumerable<ClientService> UsersOf(int resource) => _usersByResource[resource];
+    public IEnumerable<ClientService> GetServicesUsing(int resource) => _servicesByResource[resource];
 
     private static bool IsEnabled(ResourceGroup group) => group is { Started: true, StartedMembers: > 0 };
 
@@ -53,33 +53,33 @@ internal sealed class ServiceCatalog
     /// Returns the names by which constraints can refer to the group, each with the part that it means. Naming a member
     /// includes the members before it.
     /// </summary>
-    private static IEnumerable<(string Name, RunningPart Part)> NamesOf(ResourceGroup group)
+    private static IEnumerable<(string Name, GroupPrefix Part)> GetNamedParts(ResourceGroup group)
     {
-        var whole = new RunningPart(group, Math.Max(1, group.StartedMembers), Role.Started);
+        var whole = new GroupPrefix(group, Math.Max(1, group.StartedMembers), Role.Started);
         yield return (group.Id, whole);
         if (group.Instance is { Owner.Id: var owner }) yield return (owner, whole);
-        foreach (var (place, member) in group.Members.Index().Where(each => each.Item.Id != group.Id))
-            yield return (member.Id, whole with { MemberCount = place + 1 });
+        foreach (var (position, member) in group.Members.Index().Where(each => each.Item.Id != group.Id))
+            yield return (member.Id, whole with { MemberCount = position + 1 });
     }
 
-    private static Role RoleAfter(string action) => action == "promote" ? Role.Promoted : Role.Started;
+    private static Role GetRoleAfter(string action) => action == "promote" ? Role.Promoted : Role.Started;
 
-    private IEnumerable<(int Group, Role DependentRole, ServiceNeed Need)> NeedsOf(ColocationConstraint colocation)
+    private IEnumerable<(int Group, Role DependentRole, ServiceDependency Need)> GetDependencies(ColocationConstraint colocation)
     {
         // An address is useless without the primary, even if it only prefers that node.
         var isMandatory = colocation.Score >= Score.Infinity;
         var followsPrimary = colocation is { Score: > 0, PrimaryRole: Role.Promoted };
-        var need = NeedOf([colocation.Primary], colocation.PrimaryRole, isLocal: colocation.NodeAttribute is null);
+        var dependency = CreateDependency([colocation.Primary], colocation.PrimaryRole, isLocal: colocation.NodeAttribute is null);
         return from part in _partsByName[colocation.Dependent]
                where isMandatory || (followsPrimary && IsAddress(part))
-               select (part.Group.Index, colocation.DependentRole, need);
+               select (part.Group.Index, colocation.DependentRole, dependency);
     }
 
     /// <summary>
     /// Returns the dependencies that an order implies. An asymmetrical order implies none, because the later resource
     /// keeps running when the first one stops.
     /// </summary>
-    private IEnumerable<(int Group, Role DependentRole, ServiceNeed Need)> NeedsOf(OrderConstraint order)
+    private IEnumerable<(int Group, Role DependentRole, ServiceDependency Need)> GetDependencies(OrderConstraint order)
     {
         var isStrictStartOrder = order is
         {
@@ -87,11 +87,11 @@ internal sealed class ServiceCatalog
             ThenAction: "start" or "promote",
         };
         if (!isStrictStartOrder) return [];
-        var need = NeedOf(order.Firsts, RoleAfter(order.FirstAction), isLocal: false);
-        return _partsByName[order.Then].Select(part => (part.Group.Index, RoleAfter(order.ThenAction), need));
+        var dependency = CreateDependency(order.Firsts, GetRoleAfter(order.FirstAction), isLocal: false);
+        return _partsByName[order.Then].Select(part => (part.Group.Index, GetRoleAfter(order.ThenAction), dependency));
     }
 
-    private ServiceNeed NeedOf(IEnumerable<string> names, Role role, bool isLocal) => new(
+    private ServiceDependency CreateDependency(IEnumerable<string> names, Role role, bool isLocal) => new(
         [
             .. from name in names
                from part in _partsByName[name]
@@ -101,20 +101,20 @@ internal sealed class ServiceCatalog
     /// <summary>
     /// Returns the addresses that the colocation ties to a service, each with the role that it follows.
     /// </summary>
-    private IEnumerable<(string Service, Role PrimaryRole, RunningPart Address)> AddressesOf(
+    private IEnumerable<(string Service, Role PrimaryRole, GroupPrefix Address)> GetColocatedAddresses(
         ColocationConstraint colocation) =>
         from address in _partsByName[colocation.Dependent]
         where IsAddress(address) && IsEnabled(address.Group) && colocation.NodeAttribute is null
         where colocation.Score >= Score.Infinity || colocation is { Score: > 0, PrimaryRole: Role.Promoted }
         from primary in _partsByName[colocation.Primary].Take(1)
-        select (ClientService.IdOf(primary.Group), colocation.PrimaryRole, address);
+        select (ClientService.GetServiceId(primary.Group), colocation.PrimaryRole, address);
 
-    private static bool IsAddress(RunningPart part) => part.Group.Members.All(member => member.IsAddress);
+    private static bool IsAddress(GroupPrefix part) => part.Group.Members.All(member => member.IsAddress);
 
-    private ClientService ServiceOf(IGrouping<string, ResourceGroup> groups)
+    private ClientService CreateService(IGrouping<string, ResourceGroup> groups)
     {
         var role = groups.First() is { IsPromotable: true, StaysUnpromoted: false } ? Role.Promoted : Role.Started;
-        var replicas = groups.Select(group => ReplicaOf(new RunningPart(group, group.StartedMembers, role)));
+        var replicas = groups.Select(group => CreateReplica(new GroupPrefix(group, group.StartedMembers, role)));
         // The address of a standby is a service of its own.
         var addresses = _addressesByService[groups.Key]
             .Where(each => role != Role.Promoted || each.PrimaryRole == Role.Promoted);
@@ -125,23 +125,23 @@ internal sealed class ServiceCatalog
     /// Collects the transitive dependencies of a part, breadth first. Each is visited once, because constraints may
     /// form a cycle.
     /// </summary>
-    private ServiceReplica ReplicaOf(RunningPart own)
+    private ServiceReplica CreateReplica(GroupPrefix root)
     {
         // The first entry is the part itself. It only starts the search, and is left out of the result.
-        List<ServiceNeed> needs = [new([own], IsLocal: true)];
-        var seen = new HashSet<ServiceNeed>();
-        for (var i = 0; i < needs.Count && needs.Count <= MostNeeds; i++)
+        List<ServiceDependency> dependencies = [new([root], IsLocal: true)];
+        var seen = new HashSet<ServiceDependency>();
+        for (var i = 0; i < dependencies.Count && dependencies.Count <= MaxDependencies; i++)
         {
             // No single one of several alternatives is required, so their dependencies are not required either.
-            if (needs[i].AnyOf is not [var part]) continue;
-            foreach (var (dependentRole, need) in _needsByGroup[part.Group.Index])
+            if (dependencies[i].AnyOf is not [var part]) continue;
+            foreach (var (dependentRole, dependency) in _dependenciesByGroup[part.Group.Index])
             {
                 var applies = dependentRole is not (Role.Promoted or Role.Unpromoted) || dependentRole == part.Role;
-                if (!applies || need.AnyOf.Count == 0 || !seen.Add(need)) continue;
-                needs.Add(need with { IsLocal = need.IsLocal && needs[i].IsLocal });
+                if (!applies || dependency.AnyOf.Count == 0 || !seen.Add(dependency)) continue;
+                dependencies.Add(dependency with { IsLocal = dependency.IsLocal && dependencies[i].IsLocal });
             }
         }
 
-        return new ServiceReplica(own, needs[1..]);
+        return new ServiceReplica(root, dependencies[1..]);
     }
 }

@@ -9,15 +9,15 @@ namespace Ocf.Scenarios;
 public sealed class TransactionLedger
 {
     // The first outcome that was seen for each transaction.
-    private readonly Dictionary<string, Fate> _fates = [];
+    private readonly Dictionary<string, RecordedOutcome> _outcomes = [];
 
     // When each branch that is in doubt was prepared. A branch is the part of a transaction in one store.
-    private readonly SortedDictionary<string, long> _prepared = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, long> _preparedAt = new(StringComparer.Ordinal);
     private readonly HashSet<string> _committed = [];
-    private readonly List<long> _doubts = [];
+    private readonly List<long> _inDoubtDurations = [];
 
     // The branches that were prepared when an operator gave up the history that may have had their outcome.
-    private readonly HashSet<string> _orphans = [];
+    private readonly HashSet<string> _orphanedBranches = [];
 
     // The domains of the branches that have ended since a history was last given up.
     private readonly HashSet<string> _liveDomains = [];
@@ -26,12 +26,12 @@ public sealed class TransactionLedger
     public string? Offence { get; private set; }
 
     /// <summary>A sentence about a branch that a store has neither committed nor rolled back, or null.</summary>
-    public string? InDoubt => _prepared.Count == 0 ? null : $"{_prepared.First().Key} is still prepared";
+    public string? InDoubt => _preparedAt.Count == 0 ? null : $"{_preparedAt.First().Key} is still prepared";
 
     /// <summary>For how long branches were prepared before they ended, in ticks.</summary>
-    public IReadOnlyList<long> Doubts => _doubts;
+    public IReadOnlyList<long> Doubts => _inDoubtDurations;
 
-    internal bool IsUsed => _fates.Count + _prepared.Count > 0;
+    internal bool IsUsed => _outcomes.Count + _preparedAt.Count > 0;
 
     /// <summary>The first committed transaction that a store rolled back, because its outcome was given up.</summary>
     internal string? LostOutcome { get; private set; }
@@ -40,28 +40,28 @@ public sealed class TransactionLedger
     /// Whether every branch in doubt belongs to a history that was given up, and its domain has not been seen since.
     /// The new history then does not know that domain, and must assume that the branch belongs to another cluster.
     /// </summary>
-    internal bool IsDomainGivenUp =>
-        _prepared.Keys.All(branch => _orphans.Contains(branch) && !_liveDomains.Contains(DomainOf(branch)));
+    internal bool AreInDoubtBranchesOrphaned =>
+        _preparedAt.Keys.All(branch => _orphanedBranches.Contains(branch) && !_liveDomains.Contains(ParseDomain(branch)));
 
     /// <summary>
     /// Records that an operator has given up the cluster's history, and with it the outcomes that it stored.
     /// </summary>
     internal void OnHistoryGivenUp()
     {
-        _orphans.UnionWith(_prepared.Keys);
+        _orphanedBranches.UnionWith(_preparedAt.Keys);
         _liveDomains.Clear();
     }
 
     /// <summary>Records that a branch is prepared, and now waits for a decision.</summary>
-    public void Prepared(string store, string branch, long now) => _prepared.Add(NameOf(store, branch), now);
+    public void Prepared(string store, string branch, long now) => _preparedAt.Add(FormatBranchKey(store, branch), now);
 
     public void Committed(string store, string branch, long now)
     {
-        _committed.Add(NameOf(store, branch));
-        End(store, branch, isCommitted: true, now);
+        _committed.Add(FormatBranchKey(store, branch));
+        EndBranch(store, branch, isCommitted: true, now);
     }
 
-    public void RolledBack(string store, string branch, long now) => End(store, branch, isCommitted: false, now);
+    public void RolledBack(string store, string branch, long now) => EndBranch(store, branch, isCommitted: false, now);
 
     /// <summary>
     /// Records an attempt to commit a branch that is not prepared. This is a violation unless another client has
@@ -69,47 +69,47 @@ public sealed class TransactionLedger
     /// </summary>
     public void CommitsAgain(string store, string branch)
     {
-        if (!_committed.Contains(NameOf(store, branch)))
-            Offence ??= $"{NameOf(store, branch)} is to be committed, and is not prepared";
+        if (!_committed.Contains(FormatBranchKey(store, branch)))
+            Offence ??= $"{FormatBranchKey(store, branch)} is to be committed, and is not prepared";
     }
 
     /// <summary>Records the outcome that was reported to the transaction's client.</summary>
     public void Told(string transaction, TransactionOutcome outcome)
     {
-        if (outcome is TransactionOutcome.Committed) Note(transaction, isCommitted: true, "its client was told so");
+        if (outcome is TransactionOutcome.Committed) RecordOutcome(transaction, isCommitted: true, "its client was told so");
         else if (outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
                  or TransactionOutcome.NoGroupQuorum)
-            Note(transaction, isCommitted: false, "its client was told so");
+            RecordOutcome(transaction, isCommitted: false, "its client was told so");
     }
 
     /// <summary>Records any other violation by transactions. Only the first is kept.</summary>
     public void Blame(string offence) => Offence ??= offence;
 
-    private static string NameOf(string store, string branch) => $"{branch} in {store}";
+    private static string FormatBranchKey(string store, string branch) => $"{branch} in {store}";
 
     /// <summary>Returns the transaction domain, which is the second field of a branch's id.</summary>
-    private static string DomainOf(string branch) => branch.Split('-').ElementAtOrDefault(1) ?? "";
+    private static string ParseDomain(string branch) => branch.Split('-').ElementAtOrDefault(1) ?? "";
 
-    private void End(string store, string branch, bool isCommitted, long now)
+    private void EndBranch(string store, string branch, bool isCommitted, long now)
     {
-        _liveDomains.Add(DomainOf(branch));
-        if (_prepared.Remove(NameOf(store, branch), out var since)) _doubts.Add(now - since);
+        _liveDomains.Add(ParseDomain(branch));
+        if (_preparedAt.Remove(FormatBranchKey(store, branch), out var since)) _inDoubtDurations.Add(now - since);
         var transaction = branch[..branch.IndexOf(TransactionEntries.Separator)];
-        var isOrphanRolledBack = !isCommitted && _orphans.Contains(NameOf(store, branch));
-        if (isOrphanRolledBack && _fates.GetValueOrDefault(transaction) is { IsCommitted: true })
+        var isOrphanRolledBack = !isCommitted && _orphanedBranches.Contains(FormatBranchKey(store, branch));
+        if (isOrphanRolledBack && _outcomes.GetValueOrDefault(transaction) is { IsCommitted: true })
             LostOutcome ??= $"{transaction} is committed, and {store} has rolled it back after a recovery";
-        else Note(transaction, isCommitted, $"{store} has done so");
+        else RecordOutcome(transaction, isCommitted, $"{store} has done so");
     }
 
     /// <summary>Records the outcome of a transaction, and a violation if it contradicts an earlier one.</summary>
-    private void Note(string transaction, bool isCommitted, string because)
+    private void RecordOutcome(string transaction, bool isCommitted, string evidence)
     {
-        var known = _fates.GetValueOrDefault(transaction) ?? new Fate(isCommitted, because);
-        _fates[transaction] = known;
-        if (known.IsCommitted == isCommitted) return;
-        var (yes, no) = isCommitted ? (because, known.Because) : (known.Because, because);
-        Offence ??= $"{transaction} is committed ({yes}), and is rolled back ({no})";
+        var first = _outcomes.GetValueOrDefault(transaction) ?? new RecordedOutcome(isCommitted, evidence);
+        _outcomes[transaction] = first;
+        if (first.IsCommitted == isCommitted) return;
+        var (commitEvidence, rollbackEvidence) = isCommitted ? (evidence, first.Evidence) : (first.Evidence, evidence);
+        Offence ??= $"{transaction} is committed ({commitEvidence}), and is rolled back ({rollbackEvidence})";
     }
 
-    private sealed record Fate(bool IsCommitted, string Because);
+    private sealed record RecordedOutcome(bool IsCommitted, string Evidence);
 }

@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <param name="Index">Its index in <see cref="All"/>.</param>
 /// <param name="Name">The name of the fact that is true in that moment.</param>
-internal sealed record Transition(int Index, string Name, string Meaning)
+internal sealed record Transition(int Index, string Name, string Description)
 {
     public static Transition View { get; } = new(Index: 0, "at_view", "installs a view");
 
@@ -36,11 +36,11 @@ internal sealed record Transition(int Index, string Name, string Meaning)
     /// <summary>The fact by which a scenario's condition refers to this transition.</summary>
     public Fact Fact => Fact.OfNode(
         Name,
-        $"{Name}(alice): in this moment it {Meaning}; simulated nodes only",
+        $"{Name}(alice): in this moment it {Description}; simulated nodes only",
         (facts, node) => (facts as ITransitionTruth)?.NodesAt(this).Contains(node));
 
     /// <summary>Returns the transitions that the condition refers to.</summary>
-    public static IEnumerable<Transition> In(Condition? condition) =>
+    public static IEnumerable<Transition> FindReferencedBy(Condition? condition) =>
         All.Where(each => condition?.CallsFunction(each.Name) == true);
 }
 

@@ -10,21 +10,21 @@ internal static class AgentFaults
     private const int GenericError = 1;
     private const int NotRunning = 7;
 
-    private static readonly AgentAction[] Any = [AgentAction.Start, AgentAction.Stop, AgentAction.Monitor];
-    private static readonly AgentAction[] Changing = [AgentAction.Start, AgentAction.Stop];
+    private static readonly AgentAction[] AllActions = [AgentAction.Start, AgentAction.Stop, AgentAction.Monitor];
+    private static readonly AgentAction[] StartAndStop = [AgentAction.Start, AgentAction.Stop];
 
     public static IReadOnlyList<ChaosKind> Kinds { get; } =
     [
-        Fault("agent-fail", "An action fails.", weight: 4, isSafe: true, ResourceFaultKind.Fail, Any),
-        Fault("agent-hang", "An action hangs until its timeout.", weight: 3, isSafe: true, ResourceFaultKind.Hang, Any),
-        Fault("agent-slow", "An action is slow.", weight: 3, isSafe: true, ResourceFaultKind.Slow, Any),
-        Fault("agent-never-ends", "An action hangs and cannot be killed.", weight: 2, isSafe: true,
-            ResourceFaultKind.NeverEnds, Changing),
-        Fault("agent-partial", "An action has its effect but reports a failure.", weight: 2, isSafe: true,
-            ResourceFaultKind.Partial, Changing),
-        Fault("agent-lie-started", "An agent reports a start and starts nothing.", weight: 2, isSafe: true,
+        CreateFaultKind("agent-fail", "An action fails.", weight: 4, isSafe: true, ResourceFaultKind.Fail, AllActions),
+        CreateFaultKind("agent-hang", "An action hangs until its timeout.", weight: 3, isSafe: true, ResourceFaultKind.Hang, AllActions),
+        CreateFaultKind("agent-slow", "An action is slow.", weight: 3, isSafe: true, ResourceFaultKind.Slow, AllActions),
+        CreateFaultKind("agent-never-ends", "An action hangs and cannot be killed.", weight: 2, isSafe: true,
+            ResourceFaultKind.NeverEnds, StartAndStop),
+        CreateFaultKind("agent-partial", "An action has its effect but reports a failure.", weight: 2, isSafe: true,
+            ResourceFaultKind.Partial, StartAndStop),
+        CreateFaultKind("agent-lie-started", "An agent reports a start and starts nothing.", weight: 2, isSafe: true,
             ResourceFaultKind.Lie, AgentAction.Start),
-        Fault("agent-lie-stopped", "An agent reports a running resource as stopped.", weight: 2, isSafe: false,
+        CreateFaultKind("agent-lie-stopped", "An agent reports a running resource as stopped.", weight: 2, isSafe: false,
             ResourceFaultKind.Lie, AgentAction.Stop, AgentAction.Monitor),
         new("resource-die", "A resource stops by itself.", Weight: 5, ChaosNeeds.Resources, IsSafe: true,
             verb => verb is FailResource { How: ResourceFaultKind.Die },
@@ -40,24 +40,24 @@ internal static class AgentFaults
                 For: null)),
     ];
 
-    private static ChaosKind Fault(
-        string name, string meaning, int weight, bool isSafe, ResourceFaultKind how, params AgentAction[] actions) =>
+    private static ChaosKind CreateFaultKind(
+        string name, string description, int weight, bool isSafe, ResourceFaultKind faultKind, params AgentAction[] actions) =>
         new(
-        name, meaning, weight, ChaosNeeds.Resources, isSafe,
-        verb => verb is FailResource fault && fault.How == how && actions.Contains(fault.Action),
+        name, description, weight, ChaosNeeds.Resources, isSafe,
+        verb => verb is FailResource fault && fault.How == faultKind && actions.Contains(fault.Action),
         draw =>
         {
             var action = draw.OneOf<AgentAction>(actions);
-            var isFailure = how is ResourceFaultKind.Fail or ResourceFaultKind.Partial;
+            var isFailure = faultKind is ResourceFaultKind.Fail or ResourceFaultKind.Partial;
             var lyingExitCode = action == AgentAction.Monitor ? NotRunning : Success;
             var exitCode = isFailure ? GenericError : lyingExitCode;
             var resource = draw.Resource;
             var nodes = draw.OneOf(NodeSelector.All, draw.RandomNode);
             // How many actions the fault hits. Null means all of them while it lasts.
             var count = draw.OneOf<int?>(1, 1, 2, null);
-            var delay = how == ResourceFaultKind.Slow ? draw.UpTo(leastMs: 200, mostMs: 40_000) : SpanDistribution.Zero;
+            var delay = faultKind == ResourceFaultKind.Slow ? draw.UpTo(leastMs: 200, mostMs: 40_000) : SpanDistribution.Zero;
             return new(
-                new FailResource(resource, nodes, how, action, exitCode, count, delay),
+                new FailResource(resource, nodes, faultKind, action, exitCode, count, delay),
                 draw.Lasts(leastMs: 1_000, mostMs: 25_000));
         });
 }

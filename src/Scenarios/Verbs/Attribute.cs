@@ -11,10 +11,10 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
     : DirectVerb
 {
     private const string DefaultValue = "yes";
-    private const string Health = "#health-disk";
+    private const string HealthAttribute = "#health-disk";
     private const string BanPrefix = PromotionBan.Scope + "/";
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "attribute", VerbFamily.Operator,
         """
         description: A client on a node gives that node an attribute, which all nodes then know.
@@ -47,17 +47,17 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         For = UseOfFor.Allowed,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "attribute", "A node gets an attribute, if possible one that places resources.", ChaosNeeds.Nodes,
-                verb => verb is Attribute, Draw),
+                verb => verb is Attribute, CreateRandom),
         ],
     };
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
         .Add("node", steps.Nodes.Write(Nodes))
@@ -67,28 +67,28 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         .AddTime("dampen", Dampen)
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        if (BannedGroup(Name) is { } group)
+        if (ParseBannedGroup(Name) is { } group)
         {
-            var liftBans = Nothing;
-            foreach (var node in stage.Targets(Nodes, $"attribute {Name}")) liftBans += BanPeers(stage, group, node);
+            var liftBans = NoUndo;
+            foreach (var node in stage.GetTargets(Nodes, $"attribute {Name}")) liftBans += BanPeers(stage, group, node);
             return liftBans;
         }
-        Set(stage, Value, $"gets the attribute {Name}");
-        return () => Set(stage, null, $"loses the attribute {Name}");
+        SetOnNodes(stage, Value, $"gets the attribute {Name}");
+        return () => SetOnNodes(stage, null, $"loses the attribute {Name}");
     }
 
-    private static string? BannedGroup(string name) =>
+    private static string? ParseBannedGroup(string name) =>
         name.StartsWith(BanPrefix, StringComparison.Ordinal) ? name[BanPrefix.Length..] : null;
 
     /// <summary>
     /// Bans the promotion on all other nodes, as DRBD's fence-peer handler on that node would. Returns an action that
     /// lifts the ban.
     /// </summary>
-    private Action BanPeers(IStage stage, string group, NodeId node)
+    private Action BanPeers(IScenarioHost stage, string group, NodeId node)
     {
         var owner = stage.Cluster.NameOf(node);
         var ban = new PromotionBan(group, $"ban-by-{owner}", [owner], Source: "");
@@ -96,23 +96,23 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         if (stage.Facts.ViewOf(node) is not { Level: >= FeatureLevel.PromotionBans })
         {
             stage.Report(node: null,
-                CommandStory.NoEffect(command, $"{owner} has no view of level {FeatureLevel.PromotionBans}"));
-            return Nothing;
+                CommandTimelineEntries.NoEffect(command, $"{owner} has no view of level {FeatureLevel.PromotionBans}"));
+            return NoUndo;
         }
 
         stage.Report(Kind.Name, node, $"bans the promotion of {group} on all other nodes");
-        new AttributeRequest(stage, command, new(ban.Name, ban.Value, TimeSpan.Zero)).SendOnce(node);
+        new AttributeRequest(stage, command, new(ban.AttributeName, ban.Value, TimeSpan.Zero)).SendOnce(node);
         return () =>
         {
             stage.Report(Kind.Name, node, $"lifts its ban on the promotion of {group}");
-            new AttributeRequest(stage, $"{command} --remove", new(ban.Name, null, TimeSpan.Zero)).SendUntilCommitted();
+            new AttributeRequest(stage, $"{command} --remove", new(ban.AttributeName, null, TimeSpan.Zero)).SendUntilCommitted();
         };
     }
 
-    private void Set(IStage stage, string? value, string text)
+    private void SetOnNodes(IScenarioHost stage, string? value, string text)
     {
         var scope = IsTransient ? AttributeName.Transient : AttributeName.Permanent;
-        foreach (var node in stage.Targets(Nodes, $"attribute {Name}"))
+        foreach (var node in stage.GetTargets(Nodes, $"attribute {Name}"))
         {
             var name = new AttributeName(scope, stage.Cluster.NameOf(node), Name);
             stage.Report(Kind.Name, node, text);
@@ -123,51 +123,51 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         }
     }
 
-    private static Attribute Draw(ChaosDraw draw)
+    private static Attribute CreateRandom(ChaosDraw draw)
     {
         var cluster = draw.Cluster;
         // Skip the attributes that the cluster sets itself.
-        var names = cluster.Locations.SelectMany(each => each.Rules).SelectMany(NamesIn)
+        var names = cluster.Locations.SelectMany(each => each.Rules).SelectMany(GetAttributeNames)
             .Concat(cluster.Colocations.Select(each => each.NodeAttribute))
             .OfType<string>().Where(name => !name.StartsWith('#') && name != "routers").ToList();
-        if (cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None || names.Count == 0) names.Add(Health);
+        if (cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None || names.Count == 0) names.Add(HealthAttribute);
         var name = draw.OneOf<string>([.. names]);
-        var value = name == Health ? draw.OneOf("red", "yellow", "green") : draw.OneOf("0", "2", "100");
+        var value = name == HealthAttribute ? draw.OneOf("red", "yellow", "green") : draw.OneOf("0", "2", "100");
         // A dampened removal is lost if its node dies, which is harmless only for an attribute that a reboot clears.
         var isTransient = draw.CoinFlip;
         var dampen = TimeSpan.FromSeconds(isTransient ? draw.OneOf(0, 0, 1) : 0);
         return new Attribute(draw.Node, name, value, isTransient, dampen);
     }
 
-    private static IEnumerable<string?> NamesIn(Rule rule) =>
+    private static IEnumerable<string?> GetAttributeNames(Rule rule) =>
     [
         rule.ScoreAttribute,
         .. rule.Conditions.OfType<AttributeCondition>().Select(each => each.Attribute),
-        .. rule.Conditions.OfType<NestedCondition>().SelectMany(each => NamesIn(each.Rule)),
+        .. rule.Conditions.OfType<NestedCondition>().SelectMany(each => GetAttributeNames(each.Rule)),
     ];
 
-    private static Attribute? Read(VerbReading reading, YamlNode value)
+    private static Attribute? Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } given) return null;
-        var nodes = reading.Nodes(given.Require("node"), "'node'");
-        var name = reading.Values.Scalar(given.Require("name"), "'name'")?.Value;
-        var content = reading.Values.Scalar(given.Get("value"), "'value'")?.Value ?? DefaultValue;
-        var isTransient = reading.Values.Flag(given.Get("until-boot"), "'until-boot'", otherwise: false);
-        var delay = given.Get("dampen");
-        var dampen = reading.Values.Time(delay, "'dampen'", TimeSpan.Zero, zeroAllowed: true);
-        if (delay is not null && dampen > SetAttribute.MaxDelay)
-            reading.Values.Diagnostics.Error(delay.Place, Codes.OutOfBounds, "'dampen' must be 1h at most");
-        if (BannedGroup(name ?? "") is { } id)
+        if (reading.ReadMapping(value) is not { } mapping) return null;
+        var nodes = reading.ReadNodes(mapping.Require("node"), "'node'");
+        var name = reading.Values.Scalar(mapping.Require("name"), "'name'")?.Value;
+        var attributeValue = reading.Values.Scalar(mapping.Get("value"), "'value'")?.Value ?? DefaultValue;
+        var isTransient = reading.Values.Flag(mapping.Get("until-boot"), "'until-boot'", otherwise: false);
+        var dampenNode = mapping.Get("dampen");
+        var dampen = reading.Values.Time(dampenNode, "'dampen'", TimeSpan.Zero, zeroAllowed: true);
+        if (dampenNode is not null && dampen > SetAttribute.MaxDelay)
+            reading.Values.Diagnostics.Error(dampenNode.Place, Codes.OutOfBounds, "'dampen' must be 1h at most");
+        if (ParseBannedGroup(name ?? "") is { } id)
         {
-            var hasOtherKeys = content != DefaultValue || isTransient || delay is not null;
+            var hasOtherKeys = attributeValue != DefaultValue || isTransient || dampenNode is not null;
             var isAnonymousPromotable =
                 reading.Cluster.Groups.Any(each => each.Id == id && each is { IsPromotable: true, Instance: null });
             if (hasOtherKeys || !isAnonymousPromotable)
-                reading.Error(
+                reading.ReportError(
                     value.Place, Codes.OutOfBounds,
                     $"'{name}' must name an anonymous promotable clone, and takes no key but 'node'");
         }
-        given.Finish();
-        return nodes is not null && name is not null ? new Attribute(nodes, name, content, isTransient, dampen) : null;
+        mapping.Finish();
+        return nodes is not null && name is not null ? new Attribute(nodes, name, attributeValue, isTransient, dampen) : null;
     }
 }

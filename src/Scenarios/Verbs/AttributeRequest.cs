@@ -8,37 +8,37 @@ namespace Ocf.Scenarios;
 /// changes to the same attribute or ticket.
 /// </summary>
 /// <param name="command">The command's text, for the timeline.</param>
-internal sealed class AttributeRequest(IStage stage, string command, SetAttribute request)
+internal sealed class AttributeRequest(IScenarioHost stage, string command, SetAttribute request)
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
     // Returns false once a later change of the same attribute or ticket has superseded this one.
-    private readonly Func<bool> _isNewest = stage.Acts.Intents.NoteChangeOf(request.Name.Key);
+    private readonly Func<bool> _isNewest = stage.Injector.OperatorIntent.RecordChangeRequest(request.Name.Key);
     private Told? _lastReported;
 
     public void SendOnce(NodeId node)
     {
-        if (stage.IsReachable(node, command)) stage.Acts.Ask(node, request, answer => Report(node, answer));
+        if (stage.CheckReachable(node, command)) stage.Injector.SendRequest(node, request, answer => Report(node, answer));
     }
 
     /// <summary>Sends the request to a node with quorum, and retries until it is committed.</summary>
-    /// <param name="first">The preferred node, which is used whenever it is up.</param>
-    public void SendUntilCommitted(NodeId? first = null)
+    /// <param name="preferredNode">The preferred node, which is used whenever it is up.</param>
+    public void SendUntilCommitted(NodeId? preferredNode = null)
     {
         if (!_isNewest()) return;
-        var listener = first is { } own && stage.Facts.IsUp(own) ? own : stage.FindQuorate(_ => true);
-        if (listener is not { } node)
+        var recipient = preferredNode is { } preferred && stage.Facts.IsUp(preferred) ? preferred : stage.FindQuorateNode(_ => true);
+        if (recipient is not { } node)
         {
-            Report(CommandStory.Waits(command));
-            stage.After(RetryDelay, () => SendUntilCommitted(first));
+            Report(CommandTimelineEntries.WaitingForQuorum(command));
+            stage.Schedule(RetryDelay, () => SendUntilCommitted(preferredNode));
             return;
         }
 
-        stage.Acts.Ask(node, request, answer =>
+        stage.Injector.SendRequest(node, request, answer =>
         {
             Report(node, answer);
             if (answer is AttributeSet { Outcome: StateOutcome.Done or StateOutcome.Invalid }) return;
-            stage.After(RetryDelay, () => SendUntilCommitted(first));
+            stage.Schedule(RetryDelay, () => SendUntilCommitted(preferredNode));
         });
     }
 
@@ -48,12 +48,12 @@ internal sealed class AttributeRequest(IStage stage, string command, SetAttribut
         Report((answer as AttributeSet)?.Outcome switch
         {
             StateOutcome.Done => null,
-            null => CommandStory.InDoubt(command, $"{name} ended before it answered"),
-            StateOutcome.Unknown => CommandStory.InDoubt(command, $"{name} could not commit it in time"),
+            null => CommandTimelineEntries.InDoubt(command, $"{name} ended before it answered"),
+            StateOutcome.Unknown => CommandTimelineEntries.InDoubt(command, $"{name} could not commit it in time"),
             StateOutcome.Unavailable when request.Name.Owner == name =>
-                CommandStory.InDoubt(command, $"{name} keeps it until it can be committed"),
-            StateOutcome.Unavailable => CommandStory.NoEffect(command, $"{name} reaches no quorum"),
-            var other => CommandStory.NoEffect(command, $"{name} answers '{other}'"),
+                CommandTimelineEntries.InDoubt(command, $"{name} keeps it until it can be committed"),
+            StateOutcome.Unavailable => CommandTimelineEntries.NoEffect(command, $"{name} reaches no quorum"),
+            var other => CommandTimelineEntries.NoEffect(command, $"{name} answers '{other}'"),
         });
     }
 

@@ -5,7 +5,7 @@ internal sealed record Backup(NodeSelector Nodes) : Verb
 {
     private const string Command = "cluster backup";
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "backup", VerbFamily.Operator,
         """
         description: An operator backs the cluster up on the first of these nodes that has quorum.
@@ -13,30 +13,30 @@ internal sealed record Backup(NodeSelector Nodes) : Verb
         examples:
           - n1
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new Backup(nodes) : null);
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new Backup(nodes) : null);
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Backup(choose.Up(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Backup(resolver.ResolveRunning(Nodes))];
 
-    internal override void Run(StepRun run, Action done)
+    internal override void Run(StepExecution run, Action onDone)
     {
         var stage = run.Stage;
         // Deciding resolves the selector to named nodes.
-        var nodes = run.Decide(this).Actions.OfType<Backup>().Single().Nodes.Named;
-        if (stage.FindQuorate(each => nodes.Contains(each)) is { } node) stage.Acts.Recovery.Backup(node, End);
-        else End("none of the nodes has quorum");
+        var nodes = run.Resolve(this).Actions.OfType<Backup>().Single().Nodes.Named;
+        if (stage.FindQuorateNode(each => nodes.Contains(each)) is { } node) stage.Injector.Recovery.Backup(node, Finish);
+        else Finish("none of the nodes has quorum");
 
         // A null reason means that the backup succeeded.
-        void End(string? why)
+        void Finish(string? failureReason)
         {
-            if (!stage.IsRefused(Command, why)) stage.Report("command", node: null, $"'{Command}' is done");
-            stage.Changed();
-            done();
+            if (!stage.ReportIfRefused(Command, failureReason)) stage.Report("command", node: null, $"'{Command}' is done");
+            stage.NotifyChanged();
+            onDone();
         }
     }
 }

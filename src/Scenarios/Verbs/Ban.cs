@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>A verb that keeps a group off these nodes, until <see cref="Unmove"/>.</summary>
 internal sealed record Ban(int Group, NodeSelector Nodes, TimeSpan Lifetime) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "ban", VerbFamily.Operator,
         """
         description: >-
@@ -27,40 +27,40 @@ internal sealed record Ban(int Group, NodeSelector Nodes, TimeSpan Lifetime) : D
         For = UseOfFor.Allowed,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "ban", "An operator bans a resource from a node.", ChaosNeeds.Resources,
                 verb => verb is Ban, draw => new Ban(draw.Group, draw.Node, TimeSpan.FromSeconds(draw.OneOf(0, 0, 3)))),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     public override bool IsEndedBy(Verb later) => later is Unmove unmove && unmove.Group == Group;
 
     internal override YamlNode Write(StepWriter steps) =>
-        steps.Node(Nodes).Add("resource", steps.Cluster.Groups[Group].Id).AddTime("lifetime", Lifetime).Mapping;
+        steps.CreateNodeMapping(Nodes).Add("resource", steps.Cluster.Groups[Group].Id).AddTime("lifetime", Lifetime).Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         var id = stage.Cluster.Groups[Group].Id;
-        foreach (var node in stage.Targets(Nodes, $"ban {id}"))
+        foreach (var node in stage.GetTargets(Nodes, $"ban {id}"))
         {
-            stage.Report(Word.Name, node, $"is banned for {id}");
-            stage.Acts.Command(OperatorAction.Ban, node, Group, Lifetime);
+            stage.Report(Definition.Name, node, $"is banned for {id}");
+            stage.Injector.SendCommand(OperatorAction.Ban, node, Group, Lifetime);
         }
 
-        return Nodes.Named.IsEmpty ? Nothing : () => new Unmove(Group).Do(stage);
+        return Nodes.Named.IsEmpty ? NoUndo : () => new Unmove(Group).Execute(stage);
     }
 
-    private static Verb? Read(VerbReading reading, YamlNode value) => reading.Mapped(value, (nodes, given) =>
+    private static Verb? Read(VerbParseContext reading, YamlNode value) => reading.ReadNodeMapping(value, (nodes, mapping) =>
     {
-        var lifetime = reading.Values.Time(given.Get("lifetime"), "'lifetime'", TimeSpan.Zero);
-        return reading.Group(given.Require("resource")) is { } group ? new Ban(group, nodes, lifetime) : null;
+        var lifetime = reading.Values.Time(mapping.Get("lifetime"), "'lifetime'", TimeSpan.Zero);
+        return reading.ResolveGroup(mapping.Require("resource")) is { } group ? new Ban(group, nodes, lifetime) : null;
     });
 }

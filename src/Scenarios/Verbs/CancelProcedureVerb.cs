@@ -4,7 +4,7 @@ namespace Ocf.Scenarios;
 /// <param name="Nodes">Where the command is given.</param>
 internal sealed record CancelProcedureVerb(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "cancel-procedure", VerbFamily.Operator,
         """
         description: An operator at this node gives up the add-node, remove-node or rotate-key that is under way.
@@ -12,19 +12,19 @@ internal sealed record CancelProcedureVerb(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new CancelProcedureVerb(nodes) : null);
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new CancelProcedureVerb(nodes) : null);
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.RemoveNode];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.RemoveNode];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Any(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveAny(Nodes) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        foreach (var node in stage.Targets(Nodes, Word.Name)) stage.Acts.CancelProcedure(node);
-        return Nothing;
+        foreach (var node in stage.GetTargets(Nodes, Definition.Name)) stage.Injector.CancelProcedure(node);
+        return NoUndo;
     }
 }

@@ -3,7 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>A verb (<c>link</c>) that changes the quality of links, such as their latency or packet loss.</summary>
 public sealed record ChangeLink(LinkRule Rule) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "link", VerbFamily.Network,
         """
         description: Changes the properties of links.
@@ -13,27 +13,27 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
         """,
         (reading, value) =>
         {
-            if (reading.Mapping(value) is not { } link) return null;
+            if (reading.ReadMapping(value) is not { } link) return null;
             reading.ReadFor(link);
-            return LinkText.ReadRule(reading, link) is { } rule ? new ChangeLink(rule) : null;
+            return LinkYaml.ReadRule(reading, link) is { } rule ? new ChangeLink(rule) : null;
         })
     {
         For = UseOfFor.Allowed,
         Cures = ["heal"],
         Faults =
         [
-            Fault("slow-link", "Packets are delayed.", weight: 5, change => change.Latency is not null,
+            CreateFaultKind("slow-link", "Packets are delayed.", weight: 5, change => change.Latency is not null,
                 draw => LinkChange.None with { Latency = draw.UpTo(leastMs: 5, mostMs: 2_000) }),
-            Fault("corrupt-link", "Bits of packets flip.", weight: 3, change => change.Corrupt is not null,
+            CreateFaultKind("corrupt-link", "Bits of packets flip.", weight: 3, change => change.Corrupt is not null,
                 draw => LinkChange.None with { Corrupt = draw.Percent(least: 1, most: 60) }),
-            Fault("narrow-link", "A link carries few bits a second.", weight: 3, change => change.Bandwidth is not null,
+            CreateFaultKind("narrow-link", "A link carries few bits a second.", weight: 3, change => change.Bandwidth is not null,
                 draw => LinkChange.None with
                 {
                     Bandwidth = draw.Between(8_000, 4_000_000), Queue = draw.Between(2_000, 256_000),
                 }),
-            Fault("small-packets", "Large packets are lost.", weight: 3, change => change.DropLarger is not null,
+            CreateFaultKind("small-packets", "Large packets are lost.", weight: 3, change => change.DropLarger is not null,
                 draw => LinkChange.None with { DropLarger = draw.Between(60, 1_200) }),
-            Fault("lossy-link", "Packets are lost, doubled and reordered.", weight: 5, _ => true,
+            CreateFaultKind("lossy-link", "Packets are lost, doubled and reordered.", weight: 5, _ => true,
                 draw => LinkChange.None with
                 {
                     Loss = draw.Percent(least: 1, most: 60),
@@ -43,35 +43,35 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
     internal override FailureDomain Domain => FailureDomain.Network;
 
-    internal override IReadOnlyList<Act> Needs => [NeedsOf(Rule.Change)];
+    internal override IReadOnlyList<Act> RequiredOperations => [GetRequiredCapability(Rule.Change)];
 
-    public override bool IsEndedBy(Verb later) => later is Heal { IsFull: true };
+    public override bool IsEndedBy(Verb later) => later is Heal { HealsAllNodes: true };
 
     /// <summary>
     /// Returns the capability that a change needs. One that only drops packets needs less than one that delays or
     /// alters them.
     /// </summary>
-    internal static Act NeedsOf(LinkChange change) =>
+    internal static Act GetRequiredCapability(LinkChange change) =>
         change with { Loss = null, DropLarger = null } == LinkChange.None ? Act.ThinLinks : Act.ShapeLinks;
 
-    internal override YamlNode Write(StepWriter steps) => LinkText.WriteRule(steps.Nodes, Rule);
+    internal override YamlNode Write(StepWriter steps) => LinkYaml.WriteRule(steps.Nodes, Rule);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose)
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver)
     {
-        var from = choose.Any(Rule.From);
-        return [new ChangeLink(Rule with { From = from, To = choose.Any(Rule.To) })];
+        var from = resolver.ResolveAny(Rule.From);
+        return [new ChangeLink(Rule with { From = from, To = resolver.ResolveAny(Rule.To) })];
     }
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         var fault = new LinkFault { Change = Rule.Change };
-        var cables = stage.Acts.Cables;
+        var cables = stage.Injector.Cables;
         var from = Rule.From.Named;
         var to = Rule.To.Named;
         cables.Add(fault, from, to, Rule.BothWays);
@@ -84,11 +84,11 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
         };
     }
 
-    private static ChaosKind Fault(
-        string name, string meaning, int weight, Predicate<LinkChange> isThis, Func<ChaosDraw, LinkChange> change) =>
+    private static ChaosKind CreateFaultKind(
+        string name, string description, int weight, Predicate<LinkChange> matches, Func<ChaosDraw, LinkChange> change) =>
         new(
-            name, meaning, weight, ChaosNeeds.TwoNodes, IsSafe: true,
-            verb => verb is ChangeLink link && isThis(link.Rule.Change),
+            name, description, weight, ChaosNeeds.TwoNodes, IsSafe: true,
+            verb => verb is ChangeLink link && matches(link.Rule.Change),
             draw => new(
                 new ChangeLink(
                     new LinkRule(

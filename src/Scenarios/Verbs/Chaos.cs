@@ -16,13 +16,13 @@ public sealed record Chaos(IReadOnlyList<ChaosShare> Mix, TimeSpan MeanGap, Chao
 {
     private static readonly TimeSpan DefaultGap = TimeSpan.FromSeconds(5);
 
-    private static readonly (string Word, ChaosEnd Value)[] Ends =
+    private static readonly (string Word, ChaosEnd Value)[] EndNames =
     [
         ("heal-all", ChaosEnd.HealAll), ("heal-core", ChaosEnd.HealCore), ("sick-node", ChaosEnd.SickNode),
         ("nothing", ChaosEnd.Nothing),
     ];
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "chaos", VerbFamily.Course,
         """
         description: >-
@@ -84,15 +84,15 @@ public sealed record Chaos(IReadOnlyList<ChaosShare> Mix, TimeSpan MeanGap, Chao
         ForSays = "how long faults are drawn",
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     /// <summary>The capabilities that the final phase needs, regardless of which faults are generated.</summary>
-    internal override IReadOnlyList<Act> Needs => [Act.CutLinks, Act.SwitchPower, Act.KillProcess, Act.PauseProcess];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.CutLinks, Act.SwitchPower, Act.KillProcess, Act.PauseProcess];
 
     /// <summary>
     /// Returns this verb and one sample fault of each kind in the mix. All faults of a kind need the same capabilities.
     /// </summary>
-    internal override IEnumerable<Verb> Parts(ClusterConfiguration cluster)
+    internal override IEnumerable<Verb> GetParts(ClusterConfiguration cluster)
     {
         // A random source that always returns 0 is enough for samples.
         var draw = new ChaosDraw(cluster, _ => 0, TimeSpan.FromSeconds(1));
@@ -106,31 +106,31 @@ public sealed record Chaos(IReadOnlyList<ChaosShare> Mix, TimeSpan MeanGap, Chao
         return new MappingBuilder()
             .Add("mean-gap", TimeText.Write(MeanGap))
             .Add("mix", mix.Mapping)
-            .Add("then", Words.Of(Ends, Then))
+            .Add("then", Words.Of(EndNames, Then))
             .Mapping;
     }
 
-    internal override void Run(StepRun run, Action done) => new ChaosRun(run, this, done).Begin();
+    internal override void Run(StepExecution run, Action onDone) => new ChaosRun(run, this, onDone).Begin();
 
-    private static Chaos? Read(VerbReading reading, YamlNode value)
+    private static Chaos? Read(VerbParseContext reading, YamlNode value)
     {
         if (reading.InRolling)
-            reading.Error(value.Place, Codes.Contradiction, "'chaos' cannot stand inside 'rolling'");
-        if (reading.Mapping(value) is not { } chaos) return null;
+            reading.ReportError(value.Place, Codes.Contradiction, "'chaos' cannot stand inside 'rolling'");
+        if (reading.ReadMapping(value) is not { } chaos) return null;
         reading.ReadFor(chaos);
         var gap = reading.Values.Time(chaos.Get("mean-gap"), "'mean-gap'", DefaultGap);
         var mixNode = chaos.Get("mix");
         var beyondNode = chaos.Get("beyond");
-        var beyond = reading.Values.Flag(beyondNode, "'beyond'", otherwise: false);
-        var then = reading.Values.Word(chaos.Get("then"), "'then'", ChaosEnd.HealAll, Ends);
+        var includesUnsafeKinds = reading.Values.Flag(beyondNode, "'beyond'", otherwise: false);
+        var then = reading.Values.Word(chaos.Get("then"), "'then'", ChaosEnd.HealAll, EndNames);
         chaos.Finish();
-        var mix = new MixReader(reading);
-        if (mixNode is null or YamlScalar { Value: "all" }) return new Chaos(mix.Everything(beyond), gap, then);
+        var mixReader = new FaultMixReader(reading);
+        if (mixNode is null or YamlScalar { Value: "all" }) return new Chaos(mixReader.GetDefaultMix(includesUnsafeKinds), gap, then);
         if (beyondNode is not null)
-            reading.Error(
+            reading.ReportError(
                 beyondNode.Place, Codes.Contradiction,
                 "'beyond' has no place beside 'mix': a kind that is named is on");
-        return new Chaos(mix.Read(mixNode), gap, then);
+        return new Chaos(mixReader.Read(mixNode), gap, then);
     }
 }
 

@@ -28,7 +28,7 @@ public sealed class ClientCommand
             examples:
               - n1
             """,
-            (reading, value) => reading.Nodes(value) is { } nodes ? new GiveCommand(this, nodes) : null);
+            (reading, value) => reading.ReadNodes(value) is { } nodes ? new GiveCommand(this, nodes) : null);
     }
 
     public VerbKind Verb { get; }
@@ -45,21 +45,21 @@ public sealed record GiveCommand(ClientCommand Command, NodeSelector Nodes) : Di
 {
     public override VerbKind Kind => Command.Verb;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        foreach (var node in stage.Targets(Nodes, Kind.Name))
+        foreach (var node in stage.GetTargets(Nodes, Kind.Name))
         {
-            if (!stage.IsReachable(node, Kind.Name)) continue;
+            if (!stage.CheckReachable(node, Kind.Name)) continue;
             stage.Report(Kind.Name, node, Command.TimelineText);
-            stage.Acts.Command(node, Command.Message);
+            stage.Injector.SendCommand(node, Command.Message);
         }
 
-        return Nothing;
+        return NoUndo;
     }
 }

@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed record ClockDrift(NodeSelector Nodes, int RatePpm) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "clock-drift", VerbFamily.Clocks,
         """
         description: The clock of a node, and its timers, run too fast or too slow from now on.
@@ -18,7 +18,7 @@ public sealed record ClockDrift(NodeSelector Nodes, int RatePpm) : DirectVerb
         examples:
           - {node: n2, rate: 500ppm}
         """,
-        (reading, value) => reading.Mapped(
+        (reading, value) => reading.ReadNodeMapping(
             value, (nodes, drift) => new ClockDrift(nodes, reading.Values.RatePpm(drift.Require("rate"), "'rate'"))))
     {
         For = UseOfFor.Allowed,
@@ -32,26 +32,26 @@ public sealed record ClockDrift(NodeSelector Nodes, int RatePpm) : DirectVerb
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.DriftClock];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.DriftClock];
 
     internal override YamlNode Write(StepWriter steps) =>
-        steps.Node(Nodes).Add("rate", PartsText.WriteRate(RatePpm)).Mapping;
+        steps.CreateNodeMapping(Nodes).Add("rate", PartsText.WriteRate(RatePpm)).Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        var before = new List<Action>();
+        var undoActions = new List<Action>();
         foreach (var node in Nodes.Named)
         {
-            var ppm = stage.Acts.DriftClock(node, RatePpm);
-            before.Add(() => stage.Acts.DriftClock(node, ppm));
+            var previousRatePpm = stage.Injector.DriftClock(node, RatePpm);
+            undoActions.Add(() => stage.Injector.DriftClock(node, previousRatePpm));
         }
 
-        return () => before.ForEach(each => each());
+        return () => undoActions.ForEach(undo => undo());
     }
 }

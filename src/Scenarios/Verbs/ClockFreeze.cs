@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed record ClockFreeze(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "clock-freeze", VerbFamily.Clocks,
         """
         description: The clocks of the node freeze, and no timer expires. Needs for.
@@ -14,7 +14,7 @@ public sealed record ClockFreeze(NodeSelector Nodes) : DirectVerb
         examples:
           - {node: n1, for: 10s}
         """,
-        (reading, value) => reading.Target(value, (nodes, _) => new ClockFreeze(nodes)))
+        (reading, value) => reading.ReadNodesOrMapping(value, (nodes, _) => new ClockFreeze(nodes)))
     {
         For = UseOfFor.Needed,
         ForSays = "how long the clocks stand still",
@@ -31,22 +31,22 @@ public sealed record ClockFreeze(NodeSelector Nodes) : DirectVerb
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.FreezeClock];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.FreezeClock];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new ClockFreeze(choose.Up(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new ClockFreeze(resolver.ResolveRunning(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        foreach (var node in Nodes.Named) stage.Acts.FreezeClock(node);
+        foreach (var node in Nodes.Named) stage.Injector.FreezeClock(node);
         return () =>
         {
-            foreach (var node in Nodes.Named) stage.Acts.ThawClock(node);
+            foreach (var node in Nodes.Named) stage.Injector.ThawClock(node);
         };
     }
 }

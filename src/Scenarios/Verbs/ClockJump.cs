@@ -3,7 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>A verb that sets the nodes' wall clocks forward or back.</summary>
 public sealed record ClockJump(NodeSelector Nodes, TimeSpan By) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "clock-jump", VerbFamily.Clocks,
         """
         description: >-
@@ -17,7 +17,7 @@ public sealed record ClockJump(NodeSelector Nodes, TimeSpan By) : DirectVerb
         examples:
           - {node: n1, by: "-1h"}
         """,
-        (reading, value) => reading.Mapped(
+        (reading, value) => reading.ReadNodeMapping(
             value, (nodes, jump) => new ClockJump(nodes, reading.Values.SignedTime(jump.Require("by"), "'by'"))))
     {
         Faults =
@@ -33,17 +33,17 @@ public sealed record ClockJump(NodeSelector Nodes, TimeSpan By) : DirectVerb
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.SetClock];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.SetClock];
 
-    internal override YamlNode Write(StepWriter steps) => steps.Node(Nodes).Add("by", TimeText.Write(By)).Mapping;
+    internal override YamlNode Write(StepWriter steps) => steps.CreateNodeMapping(Nodes).Add("by", TimeText.Write(By)).Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        foreach (var node in Nodes.Named) stage.Acts.SetClock(node, By);
-        return Nothing;
+        foreach (var node in Nodes.Named) stage.Injector.SetClock(node, By);
+        return NoUndo;
     }
 }

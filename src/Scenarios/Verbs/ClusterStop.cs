@@ -9,7 +9,7 @@ internal sealed record ClusterStop(NodeSelector Nodes) : DirectVerb
 
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "cluster-stop", VerbFamily.Operator,
         """
         description: >-
@@ -18,38 +18,38 @@ internal sealed record ClusterStop(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new ClusterStop(nodes) : null)
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new ClusterStop(nodes) : null)
     {
         For = UseOfFor.Allowed,
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilBoot;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command, Act.KillProcess];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command, Act.KillProcess];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new ClusterStop(choose.Up(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new ClusterStop(resolver.ResolveRunning(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         var running = stage.Cluster.AllNodes.Where(stage.Facts.IsUp);
-        foreach (var node in stage.Targets(Nodes, Command))
+        foreach (var node in stage.GetTargets(Nodes, Command))
         {
-            if (!stage.IsReachable(node, Command)) continue;
-            stage.Report(Word.Name, node, "is asked to stop the cluster");
-            stage.Acts.Ask(node, new StopCluster(Timeout), answer =>
+            if (!stage.CheckReachable(node, Command)) continue;
+            stage.Report(Definition.Name, node, "is asked to stop the cluster");
+            stage.Injector.SendRequest(node, new StopCluster(Timeout), answer =>
             {
                 var response = answer is OrderAnswered answered
-                    ? CommandStory.Of(Command, answered.Outcome, answered.Why, wasSoAlready: false, shortfall: null)
-                    : CommandStory.InDoubt(Command, $"{stage.Cluster.NameOf(node)} ended before it answered");
+                    ? CommandTimelineEntries.ForOutcome(Command, answered.Outcome, answered.Why, wasAlreadyInEffect: false, shortfall: null)
+                    : CommandTimelineEntries.InDoubt(Command, $"{stage.Cluster.NameOf(node)} ended before it answered");
                 if (response is not null) stage.Report(node: null, response);
             });
         }
 
         // The end of 'for' starts each node that was running, once it has left.
-        return () => stage.StartWhenLeft(running);
+        return () => stage.StartAfterLeaving(running);
     }
 }

@@ -10,13 +10,13 @@ namespace Ocf.Scenarios;
 /// </param>
 public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
 {
-    private static readonly (string Word, ConfigChange Value)[] Changes =
+    private static readonly (string Word, ConfigChange Value)[] ChangeNames =
     [
         ("disable", ConfigChange.Disable), ("enable", ConfigChange.Enable), ("cleanup", ConfigChange.Cleanup),
         ("refresh", ConfigChange.Refresh), ("reload", ConfigChange.Reload), ("restart", ConfigChange.Restart),
     ];
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "config", VerbFamily.Operator,
         """
         description: "An operator's command at run time: one of these keys. Only disable and enable take for."
@@ -44,27 +44,27 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
         For = UseOfFor.Allowed,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "disable", "An operator disables a resource.", ChaosNeeds.ManagedGroups,
                 verb => verb is Config { Change: ConfigChange.Disable },
-                draw => new Config(ConfigChange.Disable, draw.ManagedGroup)),
-            KindOf("cleanup", "An operator clears the failures of a resource.", ConfigChange.Cleanup),
-            KindOf("refresh", "An operator has a resource probed on every node.", ConfigChange.Refresh),
-            KindOf("reload", "An operator reloads a resource.", ConfigChange.Reload),
-            KindOf("restart-resource", "An operator restarts a resource.", ConfigChange.Restart),
+                draw => new Config(ConfigChange.Disable, draw.RandomManagedGroup)),
+            CreateFaultKind("cleanup", "An operator clears the failures of a resource.", ConfigChange.Cleanup),
+            CreateFaultKind("refresh", "An operator has a resource probed on every node.", ConfigChange.Refresh),
+            CreateFaultKind("reload", "An operator reloads a resource.", ConfigChange.Reload),
+            CreateFaultKind("restart-resource", "An operator restarts a resource.", ConfigChange.Restart),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     internal override YamlNode Write(StepWriter steps) =>
-        new MappingBuilder().Add(Words.Of(Changes, Change), SubjectIn(steps.Cluster)).Mapping;
+        new MappingBuilder().Add(Words.Of(ChangeNames, Change), GetSubjectId(steps.Cluster)).Mapping;
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        var subject = SubjectIn(stage.Cluster);
+        var subject = GetSubjectId(stage.Cluster);
         var (kind, text, action) = Change switch
         {
             ConfigChange.Disable => ("config", $"{subject} is disabled", OperatorAction.Disable),
@@ -75,42 +75,42 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
             _ => ("cleanup", $"the failures of {subject} are forgotten", OperatorAction.Cleanup),
         };
         stage.Report(kind, node: null, text);
-        stage.Acts.Command(action, node: default, Subject);
-        if (IsAboutResource(Change)) return Nothing;
+        stage.Injector.SendCommand(action, node: default, Subject);
+        if (TargetsResource(Change)) return NoUndo;
         var opposite = Change == ConfigChange.Disable ? ConfigChange.Enable : ConfigChange.Disable;
-        return () => new Config(opposite, Subject).Do(stage);
+        return () => new Config(opposite, Subject).Execute(stage);
     }
 
-    private static ChaosKind KindOf(string name, string meaning, ConfigChange change) => ChaosKind.OfCommand(
-        name, meaning, ChaosNeeds.Resources, verb => verb is Config config && config.Change == change,
+    private static ChaosKind CreateFaultKind(string name, string description, ConfigChange change) => ChaosKind.ForCommand(
+        name, description, ChaosNeeds.Resources, verb => verb is Config config && config.Change == change,
         draw => new Config(change, draw.Resource), isUndone: false);
 
-    private string SubjectIn(ClusterConfiguration cluster) =>
-        IsAboutResource(Change) ? cluster.Resources[Subject].Id : cluster.Groups[Subject].Id;
+    private string GetSubjectId(ClusterConfiguration cluster) =>
+        TargetsResource(Change) ? cluster.Resources[Subject].Id : cluster.Groups[Subject].Id;
 
-    private static bool IsAboutResource(ConfigChange change) =>
+    private static bool TargetsResource(ConfigChange change) =>
         change is not (ConfigChange.Disable or ConfigChange.Enable);
 
-    private static Config? Read(VerbReading reading, YamlNode value)
+    private static Config? Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } config) return null;
+        if (reading.ReadMapping(value) is not { } config) return null;
         // Getting a key marks it as known, so that Finish reports only the others.
-        foreach (var (word, _) in Changes) config.Get(word);
+        foreach (var (word, _) in ChangeNames) config.Get(word);
         config.Finish();
-        if (config.Mapping.Entries is not [var (key, about)])
+        if (config.Mapping.Entries is not [var (key, subjectNode)])
         {
-            reading.Error(
+            reading.ReportError(
                 value.Place, Codes.NotOneVerb,
                 "'config' changes one thing: give it disable, enable, cleanup, refresh, reload or restart");
             return null;
         }
 
-        if (reading.For is not null && key.Value is not ("disable" or "enable"))
-            reading.Error(key.Place, Codes.Contradiction, $"'{key.Value}' cannot be undone, so it takes no 'for'");
-        foreach (var (word, change) in Changes)
+        if (reading.Duration is not null && key.Value is not ("disable" or "enable"))
+            reading.ReportError(key.Place, Codes.Contradiction, $"'{key.Value}' cannot be undone, so it takes no 'for'");
+        foreach (var (word, change) in ChangeNames)
         {
             if (word != key.Value) continue;
-            var index = IsAboutResource(change) ? reading.Resource(about) : reading.Group(about);
+            var index = TargetsResource(change) ? reading.ResolveResource(subjectNode) : reading.ResolveGroup(subjectNode);
             return index is { } subject ? new Config(change, subject) : null;
         }
         return null;

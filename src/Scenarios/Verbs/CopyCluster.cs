@@ -1,12 +1,12 @@
 namespace Ocf.Scenarios;
 
 /// <summary>A verb that starts a second cluster with the same name and key, which competes at the witnesses.</summary>
-internal sealed record CopyCluster(CopyKind How) : DirectVerb
+internal sealed record CopyCluster(ClusterCopyKind Mode) : DirectVerb
 {
-    private static readonly (string Word, CopyKind Value)[] Kinds =
-        [("restored", CopyKind.Restored), ("cloned", CopyKind.Cloned)];
+    private static readonly (string Word, ClusterCopyKind Value)[] ModeNames =
+        [("restored", ClusterCopyKind.Restored), ("cloned", ClusterCopyKind.Cloned)];
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "copy-cluster", VerbFamily.Outside,
         """
         description: >-
@@ -19,28 +19,28 @@ internal sealed record CopyCluster(CopyKind How) : DirectVerb
         examples:
           - restored
         """,
-        (reading, value) => new CopyCluster(reading.Values.Word(value, "'copy-cluster'", CopyKind.Restored, Kinds)))
+        (reading, value) => new CopyCluster(reading.Values.Word(value, "'copy-cluster'", ClusterCopyKind.Restored, ModeNames)))
     {
         For = UseOfFor.Allowed,
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.CopyCluster];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.CopyCluster];
 
-    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Words.Of(Kinds, How));
+    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Words.Of(ModeNames, Mode));
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        stage.Report(Kind.Name, node: null, $"a {Words.Of(Kinds, How)} copy of the cluster starts on other machines");
-        var end = stage.Acts.CopyCluster(How);
+        stage.Report(Kind.Name, node: null, $"a {Words.Of(ModeNames, Mode)} copy of the cluster starts on other machines");
+        var stopCopy = stage.Injector.CopyCluster(Mode);
         return () =>
         {
-            end();
+            stopCopy();
             stage.Report(node: null, new Healed("the copy of the cluster is switched off"));
         };
     }

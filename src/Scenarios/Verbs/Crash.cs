@@ -11,7 +11,7 @@ namespace Ocf.Scenarios;
 public sealed record Crash(NodeSelector Nodes, SpanDistribution? DownFor, bool LoseUnsynced, SpanDistribution? BootsIn)
     : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "crash", VerbFamily.Machines,
         """
         description: >-
@@ -21,7 +21,7 @@ public sealed record Crash(NodeSelector Nodes, SpanDistribution? DownFor, bool L
         examples:
           - {node: any, down-for: 10s..30s}
         """,
-        (reading, value) => reading.Target(value, (nodes, crash) => Read(reading, nodes, crash)))
+        (reading, value) => reading.ReadNodesOrMapping(value, (nodes, crash) => Read(reading, nodes, crash)))
     {
         For = UseOfFor.DownFor,
         Cures = ["restart", "power-on"],
@@ -62,46 +62,46 @@ public sealed record Crash(NodeSelector Nodes, SpanDistribution? DownFor, bool L
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilBoot;
 
-    internal override FailureDomain Domain => FailureDomain.Of(Nodes);
+    internal override FailureDomain Domain => FailureDomain.ForNodes(Nodes);
 
-    internal override IReadOnlyList<Act> Needs => [Act.SwitchPower];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.SwitchPower];
 
-    internal override YamlNode Write(StepWriter steps) => steps.Node(Nodes)
+    internal override YamlNode Write(StepWriter steps) => steps.CreateNodeMapping(Nodes)
         .AddSpan("down-for", DownFor)
         .AddFlag("lose-unsynced", LoseUnsynced, defaultValue: true)
         .AddSpan("boots-in", BootsIn)
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => choose.EachDown(
-        choose.Powered(Nodes), DownFor, (nodes, down) => this with { Nodes = nodes, DownFor = down });
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => resolver.CreateVerbsWithDowntime(
+        resolver.ResolvePowered(Nodes), DownFor, (nodes, down) => this with { Nodes = nodes, DownFor = down });
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         foreach (var node in Nodes.Named)
         {
-            stage.Acts.CutPower(node, "crashes", keepsUnsynced: !LoseUnsynced);
+            stage.Injector.CutPower(node, "crashes", keepsUnsynced: !LoseUnsynced);
             if (DownFor is not { } down) continue;
             // Decide has replaced the distribution by a fixed time, which First holds.
-            stage.After(down.First, () =>
+            stage.Schedule(down.First, () =>
             {
-                if (!stage.Facts.HasPower(node)) stage.Acts.GivePower(node, BootsIn);
+                if (!stage.Facts.HasPower(node)) stage.Injector.PowerOn(node, BootsIn);
             });
         }
 
-        return Nothing;
+        return NoUndo;
     }
 
-    private static Crash Read(VerbReading reading, NodeSelector nodes, MappingReader? crash)
+    private static Crash Read(VerbParseContext reading, NodeSelector nodes, MappingReader? crash)
     {
         var downFor = reading.ReadDownFor(crash);
         var loseUnsynced = reading.Values.Flag(crash?.Get("lose-unsynced"), "'lose-unsynced'", otherwise: true);
         var bootsIn = reading.Values.Span(crash?.Get("boots-in"), "'boots-in'");
         if (crash is not null && bootsIn is not null && downFor is null)
-            reading.Error(
+            reading.ReportError(
                 crash.Mapping.Place,
                 Codes.Contradiction,
                 "'boots-in' needs 'down-for': else nothing boots the machine");

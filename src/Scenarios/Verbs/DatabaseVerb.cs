@@ -10,7 +10,7 @@ internal sealed record DatabaseVerb(int Resource, DatabaseGoal? Goal) : DirectVe
     /// <summary>A sentinel for the cancel command, which has no goal.</summary>
     private static readonly DatabaseGoal Cancel = new((DatabaseTask)(-1));
 
-    private static readonly (string Word, DatabaseGoal Value)[] Goals =
+    private static readonly (string Word, DatabaseGoal Value)[] GoalNames =
     [
         ("restart", new(DatabaseTask.Restart)), ("restore", new(DatabaseTask.Restore)),
         ("restore-latest", new(DatabaseTask.Restore, DatabaseGoal.Latest)),
@@ -18,7 +18,7 @@ internal sealed record DatabaseVerb(int Resource, DatabaseGoal? Goal) : DirectVe
         ("undo-upgrade", new(DatabaseTask.Undo)), ("cancel", Cancel),
     ];
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "database", VerbFamily.Operator,
         """
         description: An operator runs ocf database. A refusal is not repeated. Only the simulator does this.
@@ -47,29 +47,29 @@ internal sealed record DatabaseVerb(int Resource, DatabaseGoal? Goal) : DirectVe
         """,
         Read);
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.OrderDatabase];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.OrderDatabase];
 
-    private string Command => Array.Find(Goals, each => each.Value == (Goal ?? Cancel)).Word;
+    private string Command => Array.Find(GoalNames, each => each.Value == (Goal ?? Cancel)).Word;
 
     internal override YamlNode Write(StepWriter steps) =>
         new MappingBuilder().Add("id", steps.Cluster.Resources[Resource].Id).Add("do", Command).Mapping;
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         stage.Report(
             Kind.Name, node: null, $"an operator runs 'database {Command} {stage.Cluster.Resources[Resource].Id}'");
-        stage.Acts.OrderDatabase(Resource, Goal);
-        return Nothing;
+        stage.Injector.SetDatabaseGoal(Resource, Goal);
+        return NoUndo;
     }
 
-    private static DatabaseVerb? Read(VerbReading reading, YamlNode value)
+    private static DatabaseVerb? Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } step) return null;
-        var resource = reading.Resource(step.Require("id"));
-        var goal = reading.Values.Word(step.Require("do"), "'do'", Cancel, Goals);
+        if (reading.ReadMapping(value) is not { } step) return null;
+        var resource = reading.ResolveResource(step.Require("id"));
+        var goal = reading.Values.Word(step.Require("do"), "'do'", Cancel, GoalNames);
         step.Finish();
-        return resource is { } found ? new DatabaseVerb(found, goal == Cancel ? null : goal) : null;
+        return resource is { } resourceIndex ? new DatabaseVerb(resourceIndex, goal == Cancel ? null : goal) : null;
     }
 }

@@ -17,7 +17,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
     /// <summary>A disk that is slower than this counts as a failure of its node.</summary>
     private static readonly TimeSpan LongestTolerableSync = TimeSpan.FromSeconds(5);
 
-    private static readonly (string Word, DiskFaultKind Value)[] Kinds =
+    private static readonly (string Word, DiskFaultKind Value)[] KindNames =
     [
         ("slow", DiskFaultKind.Slow), ("stall", DiskFaultKind.Stall), ("ok", DiskFaultKind.None),
         ("full", DiskFaultKind.Full), ("eio", DiskFaultKind.Eio), ("torn", DiskFaultKind.Torn),
@@ -29,7 +29,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         ("config-stall", DiskFaultKind.ConfigStall), ("config-error", DiskFaultKind.ConfigError),
     ];
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "disk", VerbFamily.Outside,
         """
         description: A disk has a fault. A cluster process whose disk reports an error ends at once.
@@ -91,26 +91,26 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         Cures = ["disk"],
         Faults =
         [
-            Fault("slow-disk", "Every sync is slow.", weight: 5, DiskFaultKind.Slow),
-            Fault("stalled-disk", "No sync ends.", weight: 4, DiskFaultKind.Stall),
-            Fault("full-disk", "The next write finds no space.", weight: 3, DiskFaultKind.Full),
-            Fault("disk-error", "The next write or sync fails.", weight: 3, DiskFaultKind.Eio),
-            Fault("torn-write", "A crash cuts the record being written.", weight: 3, DiskFaultKind.Torn),
-            Fault(
+            CreateFaultKind("slow-disk", "Every sync is slow.", weight: 5, DiskFaultKind.Slow),
+            CreateFaultKind("stalled-disk", "No sync ends.", weight: 4, DiskFaultKind.Stall),
+            CreateFaultKind("full-disk", "The next write finds no space.", weight: 3, DiskFaultKind.Full),
+            CreateFaultKind("disk-error", "The next write or sync fails.", weight: 3, DiskFaultKind.Eio),
+            CreateFaultKind("torn-write", "A crash cuts the record being written.", weight: 3, DiskFaultKind.Torn),
+            CreateFaultKind(
                 "lost-sync",
                 "The disk confirms writes that a power failure may lose.",
                 weight: 3,
                 DiskFaultKind.LoseSync),
-            Fault("bit-rot", "Bits flip in a record.", weight: 1, DiskFaultKind.BitRot),
-            Fault("rotten-tail", "The last record reads as zeros.", weight: 1, DiskFaultKind.RotTail),
-            Fault("misdirected-write", "A record overwrites an earlier record.", weight: 1, DiskFaultKind.Misdirect),
-            Fault(
+            CreateFaultKind("bit-rot", "Bits flip in a record.", weight: 1, DiskFaultKind.BitRot),
+            CreateFaultKind("rotten-tail", "The last record reads as zeros.", weight: 1, DiskFaultKind.RotTail),
+            CreateFaultKind("misdirected-write", "A record overwrites an earlier record.", weight: 1, DiskFaultKind.Misdirect),
+            CreateFaultKind(
                 "replaced-disk", "An empty disk replaces the old one, and the node joins as a new member.", weight: 3,
                 DiskFaultKind.Replaced),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => ChangesDisk ? Lasting.UntilBoot : Lasting.UntilEnded;
 
@@ -119,17 +119,17 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         || How is DiskFaultKind.BitRot or DiskFaultKind.RotTail or DiskFaultKind.Misdirect or DiskFaultKind.Snapshot;
 
     /// <summary>Whether the node restarts on another disk, which lacks the promises that it had persisted.</summary>
-    internal bool ChangesDisk => Changes(How);
+    internal bool ChangesDisk => ReplacesDisk(How);
 
     internal override FailureDomain Domain => How switch
     {
         DiskFaultKind.None => FailureDomain.None,
         DiskFaultKind.Slow when Takes.High <= LongestTolerableSync => FailureDomain.None with { SyncTime = Takes.High },
-        DiskFaultKind.Slow or DiskFaultKind.Stall => FailureDomain.Of(Nodes),
+        DiskFaultKind.Slow or DiskFaultKind.Stall => FailureDomain.ForNodes(Nodes),
         _ => base.Domain,
     };
 
-    internal override IReadOnlyList<Act> Needs => How switch
+    internal override IReadOnlyList<Act> RequiredOperations => How switch
     {
         DiskFaultKind.None or DiskFaultKind.Slow or DiskFaultKind.Stall => [Act.SlowDisk],
         DiskFaultKind.Full or DiskFaultKind.LowSpace or DiskFaultKind.NoSpace or DiskFaultKind.NoInodes =>
@@ -141,46 +141,46 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
 
     public override bool IsEndedBy(Verb later) => later is DiskFault;
 
-    internal override YamlNode Write(StepWriter steps) => steps.Node(Nodes)
-        .Add("how", Words.Of(Kinds, How))
+    internal override YamlNode Write(StepWriter steps) => steps.CreateNodeMapping(Nodes)
+        .Add("how", Words.Of(KindNames, How))
         .AddSpan("takes", Takes == SpanDistribution.Zero ? null : Takes)
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => ChangesDisk
-        ? choose.EachDown(
-            choose.Any(Nodes), Takes,
-            (nodes, down) => this with { Nodes = nodes, Takes = down ?? SpanDistribution.Zero })
-        : [this with { Nodes = choose.Up(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => ChangesDisk
+        ? resolver.CreateVerbsWithDowntime(
+            resolver.ResolveAny(Nodes), Takes,
+            (nodes, downtime) => this with { Nodes = nodes, Takes = downtime ?? SpanDistribution.Zero })
+        : [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         if (ChangesDisk)
         {
             // Decide has fixed the downtime, which Takes.First holds.
             foreach (var node in Nodes.Named)
-                stage.Acts.ReplaceDisk(node, () => stage.After(Takes.First, () => Restart.SwitchOn(stage, node)), How);
-            return Nothing;
+                stage.Injector.ReplaceDisk(node, () => stage.Schedule(Takes.First, () => Restart.PowerOnOrStart(stage, node)), How);
+            return NoUndo;
         }
 
         if (How == DiskFaultKind.Snapshot)
         {
             foreach (var node in Nodes.Named)
             {
-                stage.Acts.SnapshotDisk(node);
+                stage.Injector.SnapshotDisk(node);
                 stage.Report(node, new PartChanged(MachinePart.Disk, "has a snapshot of its disk taken"));
             }
 
-            return Nothing;
+            return NoUndo;
         }
 
-        Set(stage, How);
-        return () => Set(stage, DiskFaultKind.None);
+        SetFault(stage, How);
+        return () => SetFault(stage, DiskFaultKind.None);
     }
 
-    private static bool Changes(DiskFaultKind how) =>
+    private static bool ReplacesDisk(DiskFaultKind how) =>
         how is DiskFaultKind.Replaced or DiskFaultKind.Reinstalled or DiskFaultKind.RolledBack;
 
-    private void Set(IStage stage, DiskFaultKind how)
+    private void SetFault(IScenarioHost stage, DiskFaultKind how)
     {
         var state = how switch
         {
@@ -203,45 +203,45 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         };
         foreach (var node in Nodes.Named)
         {
-            stage.Acts.SetDisk(node, how, Takes);
+            stage.Injector.SetDiskFault(node, how, Takes);
             stage.Report(node, new PartChanged(MachinePart.Disk, $"has a disk that {state}"));
         }
     }
 
-    private static Verb? Read(VerbReading reading, YamlNode value)
+    private static Verb? Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } disk) return null;
+        if (reading.ReadMapping(value) is not { } disk) return null;
         reading.ReadFor(disk);
-        var nodes = reading.Nodes(disk.Require("node"), "'node'");
-        var how = reading.Values.Word(disk.Require("how"), "'how'", DiskFaultKind.Slow, Kinds);
+        var nodes = reading.ReadNodes(disk.Require("node"), "'node'");
+        var how = reading.Values.Word(disk.Require("how"), "'how'", DiskFaultKind.Slow, KindNames);
         var isTimeOptional =
-            how is DiskFaultKind.LoseSync or DiskFaultKind.NoSpace or DiskFaultKind.NoInodes || Changes(how);
-        var takes = isTimeOptional
+            how is DiskFaultKind.LoseSync or DiskFaultKind.NoSpace or DiskFaultKind.NoInodes || ReplacesDisk(how);
+        var duration = isTimeOptional
             ? reading.Values.Span(disk.Get("takes"), "'takes'") ?? SpanDistribution.Zero
             : reading.ReadSlowDuration(
                 disk, how == DiskFaultKind.Slow, "'how: slow', 'how: lose-sync' and 'how: replaced'");
         disk.Finish();
         if (nodes is null) return null;
-        var fault = new DiskFault(nodes, how, takes);
-        if (reading.For is not null && fault.IsDamage)
-            reading.Error(
+        var fault = new DiskFault(nodes, how, duration);
+        if (reading.Duration is not null && fault.IsDamage)
+            reading.ReportError(
                 disk.Mapping.Place, Codes.Contradiction, "what 'disk' damages stays damaged, so it takes no 'for'");
         return fault;
     }
 
-    private static ChaosKind Fault(string name, string meaning, int weight, DiskFaultKind how) => new(
-        name, meaning, weight, ChaosNeeds.Nodes, IsSafe: how is not (DiskFaultKind.LoseSync or DiskFaultKind.RotTail),
+    private static ChaosKind CreateFaultKind(string name, string description, int weight, DiskFaultKind how) => new(
+        name, description, weight, ChaosNeeds.Nodes, IsSafe: how is not (DiskFaultKind.LoseSync or DiskFaultKind.RotTail),
         verb => verb is DiskFault fault && fault.How == how,
         draw =>
         {
-            var takes = how switch
+            var duration = how switch
             {
                 DiskFaultKind.Slow => draw.UpTo(leastMs: 20, mostMs: 3_000),
                 DiskFaultKind.Replaced => draw.DownFor(leastMs: 1_000, mostMs: 20_000),
                 DiskFaultKind.LoseSync => draw.OneOf(SpanDistribution.Zero, draw.UpTo(leastMs: 50, mostMs: 10_000)),
                 _ => SpanDistribution.Zero,
             };
-            var fault = new DiskFault(draw.Node, how, takes);
+            var fault = new DiskFault(draw.Node, how, duration);
             return new(fault, fault.IsDamage ? null : draw.Lasts(leastMs: 100, mostMs: 25_000));
         });
 }

@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed record Drop(NodeSelector From, NodeSelector To, bool BothWays) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "drop", VerbFamily.Network,
         """
         description: >-
@@ -33,28 +33,28 @@ public sealed record Drop(NodeSelector From, NodeSelector To, bool BothWays) : D
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
     internal override FailureDomain Domain => FailureDomain.Network;
 
-    internal override IReadOnlyList<Act> Needs => [Act.CutLinks];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.CutLinks];
 
-    public override bool IsEndedBy(Verb later) => later is Heal { IsFull: true };
+    public override bool IsEndedBy(Verb later) => later is Heal { HealsAllNodes: true };
 
-    internal override YamlNode Write(StepWriter steps) => LinkText.WriteEnds(steps.Nodes, From, To, BothWays).Mapping;
+    internal override YamlNode Write(StepWriter steps) => LinkYaml.WriteEndpoints(steps.Nodes, From, To, BothWays).Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose)
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver)
     {
-        var from = choose.Any(From);
-        return [this with { From = from, To = choose.Any(To) }];
+        var from = resolver.ResolveAny(From);
+        return [this with { From = from, To = resolver.ResolveAny(To) }];
     }
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        var fault = new LinkFault { Cut = true };
-        var cables = stage.Acts.Cables;
+        var fault = new LinkFault { IsCut = true };
+        var cables = stage.Injector.Cables;
         cables.Add(fault, From.Named, To.Named, BothWays);
         var packets = $"packets from {stage.Cluster.NamesOf(From.Named)} to {stage.Cluster.NamesOf(To.Named)}";
         stage.Report("drop", node: null, $"{packets} are lost{(BothWays ? ", both ways" : "")}");
@@ -65,15 +65,15 @@ public sealed record Drop(NodeSelector From, NodeSelector To, bool BothWays) : D
         };
     }
 
-    private static Drop? Read(VerbReading reading, YamlNode value)
+    private static Drop? Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } drop) return null;
-        var from = reading.Nodes(drop.Require("from"), "'from'");
-        var to = reading.Nodes(drop.Require("to"), "'to'");
+        if (reading.ReadMapping(value) is not { } drop) return null;
+        var from = reading.ReadNodes(drop.Require("from"), "'from'");
+        var to = reading.ReadNodes(drop.Require("to"), "'to'");
         var bothWays = reading.Values.Flag(drop.Get("both-ways"), "'both-ways'", otherwise: false);
         reading.ReadFor(drop);
         drop.Finish();
-        LinkText.CheckEnds(reading, value, from, to);
+        LinkYaml.RejectSelfLink(reading, value, from, to);
         return from is null || to is null ? null : new Drop(from, to, bothWays);
     }
 }

@@ -3,7 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>A verb that edits the cluster file with an <c>ocf</c> command, using that command's real code.</summary>
 internal sealed record EditCluster(string Command) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "edit", VerbFamily.Operator,
         """
         description: >-
@@ -20,37 +20,37 @@ internal sealed record EditCluster(string Command) : DirectVerb
         For = UseOfFor.Allowed,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "edit", "An operator changes a property, a constraint or a resource.", ChaosNeeds.Resources,
-                verb => verb is EditCluster { SetsParameter: false }, Draw),
-            ChaosKind.OfCommand(
+                verb => verb is EditCluster { SetsParameter: false }, CreateRandom),
+            ChaosKind.ForCommand(
                 "set-parameter", "An operator changes a parameter of a resource.", ChaosNeeds.Resources,
-                verb => verb is EditCluster { SetsParameter: true }, DrawParameter),
+                verb => verb is EditCluster { SetsParameter: true }, CreateRandomParameterEdit),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Reconfigure];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Reconfigure];
 
     private bool SetsParameter => Command.Split(' ') is ["resource", "update", _, var first, ..] && first.Contains('=');
 
     internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Command);
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        stage.Report(Word.Name, node: null, $"an operator runs '{Command}'");
-        if (stage.IsRefused(Command, stage.Acts.Editor.Add(Command))) return Nothing;
+        stage.Report(Definition.Name, node: null, $"an operator runs '{Command}'");
+        if (stage.ReportIfRefused(Command, stage.Injector.Editor.AddEdit(Command))) return NoUndo;
         return () =>
         {
-            stage.Report(Word.Name, node: null, $"an operator takes back '{Command}'");
-            stage.IsRefused("config apply", stage.Acts.Editor.Remove(Command));
+            stage.Report(Definition.Name, node: null, $"an operator takes back '{Command}'");
+            stage.ReportIfRefused("config apply", stage.Injector.Editor.RemoveEdit(Command));
         };
     }
 
-    private static EditCluster Draw(ChaosDraw draw)
+    private static EditCluster CreateRandom(ChaosDraw draw)
     {
         var group = draw.Cluster.Groups[draw.Group];
         var node = draw.OneOf<string>([.. draw.Cluster.Names]);
@@ -65,15 +65,15 @@ internal sealed record EditCluster(string Command) : DirectVerb
         return new EditCluster(draw.OneOf($"property set {property}", addConstraint, updateResource));
     }
 
-    private static EditCluster DrawParameter(ChaosDraw draw) =>
+    private static EditCluster CreateRandomParameterEdit(ChaosDraw draw) =>
         draw.Cluster.Resources[draw.Resource] is { Instance: null } resource
             ? new($"resource update {resource.Id} {draw.OneOf("port", "port", "reloadable")}={draw.Between(1, 3)}")
-            : Draw(draw);
+            : CreateRandom(draw);
 
-    private static EditCluster? Read(VerbReading reading, YamlNode value)
+    private static EditCluster? Read(VerbParseContext reading, YamlNode value)
     {
         if (reading.Values.Scalar(value, "'edit'") is not { } command) return null;
-        if (reading.Context.CheckEdit(command.Value) is { } why) reading.Error(value.Place, Codes.BadCluster, why);
+        if (reading.Context.CheckEdit(command.Value) is { } error) reading.ReportError(value.Place, Codes.BadCluster, error);
         return new EditCluster(command.Value);
     }
 }

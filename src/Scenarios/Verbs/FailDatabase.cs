@@ -4,9 +4,9 @@ namespace Ocf.Scenarios;
 /// A verb that injects a fault into a copy of a database under Ocf's own agent, while its machine and its agent work.
 /// </summary>
 /// <param name="Resource">Index in <c>ClusterConfiguration.Resources</c>.</param>
-internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFault How) : DirectVerb
+internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFault Fault) : DirectVerb
 {
-    public static readonly (string Word, DatabaseFault Value)[] Kinds =
+    public static readonly (string Word, DatabaseFault Value)[] FaultNames =
     [
         ("refuses-sessions", DatabaseFault.RefusesSessions), ("ignores-reload", DatabaseFault.IgnoresReload),
         ("replay-hangs", DatabaseFault.ReplayHangs), ("replay-stalls", DatabaseFault.ReplayStalls),
@@ -15,7 +15,7 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
         ("archive-fails", DatabaseFault.ArchiveFails),
     ];
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "fail-database", VerbFamily.Outside,
         """
         description: A copy of a database has a fault until the end of for. Only the simulator does this.
@@ -59,45 +59,45 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
         For = UseOfFor.Allowed,
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    public override Lasting Lasts => How == DatabaseFault.RolledBack ? Lasting.AtOnce : Lasting.UntilEnded;
+    public override Lasting Lasts => Fault == DatabaseFault.RolledBack ? Lasting.AtOnce : Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.BreakDatabase];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.BreakDatabase];
 
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
         .Add("id", steps.Cluster.Resources[Resource].Id)
         .Add("node", steps.Nodes.Write(Nodes))
-        .Add("how", Words.Of(Kinds, How))
+        .Add("how", Words.Of(FaultNames, Fault))
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     /// <summary>Returns false for a resource that is not a database, and otherwise null for the default rule.</summary>
     internal override bool? HasEffectOn(IFacts facts) =>
         facts is ITruth truth && !truth.Cluster.Resources[Resource].IsDatabase ? false : null;
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        var fault = $"the fault {Words.Of(Kinds, How)} of {stage.Cluster.Resources[Resource].Id}";
-        if (stage.Targets(Nodes, fault).IsEmpty) return Nothing;
+        var fault = $"the fault {Words.Of(FaultNames, Fault)} of {stage.Cluster.Resources[Resource].Id}";
+        if (stage.GetTargets(Nodes, fault).IsEmpty) return NoUndo;
         stage.Report(Kind.Name, node: null, $"{fault} begins on {stage.Cluster.NamesOf(Nodes.Named)}");
-        var end = stage.Acts.BreakDatabase(Nodes.Named, Resource, How);
-        if (Lasts == Lasting.AtOnce) return Nothing;
+        var endFault = stage.Injector.BreakDatabase(Nodes.Named, Resource, Fault);
+        if (Lasts == Lasting.AtOnce) return NoUndo;
         return () =>
         {
-            end();
+            endFault();
             stage.Report(node: null, new Healed($"{fault} ends"));
         };
     }
 
-    private static FailDatabase? Read(VerbReading reading, YamlNode value)
+    private static FailDatabase? Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } fault) return null;
-        var resource = reading.Resource(fault.Require("id"));
-        var nodes = reading.Nodes(fault.Get("node"), "'node'") ?? NodeSelector.All;
-        var how = reading.Values.Word(fault.Require("how"), "'how'", DatabaseFault.RefusesSessions, Kinds);
+        if (reading.ReadMapping(value) is not { } fault) return null;
+        var resource = reading.ResolveResource(fault.Require("id"));
+        var nodes = reading.ReadNodes(fault.Get("node"), "'node'") ?? NodeSelector.All;
+        var how = reading.Values.Word(fault.Require("how"), "'how'", DatabaseFault.RefusesSessions, FaultNames);
         fault.Finish();
-        return resource is { } found ? new FailDatabase(found, nodes, how) : null;
+        return resource is { } resourceIndex ? new FailDatabase(resourceIndex, nodes, how) : null;
     }
 }

@@ -15,7 +15,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
     /// <summary>The nodes whose requests are affected.</summary>
     public NodeSelector From { get; init; } = NodeSelector.All;
 
-    private static readonly (string Word, DeviceFaultKind Value)[] Kinds =
+    private static readonly (string Word, DeviceFaultKind Value)[] KindNames =
     [
         ("error", DeviceFaultKind.Error), ("hang", DeviceFaultKind.Hang), ("lie", DeviceFaultKind.Lie),
         ("slow", DeviceFaultKind.Slow), ("late", DeviceFaultKind.Late), ("wrong-outlet", DeviceFaultKind.WrongOutlet),
@@ -24,7 +24,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         ("driver-error", DeviceFaultKind.DriverError), ("driver-slow", DeviceFaultKind.DriverSlow),
     ];
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "fail-device", VerbFamily.Outside,
         """
         description: A fence device has a fault.
@@ -80,29 +80,29 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         Cures = [],
         Faults =
         [
-            Fault(
+            CreateFaultKind(
                 "switch-error",
                 "A fence device answers with an error.",
                 weight: 4,
                 isSafe: true,
                 DeviceFaultKind.Error),
-            Fault("switch-hang", "A fence device never answers.", weight: 4, isSafe: true, DeviceFaultKind.Hang),
-            Fault("switch-slow", "A fence device is slow.", weight: 4, isSafe: true, DeviceFaultKind.Slow),
-            Fault(
+            CreateFaultKind("switch-hang", "A fence device never answers.", weight: 4, isSafe: true, DeviceFaultKind.Hang),
+            CreateFaultKind("switch-slow", "A fence device is slow.", weight: 4, isSafe: true, DeviceFaultKind.Slow),
+            CreateFaultKind(
                 "switch-late",
                 "A fence device acts after its request has timed out.",
                 weight: 3,
                 isSafe: true,
                 DeviceFaultKind.Late),
-            Fault("board-dead", "A management board loses power together with its node.", weight: 3, isSafe: true,
+            CreateFaultKind("board-dead", "A management board loses power together with its node.", weight: 3, isSafe: true,
                 DeviceFaultKind.BoardDead),
-            Fault(
+            CreateFaultKind(
                 "switch-lie",
                 "A fence device reports a node off and does nothing.",
                 weight: 4,
                 isSafe: false,
                 DeviceFaultKind.Lie),
-            Fault(
+            CreateFaultKind(
                 "wrong-outlet",
                 "A fence device turns off another node.",
                 weight: 3,
@@ -111,39 +111,39 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Count is null ? Lasting.UntilEnded : Lasting.AtOnce;
 
     internal override FailureDomain Domain => How switch
     {
         DeviceFaultKind.BoardDead => FailureDomain.None,
-        DeviceFaultKind.Error or DeviceFaultKind.Hang => FailureDomain.OfSharedPart(From),
+        DeviceFaultKind.Error or DeviceFaultKind.Hang => FailureDomain.ForSharedComponent(From),
         _ => base.Domain,
     };
 
-    internal override IReadOnlyList<Act> Needs =>
+    internal override IReadOnlyList<Act> RequiredOperations =>
         [How is DeviceFaultKind.Partial or DeviceFaultKind.NoMetaData ? Act.BreakAgentProcess : Act.BreakSwitch];
 
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
         .Add("device", steps.Cluster.Fencing[Device].Id)
-        .Add("how", Words.Of(Kinds, How))
+        .Add("how", Words.Of(KindNames, How))
         .AddSpan("takes", Takes == SpanDistribution.Zero ? null : Takes)
         .AddUnless(Count is null, "count", $"{Count}")
         .Add("from", From == NodeSelector.All ? null : steps.Nodes.Write(From))
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) =>
-        From == NodeSelector.All ? [this] : [this with { From = choose.Powered(From) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        From == NodeSelector.All ? [this] : [this with { From = resolver.ResolvePowered(From) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         var name = $"the power switch {stage.Cluster.Fencing[Device].Id}";
-        var fix = stage.Acts.BreakSwitch(Device, new DeviceFault(How, Count, Takes)
+        var repair = stage.Injector.BreakSwitch(Device, new DeviceFault(How, Count, Takes)
         {
-            From = From == NodeSelector.All ? null : From.Named,
+            AffectedNodes = From == NodeSelector.All ? null : From.Named,
         });
-        var how = How switch
+        var behaviour = How switch
         {
             DeviceFaultKind.Error => "answer with errors",
             DeviceFaultKind.Hang => "hang",
@@ -158,37 +158,37 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
             DeviceFaultKind.DriverSlow => "have a slow driver",
             _ => "be slow",
         };
-        stage.Report("device", node: null, $"{name} begins to {how}");
+        stage.Report("device", node: null, $"{name} begins to {behaviour}");
         return () =>
         {
-            fix();
+            repair();
             stage.Report("device", node: null, $"{name} works again");
         };
     }
 
-    private static FailDevice? Read(VerbReading reading, YamlNode value)
+    private static FailDevice? Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } fault) return null;
+        if (reading.ReadMapping(value) is not { } fault) return null;
         reading.ReadFor(fault);
         var device = FindDevice(reading, fault.Require("device"));
-        var how = reading.Values.Word(fault.Get("how"), "'how'", DeviceFaultKind.Error, Kinds);
+        var how = reading.Values.Word(fault.Get("how"), "'how'", DeviceFaultKind.Error, KindNames);
         var isSlow = how is DeviceFaultKind.Slow or DeviceFaultKind.Late or DeviceFaultKind.DriverSlow;
-        var takes = how == DeviceFaultKind.NoMetaData
+        var duration = how == DeviceFaultKind.NoMetaData
             ? reading.Values.Span(fault.Get("takes"), "'takes'") ?? SpanDistribution.Zero
             : reading.ReadSlowDuration(fault, isSlow, "'how: slow' and 'how: late'");
         var count = reading.ReadCount(fault);
-        var from = reading.Nodes(fault.Get("from"), "'from'") ?? NodeSelector.All;
+        var from = reading.ReadNodes(fault.Get("from"), "'from'") ?? NodeSelector.All;
         fault.Finish();
-        if (device >= 0 && LackedBy(reading.Cluster.Fencing[device], how) is { } agent)
-            reading.Error(
-                value.Place, Codes.Contradiction, $"'how: {Words.Of(Kinds, how)}' needs a device with {agent}");
-        return device < 0 ? null : new FailDevice(device, how, count, takes) { From = from };
+        if (device >= 0 && FindMissingAgent(reading.Cluster.Fencing[device], how) is { } agent)
+            reading.ReportError(
+                value.Place, Codes.Contradiction, $"'how: {Words.Of(KindNames, how)}' needs a device with {agent}");
+        return device < 0 ? null : new FailDevice(device, how, count, duration) { From = from };
     }
 
     /// <summary>
     /// Returns the agent that the fault requires and the device does not have, or null if the fault is possible.
     /// </summary>
-    private static string? LackedBy(FencingDevice device, DeviceFaultKind how) => how switch
+    private static string? FindMissingAgent(FencingDevice device, DeviceFaultKind how) => how switch
     {
         DeviceFaultKind.Unshared when !device.IsPoisonPill => "fence_poison_pill",
         DeviceFaultKind.DriverError or DeviceFaultKind.DriverSlow when !device.IsWatchdog =>
@@ -198,19 +198,19 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
     };
 
     /// <summary>Returns the index of the named device, or -1 if the name is missing or unknown.</summary>
-    internal static int FindDevice(VerbReading reading, YamlNode? node)
+    internal static int FindDevice(VerbParseContext reading, YamlNode? node)
     {
         if (reading.Values.Scalar(node, "'device'") is not { } id) return -1;
         foreach (var device in reading.Cluster.Fencing)
             if (device.Id == id.Value)
                 return device.Index;
         var hint = Suggestion.Hint(id.Value, reading.Cluster.Fencing.Select(each => each.Id), "fencing devices");
-        reading.Error(id.Place, Codes.UnknownDevice, $"unknown fencing device '{id.Value}'.{hint}");
+        reading.ReportError(id.Place, Codes.UnknownDevice, $"unknown fencing device '{id.Value}'.{hint}");
         return -1;
     }
 
-    private static ChaosKind Fault(string name, string meaning, int weight, bool isSafe, DeviceFaultKind how) => new(
-        name, meaning, weight, ChaosNeeds.Switches, isSafe, verb => verb is FailDevice fault && fault.How == how,
+    private static ChaosKind CreateFaultKind(string name, string description, int weight, bool isSafe, DeviceFaultKind how) => new(
+        name, description, weight, ChaosNeeds.Switches, isSafe, verb => verb is FailDevice fault && fault.How == how,
         draw => new(
             new FailDevice(
                 draw.Device, how, Count: draw.OneOf<int?>(1, 2, null),

@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 /// <param name="Network">The network's name in the cluster configuration.</param>
 public sealed record FailNetwork(string Network, NodeSelector Nodes, Probability Loss) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "fail-network", VerbFamily.Network,
         """
         description: >-
@@ -44,15 +44,15 @@ public sealed record FailNetwork(string Network, NodeSelector Nodes, Probability
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
     internal override FailureDomain Domain => FailureDomain.Network;
 
-    internal override IReadOnlyList<Act> Needs => [Act.CutLinks];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.CutLinks];
 
-    public override bool IsEndedBy(Verb later) => later is Heal { IsFull: true };
+    public override bool IsEndedBy(Verb later) => later is Heal { HealsAllNodes: true };
 
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
         .Add("network", Network)
@@ -60,12 +60,12 @@ public sealed record FailNetwork(string Network, NodeSelector Nodes, Probability
         .AddPercent("loss", Loss == Probability.Always ? null : Loss)
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Any(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveAny(Nodes) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        var fault = new LinkFault { OfOneNetwork = (stage.Cluster.Networks.ToList().IndexOf(Network), Loss) };
-        var cables = stage.Acts.Cables;
+        var fault = new LinkFault { SingleNetworkLoss = (stage.Cluster.Networks.ToList().IndexOf(Network), Loss) };
+        var cables = stage.Injector.Cables;
         cables.Add(fault, Nodes.Named, stage.Cluster.AllNodes, bothWays: true);
         var share = Loss == Probability.Always ? "all" : "some";
         var nodes = stage.Cluster.NamesOf(Nodes.Named);
@@ -77,21 +77,21 @@ public sealed record FailNetwork(string Network, NodeSelector Nodes, Probability
         };
     }
 
-    private static FailNetwork? Read(VerbReading reading, YamlNode value)
+    private static FailNetwork? Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } fault) return null;
+        if (reading.ReadMapping(value) is not { } fault) return null;
         var name = reading.Values.Scalar(fault.Require("network"), "'network'");
-        var nodes = fault.Get("node") is { } named ? reading.Nodes(named, "'node'") : NodeSelector.All;
+        var nodes = fault.Get("node") is { } nodesValue ? reading.ReadNodes(nodesValue, "'node'") : NodeSelector.All;
         var loss = reading.Values.Percent(fault.Get("loss"), "'loss'") ?? Probability.Always;
         reading.ReadFor(fault);
         fault.Finish();
         if (name is null || nodes is null) return null;
-        var known = reading.Cluster.Networks;
-        if (known.Contains(name.Value)) return new FailNetwork(name.Value, nodes, loss);
-        var hint = known.Count > 0
-            ? Suggestion.Hint(name.Value, known, "networks")
+        var networks = reading.Cluster.Networks;
+        if (networks.Contains(name.Value)) return new FailNetwork(name.Value, nodes, loss);
+        var hint = networks.Count > 0
+            ? Suggestion.Hint(name.Value, networks, "networks")
             : " The cluster has a single one; write networks: [lan, backup] there";
-        reading.Error(name.Place, Codes.UnknownWord, $"unknown network '{name.Value}'.{hint}");
+        reading.ReportError(name.Place, Codes.UnknownWord, $"unknown network '{name.Value}'.{hint}");
         return null;
     }
 }

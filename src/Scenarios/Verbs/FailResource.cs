@@ -25,7 +25,7 @@ public sealed record FailResource(
     /// <summary>The exit code of a monitor that finds the resource stopped (OCF_NOT_RUNNING).</summary>
     private const int NotRunning = 7;
 
-    private static readonly (string Word, ResourceFaultKind Value)[] Kinds =
+    private static readonly (string Word, ResourceFaultKind Value)[] KindNames =
     [
         ("fail", ResourceFaultKind.Fail), ("hang", ResourceFaultKind.Hang), ("lie", ResourceFaultKind.Lie),
         ("die", ResourceFaultKind.Die), ("slow", ResourceFaultKind.Slow), ("never-ends", ResourceFaultKind.NeverEnds),
@@ -33,7 +33,7 @@ public sealed record FailResource(
         ("cannot-run", ResourceFaultKind.CannotRun),
     ];
 
-    private static readonly (string Word, AgentAction Value)[] Actions =
+    private static readonly (string Word, AgentAction Value)[] ActionNames =
     [
         ("start", AgentAction.Start), ("stop", AgentAction.Stop), ("monitor", AgentAction.Monitor),
         ("promote", AgentAction.Promote), ("demote", AgentAction.Demote),
@@ -41,7 +41,7 @@ public sealed record FailResource(
         ("reload", AgentAction.Reload), ("notify", AgentAction.Notify),
     ];
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "fail-resource", VerbFamily.Outside,
         """
         description: A resource or its agent has a fault.
@@ -106,17 +106,17 @@ public sealed record FailResource(
         Faults = AgentFaults.Kinds,
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts =>
-        Count is null && IsOfAgent(How) ? Lasting.UntilEnded : Lasting.AtOnce;
+        Count is null && IsAgentFault(How) ? Lasting.UntilEnded : Lasting.AtOnce;
 
     internal override FailureDomain Domain =>
         How is ResourceFaultKind.Fail or ResourceFaultKind.Hang or ResourceFaultKind.Die
-            ? FailureDomain.Of(Nodes)
+            ? FailureDomain.ForNodes(Nodes)
             : base.Domain;
 
-    internal override IReadOnlyList<Act> Needs => How switch
+    internal override IReadOnlyList<Act> RequiredOperations => How switch
     {
         ResourceFaultKind.Die => [Act.EndResource],
         ResourceFaultKind.Report => [Act.Command],
@@ -128,32 +128,32 @@ public sealed record FailResource(
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
         .Add("id", steps.Cluster.Resources[Resource].Id)
         .Add("node", steps.Nodes.Write(Nodes))
-        .Add("how", Words.Of(Kinds, How))
-        .AddUnless(!IsOfAgent(How), "action", Words.Of(Actions, Action))
+        .Add("how", Words.Of(KindNames, How))
+        .AddUnless(!IsAgentFault(How), "action", Words.Of(ActionNames, Action))
         .AddSpan("takes", Takes == SpanDistribution.Zero ? null : Takes)
-        .AddUnless(ExitCode == DefaultExitCode(How, Action), "rc", $"{ExitCode}")
+        .AddUnless(ExitCode == GetDefaultExitCode(How, Action), "rc", $"{ExitCode}")
         .AddUnless(Count is null, "count", $"{Count}")
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     /// <summary>
     /// An agent fault has an effect on any selected node, even one that has yet to boot, because it waits for the next
     /// action. Other faults need the resource to be active there.
     /// </summary>
     internal override bool? HasEffectOn(IFacts facts) =>
-        IsOfAgent(How) ? !Nodes.Named.IsEmpty : Nodes.Named.Overlaps(facts.ActiveOn(Resource));
+        IsAgentFault(How) ? !Nodes.Named.IsEmpty : Nodes.Named.Overlaps(facts.ActiveOn(Resource));
 
-    internal override bool HasShown(IFacts facts) =>
-        !IsOfAgent(How) || facts is not IExactTruth truth || truth.HasAgentFaultShown(this);
+    internal override bool HasTakenEffect(IFacts facts) =>
+        !IsAgentFault(How) || facts is not IExactTruth truth || truth.HasAgentFaultTakenEffect(this);
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         var nodes = Nodes.Named;
         if (How == ResourceFaultKind.Die)
         {
-            foreach (var node in nodes) stage.Acts.EndResource(node, Resource);
-            return Nothing;
+            foreach (var node in nodes) stage.Injector.EndResource(node, Resource);
+            return NoUndo;
         }
 
         if (How == ResourceFaultKind.Report)
@@ -161,46 +161,46 @@ public sealed record FailResource(
             var report = new ReportHealth(
                 stage.Cluster.Resources[Resource].Id, Token: 0, ResourceHealth.Failed, Reason: "", Evidence: "");
             stage.Report("agent", node: null, $"{report.Resource} reports a failure");
-            foreach (var node in nodes) stage.Acts.Command(node, report);
-            return Nothing;
+            foreach (var node in nodes) stage.Injector.SendCommand(node, report);
+            return NoUndo;
         }
 
-        var fix = stage.Acts.BreakAgent(
-            nodes, new AgentFault(Resource, Action, How, Count) { ExitCode = ExitCode, Takes = Takes, Cause = this });
-        var subject = $"{Words.Of(Actions, Action)} of {stage.Cluster.Resources[Resource].Id}";
-        var how = How switch
+        var repair = stage.Injector.BreakAgent(
+            nodes, new AgentFault(Resource, Action, How, Count) { ExitCode = ExitCode, Duration = Takes, Cause = this });
+        var subject = $"{Words.Of(ActionNames, Action)} of {stage.Cluster.Resources[Resource].Id}";
+        var behaviour = How switch
         {
             ResourceFaultKind.Slow => "take long",
             ResourceFaultKind.NeverEnds => "never end",
             ResourceFaultKind.Partial => "fail although it works",
             ResourceFaultKind.CannotRun => "not be run",
-            _ => Words.Of(Kinds, How),
+            _ => Words.Of(KindNames, How),
         };
-        stage.Report("agent", node: null, $"{subject} will {how} on {stage.Cluster.NamesOf(nodes)}");
+        stage.Report("agent", node: null, $"{subject} will {behaviour} on {stage.Cluster.NamesOf(nodes)}");
         return () =>
         {
-            fix();
+            repair();
             stage.Report("agent", node: null, $"{subject} works again");
         };
     }
 
-    private static FailResource? Read(VerbReading reading, YamlNode value)
+    private static FailResource? Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } fault) return null;
+        if (reading.ReadMapping(value) is not { } fault) return null;
         reading.ReadFor(fault);
-        var resource = reading.Resource(fault.Require("id"));
-        var nodes = reading.Nodes(fault.Get("node"), "'node'") ?? NodeSelector.All;
-        var how = reading.Values.Word(fault.Get("how"), "'how'", ResourceFaultKind.Fail, Kinds);
+        var resource = reading.ResolveResource(fault.Require("id"));
+        var nodes = reading.ReadNodes(fault.Get("node"), "'node'") ?? NodeSelector.All;
+        var how = reading.Values.Word(fault.Get("how"), "'how'", ResourceFaultKind.Fail, KindNames);
         var action = ReadAction(reading, fault, how);
-        var takes = reading.ReadSlowDuration(fault, how == ResourceFaultKind.Slow, "'how: slow'");
+        var duration = reading.ReadSlowDuration(fault, how == ResourceFaultKind.Slow, "'how: slow'");
         var exitCode = reading.Values.Number(
-            fault.Get("rc"), "'rc'", DefaultExitCode(how, action), least: 0, most: 255);
+            fault.Get("rc"), "'rc'", GetDefaultExitCode(how, action), least: 0, most: 255);
         var count = reading.ReadCount(fault);
         fault.Finish();
-        return resource is { } found ? new FailResource(found, nodes, how, action, exitCode, count, takes) : null;
+        return resource is { } resourceIndex ? new FailResource(resourceIndex, nodes, how, action, exitCode, count, duration) : null;
     }
 
-    private static AgentAction ReadAction(VerbReading reading, MappingReader fault, ResourceFaultKind how)
+    private static AgentAction ReadAction(VerbParseContext reading, MappingReader fault, ResourceFaultKind how)
     {
         var node = how switch
         {
@@ -209,20 +209,20 @@ public sealed record FailResource(
             _ => fault.Require("action"),
         };
         if (how == ResourceFaultKind.Die && node is not null)
-            reading.Error(node.Place, Codes.Contradiction, "a resource that dies takes no 'action': no agent is asked");
-        var action = reading.Values.Word(node, "'action'", AgentAction.Monitor, Actions);
+            reading.ReportError(node.Place, Codes.Contradiction, "a resource that dies takes no 'action': no agent is asked");
+        var action = reading.Values.Word(node, "'action'", AgentAction.Monitor, ActionNames);
         if (how == ResourceFaultKind.Partial && action == AgentAction.Monitor && node is not null)
-            reading.Error(
+            reading.ReportError(
                 node.Place,
                 Codes.Contradiction,
                 "'how: partial' needs 'action: start' or 'action: stop': a monitor has no effect to leave behind");
         return action;
     }
 
-    private static bool IsOfAgent(ResourceFaultKind how) =>
+    private static bool IsAgentFault(ResourceFaultKind how) =>
         how is not (ResourceFaultKind.Die or ResourceFaultKind.Report);
 
-    private static int DefaultExitCode(ResourceFaultKind how, AgentAction action) => how switch
+    private static int GetDefaultExitCode(ResourceFaultKind how, AgentAction action) => how switch
     {
         ResourceFaultKind.Lie => action == AgentAction.Monitor ? NotRunning : 0,
         _ => 1,

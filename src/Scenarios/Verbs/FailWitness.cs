@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>A verb that injects a fault into an arbiter, a quorum disk or the heuristics.</summary>
 internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
 {
-    private static readonly (string Word, WitnessFaultKind Value)[] Kinds =
+    private static readonly (string Word, WitnessFaultKind Value)[] KindNames =
     [
         ("down", WitnessFaultKind.Down), ("hang", WitnessFaultKind.Hang), ("cut", WitnessFaultKind.Cut),
         ("slow", WitnessFaultKind.Slow), ("crash-on-write", WitnessFaultKind.CrashOnWrite),
@@ -15,7 +15,7 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
     /// <summary>The nodes that the fault affects.</summary>
     public NodeSelector From { get; init; } = NodeSelector.All;
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "fail-witness", VerbFamily.Outside,
         """
         description: An arbiter or a quorum disk has a fault. Partitions between nodes do not affect either.
@@ -53,45 +53,45 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
         For = UseOfFor.Allowed,
         Faults =
         [
-            Generated("witness-down", "The arbiter or a quorum disk is down.", weight: 3, WitnessFaultKind.Down),
-            Generated("witness-hang", "The arbiter or a quorum disk hangs.", weight: 2, WitnessFaultKind.Hang),
-            Generated(
+            CreateFaultKind("witness-down", "The arbiter or a quorum disk is down.", weight: 3, WitnessFaultKind.Down),
+            CreateFaultKind("witness-hang", "The arbiter or a quorum disk hangs.", weight: 2, WitnessFaultKind.Hang),
+            CreateFaultKind(
                 "witness-cut", "Nodes do not reach the arbiter or a quorum disk.", weight: 4, WitnessFaultKind.Cut),
-            Generated("witness-slow", "The arbiter or a quorum disk is slow.", weight: 3, WitnessFaultKind.Slow),
-            Generated("witness-crash-on-write", "The arbiter or a quorum disk writes, and fails to answer.", weight: 2,
+            CreateFaultKind("witness-slow", "The arbiter or a quorum disk is slow.", weight: 3, WitnessFaultKind.Slow),
+            CreateFaultKind("witness-crash-on-write", "The arbiter or a quorum disk writes, and fails to answer.", weight: 2,
                 WitnessFaultKind.CrashOnWrite),
-            Generated(
+            CreateFaultKind(
                 "witness-wipe", "The arbiter or a quorum disk loses its votes.", weight: 1, WitnessFaultKind.Wipe),
-            Generated("heuristics-fail", "The heuristics of some nodes fail.", weight: 2, WitnessFaultKind.Heuristics),
+            CreateFaultKind("heuristics-fail", "The heuristics of some nodes fail.", weight: 2, WitnessFaultKind.Heuristics),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    public override Lasting Lasts => Fault.How == WitnessFaultKind.Wipe ? Lasting.AtOnce : Lasting.UntilEnded;
+    public override Lasting Lasts => Fault.Kind == WitnessFaultKind.Wipe ? Lasting.AtOnce : Lasting.UntilEnded;
 
     internal override FailureDomain Domain =>
-        Fault.How is WitnessFaultKind.Down or WitnessFaultKind.Hang or WitnessFaultKind.Cut
-            ? FailureDomain.OfSharedPart(From)
+        Fault.Kind is WitnessFaultKind.Down or WitnessFaultKind.Hang or WitnessFaultKind.Cut
+            ? FailureDomain.ForSharedComponent(From)
             : base.Domain;
 
-    internal override IReadOnlyList<Act> Needs => [Act.BreakWitness];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.BreakWitness];
 
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
-        .Add("how", Words.Of(Kinds, Fault.How))
+        .Add("how", Words.Of(KindNames, Fault.Kind))
         .AddUnless(Fault.Name == "", "name", Fault.Name)
         .Add("from", From == NodeSelector.All ? null : steps.Nodes.Write(From))
-        .AddSpan("takes", Fault.Takes)
+        .AddSpan("takes", Fault.Delay)
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) =>
-        From == NodeSelector.All ? [this] : [this with { From = choose.Any(From) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        From == NodeSelector.All ? [this] : [this with { From = resolver.ResolveAny(From) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        var fault = From == NodeSelector.All ? Fault : Fault with { From = From.Named };
+        var fault = From == NodeSelector.All ? Fault : Fault with { AffectedNodes = From.Named };
         var subject = fault.Name == "" ? "the witness" : $"the witness {fault.Name}";
-        var text = fault.How switch
+        var text = fault.Kind switch
         {
             WitnessFaultKind.Down => $"{subject} is down",
             WitnessFaultKind.Hang => $"{subject} hangs",
@@ -101,59 +101,59 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
             WitnessFaultKind.Wipe => $"{subject} loses its store",
             _ => "the heuristics fail",
         };
-        if (fault.From is { } nodes) text += $" for {stage.Cluster.NamesOf(nodes)}";
+        if (fault.AffectedNodes is { } nodes) text += $" for {stage.Cluster.NamesOf(nodes)}";
         stage.Report(Kind.Name, node: null, text);
-        var end = stage.Acts.BreakWitness(fault);
+        var endFault = stage.Injector.BreakWitness(fault);
         return () =>
         {
-            end();
+            endFault();
             stage.Report(node: null, new Healed($"this fault ends: {text}"));
         };
     }
 
-    private static bool IsByNode(WitnessFaultKind how) =>
+    private static bool CanTargetNodes(WitnessFaultKind how) =>
         how is WitnessFaultKind.Hang or WitnessFaultKind.Cut or WitnessFaultKind.Slow or WitnessFaultKind.Heuristics;
 
-    private static string[] NamesIn(ClusterConfiguration cluster) =>
+    private static string[] GetWitnessNames(ClusterConfiguration cluster) =>
     [
         .. cluster.Quorum.Device is { } device ? [device.Arbiter.Host] : cluster.Quorum.Disk?.Devices ?? [],
         .. cluster.ArbitratedTickets.SelectMany(each => each.Arbiters).Select(each => each.Host),
     ];
 
-    private static FailWitness? Read(VerbReading reading, YamlNode value)
+    private static FailWitness? Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } fault) return null;
+        if (reading.ReadMapping(value) is not { } fault) return null;
         reading.ReadFor(fault);
-        var how = reading.Values.Word(fault.Get("how"), "'how'", WitnessFaultKind.Down, Kinds);
+        var how = reading.Values.Word(fault.Get("how"), "'how'", WitnessFaultKind.Down, KindNames);
         var name = reading.Values.Scalar(fault.Get("name"), "'name'");
-        var from = reading.Nodes(fault.Get("from"), "'from'");
-        var takes = reading.ReadSlowDuration(fault, how == WitnessFaultKind.Slow, "'how: slow'");
+        var from = reading.ReadNodes(fault.Get("from"), "'from'");
+        var delay = reading.ReadSlowDuration(fault, how == WitnessFaultKind.Slow, "'how: slow'");
         fault.Finish();
-        if (from is not null && !IsByNode(how))
-            reading.Error(value.Place, Codes.Contradiction, "'from' belongs to hang, cut, slow and heuristics only");
-        if (how == WitnessFaultKind.Wipe && reading.For is not null)
-            reading.Error(value.Place, Codes.Contradiction, "'how: wipe' cannot be undone; remove 'for'");
+        if (from is not null && !CanTargetNodes(how))
+            reading.ReportError(value.Place, Codes.Contradiction, "'from' belongs to hang, cut, slow and heuristics only");
+        if (how == WitnessFaultKind.Wipe && reading.Duration is not null)
+            reading.ReportError(value.Place, Codes.Contradiction, "'how: wipe' cannot be undone; remove 'for'");
 
         // Accept any name if the cluster has no witness, because a later step may add one.
-        if (name is not null && NamesIn(reading.Cluster) is [_, ..] known && !known.Contains(name.Value))
-            reading.Error(
+        if (name is not null && GetWitnessNames(reading.Cluster) is [_, ..] witnessNames && !witnessNames.Contains(name.Value))
+            reading.ReportError(
                 name.Place, Codes.UnknownDevice,
-                $"unknown witness '{name.Value}'.{Suggestion.Hint(name.Value, known, "witnesses")}");
-        var read = new WitnessFault(how, name?.Value ?? "", Takes: how == WitnessFaultKind.Slow ? takes : null);
-        return new FailWitness(read) { From = from ?? NodeSelector.All };
+                $"unknown witness '{name.Value}'.{Suggestion.Hint(name.Value, witnessNames, "witnesses")}");
+        var witnessFault = new WitnessFault(how, name?.Value ?? "", Delay: how == WitnessFaultKind.Slow ? delay : null);
+        return new FailWitness(witnessFault) { From = from ?? NodeSelector.All };
     }
 
-    private static ChaosKind Generated(string name, string meaning, int weight, WitnessFaultKind how) => new(
-        name, meaning, weight, ChaosNeeds.Witness, IsSafe: true, verb =>
-            verb is FailWitness each && each.Fault.How == how,
+    private static ChaosKind CreateFaultKind(string name, string description, int weight, WitnessFaultKind how) => new(
+        name, description, weight, ChaosNeeds.Witness, IsSafe: true, verb =>
+            verb is FailWitness each && each.Fault.Kind == how,
         draw =>
         {
             // The empty name means all witnesses.
-            var target = NamesIn(draw.Cluster) is [_, _, ..] names ? draw.OneOf<string>(["", .. names]) : "";
-            var takes = how == WitnessFaultKind.Slow ? draw.UpTo(leastMs: 20, mostMs: 3_000) : null;
-            var from = IsByNode(how) && draw.Between(0, 2) > 0 ? draw.Node : NodeSelector.All;
+            var target = GetWitnessNames(draw.Cluster) is [_, _, ..] names ? draw.OneOf<string>(["", .. names]) : "";
+            var delay = how == WitnessFaultKind.Slow ? draw.UpTo(leastMs: 20, mostMs: 3_000) : null;
+            var from = CanTargetNodes(how) && draw.Between(0, 2) > 0 ? draw.Node : NodeSelector.All;
             return new ChaosDeed(
-                new FailWitness(new WitnessFault(how, target, Takes: takes)) { From = from },
+                new FailWitness(new WitnessFault(how, target, Delay: delay)) { From = from },
                 how == WitnessFaultKind.Wipe ? null : draw.Lasts(leastMs: 300, mostMs: 25_000));
         });
 }

@@ -12,12 +12,12 @@ namespace Ocf.Scenarios;
 /// <see cref="Chaos"/>, which picks times from a continuum, every choice here is among a handful of options, so that a
 /// search can steer or enumerate them.
 /// </summary>
-/// <param name="At">
+/// <param name="Transitions">
 /// The transitions after which a fault may be injected. At the latest, one is injected when the cluster is calm.
 /// </param>
-/// <param name="Calm">The time without a transition, a fault or a boot after which the cluster counts as calm.</param>
+/// <param name="CalmTime">The time without a transition, a fault or a boot after which the cluster counts as calm.</param>
 internal sealed record FaultBudget(
-    int Faults, IReadOnlyList<BudgetMove> Mix, IReadOnlyList<Transition> At, TimeSpan Calm) : Verb
+    int FaultCount, IReadOnlyList<BudgetMove> Mix, IReadOnlyList<Transition> Transitions, TimeSpan CalmTime) : Verb
 {
     /// <summary>
     /// The random stream that decides at each transition whether a move follows. Its highest choice means yes.
@@ -33,7 +33,7 @@ internal sealed record FaultBudget(
 
     private static readonly Transition[] DefaultTransitions = [Transition.Vote, Transition.View, Transition.Fencing];
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "fault-budget", VerbFamily.Course,
         $$$"""
         description: >-
@@ -50,15 +50,15 @@ internal sealed record FaultBudget(
             minItems: 1
             items:
               enum: [{{{string.Join(", ", BudgetMove.Faults.Select(each => each.Name))}}}]
-              enumDescriptions: [{{{string.Join(", ", BudgetMove.Faults.Select(each => $"\"{each.Meaning}\""))}}}]
+              enumDescriptions: [{{{string.Join(", ", BudgetMove.Faults.Select(each => $"\"{each.Description}\""))}}}]
           transitions:
             description: >-
               The transitions at which a fault may come. The default is vote, view and fencing. With an empty list, and
               on real nodes, faults come only when the cluster is calm.
             type: array
             items:
-              enum: [{{{string.Join(", ", Transition.All.Select(NameOf))}}}]
-              enumDescriptions: [{{{string.Join(", ", Transition.All.Select(each => $"\"A node {each.Meaning}.\""))}}}]
+              enum: [{{{string.Join(", ", Transition.All.Select(GetShortName))}}}]
+              enumDescriptions: [{{{string.Join(", ", Transition.All.Select(each => $"\"A node {each.Description}.\""))}}}]
           calm:
             $ref: "#/definitions/duration"
             description: The cluster is calm after this time without such a transition, a fault or a boot.
@@ -72,56 +72,56 @@ internal sealed record FaultBudget(
         HoldsUp = true,
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.CutLinks, Act.SwitchPower, Act.KillProcess];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.CutLinks, Act.SwitchPower, Act.KillProcess];
 
     /// <summary>
     /// Returns this verb and one sample of each kind of move, so that their capabilities can be checked.
     /// </summary>
-    internal override IEnumerable<Verb> Parts(ClusterConfiguration cluster) =>
-        [this, .. Mix.Select(kind => kind.Make(cluster, NodeSet.Of(cluster.MemberNodes.Lowest)))];
+    internal override IEnumerable<Verb> GetParts(ClusterConfiguration cluster) =>
+        [this, .. Mix.Select(kind => kind.CreateVerb(cluster, NodeSet.Of(cluster.MemberNodes.Lowest)))];
 
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
-        .Add("faults", $"{Faults}")
+        .Add("faults", $"{FaultCount}")
         .Add("mix", MappingBuilder.Words(Mix.Select(kind => kind.Name)))
-        .Add("transitions", At.SequenceEqual(DefaultTransitions) ? null : MappingBuilder.Words(At.Select(NameOf)))
-        .AddTime("calm", Calm, DefaultCalm)
+        .Add("transitions", Transitions.SequenceEqual(DefaultTransitions) ? null : MappingBuilder.Words(Transitions.Select(GetShortName)))
+        .AddTime("calm", CalmTime, DefaultCalm)
         .Mapping;
 
-    internal override void Run(StepRun run, Action done) => new FaultBudgetRun(run, this, done).Begin();
+    internal override void Run(StepExecution run, Action onDone) => new FaultBudgetRun(run, this, onDone).Begin();
 
-    private static string NameOf(Transition transition) => transition.Name["at_".Length..];
+    private static string GetShortName(Transition transition) => transition.Name["at_".Length..];
 
-    private static FaultBudget? Read(VerbReading reading, YamlNode value)
+    private static FaultBudget? Read(VerbParseContext reading, YamlNode value)
     {
         if (reading.InRolling)
-            reading.Error(value.Place, Codes.Contradiction, "'fault-budget' cannot stand inside 'rolling'");
-        if (reading.Mapping(value) is not { } budget) return null;
+            reading.ReportError(value.Place, Codes.Contradiction, "'fault-budget' cannot stand inside 'rolling'");
+        if (reading.ReadMapping(value) is not { } budget) return null;
         var faults = reading.Values.Number(budget.Require("faults"), "'faults'", otherwise: 1, least: 1, MaxFaults);
         var mixNode = budget.Require("mix");
-        var mix = ReadWords(reading, mixNode, "'mix'", BudgetMove.Faults, kind => kind.Name);
-        var at = budget.Get("transitions") is { } given
-            ? ReadWords(reading, given, "'transitions'", Transition.All, NameOf)
+        var mix = ReadChoices(reading, mixNode, "'mix'", BudgetMove.Faults, kind => kind.Name);
+        var transitions = budget.Get("transitions") is { } transitionsNode
+            ? ReadChoices(reading, transitionsNode, "'transitions'", Transition.All, GetShortName)
             : DefaultTransitions;
         var calm = reading.Values.Time(budget.Get("calm"), "'calm'", DefaultCalm);
         budget.Finish();
         if (mixNode is YamlSequence { Items.Count: 0 })
-            reading.Error(mixNode.Place, Codes.MissingKey, "'mix' is empty: name a kind of fault, such as crash");
+            reading.ReportError(mixNode.Place, Codes.MissingKey, "'mix' is empty: name a kind of fault, such as crash");
         foreach (var kind in mix)
-            if (kind.Lacks(reading.Cluster) is { } lack)
-                reading.Error(
+            if (kind.FindObstacle(reading.Cluster) is { } obstacle)
+                reading.ReportError(
                     (mixNode ?? value).Place, Codes.Contradiction,
-                    $"'{kind.Name}' cannot happen here: the cluster has {lack}");
-        return new FaultBudget(faults, mix, at, calm);
+                    $"'{kind.Name}' cannot happen here: the cluster has {obstacle}");
+        return new FaultBudget(faults, mix, transitions, calm);
     }
 
-    private static T[] ReadWords<T>(
-        VerbReading reading, YamlNode? list, string where, IReadOnlyList<T> known, Func<T, string> nameOf)
+    private static T[] ReadChoices<T>(
+        VerbParseContext reading, YamlNode? list, string keyName, IReadOnlyList<T> choices, Func<T, string> nameOf)
         where T : class
     {
-        (string, T?)[] words = [.. known.Select(each => (nameOf(each), (T?)each))];
-        var read = reading.Values.List(list, where).Select(item => reading.Values.Word(item, where, null, words));
-        return [.. read.OfType<T>().Distinct()];
+        (string, T?)[] words = [.. choices.Select(each => (nameOf(each), (T?)each))];
+        var selected = reading.Values.List(list, keyName).Select(item => reading.Values.Word(item, keyName, null, words));
+        return [.. selected.OfType<T>().Distinct()];
     }
 }

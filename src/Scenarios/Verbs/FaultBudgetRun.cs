@@ -6,95 +6,95 @@ namespace Ocf.Scenarios;
 /// Executes one <see cref="FaultBudget"/>. It makes moves (faults or free repairs) at transitions or when the cluster
 /// is calm, until the budget is spent. Then it repairs everything.
 /// </summary>
-internal sealed class FaultBudgetRun(StepRun run, FaultBudget budget, Action done)
+internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Action onDone)
 {
     /// <summary>
     /// A seeded run makes a move at one in this many transitions, which is about the number in one failover.
     /// </summary>
-    private const int Odds = 16;
+    private const int TransitionsPerMove = 16;
 
     /// <summary>
     /// The limit on rounds of final repairs. They are repeated because a machine can be fenced again.
     /// </summary>
-    private const int MaxRepairs = 6;
+    private const int MaxRepairRounds = 6;
 
     /// <summary>If the cluster is never calm, the next move comes after this multiple of the calm time.</summary>
-    private const int MaxWait = 12;
+    private const int MaxWaitFactor = 12;
 
-    private readonly IStage _stage = run.Stage;
-    private readonly RandomSource _moments = new(run.Stage.Choices, FaultBudget.MomentDomain, owner: "");
-    private readonly RandomSource _moves = new(run.Stage.Choices, FaultBudget.MoveDomain, owner: "");
-    private int _left = budget.Faults;
+    private readonly IScenarioHost _stage = run.Stage;
+    private readonly RandomSource _timingRandom = new(run.Stage.Choices, FaultBudget.MomentDomain, owner: "");
+    private readonly RandomSource _moveRandom = new(run.Stage.Choices, FaultBudget.MoveDomain, owner: "");
+    private int _faultsLeft = budget.FaultCount;
 
     // Repairs are free, but bounded: a cluster may fence a machine each time that it is switched on.
-    private int _freeMoves = budget.Faults * run.Stage.Cluster.MemberNodes.Count;
-    private int _lasting;
-    private int _repairs;
+    private int _freeRepairsLeft = budget.FaultCount * run.Stage.Cluster.MemberNodes.Count;
+    private int _activeMoves;
+    private int _repairRounds;
     private bool _isSplit;
 
     // The nodes that have been given an empty disk.
-    private NodeSet _emptied;
+    private NodeSet _emptiedNodes;
 
     // Whether some disks may hold a history that the rest of the cluster has given up.
     private bool _hasTwoHistories;
 
     // The command that disabled a resource, until the final repairs undo it.
-    private Config? _disabled;
-    private bool _isOver;
-    private TimeSpan _lastMove;
+    private Config? _disableCommand;
+    private bool _isFinished;
+    private TimeSpan _lastMoveAt;
 
     // The last transition, move or boot. The calm time counts from here.
-    private TimeSpan _lastUnrest;
+    private TimeSpan _lastActivityAt;
 
     private NodeSet Members => _stage.Cluster.MemberNodes;
 
     public void Begin()
     {
-        _lastUnrest = _stage.Now;
-        _lastMove = _lastUnrest;
+        _lastActivityAt = _stage.Now;
+        _lastMoveAt = _lastActivityAt;
         if (budget.Mix.Contains(BudgetMove.Rollback))
-            Do(new DiskFault(NodeSelector.Of(Members), DiskFaultKind.Snapshot, SpanDistribution.Zero));
+            RunVerb(new DiskFault(NodeSelector.Of(Members), DiskFaultKind.Snapshot, SpanDistribution.Zero));
         AwaitTransition();
         AwaitCalm();
     }
 
     // Defer the move: a transition is observed in the middle of a node's step, which a move must not disturb.
     private void AwaitTransition() =>
-        _stage.When(() => _isOver || IsAtTransition(), () => _stage.After(TimeSpan.Zero, OnTransition));
+        _stage.RunWhen(() => _isFinished || IsAtTransition(), () => _stage.Schedule(TimeSpan.Zero, OnTransition));
 
     private bool IsAtTransition() =>
-        _stage.Facts is ITransitionTruth truth && budget.At.Any(each => !truth.NodesAt(each).IsEmpty);
+        _stage.Facts is ITransitionTruth truth && budget.Transitions.Any(each => !truth.NodesAt(each).IsEmpty);
 
     private void OnTransition()
     {
-        if (_isOver) return;
-        _lastUnrest = _stage.Now;
-        if (_left > 0 && _moments.Below(Odds) == Odds - 1) TryMove();
+        if (_isFinished) return;
+        _lastActivityAt = _stage.Now;
+        if (_faultsLeft > 0 && _timingRandom.Below(TransitionsPerMove) == TransitionsPerMove - 1) TryMove();
         AwaitTransition();
     }
 
     /// <summary>Polls, four times in each calm time, whether the cluster is calm or the next move is overdue.</summary>
-    private void AwaitCalm() => _stage.After(budget.Calm / 4, () =>
+    private void AwaitCalm() => _stage.Schedule(budget.CalmTime / 4, () =>
     {
         var now = _stage.Now;
-        if (!Members.Where(IsBooting).IsEmpty) _lastUnrest = now;
-        if (now - _lastUnrest >= budget.Calm || now - _lastMove >= budget.Calm * MaxWait) OnCalm();
-        if (_isOver) done();
+        if (!Members.Where(IsBooting).IsEmpty) _lastActivityAt = now;
+        if (now - _lastActivityAt >= budget.CalmTime || now - _lastMoveAt >= budget.CalmTime * MaxWaitFactor) OnCalm();
+        if (_isFinished) onDone();
         else AwaitCalm();
     });
 
-    private bool IsBooting(NodeId node) => _stage.Facts.HasPower(node) && !_stage.Acts.HasBooted(node);
+    private bool IsBooting(NodeId node) => _stage.Facts.HasPower(node) && !_stage.Injector.HasBooted(node);
 
     private void OnCalm()
     {
-        if (_left > 0 && TryMove()) return;
-        if (_lasting > 0) return;
+        if (_faultsLeft > 0 && TryMove()) return;
+        if (_activeMoves > 0) return;
 
         // The budget is spent, or no move is possible, so go on with the final repairs.
-        _left = 0;
-        var isOutOfRounds = _repairs == MaxRepairs;
-        _repairs++;
-        _isOver = isOutOfRounds || !TryRepair();
+        _faultsLeft = 0;
+        var isOutOfRounds = _repairRounds == MaxRepairRounds;
+        _repairRounds++;
+        _isFinished = isOutOfRounds || !TryRepair();
     }
 
     /// <summary>
@@ -104,19 +104,19 @@ internal sealed class FaultBudgetRun(StepRun run, FaultBudget budget, Action don
     private bool TryMove()
     {
         var possible = budget.Mix.Append(BudgetMove.SwitchOn).Append(BudgetMove.Rejoin).Where(IsAllowed)
-            .Select(each => (Kind: each, Targets: each.Targets(_stage).ToList()))
+            .Select(each => (Kind: each, Targets: each.FindTargets(_stage).ToList()))
             .Where(each => each.Targets.Count > 0).ToList();
         if (possible.Count == 0) return false;
         var (kind, targets) = Pick(possible);
-        var verb = kind.Make(_stage.Cluster, Pick(targets));
+        var verb = kind.CreateVerb(_stage.Cluster, Pick(targets));
         ChargeBudget(kind);
         if (kind == BudgetMove.Split) _isSplit = true;
         else if (kind == BudgetMove.Rejoin) _isSplit = false;
-        if (verb is DiskFault { How: not DiskFaultKind.RolledBack } disk) _emptied |= disk.Nodes.Named;
+        if (verb is DiskFault { How: not DiskFaultKind.RolledBack } disk) _emptiedNodes |= disk.Nodes.Named;
         // Once all disks are empty, the cluster may be founded again, and a snapshot then belongs to another cluster.
-        _hasTwoHistories |= kind == BudgetMove.Recovery || (kind == BudgetMove.Rollback && _emptied == Members);
-        _disabled ??= verb as Config;
-        Do(verb, kind.EndsByItself ? budget.Calm * 2 : null);
+        _hasTwoHistories |= kind == BudgetMove.Recovery || (kind == BudgetMove.Rollback && _emptiedNodes == Members);
+        _disableCommand ??= verb as Config;
+        RunVerb(verb, kind.EndsByItself ? budget.CalmTime * 2 : null);
         return true;
     }
 
@@ -125,21 +125,21 @@ internal sealed class FaultBudgetRun(StepRun run, FaultBudget budget, Action don
     {
         if (budget.Mix.Contains(kind))
         {
-            _left--;
+            _faultsLeft--;
             return;
         }
 
-        _freeMoves--;
-        if (_freeMoves < 0) _left = 0;
+        _freeRepairsLeft--;
+        if (_freeRepairsLeft < 0) _faultsLeft = 0;
     }
 
     private bool IsAllowed(BudgetMove kind)
     {
         if (kind == BudgetMove.Rejoin) return _isSplit;
-        return kind != BudgetMove.Disable || _disabled is null;
+        return kind != BudgetMove.Disable || _disableCommand is null;
     }
 
-    private T Pick<T>(List<T> items) => items.Count == 1 ? items[0] : items[(int)_moves.Below(items.Count)];
+    private T Pick<T>(List<T> items) => items.Count == 1 ? items[0] : items[(int)_moveRandom.Below(items.Count)];
 
     /// <summary>
     /// Makes the next of the operator's final repairs, one at a time so that the cluster passes through each state.
@@ -148,23 +148,23 @@ internal sealed class FaultBudgetRun(StepRun run, FaultBudget budget, Action don
     private bool TryRepair()
     {
         var facts = _stage.Facts;
-        var dark = Members.Where(node => !facts.HasPower(node));
-        if (_isSplit || !dark.IsEmpty)
+        var poweredOff = Members.Where(node => !facts.HasPower(node));
+        if (_isSplit || !poweredOff.IsEmpty)
         {
-            if (_isSplit) Do(new Heal(NodeSelector.All));
-            if (!dark.IsEmpty) Do(new PowerOn(NodeSelector.Of(dark)));
+            if (_isSplit) RunVerb(new Heal(NodeSelector.All));
+            if (!poweredOff.IsEmpty) RunVerb(new PowerOn(NodeSelector.Of(poweredOff)));
             _isSplit = false;
         }
-        else if (_hasTwoHistories && Members.Where(facts.Quorate) is { IsEmpty: false } serving && serving != Members)
+        else if (_hasTwoHistories && Members.Where(facts.Quorate) is { IsEmpty: false } quorate && quorate != Members)
         {
             // Nodes with a history that was given up stay out until their disks are empty.
-            Do(new DiskFault(NodeSelector.Of(Members - serving), DiskFaultKind.Replaced, SpanDistribution.Zero));
+            RunVerb(new DiskFault(NodeSelector.Of(Members - quorate), DiskFaultKind.Replaced, SpanDistribution.Zero));
             _hasTwoHistories = false;
         }
-        else if (_disabled is { } disabled)
+        else if (_disableCommand is { } disabled)
         {
-            Do(disabled with { Change = ConfigChange.Enable });
-            _disabled = null;
+            RunVerb(disabled with { Change = ConfigChange.Enable });
+            _disableCommand = null;
         }
         else
         {
@@ -174,15 +174,15 @@ internal sealed class FaultBudgetRun(StepRun run, FaultBudget budget, Action don
         return true;
     }
 
-    private void Do(Verb verb, TimeSpan? lasts = null)
+    private void RunVerb(Verb verb, TimeSpan? duration = null)
     {
-        _lastUnrest = _stage.Now;
-        _lastMove = _lastUnrest;
-        _lasting++;
-        run.Do(verb, lasts is { } span ? SpanDistribution.Fixed(span) : null, () =>
+        _lastActivityAt = _stage.Now;
+        _lastMoveAt = _lastActivityAt;
+        _activeMoves++;
+        run.Execute(verb, duration is { } span ? SpanDistribution.Fixed(span) : null, () =>
         {
-            _lasting--;
-            _lastUnrest = _stage.Now;
+            _activeMoves--;
+            _lastActivityAt = _stage.Now;
         });
     }
 }

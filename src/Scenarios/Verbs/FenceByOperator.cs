@@ -3,7 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>A verb that sends <c>ocf fence NODE</c> once to another member with quorum.</summary>
 internal sealed record FenceByOperator(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "fence", VerbFamily.Operator,
         """
         description: >-
@@ -13,36 +13,36 @@ internal sealed record FenceByOperator(NodeSelector Nodes) : DirectVerb
         examples:
           - n2
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new FenceByOperator(nodes) : null)
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new FenceByOperator(nodes) : null)
     {
         For = UseOfFor.Allowed,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "fence", "An operator has a node fenced, and later switches it on.", ChaosNeeds.Switches,
                 verb => verb is FenceByOperator, draw => new FenceByOperator(draw.Node)),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilBoot;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command, Act.SwitchPower];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command, Act.SwitchPower];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new FenceByOperator(choose.Powered(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new FenceByOperator(resolver.ResolvePowered(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        var undo = Nothing;
-        foreach (var node in stage.Targets(Nodes, Word.Name))
+        var undo = NoUndo;
+        foreach (var node in stage.GetTargets(Nodes, Definition.Name))
         {
             stage.Report("command", node, "is to be fenced, by an operator's command");
-            var call = new FenceCall(stage, node, isConfirmation: false);
-            call.Send(stage.FindQuorate(other => !Nodes.Named.Contains(other)));
-            undo += call.SwitchOnAfterwards;
+            var request = new OperatorFenceRequest(stage, node, isConfirmation: false);
+            request.Send(stage.FindQuorateNode(other => !Nodes.Named.Contains(other)));
+            undo += request.PowerOnWhenAnswered;
         }
 
         return undo;

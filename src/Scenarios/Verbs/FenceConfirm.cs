@@ -5,14 +5,14 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// A verb that sends <c>ocf fence confirm NODE</c> as soon as a member with quorum has lost the node.
 /// </summary>
-internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis How, bool WithoutQuorum = false) : DirectVerb
+internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis Basis, bool WithoutQuorum = false) : DirectVerb
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
 
-    private static readonly (string Word, ConfirmationBasis Value)[] Bases =
+    private static readonly (string Word, ConfirmationBasis Value)[] BasisNames =
         [("check", ConfirmationBasis.Check), ("power-off", ConfirmationBasis.PowerOff), ("lie", ConfirmationBasis.Lie)];
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "fence-confirm", VerbFamily.Operator,
         """
         description: >-
@@ -37,65 +37,65 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis How, b
         examples:
           - {node: n2, how: power-off}
         """,
-        (reading, value) => reading.Target(value, (nodes, given) => new FenceConfirm(
-            nodes, reading.Values.Word(given?.Get("how"), "'how'", ConfirmationBasis.Check, Bases),
-            reading.Values.Flag(given?.Get("without-quorum"), "'without-quorum'", otherwise: false))))
+        (reading, value) => reading.ReadNodesOrMapping(value, (nodes, mapping) => new FenceConfirm(
+            nodes, reading.Values.Word(mapping?.Get("how"), "'how'", ConfirmationBasis.Check, BasisNames),
+            reading.Values.Flag(mapping?.Get("without-quorum"), "'without-quorum'", otherwise: false))))
     {
         For = UseOfFor.Allowed,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "fence-confirm", "An operator cuts the power of a node, and confirms that.", ChaosNeeds.TwoNodes,
-                verb => verb is FenceConfirm { How: not ConfirmationBasis.Lie },
+                verb => verb is FenceConfirm { Basis: not ConfirmationBasis.Lie },
                 draw => new FenceConfirm(draw.Node, ConfirmationBasis.PowerOff)),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command, Act.SwitchPower];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command, Act.SwitchPower];
 
     internal override YamlNode Write(StepWriter steps) =>
-        steps.Node(Nodes).Add("how", Words.Of(Bases, How)).AddFlag("without-quorum", WithoutQuorum).Mapping;
+        steps.CreateNodeMapping(Nodes).Add("how", Words.Of(BasisNames, Basis)).AddFlag("without-quorum", WithoutQuorum).Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) =>
-        [this with { Nodes = How == ConfirmationBasis.Check ? choose.Unpowered(Nodes) : choose.Powered(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { Nodes = Basis == ConfirmationBasis.Check ? resolver.ResolveUnpowered(Nodes) : resolver.ResolvePowered(Nodes) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        foreach (var node in stage.Targets(Nodes, "fence confirm")) Confirm(stage, node);
+        foreach (var node in stage.GetTargets(Nodes, "fence confirm")) Confirm(stage, node);
         return () =>
         {
-            foreach (var node in Nodes.Named) Restart.SwitchOn(stage, node);
+            foreach (var node in Nodes.Named) Restart.PowerOnOrStart(stage, node);
         };
     }
 
-    private void Confirm(IStage stage, NodeId node)
+    private void Confirm(IScenarioHost stage, NodeId node)
     {
-        if (How == ConfirmationBasis.PowerOff) stage.Acts.CutPower(node, "is switched off by an operator");
+        if (Basis == ConfirmationBasis.PowerOff) stage.Injector.CutPower(node, "is switched off by an operator");
         stage.Report("command", node, "is to be confirmed as off by an operator");
-        var call = new FenceCall(stage, node, isConfirmation: true)
+        var request = new OperatorFenceRequest(stage, node, isConfirmation: true)
         {
-            Objection = () => How != ConfirmationBasis.Lie && stage.Facts.HasPower(node)
+            FindAbortReason = () => Basis != ConfirmationBasis.Lie && stage.Facts.HasPower(node)
                 ? "the operator sees that the machine has power"
                 : null,
         };
         var deadline = stage.Now + Timeout;
         // Have the condition below evaluated at the deadline, even if nothing else happens then.
-        stage.After(Timeout, stage.Changed);
-        stage.When(
-            () => stage.Now >= deadline || call.Objection() is not null || FindListener() is not null,
-            () => call.Send(FindListener() ?? stage.FindQuorate(other => other != node)));
+        stage.Schedule(Timeout, stage.NotifyChanged);
+        stage.RunWhen(
+            () => stage.Now >= deadline || request.FindAbortReason() is not null || FindRecipient() is not null,
+            () => request.Send(FindRecipient() ?? stage.FindQuorateNode(other => other != node)));
 
-        NodeId? FindListener()
+        NodeId? FindRecipient()
         {
-            if (stage.FindQuorate(Lacks) is { } quorate) return quorate;
+            if (stage.FindQuorateNode(HasLostTarget) is { } quorate) return quorate;
             if (!WithoutQuorum) return null;
-            var candidates = stage.Cluster.MemberNodes.Where(Lacks);
+            var candidates = stage.Cluster.MemberNodes.Where(HasLostTarget);
             return candidates.IsEmpty ? null : candidates.Lowest;
         }
 
-        bool Lacks(NodeId other) => stage.Facts.ViewOf(other)?.Contains(node) == false;
+        bool HasLostTarget(NodeId other) => stage.Facts.ViewOf(other)?.Contains(node) == false;
     }
 }
 

@@ -13,7 +13,7 @@ public sealed record Flap(
     /// <summary>Links that flap faster would fill the run with nothing else.</summary>
     private static readonly TimeSpan ShortestPhase = TimeSpan.FromMilliseconds(1);
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "flap", VerbFamily.Network,
         """
         description: Links that go down and up repeatedly, beginning with down.
@@ -63,71 +63,71 @@ public sealed record Flap(
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
     internal override FailureDomain Domain => FailureDomain.Network;
 
-    internal override IReadOnlyList<Act> Needs => [Act.CutLinks];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.CutLinks];
 
-    public override bool IsEndedBy(Verb later) => later is Heal { IsFull: true };
+    public override bool IsEndedBy(Verb later) => later is Heal { HealsAllNodes: true };
 
-    internal override YamlNode Write(StepWriter steps) => LinkText
-        .WriteEnds(steps.Nodes, From, To, BothWays, defaultValue: true)
+    internal override YamlNode Write(StepWriter steps) => LinkYaml
+        .WriteEndpoints(steps.Nodes, From, To, BothWays, defaultValue: true)
         .AddSpan("up", Up)
         .AddSpan("down", Down)
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose)
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver)
     {
-        var from = choose.Any(From);
-        return [this with { From = from, To = choose.Any(To) }];
+        var from = resolver.ResolveAny(From);
+        return [this with { From = from, To = resolver.ResolveAny(To) }];
     }
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         var fault = new LinkFault { IsFlapping = true };
-        var cables = stage.Acts.Cables;
+        var cables = stage.Injector.Cables;
         cables.Add(fault, From.Named, To.Named, BothWays);
         var links = $"links from {stage.Cluster.NamesOf(From.Named)} to {stage.Cluster.NamesOf(To.Named)}";
         var random = new RandomSource(stage.Choices, "flap", $"{links} from {stage.Now.Ticks}");
-        Turn();
+        Toggle();
         return () =>
         {
             cables.Remove(fault);
             stage.Report(node: null, new Healed($"{links} flap no more"));
         };
 
-        void Turn()
+        void Toggle()
         {
-            if (!cables.Has(fault)) return;
-            fault.Cut = !fault.Cut;
+            if (!cables.IsActive(fault)) return;
+            fault.IsCut = !fault.IsCut;
             cables.Refresh(fault);
-            stage.Report("flap", node: null, $"{links} go {(fault.Cut ? "down" : "up")}");
-            stage.After(random.DrawTime(fault.Cut ? Down : Up), Turn);
+            stage.Report("flap", node: null, $"{links} go {(fault.IsCut ? "down" : "up")}");
+            stage.Schedule(random.DrawTime(fault.IsCut ? Down : Up), Toggle);
         }
     }
 
-    private static Flap? Read(VerbReading reading, YamlNode value)
+    private static Flap? Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } flap) return null;
-        var from = reading.Nodes(flap.Require("from"), "'from'");
-        var to = reading.Nodes(flap.Get("to"), "'to'") ?? NodeSelector.All;
+        if (reading.ReadMapping(value) is not { } flap) return null;
+        var from = reading.ReadNodes(flap.Require("from"), "'from'");
+        var to = reading.ReadNodes(flap.Get("to"), "'to'") ?? NodeSelector.All;
         var bothWays = reading.Values.Flag(flap.Get("both-ways"), "'both-ways'", otherwise: true);
         var up = ReadPhase(reading, flap.Require("up"), "'up'");
         var down = ReadPhase(reading, flap.Require("down"), "'down'");
         reading.ReadFor(flap);
         flap.Finish();
-        LinkText.CheckEnds(reading, value, from, to);
+        LinkYaml.RejectSelfLink(reading, value, from, to);
         return from is null || up is null || down is null ? null : new Flap(from, to, bothWays, up, down);
     }
 
-    private static SpanDistribution? ReadPhase(VerbReading reading, YamlNode? node, string where)
+    private static SpanDistribution? ReadPhase(VerbParseContext reading, YamlNode? node, string keyName)
     {
-        if (reading.Values.Span(node, where) is not { } span) return null;
+        if (reading.Values.Span(node, keyName) is not { } span) return null;
         if (span.First >= ShortestPhase) return span;
-        reading.Error(node?.Place ?? default, Codes.OutOfBounds, $"{where} must be 1ms or longer");
+        reading.ReportError(node?.Place ?? default, Codes.OutOfBounds, $"{keyName} must be 1ms or longer");
         return null;
     }
 }

@@ -11,7 +11,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
     /// <summary>The selector for a step that names no node.</summary>
     internal static NodeSelector Anywhere { get; } = new(Choices: []);
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "grant", VerbFamily.Operator,
         """
         description: An operator grants the cluster a ticket, and takes it back at the end of for.
@@ -27,52 +27,52 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
         examples:
           - {ticket: site-a, node: n1}
         """,
-        (reading, value) => reading.Mapping(value) is { } given ? Read(reading, given) : null)
+        (reading, value) => reading.ReadMapping(value) is { } mapping ? Read(reading, mapping) : null)
     {
         For = UseOfFor.Allowed,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "grant", "An operator grants a ticket, and later revokes it.", ChaosNeeds.Tickets,
-                verb => verb is Grant, draw => new Grant(draw.Ticket, Anywhere)),
+                verb => verb is Grant, draw => new Grant(draw.RandomTicket, Anywhere)),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
-    public override bool IsEndedBy(Verb later) => later is Revoke revoke && revoke.Of.Ticket == Ticket;
+    public override bool IsEndedBy(Verb later) => later is Revoke revoke && revoke.TicketGrant.Ticket == Ticket;
 
     private bool IsAnywhere => ReferenceEquals(Nodes, Anywhere);
 
-    internal override YamlNode Write(StepWriter steps) => Describe(steps).Mapping;
+    internal override YamlNode Write(StepWriter steps) => WriteKeys(steps).Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [Resolve(choose)];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [ResolveNodes(resolver)];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         // The list has one entry for each grant that is in force.
-        stage.Acts.Intents.Grants.Add(Ticket);
-        Set(stage, AttributeName.Granted);
+        stage.Injector.OperatorIntent.PendingGrants.Add(Ticket);
+        SetTicketState(stage, AttributeName.Granted);
         return () =>
         {
-            stage.Acts.Intents.Grants.Remove(Ticket);
+            stage.Injector.OperatorIntent.PendingGrants.Remove(Ticket);
             // Undoing a swarm's grant must not revoke a ticket that another step has granted for longer.
-            if (!IsAnywhere || !stage.Acts.Intents.Grants.Contains(Ticket)) Set(stage, state: null);
+            if (!IsAnywhere || !stage.Injector.OperatorIntent.PendingGrants.Contains(Ticket)) SetTicketState(stage, state: null);
         };
     }
 
-    internal MappingBuilder Describe(StepWriter steps) =>
+    internal MappingBuilder WriteKeys(StepWriter steps) =>
         new MappingBuilder().Add("ticket", Ticket).Add("node", IsAnywhere ? null : steps.Nodes.Write(Nodes));
 
-    internal Grant Resolve(NodeChooser choose) => IsAnywhere ? this : this with { Nodes = choose.Up(Nodes) };
+    internal Grant ResolveNodes(NodeSelectorResolver choose) => IsAnywhere ? this : this with { Nodes = choose.ResolveRunning(Nodes) };
 
     /// <summary>Grants the ticket, puts it in standby or revokes it.</summary>
     /// <param name="state">Null revokes the ticket.</param>
-    internal void Set(IStage stage, string? state)
+    internal void SetTicketState(IScenarioHost stage, string? state)
     {
         var (command, text) = state switch
         {
@@ -80,14 +80,14 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
             AttributeName.Granted => ($"ticket grant {Ticket}", $"grants the ticket {Ticket}"),
             _ => ($"ticket standby {Ticket}", $"puts the ticket {Ticket} in standby"),
         };
-        if (stage.Cluster.FindArbitrated(Ticket) is not null)
+        if (stage.Cluster.FindArbitratedTicket(Ticket) is not null)
         {
             // Revoking an arbitrated ticket is as clean as a standby, so it serves for both.
             var change = new ChangeTicket(Ticket, state == AttributeName.Granted, IsForced: false);
             var lease = new LeaseCommand(stage, command, change);
             stage.Report(Kind.Name, node: null, $"an operator {text}");
-            if (IsAnywhere) lease.Send(at: null);
-            else foreach (var node in stage.Targets(Nodes, command)) lease.Send(node);
+            if (IsAnywhere) lease.Send(targetNode: null);
+            else foreach (var node in stage.GetTargets(Nodes, command)) lease.Send(node);
             return;
         }
 
@@ -100,7 +100,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
             return;
         }
 
-        foreach (var node in stage.Targets(Nodes, command))
+        foreach (var node in stage.GetTargets(Nodes, command))
         {
             stage.Report(Kind.Name, node, text);
             request.SendOnce(node);
@@ -110,11 +110,11 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
     /// <summary>
     /// Reads <c>ticket</c> and <c>node</c> and finishes the mapping, so other keys must be read first.
     /// </summary>
-    internal static Grant? Read(VerbReading reading, MappingReader given)
+    internal static Grant? Read(VerbParseContext reading, MappingReader mapping)
     {
-        var ticket = reading.Values.Scalar(given.Require("ticket"), "'ticket'")?.Value;
-        var nodes = given.Get("node") is { } node ? reading.Nodes(node, "'node'") : Anywhere;
-        given.Finish();
+        var ticket = reading.Values.Scalar(mapping.Require("ticket"), "'ticket'")?.Value;
+        var nodes = mapping.Get("node") is { } node ? reading.ReadNodes(node, "'node'") : Anywhere;
+        mapping.Finish();
         return nodes is not null && ticket is not null ? new Grant(ticket, nodes) : null;
     }
 }

@@ -7,13 +7,13 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed record HealthReport(int Resource, NodeSelector Nodes, ResourceHealth Health) : DirectVerb
 {
-    private static readonly (string Word, ResourceHealth Value)[] Healths =
+    private static readonly (string Word, ResourceHealth Value)[] HealthNames =
     [
         ("ok", ResourceHealth.Ok), ("degraded", ResourceHealth.Degraded), ("failed", ResourceHealth.Failed),
         ("failed-here", ResourceHealth.FailedHere),
     ];
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "report", VerbFamily.Operator,
         """
         description: A client reports the health of a resource to its node.
@@ -39,59 +39,59 @@ internal sealed record HealthReport(int Resource, NodeSelector Nodes, ResourceHe
     {
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "report", "A client reports that a resource has failed.", ChaosNeeds.HealthReports,
-                verb => verb is HealthReport, Draw, isUndone: false),
+                verb => verb is HealthReport, CreateRandom, isUndone: false),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
-    internal override YamlNode Write(StepWriter steps) => steps.Node(Nodes)
+    internal override YamlNode Write(StepWriter steps) => steps.CreateNodeMapping(Nodes)
         .Add("resource", steps.Cluster.Resources[Resource].Id)
-        .Add("health", Words.Of(Healths, Health))
+        .Add("health", Words.Of(HealthNames, Health))
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         var id = stage.Cluster.Resources[Resource].Id;
-        var health = Words.Of(Healths, Health);
+        var health = Words.Of(HealthNames, Health);
         var command = $"report {id} {health}";
-        foreach (var node in stage.Targets(Nodes, command))
+        foreach (var node in stage.GetTargets(Nodes, command))
         {
-            if (!stage.IsReachable(node, command)) continue;
-            stage.Report(Word.Name, node, $"gets the report '{health}' about {id}");
-            stage.Acts.Ask(node, new ReportHealth(id, Token: 0, Health, Reason: "", Evidence: ""), answer =>
+            if (!stage.CheckReachable(node, command)) continue;
+            stage.Report(Definition.Name, node, $"gets the report '{health}' about {id}");
+            stage.Injector.SendRequest(node, new ReportHealth(id, Token: 0, Health, Reason: "", Evidence: ""), answer =>
             {
                 if (answer is HealthNoted { Outcome: not HealthOutcome.Accepted and var outcome })
-                    stage.Report(node: null, CommandStory.NoEffect(command, WhyIgnored(outcome)));
+                    stage.Report(node: null, CommandTimelineEntries.NoEffect(command, DescribeRejection(outcome)));
             });
         }
 
-        return Nothing;
+        return NoUndo;
     }
 
-    private static string WhyIgnored(HealthOutcome outcome) => outcome switch
+    private static string DescribeRejection(HealthOutcome outcome) => outcome switch
     {
         HealthOutcome.NotWatched => "the node is under maintenance",
         HealthOutcome.NotAllowed => "the resource takes no reports",
         _ => "the resource does not run on that node",
     };
 
-    private static HealthReport Draw(ChaosDraw draw)
+    private static HealthReport CreateRandom(ChaosDraw draw)
     {
         var resource = draw.OneOf<Resource>([.. draw.Cluster.Resources.Where(each => each.Watch.TakesReports)]).Index;
         var owner = new NodeSelector([new NodeChoice(ChoiceKind.AnyOwner, Nodes: default, resource)]);
         return new HealthReport(resource, owner, ResourceHealth.Failed);
     }
 
-    private static Verb? Read(VerbReading reading, YamlNode value) => reading.Mapped(value, (nodes, given) =>
+    private static Verb? Read(VerbParseContext reading, YamlNode value) => reading.ReadNodeMapping(value, (nodes, mapping) =>
     {
-        var health = reading.Values.Word(given.Get("health"), "'health'", ResourceHealth.Failed, Healths);
-        return reading.Resource(given.Require("resource")) is { } found ? new HealthReport(found, nodes, health) : null;
+        var health = reading.Values.Word(mapping.Get("health"), "'health'", ResourceHealth.Failed, HealthNames);
+        return reading.ResolveResource(mapping.Require("resource")) is { } index ? new HealthReport(index, nodes, health) : null;
     });
 }

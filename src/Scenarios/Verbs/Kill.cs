@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 /// </param>
 public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledProcess Process) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "kill", VerbFamily.Machines,
         """
         description: >-
@@ -17,7 +17,7 @@ public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledP
           - owner(vip)
           - {node: n1, down-for: 5s}
         """,
-        (reading, value) => reading.Target(value, (nodes, kill) => Read(reading, nodes, kill)))
+        (reading, value) => reading.ReadNodesOrMapping(value, (nodes, kill) => Read(reading, nodes, kill)))
     {
         For = UseOfFor.DownFor,
         Cures = ["restart", "power-on"],
@@ -38,53 +38,53 @@ public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledP
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilBoot;
 
-    internal override FailureDomain Domain => FailureDomain.Of(Nodes);
+    internal override FailureDomain Domain => FailureDomain.ForNodes(Nodes);
 
-    internal override IReadOnlyList<Act> Needs =>
+    internal override IReadOnlyList<Act> RequiredOperations =>
         [Process == KilledProcess.Agent ? Act.KillAgent : Act.KillProcess];
 
-    internal override YamlNode Write(StepWriter steps) => steps.Node(Nodes)
+    internal override YamlNode Write(StepWriter steps) => steps.CreateNodeMapping(Nodes)
         .AddSpan("down-for", DownFor)
         .AddUnless(Process == KilledProcess.Daemon, "process", "agent")
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => choose.EachDown(
-        choose.Up(Nodes), DownFor, (nodes, down) => this with { Nodes = nodes, DownFor = down });
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => resolver.CreateVerbsWithDowntime(
+        resolver.ResolveRunning(Nodes), DownFor, (nodes, down) => this with { Nodes = nodes, DownFor = down });
 
     /// <summary>Killing an agent has an effect only if one is running. Null selects the default rule.</summary>
     internal override bool? HasEffectOn(IFacts facts) => Process == KilledProcess.Agent && facts is IExactTruth exact
-        ? !Nodes.Named.Where(exact.RunsAgent).IsEmpty
+        ? !Nodes.Named.Where(exact.IsAgentRunning).IsEmpty
         : null;
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         foreach (var node in Nodes.Named)
         {
             if (Process == KilledProcess.Agent)
             {
-                stage.Acts.KillAgent(node);
+                stage.Injector.KillAgent(node);
                 continue;
             }
 
-            stage.Acts.Kill(node, "is killed");
-            if (DownFor is { } down) stage.After(down.First, () => stage.Acts.Start(node));
+            stage.Injector.Kill(node, "is killed");
+            if (DownFor is { } down) stage.Schedule(down.First, () => stage.Injector.Start(node));
         }
 
-        return Nothing;
+        return NoUndo;
     }
 
-    private static Kill Read(VerbReading reading, NodeSelector nodes, MappingReader? kill)
+    private static Kill Read(VerbParseContext reading, NodeSelector nodes, MappingReader? kill)
     {
         var downFor = reading.ReadDownFor(kill);
         var process = reading.Values.Word(
             kill?.Get("process"), "'process'", KilledProcess.Daemon,
             ("daemon", KilledProcess.Daemon), ("agent", KilledProcess.Agent));
         if (kill is not null && process == KilledProcess.Agent && downFor is not null)
-            reading.Error(
+            reading.ReportError(
                 kill.Mapping.Place, Codes.Contradiction, "'down-for' belongs to the daemon: no agent is started again");
         return new Kill(nodes, downFor, process);
     }

@@ -3,9 +3,9 @@ namespace Ocf.Scenarios;
 /// <summary>A verb that kills the client that is changing the configuration. No operator repeats its request.</summary>
 internal sealed record KillClient : DirectVerb
 {
-    private const string Config = "config";
+    private const string ConfigKeyword = "config";
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "kill-client", VerbFamily.Operator,
         """
         description: >-
@@ -18,24 +18,24 @@ internal sealed record KillClient : DirectVerb
         """,
         Read);
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Reconfigure];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Reconfigure];
 
-    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Config);
+    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(ConfigKeyword);
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        stage.Report(Word.Name, node: null, stage.Acts.Editor.KillClient()
+        stage.Report(Definition.Name, node: null, stage.Injector.Editor.KillClient()
             ? "the client that changes the configuration is killed"
             : "the client that changed the configuration has ended already");
-        return Nothing;
+        return NoUndo;
     }
 
-    private static KillClient Read(VerbReading reading, YamlNode value)
+    private static KillClient Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Values.Scalar(value, "'kill-client'") is { Value: not Config })
-            reading.Error(value.Place, Codes.UnknownWord, $"'kill-client' takes '{Config}'");
+        if (reading.Values.Scalar(value, "'kill-client'") is { Value: not ConfigKeyword })
+            reading.ReportError(value.Place, Codes.UnknownWord, $"'kill-client' takes '{ConfigKeyword}'");
         return new KillClient();
     }
 }

@@ -8,31 +8,31 @@ namespace Ocf.Scenarios;
 /// ticket.
 /// </summary>
 /// <param name="command">The command's text, for the timeline.</param>
-internal sealed class LeaseCommand(IStage stage, string command, ChangeTicket request)
+internal sealed class LeaseCommand(IScenarioHost stage, string command, ChangeTicket request)
 {
     private const int MaxRetries = 15;
 
     // Returns false once a later command for the same ticket has superseded this one.
-    private readonly Func<bool> _isNewest = stage.Acts.Intents.NoteChangeOf($"lease/{request.Ticket}");
+    private readonly Func<bool> _isNewest = stage.Injector.OperatorIntent.RecordChangeRequest($"lease/{request.Ticket}");
 
-    /// <param name="at">
+    /// <param name="targetNode">
     /// The node to ask once. Null asks any member with quorum, and retries every second until success or the retry
     /// limit.
     /// </param>
-    public void Send(NodeId? at, int retries = MaxRetries)
+    public void Send(NodeId? targetNode, int retriesLeft = MaxRetries)
     {
         if (!_isNewest()) return;
-        var recipient = at ?? stage.FindQuorate(stage.Cluster.MemberNodes.Contains);
-        if (recipient is { } node) stage.Acts.Ask(node, request, End);
-        else End(TicketChange.Refuse("no member has quorum"));
+        var recipient = targetNode ?? stage.FindQuorateNode(stage.Cluster.MemberNodes.Contains);
+        if (recipient is { } node) stage.Injector.SendRequest(node, request, HandleAnswer);
+        else HandleAnswer(TicketChange.Refuse("no member has quorum"));
 
-        void End(ClientAnswer? answer)
+        void HandleAnswer(ClientAnswer? answer)
         {
             if (answer is OrderAnswered { Outcome: OperatorOutcome.Done }) return;
-            if (at is null && retries > 0) stage.After(TimeSpan.FromSeconds(1), () => Send(at, retries - 1));
+            if (targetNode is null && retriesLeft > 0) stage.Schedule(TimeSpan.FromSeconds(1), () => Send(targetNode, retriesLeft - 1));
             else if (answer is OrderAnswered { Outcome: OperatorOutcome.Refused, Why: var why })
-                stage.Report(node: null, CommandStory.NoEffect(command, why));
-            else stage.Report(node: null, CommandStory.InDoubt(command, "the arbiters have not confirmed it"));
+                stage.Report(node: null, CommandTimelineEntries.NoEffect(command, why));
+            else stage.Report(node: null, CommandTimelineEntries.InDoubt(command, "the arbiters have not confirmed it"));
         }
     }
 }

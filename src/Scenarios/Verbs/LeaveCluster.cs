@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed record LeaveCluster(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "leave", VerbFamily.Operator,
         """
         description: >-
@@ -19,38 +19,38 @@ internal sealed record LeaveCluster(NodeSelector Nodes) : DirectVerb
         examples:
           - n3
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new LeaveCluster(nodes) : null)
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new LeaveCluster(nodes) : null)
     {
         For = UseOfFor.Allowed,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "leave", "An operator has a node leave, and later starts it.", ChaosNeeds.Nodes,
                 verb => verb is LeaveCluster, draw => new LeaveCluster(draw.Node)),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilBoot;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command, Act.KillProcess];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command, Act.KillProcess];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new LeaveCluster(choose.Up(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new LeaveCluster(resolver.ResolveRunning(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         var leaving = NodeSet.Empty;
-        foreach (var node in stage.Targets(Nodes, Word.Name))
+        foreach (var node in stage.GetTargets(Nodes, Definition.Name))
         {
-            if (!stage.IsReachable(node, $"leave {stage.Cluster.NameOf(node)}")) continue;
+            if (!stage.CheckReachable(node, $"leave {stage.Cluster.NameOf(node)}")) continue;
             leaving += node;
             stage.Report(node, new LeaveWanted());
-            stage.Acts.Command(OperatorAction.Leave, node, subject: 0);
+            stage.Injector.SendCommand(OperatorAction.Leave, node, subject: 0);
         }
 
-        return () => stage.StartWhenLeft(leaving);
+        return () => stage.StartAfterLeaving(leaving);
     }
 }

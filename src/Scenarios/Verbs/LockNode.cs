@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>A verb that locks these nodes out of the cluster, for the duration of <see cref="Step.For"/>.</summary>
 public sealed record LockNode(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "lock-node", VerbFamily.Operator,
         """
         description: An operator locks the nodes. They leave, and do so again after each start.
@@ -23,15 +23,15 @@ public sealed record LockNode(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
-        (reading, value) => reading.Target(value, (nodes, given) => new LockNode(nodes)
+        (reading, value) => reading.ReadNodesOrMapping(value, (nodes, mapping) => new LockNode(nodes)
         {
-            StartsAfterwards = reading.Values.Flag(given?.Get("then-start"), "'then-start'", otherwise: false),
+            StartsAfterwards = reading.Values.Flag(mapping?.Get("then-start"), "'then-start'", otherwise: false),
         }))
     {
         For = UseOfFor.Allowed,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "lock-node", "An operator locks a node, and later unlocks and starts it.", ChaosNeeds.TwoNodes,
                 verb => verb is LockNode, draw => new LockNode(draw.Node) { StartsAfterwards = true }),
         ],
@@ -39,26 +39,26 @@ public sealed record LockNode(NodeSelector Nodes) : DirectVerb
 
     internal bool StartsAfterwards { get; init; }
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     public override bool IsEndedBy(Verb later) => later is UnlockNode;
 
     internal override YamlNode Write(StepWriter steps) =>
-        StartsAfterwards ? steps.Node(Nodes).AddFlag("then-start", true).Mapping : steps.Nodes.Write(Nodes);
+        StartsAfterwards ? steps.CreateNodeMapping(Nodes).AddFlag("then-start", true).Mapping : steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        stage.Command(Nodes, OperatorAction.Lock, Word.Name, "is locked");
+        stage.SendCommandToEach(Nodes, OperatorAction.Lock, Definition.Name, "is locked");
         return () =>
         {
-            new UnlockNode(Nodes).Do(stage);
-            if (StartsAfterwards) stage.StartWhenLeft(Nodes.Named);
+            new UnlockNode(Nodes).Execute(stage);
+            if (StartsAfterwards) stage.StartAfterLeaving(Nodes.Named);
         };
     }
 }

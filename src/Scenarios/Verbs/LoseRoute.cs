@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed record LoseRoute(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "lose-route", VerbFamily.Network,
         """
         description: The routers of the cluster answer no ping of these nodes. Only 'for' ends that.
@@ -13,29 +13,29 @@ public sealed record LoseRoute(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new LoseRoute(nodes) : null)
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new LoseRoute(nodes) : null)
     {
         For = UseOfFor.Allowed,
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.CutLinks];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.CutLinks];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new LoseRoute(choose.Any(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new LoseRoute(resolver.ResolveAny(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        var fix = stage.Acts.Cables.CutRoutes(Nodes.Named);
+        var restoreRoutes = stage.Injector.Cables.CutRoutes(Nodes.Named);
         var names = stage.Cluster.NamesOf(Nodes.Named);
         stage.Report(Kind.Name, node: null, $"no router answers {names}");
         return () =>
         {
-            fix();
+            restoreRoutes();
             stage.Report(node: null, new Healed($"the routers answer {names} again"));
         };
     }

@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed record Maintenance(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "maintenance", VerbFamily.Operator,
         """
         description: An operator works on the nodes. Nothing is started, stopped or watched there.
@@ -16,32 +16,32 @@ public sealed record Maintenance(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new Maintenance(nodes) : null)
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new Maintenance(nodes) : null)
     {
         For = UseOfFor.Allowed,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "maintenance", "An operator puts a node under maintenance.", ChaosNeeds.Nodes,
                 verb => verb is Maintenance, draw => new Maintenance(draw.Node)),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     public override bool IsEndedBy(Verb later) => later is Unmaintenance;
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Maintenance(choose.Up(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Maintenance(resolver.ResolveRunning(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        stage.Command(Nodes, OperatorAction.Maintenance, Word.Name, "is under maintenance");
-        return () => new Unmaintenance(Nodes).Do(stage);
+        stage.SendCommandToEach(Nodes, OperatorAction.Maintenance, Definition.Name, "is under maintenance");
+        return () => new Unmaintenance(Nodes).Execute(stage);
     }
 }

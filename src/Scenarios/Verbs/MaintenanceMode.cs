@@ -3,7 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>A verb that runs <c>ocf property set maintenance-mode=true</c>, or <c>false</c>.</summary>
 internal sealed record MaintenanceMode(bool IsOn) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "maintenance-mode", VerbFamily.Operator,
         """
         description: An operator sets the property. While it is true, no resource is started, stopped or monitored.
@@ -16,17 +16,17 @@ internal sealed record MaintenanceMode(bool IsOn) : DirectVerb
         For = UseOfFor.Allowed,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "maintenance-mode", "An operator puts the whole cluster under maintenance.", ChaosNeeds.Nodes,
                 verb => verb is MaintenanceMode { IsOn: true }, _ => new MaintenanceMode(IsOn: true)),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => IsOn ? Lasting.UntilEnded : Lasting.AtOnce;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Reconfigure];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Reconfigure];
 
     private string Value => IsOn ? "true" : "false";
 
@@ -34,5 +34,5 @@ internal sealed record MaintenanceMode(bool IsOn) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Value);
 
-    internal override Action Do(IStage stage) => new EditCluster($"property set maintenance-mode={Value}").Do(stage);
+    internal override Action Execute(IScenarioHost stage) => new EditCluster($"property set maintenance-mode={Value}").Execute(stage);
 }

@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>A verb that undoes an <see cref="Unmanage"/>, or overrides <c>is-managed: false</c>.</summary>
 internal sealed record Manage(int Group) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "manage", VerbFamily.Operator,
         """
         description: An operator lets the cluster start and stop a resource or group again.
@@ -13,27 +13,27 @@ internal sealed record Manage(int Group) : DirectVerb
         examples:
           - vip
         """,
-        (reading, value) => reading.Group(value) is { } group ? new Manage(group) : null)
+        (reading, value) => reading.ResolveGroup(value) is { } group ? new Manage(group) : null)
     {
         Role = VerbRole.Cure,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "manage", "An operator manages a resource again early.", ChaosNeeds.ManagedGroups,
-                verb => verb is Manage, draw => new Manage(draw.ManagedGroup), isUndone: false),
+                verb => verb is Manage, draw => new Manage(draw.RandomManagedGroup), isUndone: false),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(steps.Cluster.Groups[Group].Id);
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        stage.Report(Unmanage.Word.Name, node: null, $"{stage.Cluster.Groups[Group].Id} is managed again");
-        stage.Acts.Command(OperatorAction.Manage, node: default, Group);
-        return Nothing;
+        stage.Report(Unmanage.Definition.Name, node: null, $"{stage.Cluster.Groups[Group].Id} is managed again");
+        stage.Injector.SendCommand(OperatorAction.Manage, node: default, Group);
+        return NoUndo;
     }
 }

@@ -11,7 +11,7 @@ namespace Ocf.Scenarios;
 /// <param name="Lifetime">The time after which the move expires, or zero for never.</param>
 public sealed record Move(int Group, NodeSelector To, TimeSpan Lifetime = default) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "move", VerbFamily.Operator,
         """
         description: >-
@@ -44,11 +44,11 @@ public sealed record Move(int Group, NodeSelector To, TimeSpan Lifetime = defaul
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     public override bool IsEndedBy(Verb later) => later is Unmove;
 
@@ -58,24 +58,24 @@ public sealed record Move(int Group, NodeSelector To, TimeSpan Lifetime = defaul
         .AddTime("lifetime", Lifetime)
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { To = choose.Up(To) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { To = resolver.ResolveRunning(To) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        if (stage.Targets(To, $"move {stage.Cluster.Groups[Group].Id}").IsEmpty) return Nothing;
+        if (stage.GetTargets(To, $"move {stage.Cluster.Groups[Group].Id}").IsEmpty) return NoUndo;
         var to = To.Named.Lowest;
         stage.Report("move", to, $"is preferred for {stage.Cluster.Groups[Group].Id}");
-        stage.Acts.Command(OperatorAction.Move, to, Group, Lifetime);
-        return () => new Unmove(Group).Do(stage);
+        stage.Injector.SendCommand(OperatorAction.Move, to, Group, Lifetime);
+        return () => new Unmove(Group).Execute(stage);
     }
 
-    private static Move? Read(VerbReading reading, YamlNode value)
+    private static Move? Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } move) return null;
-        var group = reading.Group(move.Require("resource"));
-        var to = reading.Nodes(move.Require("to"), "'to'");
+        if (reading.ReadMapping(value) is not { } move) return null;
+        var group = reading.ResolveGroup(move.Require("resource"));
+        var to = reading.ReadNodes(move.Require("to"), "'to'");
         var lifetime = reading.Values.Time(move.Get("lifetime"), "'lifetime'", TimeSpan.Zero);
         move.Finish();
-        return group is { } found && to is not null ? new Move(found, to, lifetime) : null;
+        return group is { } groupIndex && to is not null ? new Move(groupIndex, to, lifetime) : null;
     }
 }

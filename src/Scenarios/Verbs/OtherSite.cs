@@ -1,12 +1,12 @@
 namespace Ocf.Scenarios;
 
 /// <summary>A verb that causes a fault or a planned move at the other sites of the arbitrated tickets.</summary>
-internal sealed record OtherSite(RivalAct Does) : DirectVerb
+internal sealed record OtherSite(OtherSiteAction SiteAction) : DirectVerb
 {
-    private static readonly (string Word, RivalAct Value)[] Acts =
-        [("cut", RivalAct.Cut), ("crash", RivalAct.Crash), ("take", RivalAct.AcquireTicket)];
+    private static readonly (string Word, OtherSiteAction Value)[] ActionNames =
+        [("cut", OtherSiteAction.Cut), ("crash", OtherSiteAction.Crash), ("take", OtherSiteAction.AcquireTicket)];
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "other-site", VerbFamily.Outside,
         """
         description: >-
@@ -26,36 +26,36 @@ internal sealed record OtherSite(RivalAct Does) : DirectVerb
           - take
         """,
         (reading, value) => value is YamlMapping verb
-            ? AtOtherCluster.Read(reading, verb)
-            : new OtherSite(reading.Values.Word(value, "'other-site'", RivalAct.Cut, Acts)))
+            ? OtherClusterVerb.Read(reading, verb)
+            : new OtherSite(reading.Values.Word(value, "'other-site'", OtherSiteAction.Cut, ActionNames)))
     {
         For = UseOfFor.Allowed,
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    public override Lasting Lasts => Does == RivalAct.AcquireTicket ? Lasting.AtOnce : Lasting.UntilEnded;
+    public override Lasting Lasts => SiteAction == OtherSiteAction.AcquireTicket ? Lasting.AtOnce : Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.OtherSites];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.OtherSites];
 
-    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Words.Of(Acts, Does));
+    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Words.Of(ActionNames, SiteAction));
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        stage.Report(Kind.Name, node: null, Does switch
+        stage.Report(Kind.Name, node: null, SiteAction switch
         {
             _ when stage.Cluster.ArbitratedTickets.Count == 0 => "there is no other site",
-            RivalAct.Cut => "the other sites reach no arbiter",
-            RivalAct.Crash => "the other sites lose power",
+            OtherSiteAction.Cut => "the other sites reach no arbiter",
+            OtherSiteAction.Crash => "the other sites lose power",
             _ => "an operator moves the tickets to another site",
         });
-        var end = stage.Acts.AtOtherSites(Does);
+        var endFault = stage.Injector.ActAtOtherSites(SiteAction);
         return () =>
         {
-            end();
-            if (Does != RivalAct.AcquireTicket)
+            endFault();
+            if (SiteAction != OtherSiteAction.AcquireTicket)
                 stage.Report(node: null, new Healed("this fault of the other sites ends"));
         };
     }

@@ -12,14 +12,14 @@ namespace Ocf.Scenarios;
 /// </param>
 public sealed record Partition(PartitionShape Shape, IReadOnlyList<NodeSet> Groups) : DirectVerb
 {
-    private static readonly (string Word, PartitionShape Value)[] Shapes =
+    private static readonly (string Word, PartitionShape Value)[] ShapeNames =
     [
         ("halves", PartitionShape.Halves), ("majority-minority", PartitionShape.MajorityMinority),
         ("isolate-one", PartitionShape.IsolateOne), ("isolate-dc", PartitionShape.IsolateCoordinator),
         ("ring", PartitionShape.Ring), ("random", PartitionShape.Random), ("bridge", PartitionShape.Bridge),
     ];
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "partition", VerbFamily.Network,
         """
         description: >-
@@ -43,7 +43,7 @@ public sealed record Partition(PartitionShape Shape, IReadOnlyList<NodeSet> Grou
         """,
         (reading, value) => value is YamlSequence list
             ? new Partition(PartitionShape.Groups, new PartitionReader(reading).Read(list))
-            : new Partition(PartitionReader.ReadShape(reading, value, Shapes), Groups: []))
+            : new Partition(PartitionReader.ReadShape(reading, value, ShapeNames), Groups: []))
     {
         For = UseOfFor.Allowed,
         Cures = ["heal"],
@@ -62,45 +62,45 @@ public sealed record Partition(PartitionShape Shape, IReadOnlyList<NodeSet> Grou
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
     internal override FailureDomain Domain => FailureDomain.Network;
 
-    internal override IReadOnlyList<Act> Needs => [Act.CutLinks];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.CutLinks];
 
-    public override bool IsEndedBy(Verb later) => later is Partition or Heal { IsFull: true };
+    public override bool IsEndedBy(Verb later) => later is Partition or Heal { HealsAllNodes: true };
 
     internal override YamlNode Write(StepWriter steps) => Shape == PartitionShape.Groups
-        ? new YamlSequence(Place: default, [.. Groups.Select(group => MappingBuilder.Words(steps.Nodes.Names(group)))])
-        : MappingBuilder.Word(Words.Of(Shapes, Shape));
+        ? new YamlSequence(Place: default, [.. Groups.Select(group => MappingBuilder.Words(steps.Nodes.GetNames(group)))])
+        : MappingBuilder.Word(Words.Of(ShapeNames, Shape));
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => Shape == PartitionShape.Groups
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => Shape == PartitionShape.Groups
         ? [this]
-        : [new Partition(PartitionShape.Groups, new PartitionDrawer(choose).Draw(Shape))];
+        : [new Partition(PartitionShape.Groups, new PartitionGenerator(resolver).Generate(Shape))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        var reaches = new NodeSet[stage.Cluster.Nodes.Count];
+        var reachable = new NodeSet[stage.Cluster.Nodes.Count];
         foreach (var group in Groups)
             foreach (var node in group)
-                reaches[node.Index] |= group;
-        var fault = stage.Acts.Cables.Split(reaches);
-        stage.Report("partition", node: null, $"the network falls apart: {Describe(stage, reaches)}");
+                reachable[node.Index] |= group;
+        var fault = stage.Injector.Cables.Partition(reachable);
+        stage.Report("partition", node: null, $"the network falls apart: {Describe(stage, reachable)}");
         return () =>
         {
-            stage.Acts.Cables.Remove(fault);
+            stage.Injector.Cables.Remove(fault);
             stage.Report(node: null, new Healed("the partition heals"));
         };
     }
 
-    private static string Describe(IStage stage, NodeSet[] reaches)
+    private static string Describe(IScenarioHost stage, NodeSet[] reachable)
     {
         var parts = new List<string>();
         foreach (var node in stage.Cluster.AllNodes)
         {
-            var part = stage.Cluster.NamesOf(reaches[node.Index] + node);
+            var part = stage.Cluster.NamesOf(reachable[node.Index] + node);
             if (!parts.Contains(part)) parts.Add(part);
         }
 

@@ -3,26 +3,26 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>Reads the groups of a partition, or its shape.</summary>
-internal sealed class PartitionReader(VerbReading reading)
+internal sealed class PartitionReader(VerbParseContext reading)
 {
     private NodeSet _seen;
-    private bool _isComplete = true;
+    private bool _areAllNamesValid = true;
 
     public static PartitionShape ReadShape(
-        VerbReading reading, YamlNode value, (string Word, PartitionShape Value)[] shapes)
+        VerbParseContext reading, YamlNode value, (string Word, PartitionShape Value)[] shapes)
     {
         var shape = reading.Values.Word(value, "'partition'", PartitionShape.Halves, shapes);
-        var needed = shape switch
+        var minNodes = shape switch
         {
             PartitionShape.Bridge => 3,
             PartitionShape.Ring => 4,
             _ => 2,
         };
-        if (reading.Cluster.AllNodes.Count < needed)
-            reading.Error(
+        if (reading.Cluster.AllNodes.Count < minNodes)
+            reading.ReportError(
                 value.Place,
                 Codes.BadPartition,
-                $"this shape cuts nothing between {reading.Cluster.AllNodes.Count} nodes: it needs {needed}");
+                $"this shape cuts nothing between {reading.Cluster.AllNodes.Count} nodes: it needs {minNodes}");
         return shape;
     }
 
@@ -30,13 +30,13 @@ internal sealed class PartitionReader(VerbReading reading)
     {
         var groups = list.Items.Select(ReadGroup).ToList();
         if (groups.Count < 2)
-            reading.Error(list.Place, Codes.BadPartition, "a partition has at least two groups: [[n1], [n2, n3]]");
+            reading.ReportError(list.Place, Codes.BadPartition, "a partition has at least two groups: [[n1], [n2, n3]]");
         var missing = reading.Cluster.AllNodes - _seen;
-        if (_isComplete && !missing.IsEmpty)
-            reading.Error(
+        if (_areAllNamesValid && !missing.IsEmpty)
+            reading.ReportError(
                 list.Place,
                 Codes.BadPartition,
-                $"the partition leaves out {Join(missing)}; every node stands in a group");
+                $"the partition leaves out {FormatNames(missing)}; every node stands in a group");
         return groups;
     }
 
@@ -44,18 +44,18 @@ internal sealed class PartitionReader(VerbReading reading)
     {
         var group = NodeSet.Empty;
         IReadOnlyList<YamlNode> names = item is YamlSequence list ? list.Items : [item];
-        if (names.Count == 0) reading.Error(item.Place, Codes.BadPartition, "a group of a partition is empty");
+        if (names.Count == 0) reading.ReportError(item.Place, Codes.BadPartition, "a group of a partition is empty");
         foreach (var each in names)
         {
             if (reading.Values.Scalar(each, "a node of a partition") is not { } name) continue;
-            if (reading.Context.Node(name) is not { } node)
+            if (reading.Context.ResolveNode(name) is not { } node)
             {
-                _isComplete = false;
+                _areAllNamesValid = false;
                 continue;
             }
 
             if (group.Contains(node))
-                reading.Error(name.Place, Codes.BadPartition, $"node '{name.Value}' stands in its group twice");
+                reading.ReportError(name.Place, Codes.BadPartition, $"node '{name.Value}' stands in its group twice");
 
             group += node;
             _seen += node;
@@ -64,7 +64,7 @@ internal sealed class PartitionReader(VerbReading reading)
         return group;
     }
 
-    private string Join(NodeSet nodes)
+    private string FormatNames(NodeSet nodes)
     {
         var names = nodes.Select(node => $"'{reading.Cluster.NameOf(node)}'");
         return string.Join(", ", names);

@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed record Pause(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "pause", VerbFamily.Machines,
         """
         description: The cluster process is paused, as by SIGSTOP. Its resources keep running. Needs for.
@@ -14,7 +14,7 @@ public sealed record Pause(NodeSelector Nodes) : DirectVerb
         examples:
           - {node: dc, for: 5s}
         """,
-        (reading, value) => reading.Target(value, (nodes, _) => new Pause(nodes)))
+        (reading, value) => reading.ReadNodesOrMapping(value, (nodes, _) => new Pause(nodes)))
     {
         For = UseOfFor.Needed,
         ForSays = "how long the process stands still",
@@ -26,24 +26,24 @@ public sealed record Pause(NodeSelector Nodes) : DirectVerb
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override FailureDomain Domain => FailureDomain.Of(Nodes);
+    internal override FailureDomain Domain => FailureDomain.ForNodes(Nodes);
 
-    internal override IReadOnlyList<Act> Needs => [Act.PauseProcess];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.PauseProcess];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Pause(choose.Up(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Pause(resolver.ResolveRunning(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        foreach (var node in Nodes.Named) stage.Acts.Pause(node);
+        foreach (var node in Nodes.Named) stage.Injector.Pause(node);
         return () =>
         {
-            foreach (var node in Nodes.Named) stage.Acts.Resume(node);
+            foreach (var node in Nodes.Named) stage.Injector.Resume(node);
         };
     }
 }

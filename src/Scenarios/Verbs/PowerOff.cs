@@ -3,7 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>A verb that cuts a machine's power like <see cref="Crash"/>, but leaves the machine off.</summary>
 public sealed record PowerOff(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "power-off", VerbFamily.Machines,
         """
         description: >-
@@ -13,7 +13,7 @@ public sealed record PowerOff(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new PowerOff(nodes) : null)
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new PowerOff(nodes) : null)
     {
         For = UseOfFor.Allowed,
         Cures = ["restart", "power-on"],
@@ -25,24 +25,24 @@ public sealed record PowerOff(NodeSelector Nodes) : DirectVerb
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilBoot;
 
-    internal override FailureDomain Domain => FailureDomain.Of(Nodes);
+    internal override FailureDomain Domain => FailureDomain.ForNodes(Nodes);
 
-    internal override IReadOnlyList<Act> Needs => [Act.SwitchPower];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.SwitchPower];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new PowerOff(choose.Powered(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new PowerOff(resolver.ResolvePowered(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        foreach (var node in Nodes.Named) stage.Acts.CutPower(node, "has its power cord pulled");
+        foreach (var node in Nodes.Named) stage.Injector.CutPower(node, "has its power cord pulled");
         return () =>
         {
-            foreach (var node in Nodes.Named) stage.Acts.GivePower(node);
+            foreach (var node in Nodes.Named) stage.Injector.PowerOn(node);
         };
     }
 }

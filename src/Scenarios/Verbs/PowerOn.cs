@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed record PowerOn(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "power-on", VerbFamily.Machines,
         """
         description: >-
@@ -14,24 +14,24 @@ public sealed record PowerOn(NodeSelector Nodes) : DirectVerb
         examples:
           - all
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new PowerOn(nodes) : null)
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new PowerOn(nodes) : null)
     {
         Role = VerbRole.Cure,
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     internal override FailureDomain Domain => FailureDomain.None;
 
-    internal override IReadOnlyList<Act> Needs => [Act.SwitchPower];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.SwitchPower];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new PowerOn(choose.Unpowered(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new PowerOn(resolver.ResolveUnpowered(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        foreach (var node in Nodes.Named) stage.Acts.GivePower(node);
-        return Nothing;
+        foreach (var node in Nodes.Named) stage.Injector.PowerOn(node);
+        return NoUndo;
     }
 }

@@ -9,44 +9,44 @@ namespace Ocf.Scenarios;
 /// <param name="Nodes">The nodes to add or remove, or the one at which the key is rotated.</param>
 internal sealed record ProcedureVerb(ProcedureKind Procedure, NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Add { get; } = WordOf(
+    internal static VerbKind AddNodeDefinition { get; } = CreateDefinition(
         "add-node", ProcedureKind.AddNode, UseOfFor.Refused,
         "An operator starts a node that the cluster file lacks with the file and the key, and has it added.");
 
-    internal static VerbKind Remove { get; } = WordOf(
+    internal static VerbKind RemoveNodeDefinition { get; } = CreateDefinition(
         "remove-node", ProcedureKind.RemoveNode, UseOfFor.Allowed,
         "An operator has the node removed, and added again at the end of for. A refusal is not forced.");
 
-    internal static VerbKind Rotate { get; } = WordOf(
+    internal static VerbKind RotateKeyDefinition { get; } = CreateDefinition(
         "rotate-key", ProcedureKind.RotateKey, UseOfFor.Refused,
         "An operator has the cluster key replaced, at this node or, if that has no quorum, at another.");
 
     public override VerbKind Kind => Procedure switch
     {
-        ProcedureKind.AddNode => Add,
-        ProcedureKind.RemoveNode => Remove,
-        _ => Rotate,
+        ProcedureKind.AddNode => AddNodeDefinition,
+        ProcedureKind.RemoveNode => RemoveNodeDefinition,
+        _ => RotateKeyDefinition,
     };
 
-    internal override IReadOnlyList<Act> Needs =>
+    internal override IReadOnlyList<Act> RequiredOperations =>
         [Procedure == ProcedureKind.RotateKey ? Act.RotateKey : Act.RemoveNode];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Any(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveAny(Nodes) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        var nodes = stage.Targets(Nodes, Kind.Name);
-        foreach (var node in nodes) stage.Acts.Run(Procedure, node);
-        if (Procedure != ProcedureKind.RemoveNode) return Nothing;
+        var nodes = stage.GetTargets(Nodes, Kind.Name);
+        foreach (var node in nodes) stage.Injector.RunProcedure(Procedure, node);
+        if (Procedure != ProcedureKind.RemoveNode) return NoUndo;
         return () =>
         {
-            foreach (var node in nodes) stage.Acts.Run(ProcedureKind.AddNode, node);
+            foreach (var node in nodes) stage.Injector.RunProcedure(ProcedureKind.AddNode, node);
         };
     }
 
-    private static VerbKind WordOf(string name, ProcedureKind kind, UseOfFor use, string description) => new(
+    private static VerbKind CreateDefinition(string name, ProcedureKind kind, UseOfFor forUsage, string description) => new(
         name, VerbFamily.Operator,
         $"""
         description: {description}
@@ -54,8 +54,8 @@ internal sealed record ProcedureVerb(ProcedureKind Procedure, NodeSelector Nodes
         examples:
           - n2
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new ProcedureVerb(kind, nodes) : null)
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new ProcedureVerb(kind, nodes) : null)
     {
-        For = use,
+        For = forUsage,
     };
 }

@@ -9,10 +9,10 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 {
     private const int MaxVotes = 100;
 
-    private static readonly (string Word, AliasKind Value)[] AliasKinds =
+    private static readonly (string Word, AliasKind Value)[] AliasKindNames =
         [("rename", AliasKind.Rename), ("regroup", AliasKind.Regroup), ("replace", AliasKind.Replace)];
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "reconfigure", VerbFamily.Operator,
         """
         description: >-
@@ -111,16 +111,16 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         [
             new("reconfigure", "An operator applies another cluster file. Only a mix that names it has it.", Weight: 6,
                 ChaosNeeds.Resources, IsSafe: true, verb => verb is Reconfigure,
-                draw => new(new Reconfigure(Draw(draw)), draw.Lasts(leastMs: 200, mostMs: 20_000)))
+                draw => new(new Reconfigure(CreateRandomChange(draw)), draw.Lasts(leastMs: 200, mostMs: 20_000)))
             {
                 IsOnRequest = true,
             },
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs
+    internal override IReadOnlyList<Act> RequiredOperations
     {
         get
         {
@@ -132,46 +132,46 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     internal override YamlNode Write(StepWriter steps)
     {
         var cluster = steps.Cluster;
-        var text = new MappingBuilder();
-        if (Change.Removed is { } removed) text.Add("remove", cluster.Groups[removed].Id);
-        if (Change.Alias is var (kind, aliased)) text.Add(Words.Of(AliasKinds, kind), cluster.Groups[aliased].Id);
+        var mapping = new MappingBuilder();
+        if (Change.Removed is { } removed) mapping.Add("remove", cluster.Groups[removed].Id);
+        if (Change.Alias is var (kind, aliased)) mapping.Add(Words.Of(AliasKindNames, kind), cluster.Groups[aliased].Id);
         if (Change.Preferred is var (group, node))
-            text.Add(
+            mapping.Add(
                 "prefer",
                 new MappingBuilder().Add("resource", cluster.Groups[group].Id).Add("node", cluster.NameOf(node))
                     .Mapping);
-        text.AddFlag("reversed", Change.IsReversed).AddTime("monitor", Change.Monitor).AddTime("token", Change.Token);
-        text.AddFlag("long", Change.IsLong).Add("groups", GroupChangeText.Write(Change.Groups));
-        if (Change.Votes.Count > 0) text.Add("votes", MappingBuilder.Words(Change.Votes.Select(each => $"{each}")));
-        if (Change.Zones is { } zones) text.Add("zones", MappingBuilder.Words(zones));
+        mapping.AddFlag("reversed", Change.IsReversed).AddTime("monitor", Change.Monitor).AddTime("token", Change.Token);
+        mapping.AddFlag("long", Change.HasLongComment).Add("groups", GroupChangeYaml.Write(Change.Groups));
+        if (Change.Votes.Count > 0) mapping.Add("votes", MappingBuilder.Words(Change.Votes.Select(each => $"{each}")));
+        if (Change.Zones is { } zones) mapping.Add("zones", MappingBuilder.Words(zones));
         var absent = cluster.Names.Where(name => cluster.FindNode(name) is { } each && Change.Absent.Contains(each));
-        if (!Change.Absent.IsEmpty) text.Add("without", MappingBuilder.Words(absent));
+        if (!Change.Absent.IsEmpty) mapping.Add("without", MappingBuilder.Words(absent));
         if (Change.Devices.Count > 0)
-            text.Add(
+            mapping.Add(
                 "fencing", new YamlSequence(Place: default, [.. Change.Devices.Select(each => Write(each, cluster))]));
         // The default value is the opposite, so that these two flags are written even when they are false.
-        if (Change.IsPair is { } isPair) text.AddFlag("two-node", isPair, !isPair);
-        if (Change.WaitsForAll is { } waits) text.AddFlag("wait-for-all", waits, !waits);
-        if (Change.Quorum is { } quorum) text.Add("quorum", QuorumWriter.Write(quorum).Mapping);
-        if (Change.Tickets is { } all)
-            text.Add("tickets", TicketsText.Write(all) ?? new YamlSequence(Place: default, Items: []));
-        return text.Mapping;
+        if (Change.IsTwoNode is { } isPair) mapping.AddFlag("two-node", isPair, !isPair);
+        if (Change.WaitsForAll is { } waitForAll) mapping.AddFlag("wait-for-all", waitForAll, !waitForAll);
+        if (Change.Quorum is { } quorum) mapping.Add("quorum", QuorumWriter.Write(quorum).Mapping);
+        if (Change.Tickets is { } tickets)
+            mapping.Add("tickets", TicketsText.Write(tickets) ?? new YamlSequence(Place: default, Items: []));
+        return mapping.Mapping;
     }
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         if (Change.Groups.Count > 0 && stage.Facts is IExactTruth)
         {
-            stage.Fail(GroupChange.WhyOnlyCompared);
-            return Nothing;
+            stage.Fail(GroupChange.UnsupportedMessage);
+            return NoUndo;
         }
 
         stage.Report(Kind.Name, node: null, "an operator applies another cluster file");
-        if (stage.IsRefused("config apply", stage.Acts.Editor.Apply(Change))) return Nothing;
+        if (stage.ReportIfRefused("config apply", stage.Injector.Editor.Apply(Change))) return NoUndo;
         return () =>
         {
             stage.Report(Kind.Name, node: null, "an operator applies the first cluster file again");
-            stage.Acts.Editor.Apply(new ClusterChange());
+            stage.Injector.Editor.Apply(new ClusterChange());
         };
     }
 
@@ -180,12 +180,12 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         .Add("targets", device.Targets is { } targets ? MappingBuilder.Words(targets.Select(cluster.NameOf)) : null)
         .AddTime("timeout", device.Timeout).Mapping;
 
-    private static ClusterChange Draw(ChaosDraw draw)
+    private static ClusterChange CreateRandomChange(ChaosDraw draw)
     {
         var cluster = draw.Cluster;
         var group = draw.Group;
-        var members = cluster.MemberNodes.Count;
-        var heavy = draw.Between(0, members - 1);
+        var memberCount = cluster.MemberNodes.Count;
+        var doubleVoteIndex = draw.Between(0, memberCount - 1);
         var node = cluster.FindNode(draw.OneOf<string>([.. cluster.Names])) ?? default;
         return new ClusterChange
         {
@@ -195,100 +195,100 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             Monitor = draw.CoinFlip ? TimeSpan.FromMilliseconds(draw.Between(500, 5000)) : default,
             Token = draw.OneOf(0, 0, 700, 2000) * TimeSpan.FromMilliseconds(1),
             Votes = draw.Between(0, 2) == 0 && !cluster.Quorum.TwoNode
-                ? [.. Enumerable.Range(0, members).Select(each => each == heavy ? 2 : 1)]
+                ? [.. Enumerable.Range(0, memberCount).Select(each => each == doubleVoteIndex ? 2 : 1)]
                 : [],
-            IsLong = draw.Between(0, 7) == 0,
+            HasLongComment = draw.Between(0, 7) == 0,
         };
     }
 
-    private static Reconfigure? Read(VerbReading reading, YamlNode value)
+    private static Reconfigure? Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } given) return null;
+        if (reading.ReadMapping(value) is not { } mapping) return null;
         var values = reading.Values;
-        var removed = given.Get("remove");
-        var votes = given.Get("votes");
+        var removed = mapping.Get("remove");
+        var votes = mapping.Get("votes");
         var change = new ClusterChange
         {
-            Removed = removed is null ? null : reading.Group(removed),
-            Preferred = ReadPreferred(reading, given.Get("prefer")),
-            Groups = GroupChangeText.Read(reading, given.Get("groups")),
-            Alias = ReadAlias(reading, given),
-            IsReversed = values.Flag(given.Get("reversed"), "'reversed'", otherwise: false),
-            IsLong = values.Flag(given.Get("long"), "'long'", otherwise: false),
-            Monitor = values.Time(given.Get("monitor"), "'monitor'", TimeSpan.Zero),
-            Token = values.Time(given.Get("token"), "'token'", TimeSpan.Zero),
+            Removed = removed is null ? null : reading.ResolveGroup(removed),
+            Preferred = ReadPreferred(reading, mapping.Get("prefer")),
+            Groups = GroupChangeYaml.Read(reading, mapping.Get("groups")),
+            Alias = ReadAlias(reading, mapping),
+            IsReversed = values.Flag(mapping.Get("reversed"), "'reversed'", otherwise: false),
+            HasLongComment = values.Flag(mapping.Get("long"), "'long'", otherwise: false),
+            Monitor = values.Time(mapping.Get("monitor"), "'monitor'", TimeSpan.Zero),
+            Token = values.Time(mapping.Get("token"), "'token'", TimeSpan.Zero),
             Votes = [.. values.List(votes, "'votes'")
                 .Select(each => values.Number(each, "a vote", otherwise: 1, least: 0, MaxVotes))],
-            Zones = ReadZones(reading, given.Get("zones")),
-            Absent = ReadAbsent(reading, given.Get("without")),
-            WaitsForAll = given.Get("wait-for-all") is { } waits
-                ? values.Flag(waits, "'wait-for-all'", otherwise: false)
+            Zones = ReadZones(reading, mapping.Get("zones")),
+            Absent = ReadAbsent(reading, mapping.Get("without")),
+            WaitsForAll = mapping.Get("wait-for-all") is { } waitForAll
+                ? values.Flag(waitForAll, "'wait-for-all'", otherwise: false)
                 : null,
         };
-        var devices = values.List(given.Get("fencing"), "'fencing'").Select(each => ReadDevice(reading, each, change));
+        var devices = values.List(mapping.Get("fencing"), "'fencing'").Select(each => ReadDevice(reading, each, change));
         change = change with { Devices = [.. devices.OfType<DeviceChange>()] };
-        if (given.Get("two-node") is { } flag) change = change with { IsPair = ReadPair(reading, flag, change) };
-        if (given.Get("quorum") is { } rules) change = change with { Quorum = ReadQuorum(reading, rules, change) };
-        if (given.Get("tickets") is { } tickets)
+        if (mapping.Get("two-node") is { } flag) change = change with { IsTwoNode = ReadTwoNode(reading, flag, change) };
+        if (mapping.Get("quorum") is { } rules) change = change with { Quorum = ReadQuorum(reading, rules, change) };
+        if (mapping.Get("tickets") is { } tickets)
             change = change with { Tickets = new TicketsText(
                 values, reading.Cluster, addressesNeeded: false).Read(tickets) };
-        given.Finish();
+        mapping.Finish();
         if (change is { Groups.Count: > 0, Alias: not null })
-            reading.Error(value.Place, Codes.Contradiction, "'groups' cannot stand beside a change of ids");
+            reading.ReportError(value.Place, Codes.Contradiction, "'groups' cannot stand beside a change of ids");
         if (removed is not null && change.Removed is { } group && !ClusterChange.CanRemove(reading.Cluster, group))
-            reading.Error(
+            reading.ReportError(
                 removed.Place, Codes.Contradiction,
                 "'remove' takes no instance of a globally unique clone, and needs a cluster without constraints");
-        var members = reading.Cluster.MemberNodes.Count;
-        if (votes is not null && (change.Votes.Count != members || reading.Cluster.Quorum.TwoNode))
-            reading.Error(
+        var memberCount = reading.Cluster.MemberNodes.Count;
+        if (votes is not null && (change.Votes.Count != memberCount || reading.Cluster.Quorum.TwoNode))
+            reading.ReportError(
                 votes.Place, Codes.Contradiction,
-                $"'votes' needs a number for each of the {members} members, and a cluster without 'two-node'");
+                $"'votes' needs a number for each of the {memberCount} members, and a cluster without 'two-node'");
         else if (votes is not null && change.Votes.Sum() == 0)
-            reading.Error(votes.Place, Codes.Contradiction, "no node has a vote, so there is never quorum");
+            reading.ReportError(votes.Place, Codes.Contradiction, "no node has a vote, so there is never quorum");
         return new Reconfigure(change);
     }
 
-    private static (AliasKind, int)? ReadAlias(VerbReading reading, MappingReader given)
+    private static (AliasKind, int)? ReadAlias(VerbParseContext reading, MappingReader mapping)
     {
-        (AliasKind, int)? found = null;
-        foreach (var (word, kind) in AliasKinds)
+        (AliasKind, int)? alias = null;
+        foreach (var (word, kind) in AliasKindNames)
         {
-            if (given.Get(word) is not { } id || reading.Group(id) is not { } group) continue;
-            var why = found is null
-                ? Aliases.Objection(kind, reading.Cluster.Groups[group], reading.Cluster)
+            if (mapping.Get(word) is not { } id || reading.ResolveGroup(id) is not { } group) continue;
+            var problem = alias is null
+                ? ResourceAliases.FindRejectionReason(kind, reading.Cluster.Groups[group], reading.Cluster)
                 : "cannot stand beside 'rename' or 'regroup'";
-            if (why is not null) reading.Error(id.Place, Codes.Contradiction, $"'{word}' {why}");
-            found = (kind, group);
+            if (problem is not null) reading.ReportError(id.Place, Codes.Contradiction, $"'{word}' {problem}");
+            alias = (kind, group);
         }
 
-        return found;
+        return alias;
     }
 
-    private static DeviceChange? ReadDevice(VerbReading reading, YamlNode value, ClusterChange change)
+    private static DeviceChange? ReadDevice(VerbParseContext reading, YamlNode value, ClusterChange change)
     {
-        if (reading.Values.Mapping(value, "a fencing device") is not { } given) return null;
-        var index = FailDevice.FindDevice(reading, given.Require("id"));
-        var listed = given.Get("targets");
-        var timeout = reading.Values.Time(given.Get("timeout"), "'timeout'", TimeSpan.Zero);
+        if (reading.Values.Mapping(value, "a fencing device") is not { } mapping) return null;
+        var index = FailDevice.FindDevice(reading, mapping.Require("id"));
+        var targetsNode = mapping.Get("targets");
+        var timeout = reading.Values.Time(mapping.Get("timeout"), "'timeout'", TimeSpan.Zero);
         var targets = NodeSet.Empty;
-        foreach (var each in reading.Values.List(listed, "'targets'"))
+        foreach (var each in reading.Values.List(targetsNode, "'targets'"))
             if (ReadNode(reading, each, "a target") is { } node)
                 targets += node;
-        given.Finish();
+        mapping.Finish();
         if (index < 0) return null;
         var device = reading.Cluster.Fencing[index];
         var token = change.Token == default ? reading.Cluster.Timing.Token : change.Token;
         if (!device.Targets.Contains(targets))
-            reading.Error(value.Place, Codes.Contradiction, $"'{device.Id}' of the cluster lacks one of these targets");
+            reading.ReportError(value.Place, Codes.Contradiction, $"'{device.Id}' of the cluster lacks one of these targets");
         if (device.IsWatchdog && timeout != default && timeout < token * WatchdogTimes.LeastTokens)
-            reading.Error(
+            reading.ReportError(
                 value.Place, Codes.OutOfBounds,
                 $"the 'timeout' of a watchdog must be at least {WatchdogTimes.LeastTokens} times 'token'");
-        return new DeviceChange(device.Id, listed is null ? null : targets, timeout);
+        return new DeviceChange(device.Id, targetsNode is null ? null : targets, timeout);
     }
 
-    private static QuorumOptions ReadQuorum(VerbReading reading, YamlNode value, ClusterChange change)
+    private static QuorumOptions ReadQuorum(VerbParseContext reading, YamlNode value, ClusterChange change)
     {
         NodeEntry[] members =
         [
@@ -300,49 +300,49 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         ];
         var rules = new QuorumReader(reading.Values, members, isReal: false).Read(value);
         if (rules.TwoNode && reading.Cluster.Fencing.Any(device => !device.IsShared))
-            reading.Error(value.Place, Codes.Contradiction, "'two-node' allows no watchdog without a poison pill");
-        var hasZones = change.Zones is { } zones ? zones.Count > 0 : MostVotes.HasZones(reading.Cluster);
+            reading.ReportError(value.Place, Codes.Contradiction, "'two-node' allows no watchdog without a poison pill");
+        var hasZones = change.Zones is { } zones ? zones.Count > 0 : VoteMajority.HasZones(reading.Cluster);
         if (hasZones && ZoneCheck.FindNodeCountingOption(rules) is { } option)
-            reading.Error(value.Place, Codes.Contradiction, $"{option} needs a cluster without zones");
+            reading.ReportError(value.Place, Codes.Contradiction, $"{option} needs a cluster without zones");
         return rules;
     }
 
-    private static bool ReadPair(VerbReading reading, YamlNode value, ClusterChange change)
+    private static bool ReadTwoNode(VerbParseContext reading, YamlNode value, ClusterChange change)
     {
         var cluster = reading.Cluster;
         var isPair = reading.Values.Flag(value, "'two-node'", otherwise: false);
         var votes = (cluster.MemberNodes - change.Absent).Select(node => cluster.Nodes[node.Index].Votes);
         if (isPair && (!votes.SequenceEqual([1, 1]) || change.Votes.Count > 0
                 || cluster.Fencing.Any(device => !device.IsShared)))
-            reading.Error(
+            reading.ReportError(
                 value.Place, Codes.Contradiction,
                 "'two-node' needs two members with one vote each, and no watchdog without a poison pill");
         return isPair;
     }
 
-    private static string[]? ReadZones(VerbReading reading, YamlNode? value)
+    private static string[]? ReadZones(VerbParseContext reading, YamlNode? value)
     {
         if (value is null) return null;
         var values = reading.Values;
-        var members = reading.Cluster.MemberNodes.Count;
+        var memberCount = reading.Cluster.MemberNodes.Count;
         string[] zones = [.. values.List(value, "'zones'").Select(each => ZoneCheck.Read(values, each))];
-        if (zones.Length > 0 && (zones.Length != members || reading.Cluster.Quorum.TwoNode))
-            reading.Error(
+        if (zones.Length > 0 && (zones.Length != memberCount || reading.Cluster.Quorum.TwoNode))
+            reading.ReportError(
                 value.Place, Codes.Contradiction,
-                $"'zones' needs a zone for each of the {members} members, and a cluster without 'two-node'");
+                $"'zones' needs a zone for each of the {memberCount} members, and a cluster without 'two-node'");
         return zones;
     }
 
-    private static (int, NodeId)? ReadPreferred(VerbReading reading, YamlNode? value)
+    private static (int, NodeId)? ReadPreferred(VerbParseContext reading, YamlNode? value)
     {
         if (reading.Values.Mapping(value, "'prefer'") is not { } prefer) return null;
-        var group = reading.Group(prefer.Require("resource"));
+        var group = reading.ResolveGroup(prefer.Require("resource"));
         var node = ReadNode(reading, prefer.Require("node"), "'node'");
         prefer.Finish();
-        return group is { } found && node is { } preferred ? (found, preferred) : null;
+        return group is { } groupIndex && node is { } preferred ? (groupIndex, preferred) : null;
     }
 
-    private static NodeSet ReadAbsent(VerbReading reading, YamlNode? value)
+    private static NodeSet ReadAbsent(VerbParseContext reading, YamlNode? value)
     {
         var cluster = reading.Cluster;
         var nodes = NodeSet.Empty;
@@ -350,18 +350,18 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             if (ReadNode(reading, each, "a node") is { } node)
                 nodes += node;
         if (value is not null && (nodes.Contains(cluster.MemberNodes) || cluster.Locations.Count > 0))
-            reading.Error(
+            reading.ReportError(
                 value.Place, Codes.Contradiction,
                 "'without' must leave a member, and needs a cluster without locations");
         return nodes;
     }
 
-    private static NodeId? ReadNode(VerbReading reading, YamlNode? value, string where)
+    private static NodeId? ReadNode(VerbParseContext reading, YamlNode? value, string keyName)
     {
-        if (reading.Values.Scalar(value, where) is not { } name) return null;
+        if (reading.Values.Scalar(value, keyName) is not { } name) return null;
         if (reading.Cluster.FindNode(name.Value) is { } node) return node;
         var hint = Suggestion.Hint(name.Value, reading.Cluster.Names, "nodes");
-        reading.Error(name.Place, Codes.UnknownWord, $"unknown node '{name.Value}'.{hint}");
+        reading.ReportError(name.Place, Codes.UnknownWord, $"unknown node '{name.Value}'.{hint}");
         return null;
     }
 }

@@ -7,7 +7,7 @@ internal sealed record Recover(NodeSelector Nodes) : DirectVerb
 {
     private const string Command = "cluster recover";
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "recover", VerbFamily.Operator,
         """
         description: >-
@@ -17,30 +17,30 @@ internal sealed record Recover(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new Recover(nodes) : null)
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new Recover(nodes) : null)
     {
         For = UseOfFor.Allowed,
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command, Act.SwitchPower, Act.ReplaceDisk];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command, Act.SwitchPower, Act.ReplaceDisk];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Recover(choose.Up(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Recover(resolver.ResolveRunning(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         var replaced = NodeSet.Empty;
-        foreach (var node in stage.Targets(Nodes, Command))
+        foreach (var node in stage.GetTargets(Nodes, Command))
         {
             var lost = stage.Cluster.MemberNodes - (stage.Facts.ViewOf(node)?.Nodes ?? NodeSet.Empty);
-            var objection = lost.Where(stage.Facts.HasPower).IsEmpty ? null : "an absent member has power";
-            if (!stage.IsReachable(node, Command) || stage.IsRefused(Command, objection)) continue;
-            stage.Acts.Recovery.Recover(node, lost, why =>
+            var abortReason = lost.Where(stage.Facts.HasPower).IsEmpty ? null : "an absent member has power";
+            if (!stage.CheckReachable(node, Command) || stage.ReportIfRefused(Command, abortReason)) continue;
+            stage.Injector.Recovery.Recover(node, lost, refusal =>
             {
-                if (stage.IsRefused(Command, why)) return;
+                if (stage.ReportIfRefused(Command, refusal)) return;
                 replaced |= lost;
                 stage.Report("command", node, $"is recovered without {stage.Cluster.NamesOf(lost)}");
             });
@@ -48,7 +48,7 @@ internal sealed record Recover(NodeSelector Nodes) : DirectVerb
 
         return () =>
         {
-            foreach (var node in replaced) stage.Acts.ReplaceDisk(node, () => Restart.SwitchOn(stage, node));
+            foreach (var node in replaced) stage.Injector.ReplaceDisk(node, () => Restart.PowerOnOrStart(stage, node));
         };
     }
 }

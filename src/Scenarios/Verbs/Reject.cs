@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed record Reject(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "reject", VerbFamily.Network,
         """
         description: >-
@@ -16,28 +16,28 @@ internal sealed record Reject(NodeSelector Nodes) : DirectVerb
         examples:
           - {node: n1, for: 2s}
         """,
-        (reading, value) => reading.Target(value, (nodes, _) => new Reject(nodes)))
+        (reading, value) => reading.ReadNodesOrMapping(value, (nodes, _) => new Reject(nodes)))
     {
         For = UseOfFor.Allowed,
         Cures = ["heal"],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.CutLinks, Act.RejectPackets];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.CutLinks, Act.RejectPackets];
 
-    public override bool IsEndedBy(Verb later) => later is Heal { IsFull: true };
+    public override bool IsEndedBy(Verb later) => later is Heal { HealsAllNodes: true };
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Reject(choose.Any(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Reject(resolver.ResolveAny(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        var fault = new LinkFault { Cut = true, Rejects = Nodes.Named };
-        var cables = stage.Acts.Cables;
+        var fault = new LinkFault { IsCut = true, RejectingNodes = Nodes.Named };
+        var cables = stage.Injector.Cables;
         cables.Add(fault, Nodes.Named, stage.Cluster.AllNodes, bothWays: true);
         var firewall = $"the firewall of {stage.Cluster.NamesOf(Nodes.Named)}";
         stage.Report("reject", node: null, $"{firewall} rejects packets");

@@ -23,7 +23,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
     /// </summary>
     private static readonly TimeSpan OffAfterFencing = TimeSpan.FromSeconds(5);
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "restart", VerbFamily.Machines,
         """
         description: >-
@@ -33,7 +33,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         examples:
           - {node: n1, down-for: 20s}
         """,
-        (reading, value) => reading.Target(
+        (reading, value) => reading.ReadNodesOrMapping(
             value, (nodes, restart) => new Restart(nodes, reading.ReadDownFor(restart) ?? DefaultDownFor)
             {
                 JoinTimeout = reading.Values.Time(restart?.Get("join-timeout"), "'join-timeout'", TimeSpan.Zero),
@@ -53,7 +53,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilBoot;
 
@@ -62,39 +62,39 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
     /// </summary>
     internal TimeSpan JoinTimeout { get; init; }
 
-    internal override IReadOnlyList<Act> Needs => [Act.KillProcess, Act.SwitchPower, Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.KillProcess, Act.SwitchPower, Act.Command];
 
     internal override YamlNode Write(StepWriter steps) =>
-        steps.Node(Nodes).AddSpan("down-for", DownFor).AddTime("join-timeout", JoinTimeout).Mapping;
+        steps.CreateNodeMapping(Nodes).AddSpan("down-for", DownFor).AddTime("join-timeout", JoinTimeout).Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => choose.EachDown(
-        choose.Up(Nodes), DownFor,
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => resolver.CreateVerbsWithDowntime(
+        resolver.ResolveRunning(Nodes), DownFor,
         (nodes, down) => this with { Nodes = nodes, DownFor = down ?? SpanDistribution.Zero });
 
-    internal override void Run(StepRun run, Action done)
+    internal override void Run(StepExecution run, Action onDone)
     {
-        var restarts = run.Decide(this).Actions.OfType<Restart>().ToList();
-        var open = restarts.Sum(restart => restart.Nodes.Named.Count);
-        if (open == 0) done();
+        var restarts = run.Resolve(this).Actions.OfType<Restart>().ToList();
+        var pending = restarts.Sum(restart => restart.Nodes.Named.Count);
+        if (pending == 0) onDone();
         foreach (var restart in restarts)
             foreach (var node in restart.Nodes.Named)
-                Begin(run.Stage, node, restart.DownFor.First, () =>
+                RestartNode(run.Stage, node, restart.DownFor.First, () =>
                 {
-                    open--;
-                    if (open == 0) done();
+                    pending--;
+                    if (pending == 0) onDone();
                 });
     }
 
     /// <summary>
     /// Brings a node back, for example after fencing: powers it on, or starts its daemon if it has power.
     /// </summary>
-    internal static void SwitchOn(IStage stage, NodeId node)
+    internal static void PowerOnOrStart(IScenarioHost stage, NodeId node)
     {
-        if (stage.Facts.HasPower(node)) stage.Acts.Start(node);
-        else stage.Acts.GivePower(node);
+        if (stage.Facts.HasPower(node)) stage.Injector.Start(node);
+        else stage.Injector.PowerOn(node);
     }
 
-    private void Begin(IStage stage, NodeId node, TimeSpan downFor, Action done)
+    private void RestartNode(IScenarioHost stage, NodeId node, TimeSpan downFor, Action done)
     {
         if (!stage.Facts.IsUp(node))
         {
@@ -102,34 +102,34 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
             return;
         }
 
-        var incarnation = stage.Acts.IncarnationOf(node);
+        var incarnation = stage.Injector.GetIncarnation(node);
         stage.Report(node, new LeaveWanted());
-        stage.Acts.Command(OperatorAction.Leave, node, subject: 0);
-        stage.When(() => stage.Acts.IncarnationOf(node) != incarnation, () => StartAgain(stage, node, downFor, done));
-        stage.After(StopTimeout, () =>
+        stage.Injector.SendCommand(OperatorAction.Leave, node, subject: 0);
+        stage.RunWhen(() => stage.Injector.GetIncarnation(node) != incarnation, () => StartAgain(stage, node, downFor, done));
+        stage.Schedule(StopTimeout, () =>
         {
-            if (stage.Acts.IncarnationOf(node) == incarnation)
-                stage.Acts.Kill(node, "did not end in time and is killed");
+            if (stage.Injector.GetIncarnation(node) == incarnation)
+                stage.Injector.Kill(node, "did not end in time and is killed");
         });
     }
 
-    private void StartAgain(IStage stage, NodeId node, TimeSpan downFor, Action done)
+    private void StartAgain(IScenarioHost stage, NodeId node, TimeSpan downFor, Action done)
     {
-        var isOver = false;
-        var offFor = OffAfterFencing;
-        stage.After(downFor, Start);
-        if (JoinTimeout > TimeSpan.Zero) stage.After(downFor + JoinTimeout, End);
+        var isFinished = false;
+        var powerOnDelay = OffAfterFencing;
+        stage.Schedule(downFor, Start);
+        if (JoinTimeout > TimeSpan.Zero) stage.Schedule(downFor + JoinTimeout, Finish);
 
         void Start()
         {
-            if (isOver) return;
-            SwitchOn(stage, node);
+            if (isFinished) return;
+            PowerOnOrStart(stage, node);
             // The node may be fenced while it boots, because the cluster must fence any node that it does not know to
             // be off. See the scenario a-restart-powers-on-a-node-that-is-fenced-while-it-boots.
-            stage.When(() => isOver || IsMember(stage, node) || IsFencedOff(stage, node), () =>
+            stage.RunWhen(() => isFinished || IsMember(stage, node) || IsFencedOff(stage, node), () =>
             {
                 if (IsFencedOff(stage, node)) StartLater();
-                else End();
+                else Finish();
             });
         }
 
@@ -138,28 +138,28 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         // a-node-that-is-switched-on-too-early-is-fenced-once-more.
         void StartLater()
         {
-            stage.After(offFor, Start);
-            offFor = OffAfterFencing + stage.Cluster.LevelsOf(node).Select(each => each.Timeout).DefaultIfEmpty().Max();
+            stage.Schedule(powerOnDelay, Start);
+            powerOnDelay = OffAfterFencing + stage.Cluster.LevelsOf(node).Select(each => each.Timeout).DefaultIfEmpty().Max();
         }
 
-        void End()
+        void Finish()
         {
-            if (isOver) return;
-            isOver = true;
+            if (isFinished) return;
+            isFinished = true;
             done();
         }
     }
 
-    private static bool IsFencedOff(IStage stage, NodeId node) =>
+    private static bool IsFencedOff(IScenarioHost stage, NodeId node) =>
         stage.Facts.Fenced(node) && !stage.Facts.HasPower(node);
 
-    private static bool IsMember(IStage stage, NodeId node)
+    private static bool IsMember(IScenarioHost stage, NodeId node)
     {
         // A remote node is in no view. It has quorum once it is attached.
         if (stage.Cluster.RemoteNodes.Contains(node)) return stage.Facts.Quorate(node);
         if (stage.Facts.ViewOf(node) is not { } view) return false;
         foreach (var other in stage.Cluster.MemberNodes)
-            if (stage.Acts.IsHealthy(other) && stage.Acts.Cables.AreConnected(node, other) && !view.Contains(other))
+            if (stage.Injector.IsHealthy(other) && stage.Injector.Cables.AreConnected(node, other) && !view.Contains(other))
                 return false;
         return true;
     }

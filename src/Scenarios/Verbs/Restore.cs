@@ -7,7 +7,7 @@ internal sealed record Restore(NodeSelector Nodes) : DirectVerb
 {
     private const string Command = "cluster restore";
 
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "restore", VerbFamily.Operator,
         """
         description: >-
@@ -17,30 +17,30 @@ internal sealed record Restore(NodeSelector Nodes) : DirectVerb
         examples:
           - all
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new Restore(nodes) : null);
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new Restore(nodes) : null);
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command, Act.SwitchPower, Act.ReplaceDisk];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command, Act.SwitchPower, Act.ReplaceDisk];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Restore(choose.Powered(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Restore(resolver.ResolvePowered(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        if (stage.IsRefused(Command, stage.Acts.Recovery.HasBackup ? null : "there is no backup")) return Nothing;
-        foreach (var node in stage.Targets(Nodes, Command))
+        if (stage.ReportIfRefused(Command, stage.Injector.Recovery.HasBackup ? null : "there is no backup")) return NoUndo;
+        foreach (var node in stage.GetTargets(Nodes, Command))
         {
-            stage.Acts.CutPower(node, "is switched off for a restore");
-            stage.Acts.ReplaceDisk(node, () => stage.Acts.Recovery.Restore(node, why =>
+            stage.Injector.CutPower(node, "is switched off for a restore");
+            stage.Injector.ReplaceDisk(node, () => stage.Injector.Recovery.Restore(node, refusal =>
             {
-                if (stage.IsRefused(Command, why)) return;
+                if (stage.ReportIfRefused(Command, refusal)) return;
                 stage.Report("command", node, "is restored from the backup");
-                stage.Acts.GivePower(node);
+                stage.Injector.PowerOn(node);
             }));
         }
 
-        return Nothing;
+        return NoUndo;
     }
 }

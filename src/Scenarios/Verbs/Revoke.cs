@@ -5,11 +5,11 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// A verb that revokes a ticket or puts it in standby, like <c>ocf ticket revoke</c> and <c>ocf ticket standby</c>.
 /// </summary>
-/// <param name="Of">The ticket and the nodes at which the command is given, held as the opposite verb.</param>
+/// <param name="TicketGrant">The ticket and the nodes at which the command is given, held as the opposite verb.</param>
 /// <param name="IsStandby">True to put the ticket in standby instead of revoking it.</param>
-internal sealed record Revoke(Grant Of, bool IsStandby) : DirectVerb
+internal sealed record Revoke(Grant TicketGrant, bool IsStandby) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "revoke", VerbFamily.Operator,
         """
         description: >-
@@ -32,38 +32,38 @@ internal sealed record Revoke(Grant Of, bool IsStandby) : DirectVerb
         For = UseOfFor.Allowed,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "revoke", "An operator revokes a ticket for a while, or puts it in standby.", ChaosNeeds.Tickets,
-                verb => verb is Revoke, draw => new Revoke(new Grant(draw.Ticket, Grant.Anywhere), draw.CoinFlip)),
+                verb => verb is Revoke, draw => new Revoke(new Grant(draw.RandomTicket, Grant.Anywhere), draw.CoinFlip)),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
-    public override bool IsEndedBy(Verb later) => later is Grant grant && grant.Ticket == Of.Ticket;
+    public override bool IsEndedBy(Verb later) => later is Grant grant && grant.Ticket == TicketGrant.Ticket;
 
-    internal override YamlNode Write(StepWriter steps) => Of.Describe(steps).AddFlag("standby", IsStandby).Mapping;
+    internal override YamlNode Write(StepWriter steps) => TicketGrant.WriteKeys(steps).AddFlag("standby", IsStandby).Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Of = Of.Resolve(choose) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { TicketGrant = TicketGrant.ResolveNodes(resolver) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        Of.Set(stage, IsStandby ? "standby" : null);
+        TicketGrant.SetTicketState(stage, IsStandby ? "standby" : null);
         return () =>
         {
-            if (stage.Acts.Intents.Grants.Contains(Of.Ticket)) Of.Set(stage, AttributeName.Granted);
-            else if (IsStandby) Of.Set(stage, state: null);
+            if (stage.Injector.OperatorIntent.PendingGrants.Contains(TicketGrant.Ticket)) TicketGrant.SetTicketState(stage, AttributeName.Granted);
+            else if (IsStandby) TicketGrant.SetTicketState(stage, state: null);
         };
     }
 
-    private static Revoke? Read(VerbReading reading, YamlNode value)
+    private static Revoke? Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } given) return null;
-        var isStandby = reading.Values.Flag(given.Get("standby"), "'standby'", otherwise: false);
-        return Grant.Read(reading, given) is { } grant ? new Revoke(grant, isStandby) : null;
+        if (reading.ReadMapping(value) is not { } mapping) return null;
+        var isStandby = reading.Values.Flag(mapping.Get("standby"), "'standby'", otherwise: false);
+        return Grant.Read(reading, mapping) is { } grant ? new Revoke(grant, isStandby) : null;
     }
 }

@@ -10,7 +10,7 @@ namespace Ocf.Scenarios;
 /// <param name="Order">The order of the nodes, or empty for their order in the configuration.</param>
 public sealed record Rolling(NodeSelector Nodes, IReadOnlyList<NodeSelector> Order, IReadOnlyList<Step> Each) : Verb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "rolling", VerbFamily.Operator,
         """
         description: >-
@@ -41,64 +41,64 @@ public sealed record Rolling(NodeSelector Nodes, IReadOnlyList<NodeSelector> Ord
         HoldsUp = true,
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [];
+    internal override IReadOnlyList<Act> RequiredOperations => [];
 
-    internal override IEnumerable<Verb> Parts(ClusterConfiguration cluster) =>
-        Each.SelectMany(step => step.Verb.Parts(cluster));
+    internal override IEnumerable<Verb> GetParts(ClusterConfiguration cluster) =>
+        Each.SelectMany(step => step.Verb.GetParts(cluster));
 
     internal override YamlNode Write(StepWriter steps)
     {
-        var roll = new MappingBuilder().Add("nodes", steps.Nodes.Write(Nodes));
-        if (Order.Count > 0) roll.Add("order", new YamlSequence(Place: default, [.. Order.Select(steps.Nodes.Write)]));
-        return roll.Add("each", new YamlSequence(Place: default, [.. Each.Select(steps.WriteEach)])).Mapping;
+        var mapping = new MappingBuilder().Add("nodes", steps.Nodes.Write(Nodes));
+        if (Order.Count > 0) mapping.Add("order", new YamlSequence(Place: default, [.. Order.Select(steps.Nodes.Write)]));
+        return mapping.Add("each", new YamlSequence(Place: default, [.. Each.Select(steps.WriteRollingStep)])).Mapping;
     }
 
-    internal override void Run(StepRun run, Action done)
+    internal override void Run(StepExecution run, Action onDone)
     {
-        var choose = new NodeChooser(run.Stage, run.RandomSource, loopNode: default);
+        var chooser = new NodeSelectorResolver(run.Stage, run.RandomSource, loopNode: default);
         var nodes = new List<NodeId>();
         foreach (var selector in Order.Count > 0 ? Order : [Nodes])
-            foreach (var node in choose.Any(selector).Named)
+            foreach (var node in chooser.ResolveAny(selector).Named)
                 nodes.Add(node);
-        Next(turn: 0, index: 0);
+        RunStep(nodeIndex: 0, stepIndex: 0);
 
-        void Next(int turn, int index)
+        void RunStep(int nodeIndex, int stepIndex)
         {
-            if (index == Each.Count)
+            if (stepIndex == Each.Count)
             {
-                turn++;
-                index = 0;
+                nodeIndex++;
+                stepIndex = 0;
             }
-            if (turn >= nodes.Count || Each.Count == 0)
+            if (nodeIndex >= nodes.Count || Each.Count == 0)
             {
-                done();
+                onDone();
                 return;
             }
 
-            var step = Each[index];
+            var step = Each[stepIndex];
             var delay = run.RandomSource.DrawTime(step.Trigger.After);
-            run.Stage.After(
+            run.Stage.Schedule(
                 delay,
-                () => StepRun.Begin(run.Stage, step, run.RandomSource, nodes[turn], () => Next(turn, index + 1)));
+                () => StepExecution.Start(run.Stage, step, run.RandomSource, nodes[nodeIndex], () => RunStep(nodeIndex, stepIndex + 1)));
         }
     }
 
-    private static Rolling? Read(VerbReading reading, YamlNode value)
+    private static Rolling? Read(VerbParseContext reading, YamlNode value)
     {
         if (reading.InRolling)
-            reading.Error(value.Place, Codes.Contradiction, "'rolling' cannot stand inside another 'rolling'");
-        if (reading.InRolling || reading.Mapping(value) is not { } rolling) return null;
-        var nodes = reading.Nodes(rolling.Get("nodes"), "'nodes'") ?? NodeSelector.All;
+            reading.ReportError(value.Place, Codes.Contradiction, "'rolling' cannot stand inside another 'rolling'");
+        if (reading.InRolling || reading.ReadMapping(value) is not { } rolling) return null;
+        var nodes = reading.ReadNodes(rolling.Get("nodes"), "'nodes'") ?? NodeSelector.All;
         var order = new List<NodeSelector>();
         foreach (var item in reading.Values.List(rolling.Get("order"), "'order'"))
-            if (reading.Nodes(item, "'order'") is { } each)
+            if (reading.ReadNodes(item, "'order'") is { } each)
                 order.Add(each);
         var eachNode = rolling.Require("each");
-        var steps = new StepReader(reading.Context).ReadEach(reading.Values.List(eachNode, "'each'"));
+        var steps = new StepReader(reading.Context).ReadRollingSteps(reading.Values.List(eachNode, "'each'"));
         if (eachNode is YamlSequence { Items.Count: 0 })
-            reading.Error(eachNode.Place, Codes.WrongType, "'each' is empty: nothing is done to any node");
+            reading.ReportError(eachNode.Place, Codes.WrongType, "'each' is empty: nothing is done to any node");
         rolling.Finish();
         return new Rolling(nodes, order, steps);
     }

@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// <param name="Takes">The time that the cluster process takes for each input. Zero restores the normal speed.</param>
 public sealed record Slow(NodeSelector Nodes, SpanDistribution Takes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "slow", VerbFamily.Machines,
         """
         description: The processor is slow, so that the cluster process takes some time for each input.
@@ -25,7 +25,7 @@ public sealed record Slow(NodeSelector Nodes, SpanDistribution Takes) : DirectVe
         examples:
           - {node: n1, takes: 10ms..200ms, for: 30s}
         """,
-        (reading, value) => reading.Mapped(value, (nodes, slow) =>
+        (reading, value) => reading.ReadNodeMapping(value, (nodes, slow) =>
         {
             var takes = reading.Values.Span(slow.Require("takes"), "'takes'");
             reading.ReadFor(slow);
@@ -42,24 +42,24 @@ public sealed record Slow(NodeSelector Nodes, SpanDistribution Takes) : DirectVe
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override FailureDomain Domain => FailureDomain.Of(Nodes);
+    internal override FailureDomain Domain => FailureDomain.ForNodes(Nodes);
 
-    internal override IReadOnlyList<Act> Needs => [Act.SlowMachine];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.SlowMachine];
 
-    internal override YamlNode Write(StepWriter steps) => steps.Node(Nodes).AddSpan("takes", Takes).Mapping;
+    internal override YamlNode Write(StepWriter steps) => steps.CreateNodeMapping(Nodes).AddSpan("takes", Takes).Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        foreach (var node in Nodes.Named) stage.Acts.Slow(node, Takes == SpanDistribution.Zero ? null : Takes);
+        foreach (var node in Nodes.Named) stage.Injector.SlowDown(node, Takes == SpanDistribution.Zero ? null : Takes);
         return () =>
         {
-            foreach (var node in Nodes.Named) stage.Acts.Slow(node, takes: null);
+            foreach (var node in Nodes.Named) stage.Injector.SlowDown(node, latency: null);
         };
     }
 }

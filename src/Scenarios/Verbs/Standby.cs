@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>A verb with which an operator puts nodes in standby, so that their resources move away.</summary>
 public sealed record Standby(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "standby", VerbFamily.Operator,
         """
         description: >-
@@ -14,7 +14,7 @@ public sealed record Standby(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new Standby(nodes) : null)
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new Standby(nodes) : null)
     {
         For = UseOfFor.Allowed,
         Cures = ["unstandby"],
@@ -26,21 +26,21 @@ public sealed record Standby(NodeSelector Nodes) : DirectVerb
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     public override bool IsEndedBy(Verb later) => later is Unstandby;
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Standby(choose.Up(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Standby(resolver.ResolveRunning(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        stage.Command(Nodes, OperatorAction.Standby, Word.Name, "goes on standby");
-        return () => stage.Command(Nodes, OperatorAction.Unstandby, "unstandby", "may run resources again");
+        stage.SendCommandToEach(Nodes, OperatorAction.Standby, Definition.Name, "goes on standby");
+        return () => stage.SendCommandToEach(Nodes, OperatorAction.Unstandby, "unstandby", "may run resources again");
     }
 }

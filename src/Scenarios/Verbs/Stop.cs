@@ -3,7 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>Ends the run.</summary>
 public sealed record Stop : Verb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "stop", VerbFamily.Course,
         """
         description: Ends the run.
@@ -14,7 +14,7 @@ public sealed record Stop : Verb
         """,
         (reading, value) =>
         {
-            if (reading.Mapping(value) is not { } stop) return new Stop();
+            if (reading.ReadMapping(value) is not { } stop) return new Stop();
             stop.MarkUnsupported("drain");
             stop.Finish();
             return new Stop();
@@ -23,17 +23,17 @@ public sealed record Stop : Verb
         Role = VerbRole.Course,
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     internal override FailureDomain Domain => FailureDomain.None;
 
-    internal override IReadOnlyList<Act> Needs => [];
+    internal override IReadOnlyList<Act> RequiredOperations => [];
 
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder().Mapping;
 
-    internal override void Run(StepRun run, Action done)
+    internal override void Run(StepExecution run, Action onDone)
     {
-        run.Decide(this);
+        run.Resolve(this);
         run.Stage.Report("stop", node: null, "the scenario ends");
         run.Stage.Stop();
     }

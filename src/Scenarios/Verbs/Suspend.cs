@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed record Suspend(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "suspend", VerbFamily.Machines,
         """
         description: >-
@@ -16,7 +16,7 @@ public sealed record Suspend(NodeSelector Nodes) : DirectVerb
         examples:
           - {node: n1, for: 20s}
         """,
-        (reading, value) => reading.Target(value, (nodes, _) => new Suspend(nodes)))
+        (reading, value) => reading.ReadNodesOrMapping(value, (nodes, _) => new Suspend(nodes)))
     {
         For = UseOfFor.Needed,
         ForSays = "how long the machine stands still",
@@ -33,24 +33,24 @@ public sealed record Suspend(NodeSelector Nodes) : DirectVerb
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override FailureDomain Domain => FailureDomain.Of(Nodes);
+    internal override FailureDomain Domain => FailureDomain.ForNodes(Nodes);
 
-    internal override IReadOnlyList<Act> Needs => [Act.SuspendMachine];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.SuspendMachine];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Suspend(choose.Powered(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Suspend(resolver.ResolvePowered(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        foreach (var node in Nodes.Named) stage.Acts.Suspend(node);
+        foreach (var node in Nodes.Named) stage.Injector.Suspend(node);
         return () =>
         {
-            foreach (var node in Nodes.Named) stage.Acts.Wake(node);
+            foreach (var node in Nodes.Named) stage.Injector.Wake(node);
         };
     }
 }

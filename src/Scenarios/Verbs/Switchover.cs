@@ -10,35 +10,35 @@ namespace Ocf.Scenarios;
 /// <param name="To">The target is the first of these nodes. If there is none, nothing happens.</param>
 internal sealed record Switchover(OperatorAction Command, int Group, NodeSelector To) : DirectVerb
 {
-    public static VerbKind Word { get; } = Declare(
+    public static VerbKind Definition { get; } = CreateVerbKind(
         OperatorAction.Switchover,
         "An operator makes a standby the primary, and leaves no constraint. A refusal is not repeated.");
 
-    public static VerbKind ForcedWord { get; } = Declare(
+    public static VerbKind ForcedWord { get; } = CreateVerbKind(
         OperatorAction.ForcePromote,
         "An operator promotes a copy of a database that has no primary, and gives up the writes that it lacks.");
 
-    public override VerbKind Kind => Command == OperatorAction.Switchover ? Word : ForcedWord;
+    public override VerbKind Kind => Command == OperatorAction.Switchover ? Definition : ForcedWord;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
         .Add("resource", steps.Cluster.Groups[Group].Id)
         .Add("to", steps.Nodes.Write(To))
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { To = choose.Up(To) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { To = resolver.ResolveRunning(To) }];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         var id = stage.Cluster.Groups[Group].Id;
-        if (stage.Targets(To, $"{Kind.Name} {id}").IsEmpty) return Nothing;
+        if (stage.GetTargets(To, $"{Kind.Name} {id}").IsEmpty) return NoUndo;
         stage.Report(Kind.Name, To.Named.Lowest, $"is to be the primary of {id}");
-        stage.Acts.Command(Command, To.Named.Lowest, Group);
-        return Nothing;
+        stage.Injector.SendCommand(Command, To.Named.Lowest, Group);
+        return NoUndo;
     }
 
-    private static VerbKind Declare(OperatorAction command, string description) => new(
+    private static VerbKind CreateVerbKind(OperatorAction command, string description) => new(
         OperatorActionKind.Of(command).Word, VerbFamily.Operator,
         $$"""
         description: {{description}}
@@ -57,11 +57,11 @@ internal sealed record Switchover(OperatorAction Command, int Group, NodeSelecto
         """,
         (reading, value) => Read(command, reading, value));
 
-    private static Switchover? Read(OperatorAction command, VerbReading reading, YamlNode value)
+    private static Switchover? Read(OperatorAction command, VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } step) return null;
-        var group = reading.Group(step.Require("resource"));
-        var to = reading.Nodes(step.Require("to"), "'to'");
+        if (reading.ReadMapping(value) is not { } step) return null;
+        var group = reading.ResolveGroup(step.Require("resource"));
+        var to = reading.ReadNodes(step.Require("to"), "'to'");
         step.Finish();
         return group is { } found && to is not null ? new Switchover(command, found, to) : null;
     }

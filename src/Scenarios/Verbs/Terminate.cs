@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed record Terminate(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "terminate", VerbFamily.Operator,
         """
         description: >-
@@ -17,39 +17,39 @@ internal sealed record Terminate(NodeSelector Nodes) : DirectVerb
         examples:
           - n2
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new Terminate(nodes) : null)
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new Terminate(nodes) : null)
     {
         For = UseOfFor.Allowed,
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilBoot;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command, Act.SwitchPower];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command, Act.SwitchPower];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Terminate(choose.Up(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Terminate(resolver.ResolveRunning(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        var undo = Nothing;
-        foreach (var node in stage.Targets(Nodes, Word.Name))
+        var undo = NoUndo;
+        foreach (var node in stage.GetTargets(Nodes, Definition.Name))
         {
-            var incarnation = stage.Acts.IncarnationOf(node);
+            var incarnation = stage.Injector.GetIncarnation(node);
             var isRefused = false;
             stage.Report("command", node, "is to be fenced, as an agent there has asked");
             // The first request only returns the node's incarnation. The second names it, and so asks for the fencing.
-            stage.Acts.Ask(node, new TerminateNode("an agent"), answer =>
+            stage.Injector.SendRequest(node, new TerminateNode("an agent"), answer =>
             {
-                if (answer is NodeFenced { Life: { } own })
-                    stage.Acts.Ask(node, new TerminateNode("an agent", own), _ => { });
+                if (answer is NodeFenced { Life: { } confirmedIncarnation })
+                    stage.Injector.SendRequest(node, new TerminateNode("an agent", confirmedIncarnation), _ => { });
                 else isRefused = true;
             });
-            undo += () => stage.When(
-                () => isRefused || !stage.Facts.IsUp(node) || stage.Acts.IncarnationOf(node) != incarnation,
-                () => Restart.SwitchOn(stage, node));
+            undo += () => stage.RunWhen(
+                () => isRefused || !stage.Facts.IsUp(node) || stage.Injector.GetIncarnation(node) != incarnation,
+                () => Restart.PowerOnOrStart(stage, node));
         }
 
         return undo;

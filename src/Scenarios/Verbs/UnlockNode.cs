@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>A verb with which an operator unlocks nodes, which undoes a <see cref="LockNode"/>.</summary>
 internal sealed record UnlockNode(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "unlock-node", VerbFamily.Operator,
         """
         description: An operator unlocks the nodes. They stay members from their next start on.
@@ -13,28 +13,28 @@ internal sealed record UnlockNode(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new UnlockNode(nodes) : null)
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new UnlockNode(nodes) : null)
     {
         Role = VerbRole.Cure,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "unlock-node", "An operator unlocks a node early.", ChaosNeeds.TwoNodes,
                 verb => verb is UnlockNode, draw => new UnlockNode(draw.RandomNode), isUndone: false),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new UnlockNode(choose.Any(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new UnlockNode(resolver.ResolveAny(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        stage.Command(Nodes, OperatorAction.Unlock, LockNode.Word.Name, "is unlocked");
-        return Nothing;
+        stage.SendCommandToEach(Nodes, OperatorAction.Unlock, LockNode.Definition.Name, "is unlocked");
+        return NoUndo;
     }
 }

@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>An operator ends the <see cref="Maintenance"/> of these nodes.</summary>
 internal sealed record Unmaintenance(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "unmaintenance", VerbFamily.Operator,
         """
         description: An operator ends the maintenance of the nodes.
@@ -13,28 +13,28 @@ internal sealed record Unmaintenance(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new Unmaintenance(nodes) : null)
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new Unmaintenance(nodes) : null)
     {
         Role = VerbRole.Cure,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "unmaintenance", "An operator ends the maintenance of a node early.", ChaosNeeds.Nodes,
                 verb => verb is Unmaintenance, draw => new Unmaintenance(draw.RandomNode), isUndone: false),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Unmaintenance(choose.Any(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Unmaintenance(resolver.ResolveAny(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        stage.Command(Nodes, OperatorAction.Unmaintenance, Maintenance.Word.Name, "is looked after again");
-        return Nothing;
+        stage.SendCommandToEach(Nodes, OperatorAction.Unmaintenance, Maintenance.Definition.Name, "is looked after again");
+        return NoUndo;
     }
 }

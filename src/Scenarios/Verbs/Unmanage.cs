@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// <param name="Group">Index in <c>ClusterConfiguration.Groups</c>.</param>
 public sealed record Unmanage(int Group) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "unmanage", VerbFamily.Operator,
         """
         description: An operator takes a resource out of the hands of the cluster, which only watches it.
@@ -17,31 +17,31 @@ public sealed record Unmanage(int Group) : DirectVerb
         examples:
           - vip
         """,
-        (reading, value) => reading.Group(value) is { } group ? new Unmanage(group) : null)
+        (reading, value) => reading.ResolveGroup(value) is { } group ? new Unmanage(group) : null)
     {
         For = UseOfFor.Allowed,
         Faults =
         [
-            ChaosKind.OfCommand(
+            ChaosKind.ForCommand(
                 "unmanage", "An operator unmanages a resource.", ChaosNeeds.ManagedGroups,
-                verb => verb is Unmanage, draw => new Unmanage(draw.ManagedGroup)),
+                verb => verb is Unmanage, draw => new Unmanage(draw.RandomManagedGroup)),
         ],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     public override bool IsEndedBy(Verb later) => later is Manage manage && manage.Group == Group;
 
     internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(steps.Cluster.Groups[Group].Id);
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        stage.Report(Word.Name, node: null, $"{stage.Cluster.Groups[Group].Id} is unmanaged");
-        stage.Acts.Command(OperatorAction.Unmanage, node: default, Group);
-        return () => new Manage(Group).Do(stage);
+        stage.Report(Definition.Name, node: null, $"{stage.Cluster.Groups[Group].Id} is unmanaged");
+        stage.Injector.SendCommand(OperatorAction.Unmanage, node: default, Group);
+        return () => new Manage(Group).Execute(stage);
     }
 }

@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 /// <param name="Group">Index in <c>ClusterConfiguration.Groups</c>.</param>
 public sealed record Unmove(int Group) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "unmove", VerbFamily.Operator,
         """
         description: An operator withdraws the move and the bans of a resource. The scores decide again.
@@ -16,21 +16,21 @@ public sealed record Unmove(int Group) : DirectVerb
         examples:
           - vip
         """,
-        (reading, value) => reading.Group(value) is { } group ? new Unmove(group) : null)
+        (reading, value) => reading.ResolveGroup(value) is { } group ? new Unmove(group) : null)
     {
         Role = VerbRole.Cure,
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(steps.Cluster.Groups[Group].Id);
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         stage.Report("unmove", node: null, $"{stage.Cluster.Groups[Group].Id} may go where its scores say");
-        stage.Acts.Command(OperatorAction.Unmove, node: default, Group);
-        return Nothing;
+        stage.Injector.SendCommand(OperatorAction.Unmove, node: default, Group);
+        return NoUndo;
     }
 }

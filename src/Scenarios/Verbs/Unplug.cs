@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed record Unplug(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "unplug", VerbFamily.Network,
         """
         description: >-
@@ -15,30 +15,30 @@ public sealed record Unplug(NodeSelector Nodes) : DirectVerb
         examples:
           - {node: n1, for: 2s}
         """,
-        (reading, value) => reading.Target(value, (nodes, _) => new Unplug(nodes)))
+        (reading, value) => reading.ReadNodesOrMapping(value, (nodes, _) => new Unplug(nodes)))
     {
         For = UseOfFor.Allowed,
         Cures = ["heal"],
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
-    internal override FailureDomain Domain => FailureDomain.Of(Nodes);
+    internal override FailureDomain Domain => FailureDomain.ForNodes(Nodes);
 
-    internal override IReadOnlyList<Act> Needs => [Act.CutLinks];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.CutLinks];
 
-    public override bool IsEndedBy(Verb later) => later is Heal { IsFull: true };
+    public override bool IsEndedBy(Verb later) => later is Heal { HealsAllNodes: true };
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Unplug(choose.Any(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Unplug(resolver.ResolveAny(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        var fault = new LinkFault { Cut = true, Unplugs = Nodes.Named };
-        var cables = stage.Acts.Cables;
+        var fault = new LinkFault { IsCut = true, UnpluggedNodes = Nodes.Named };
+        var cables = stage.Injector.Cables;
         cables.Add(fault, Nodes.Named, stage.Cluster.AllNodes, bothWays: true);
         var cable = $"the cable of {stage.Cluster.NamesOf(Nodes.Named)}";
         stage.Report("unplug", node: null, $"{cable} is pulled");

@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>An operator lets these nodes run resources again.</summary>
 public sealed record Unstandby(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "unstandby", VerbFamily.Operator,
         """
         description: An operator ends the standby of the nodes.
@@ -13,22 +13,22 @@ public sealed record Unstandby(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new Unstandby(nodes) : null)
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new Unstandby(nodes) : null)
     {
         Role = VerbRole.Cure,
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Command];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Unstandby(choose.OnStandby(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Unstandby(resolver.ResolveStandby(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
-        stage.Command(Nodes, OperatorAction.Unstandby, Word.Name, "may run resources again");
-        return Nothing;
+        stage.SendCommandToEach(Nodes, OperatorAction.Unstandby, Definition.Name, "may run resources again");
+        return NoUndo;
     }
 }

@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed record Upgrade(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "upgrade", VerbFamily.Operator,
         """
         description: >-
@@ -18,36 +18,36 @@ public sealed record Upgrade(NodeSelector Nodes) : DirectVerb
         $ref: "#/definitions/nodes"
         examples: [n1, all]
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new Upgrade(nodes) : null);
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new Upgrade(nodes) : null);
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     /// <summary>Whether the nodes of a scenario begin with an earlier release.</summary>
     public static bool IsIn(Scenario scenario) =>
-        scenario.Steps.Any(step => step.Verb.Parts(scenario.Cluster).OfType<Upgrade>().Any());
+        scenario.Steps.Any(step => step.Verb.GetParts(scenario.Cluster).OfType<Upgrade>().Any());
 
     /// <summary>
     /// Returns the newest protocol level of a node before and after its upgrade. The default is fixed and does not
     /// follow the releases, because the claims in scenario files refer to levels by number.
     /// </summary>
-    internal static LevelRange LevelsOf(Scenario scenario) =>
+    internal static LevelRange GetProtocolLevels(Scenario scenario) =>
         scenario.ProtocolLevels
             ?? (IsIn(scenario) ? new(Oldest: 1, Newest: 2) : new(ProtocolLevel.Newest, ProtocolLevel.Newest));
 
-    internal override IReadOnlyList<Act> Needs => [Act.Upgrade];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.Upgrade];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Upgrade(choose.Any(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Upgrade(resolver.ResolveAny(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         foreach (var node in Nodes.Named)
         {
             stage.Report("upgrade", node, "gets the newest release, for its next start");
-            stage.Acts.Upgrade(node);
+            stage.Injector.Upgrade(node);
         }
 
-        return Nothing;
+        return NoUndo;
     }
 }

@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed record Wait(Condition Until, TimeSpan For, TimeSpan? Within) : Verb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "wait", VerbFamily.Course,
         """
         description: Waits until a condition has held for a time.
@@ -32,11 +32,11 @@ public sealed record Wait(Condition Until, TimeSpan For, TimeSpan? Within) : Ver
         HoldsUp = true,
     };
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
     internal override FailureDomain Domain => FailureDomain.None;
 
-    internal override IReadOnlyList<Act> Needs => [];
+    internal override IReadOnlyList<Act> RequiredOperations => [];
 
     internal override YamlNode Write(StepWriter steps)
     {
@@ -44,57 +44,57 @@ public sealed record Wait(Condition Until, TimeSpan For, TimeSpan? Within) : Ver
         return Within is { } within ? wait.Add("within", TimeText.Write(within)).Mapping : wait.Mapping;
     }
 
-    internal override void Run(StepRun run, Action done)
+    internal override void Run(StepExecution run, Action onDone)
     {
-        run.Decide(this);
+        run.Resolve(this);
         var stage = run.Stage;
         var attempt = 0;
-        var over = false;
+        var isFinished = false;
         if (Within is { } within)
         {
-            stage.After(within, () =>
+            stage.Schedule(within, () =>
             {
-                if (over) return;
-                over = true;
+                if (isFinished) return;
+                isFinished = true;
                 stage.Fail($"waited {within.TotalSeconds} s in vain for: {Until}");
             });
         }
 
-        AwaitTrue();
+        AwaitCondition();
 
-        bool Holds() => Until.Holds(stage.Facts, run.LoopNode);
+        bool IsConditionTrue() => Until.Holds(stage.Facts, run.LoopNode);
 
         // An attempt begins when the condition becomes true, and succeeds if it stays true for the time 'For'. If the
         // condition turns false earlier, incrementing the attempt number invalidates the timer of that attempt.
-        void AwaitTrue() => stage.When(() => over || Holds(), () =>
+        void AwaitCondition() => stage.RunWhen(() => isFinished || IsConditionTrue(), () =>
         {
-            if (over) return;
-            var mine = ++attempt;
-            stage.After(For, () =>
+            if (isFinished) return;
+            var thisAttempt = ++attempt;
+            stage.Schedule(For, () =>
             {
-                if (over || mine != attempt) return;
-                over = true;
-                stage.Changed();
-                done();
+                if (isFinished || thisAttempt != attempt) return;
+                isFinished = true;
+                stage.NotifyChanged();
+                onDone();
             });
-            stage.When(() => over || mine != attempt || !Holds(), () =>
+            stage.RunWhen(() => isFinished || thisAttempt != attempt || !IsConditionTrue(), () =>
             {
-                if (over || mine != attempt) return;
+                if (isFinished || thisAttempt != attempt) return;
                 attempt++;
-                AwaitTrue();
+                AwaitCondition();
             });
         });
     }
 
-    private static Wait? Read(VerbReading reading, YamlNode value)
+    private static Wait? Read(VerbParseContext reading, YamlNode value)
     {
-        if (reading.Mapping(value) is not { } wait) return null;
+        if (reading.ReadMapping(value) is not { } wait) return null;
         var until = ConditionBinder.Read(
             reading.Values, wait.Require("until"), "'until'", reading.Context.Names, reading.InRolling);
-        var holds = reading.Values.Time(wait.Get("for"), "'for'", TimeSpan.Zero, zeroAllowed: true);
+        var holdTime = reading.Values.Time(wait.Get("for"), "'for'", TimeSpan.Zero, zeroAllowed: true);
         var withinNode = wait.Get("within");
         var within = reading.Values.Time(withinNode, "'within'", TimeText.Max);
         wait.Finish();
-        return until is null ? null : new Wait(until, holds, withinNode is null ? null : within);
+        return until is null ? null : new Wait(until, holdTime, withinNode is null ? null : within);
     }
 }

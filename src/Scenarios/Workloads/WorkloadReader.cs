@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Ocf.Scenarios;
 
 /// <summary>Reads <c>workload</c>: clients that use what the cluster runs.</summary>
-internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
+internal sealed class WorkloadReader(ScenarioReadContext context, Testbed testbed)
 {
     private const int MaxClients = 64;
     private const int MaxKeys = 1024;
@@ -13,20 +13,20 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
     /// </summary>
     private const int MaxRate = 100_000;
 
-    private static readonly TimeSpan DefaultThink = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan DefaultThinkTime = TimeSpan.FromMilliseconds(100);
 
-    private readonly List<Workload> _read = [];
+    private readonly List<Workload> _workloads = [];
 
     public IReadOnlyList<Workload> Read(YamlNode? node)
     {
         foreach (var item in context.Values.List(node, "'workload'"))
             if (context.Values.MappingWithId(item, "workload") is { } reader)
-                _read.Add(ReadOne(reader));
-        return _read;
+                _workloads.Add(ReadWorkload(reader));
+        return _workloads;
     }
 
     // Return a workload even after an error, so that references to it do not cause further errors.
-    private Workload ReadOne(MappingReader reader)
+    private Workload ReadWorkload(MappingReader reader)
     {
         var id = ReadId(reader.Require("id"));
         var kindNode = reader.Require("kind");
@@ -35,19 +35,19 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
             kind = context.Values.Word(
                 kindNode, "'kind' of a workload", kind, [.. testbed.Workloads.Select(each => (each.Name, each))]);
         var hasKeys = kind.Command is null;
-        var via = kind.UsesResource ? ReadVia(reader.Require("via")) : ("", []);
+        var via = kind.UsesResource ? ReadTargetResources(reader.Require("via")) : ("", []);
         var clients = context.Values.Number(reader.Get("clients"), "'clients'", otherwise: 4, least: 1, MaxClients);
         var keys = hasKeys ? context.Values.Number(reader.Get("keys"), "'keys'", otherwise: 4, least: 1, MaxKeys) : 0;
-        var think = ReadThink(reader, clients);
+        var think = ReadThinkTime(reader, clients);
         var from = context.Values.Time(reader.Get("from"), "'from'", TimeSpan.Zero, zeroAllowed: true);
         var untilNode = reader.Get("until");
         TimeSpan? until = untilNode is null ? null : context.Values.Time(untilNode, "'until'", TimeSpan.MaxValue);
         if (untilNode is not null && until <= from)
-            context.Error(untilNode.Place, Codes.Contradiction, $"{reader.Where} ends before it begins");
+            context.ReportError(untilNode.Place, Codes.Contradiction, $"{reader.Where} ends before it begins");
         var timeoutNode = hasKeys ? reader.Get("timeout") : null;
         var timeout = context.Values.Time(timeoutNode, "'timeout'", TimeSpan.FromSeconds(1));
         if (timeoutNode is not null && timeout < TimeSpan.FromMilliseconds(100))
-            context.Error(timeoutNode.Place, Codes.OutOfBounds, "'timeout' must be 100ms or more");
+            context.ReportError(timeoutNode.Place, Codes.OutOfBounds, "'timeout' must be 100ms or more");
         reader.MarkUnsupported("on");
         reader.Finish();
         return new Workload(
@@ -58,18 +58,18 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
     private string ReadId(YamlNode? node)
     {
         if (context.Values.Scalar(node, "'id'") is not { } id) return "";
-        if (Names.Check(id.Value, "workload's id") is { } wrong) context.Error(id.Place, Codes.BadName, wrong);
-        if (_read.Any(each => each.Id == id.Value))
-            context.Error(id.Place, Codes.DuplicateName, $"another workload has the id '{id.Value}' already");
+        if (Names.Check(id.Value, "workload's id") is { } problem) context.ReportError(id.Place, Codes.BadName, problem);
+        if (_workloads.Any(each => each.Id == id.Value))
+            context.ReportError(id.Place, Codes.DuplicateName, $"another workload has the id '{id.Value}' already");
         return id.Value;
     }
 
-    private (string Id, int[] Resources) ReadVia(YamlNode? node)
+    private (string Id, int[] Resources) ReadTargetResources(YamlNode? node)
     {
         if (context.Values.Scalar(node, "'via'") is not { } via) return ("", []);
         if (context.Names.FindResources(via.Value) is { } resources) return (via.Value, resources);
         var hint = Suggestion.Hint(via.Value, context.Names.Resources, "resources");
-        context.Error(via.Place, Codes.UnknownResource, $"unknown resource or group '{via.Value}'.{hint}");
+        context.ReportError(via.Place, Codes.UnknownResource, $"unknown resource or group '{via.Value}'.{hint}");
         return (via.Value, []);
     }
 
@@ -80,16 +80,16 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
     /// Reads the think time from <c>think</c> or <c>rate</c>. A rate applies to all clients together, and gives
     /// exponentially distributed waits.
     /// </summary>
-    private SpanDistribution ReadThink(MappingReader reader, int clients)
+    private SpanDistribution ReadThinkTime(MappingReader reader, int clients)
     {
         var thinkNode = reader.Get("think");
         var rateNode = reader.Get("rate");
         if (thinkNode is not null && rateNode is not null)
-            context.Error(
+            context.ReportError(
                 rateNode.Place,
                 Codes.Contradiction,
                 $"{reader.Where} has 'think' and 'rate'; one says how often it asks");
-        var think = context.Values.Span(thinkNode, "'think'") ?? ExponentialWithMean(DefaultThink);
+        var think = context.Values.Span(thinkNode, "'think'") ?? ExponentialWithMean(DefaultThinkTime);
         if (context.Values.Scalar(rateNode, "'rate'") is not { } rate) return think;
         var parts = rate.Value.Split('/');
         if (parts.Length == 2 && parts[1] is "s" or "m"
@@ -100,7 +100,7 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
             return ExponentialWithMean(new TimeSpan(unit * clients / count));
         }
 
-        context.Error(
+        context.ReportError(
             rate.Place,
             Codes.BadNumber,
             $"'{rate.Value}' is not a rate; write it as 50/s or 200/m, at most {MaxRate}/s");

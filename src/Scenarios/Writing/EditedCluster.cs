@@ -8,19 +8,19 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <param name="apply">Makes the test environment apply a change on top of the edited cluster.</param>
 internal sealed class EditedCluster(
-    ClusterConfiguration first, Action<ClusterConfiguration, ClusterChange> apply, Func<bool> killClient)
+    ClusterConfiguration original, Action<ClusterConfiguration, ClusterChange> apply, Func<bool> killClient)
     : IClusterEditor
 {
     private List<string> _edits = [];
     private ClusterChange _change = new();
 
-    private ClusterEdits Edits => field ??= new ClusterEdits(first, ClusterWriter.BuildTree(first));
+    private ClusterEdits Edits => field ??= new ClusterEdits(original, ClusterWriter.BuildTree(original));
 
     public string? Apply(ClusterChange change) => TryApply(_edits, change);
 
-    public string? Add(string edit) => TryApply([.. _edits, edit], _change);
+    public string? AddEdit(string edit) => TryApply([.. _edits, edit], _change);
 
-    public string? Remove(string edit) =>
+    public string? RemoveEdit(string edit) =>
         TryApply([.. _edits.Where((_, i) => i != _edits.LastIndexOf(edit))], _change);
 
     public bool KillClient() => killClient();
@@ -28,15 +28,15 @@ internal sealed class EditedCluster(
     /// <summary>Applies the edits and the change. Returns null on success, or else the reason for refusal.</summary>
     private string? TryApply(List<string> edits, ClusterChange change)
     {
-        string? why = null;
-        var edited = edits.Count == 0 ? first : Edits.Apply(edits, out why);
-        if (edited is null) return why;
+        string? error = null;
+        var edited = edits.Count == 0 ? original : Edits.Apply(edits, out error);
+        if (edited is null) return error;
         if ((change.Removed is { } group && !ClusterChange.CanRemove(edited, group))
             || (!change.Absent.IsEmpty && edited.Locations.Count > 0))
             return "a scenario cannot have an added constraint while a resource or node is removed";
         _edits = edits;
         _change = change;
-        apply(SimulatedCluster.AsWired(edited), change);
+        apply(SimulatedCluster.WithActualFenceScopes(edited), change);
         return null;
     }
 }

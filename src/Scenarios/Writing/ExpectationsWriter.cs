@@ -5,28 +5,28 @@ internal sealed class ExpectationsWriter(Scenario scenario)
 {
     public YamlMapping Write(Expectations expect)
     {
-        var text = new MappingBuilder();
+        var builder = new MappingBuilder();
         var isEmpty = expect is { Claims.Count: 0, Limits.Count: 0 };
         if (isEmpty || expect.Named.Count > 0 || !expect.Promises.SequenceEqual(scenario.Testbed.Promises))
-            text.Add("invariants", MappingBuilder.Words(WordsOfInvariants(expect)));
-        if (expect.Unexcused.Count > 0)
-            text.Add("no-exemptions", MappingBuilder.Words(expect.Unexcused.Select(invariant => invariant.Word)));
+            builder.Add("invariants", MappingBuilder.Words(ListInvariantNames(expect)));
+        if (expect.WithoutExemptions.Count > 0)
+            builder.Add("no-exemptions", MappingBuilder.Words(expect.WithoutExemptions.Select(invariant => invariant.Word)));
         foreach (var kind in expect.Claims.Select(claim => claim.Kind).Distinct())
         {
             var claims = expect.Claims.Where(claim => claim.Kind == kind).Select(Write);
-            text.Add(kind.ToString().ToLowerInvariant(), new YamlSequence(Place: default, [.. claims]));
+            builder.Add(kind.ToString().ToLowerInvariant(), new YamlSequence(Place: default, [.. claims]));
         }
 
         if (expect.Limits.Count > 0)
-            text.Add("limits", new YamlSequence(Place: default, [.. expect.Limits.Select(Write)]));
-        return text.Mapping;
+            builder.Add("limits", new YamlSequence(Place: default, [.. expect.Limits.Select(Write)]));
+        return builder.Mapping;
     }
 
     /// <summary>
     /// Returns the entries of <c>invariants</c>. Default invariants are left unnamed where possible, because naming one
     /// removes some of its exemptions.
     /// </summary>
-    private IEnumerable<string> WordsOfInvariants(Expectations expect)
+    private IEnumerable<string> ListInvariantNames(Expectations expect)
     {
         var defaults = scenario.Testbed.Promises;
         if (!defaults.All(expect.Promises.Contains) || defaults.All(expect.Named.Contains))
@@ -43,41 +43,41 @@ internal sealed class ExpectationsWriter(Scenario scenario)
                 .Add("workload", scenario.Workloads[claim.Workload].Id)
                 .Add("check", "linearizable")
                 .Mapping;
-        var text = new MappingBuilder().Add("id", claim.Id).Add("that", MappingBuilder.Quote(claim.That.Text));
+        var builder = new MappingBuilder().Add("id", claim.Id).Add("that", MappingBuilder.Quote(claim.That.Text));
         if (claim.HasDeadline)
-            return text
-                .AddUnless(claim.After < 0, "after", IdOf(claim.After))
+            return builder
+                .AddUnless(claim.After < 0, "after", GetStepId(claim.After))
                 .Add("within", TimeText.Write(claim.Within))
                 .AddTime("hold", claim.Hold)
-                .Add("until", Edge(claim.Window.Until))
+                .Add("until", WriteWindowEdge(claim.Window.Until))
                 .Mapping;
         var window = claim.Window;
-        return text
-            .Add("from", Edge(window.From))
-            .Add("until", Edge(window.Until))
-            .AddUnless(window.During < 0, "during", IdOf(window.During))
-            .AddUnless(window.Outside < 0, "outside", IdOf(window.Outside))
+        return builder
+            .Add("from", WriteWindowEdge(window.From))
+            .Add("until", WriteWindowEdge(window.Until))
+            .AddUnless(window.During < 0, "during", GetStepId(window.During))
+            .AddUnless(window.Outside < 0, "outside", GetStepId(window.Outside))
             .Mapping;
     }
 
-    private YamlScalar? Edge(WindowEdge? edge)
+    private YamlScalar? WriteWindowEdge(WindowEdge? edge)
     {
         if (edge is null) return null;
-        return MappingBuilder.Word(edge.Step < 0 ? TimeText.Write(edge.Time) : IdOf(edge.Step));
+        return MappingBuilder.Word(edge.Step < 0 ? TimeText.Write(edge.Time) : GetStepId(edge.Step));
     }
 
     private static YamlMapping Write(Limit limit)
     {
-        var text = new MappingBuilder().Add("metric", limit.Metric);
+        var builder = new MappingBuilder().Add("metric", limit.Metric);
         foreach (var bound in limit.Bounds)
         {
             // A bound's text is its YAML key, a space, and its value.
             var space = bound.Text.IndexOf(' ');
-            text.Add(bound.Text[..space], MappingBuilder.Quote(bound.Text[(space + 1)..]));
+            builder.Add(bound.Text[..space], MappingBuilder.Quote(bound.Text[(space + 1)..]));
         }
 
-        return text.Mapping;
+        return builder.Mapping;
     }
 
-    private string IdOf(int step) => step < 0 ? "" : scenario.Steps[step].Id;
+    private string GetStepId(int step) => step < 0 ? "" : scenario.Steps[step].Id;
 }

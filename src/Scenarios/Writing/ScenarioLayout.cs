@@ -14,14 +14,14 @@ public static class ScenarioLayout
     /// </returns>
     public static string? Format(string text)
     {
-        if (Read(text) is not { } root) return null;
-        var formatted = Write(new LayoutLines(text, root));
-        var isSame = Read(formatted) is { } again && root.ContentEquals(again)
-            && WithoutBlanks(text).SequenceEqual(WithoutBlanks(formatted));
+        if (TryParse(text) is not { } root) return null;
+        var formatted = JoinLines(new YamlIndenter(text, root));
+        var isSame = TryParse(formatted) is { } reparsed && root.ContentEquals(reparsed)
+            && WithoutWhitespace(text).SequenceEqual(WithoutWhitespace(formatted));
         return isSame ? formatted : null;
     }
 
-    private static YamlNode? Read(string text)
+    private static YamlNode? TryParse(string text)
     {
         var source = new SourceText(fileName: "", text);
         var diagnostics = new Diagnostics(source);
@@ -29,13 +29,13 @@ public static class ScenarioLayout
         return diagnostics.HasErrors ? null : root;
     }
 
-    private static string Write(LayoutLines lines)
+    private static string JoinLines(YamlIndenter lines)
     {
         var formatted = new StringBuilder();
         var wasEmpty = true;
         for (var i = 0; i < lines.Count; i++)
         {
-            var line = lines.Formatted(i);
+            var line = lines.FormatLine(i);
             if (line != "" || !wasEmpty) formatted.Append(line).Append('\n');
             wasEmpty = line == "";
         }
@@ -45,5 +45,5 @@ public static class ScenarioLayout
         return formatted.ToString();
     }
 
-    private static IEnumerable<char> WithoutBlanks(string text) => text.Where(each => !char.IsWhiteSpace(each));
+    private static IEnumerable<char> WithoutWhitespace(string text) => text.Where(each => !char.IsWhiteSpace(each));
 }

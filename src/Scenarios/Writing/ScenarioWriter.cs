@@ -12,23 +12,23 @@ public static class ScenarioWriter
     /// </summary>
     public static string? Generate(Scenario scenario, ulong seed)
     {
-        if (scenario.For(seed) is not { Generated: { } file } run) return null;
+        if (scenario.For(seed) is not { GeneratedFile: { } file } run) return null;
         return $"# Generated from {scenario.Name} with seed {seed}.\n"
-            + string.Concat(run.Features.Select(place => $"# - {run.Testbed.Features[place].Name}\n"))
+            + string.Concat(run.FeatureIndexes.Select(index => $"# - {run.Testbed.Features[index].Name}\n"))
             + YamlWriter.Write(WithoutSweepClaims(file).Put("seeds", MappingBuilder.Word($"{seed}")));
     }
 
-    internal static YamlMapping Tree(Scenario scenario)
+    internal static YamlMapping BuildTree(Scenario scenario)
     {
-        var text = new MappingBuilder()
+        var builder = new MappingBuilder()
             .Add("ocf", "1")
             .Add("name", scenario.Name)
             .AddUnless(scenario.Summary == "", "summary", scenario.Summary);
-        if (scenario.Tags.Count > 0) text.Add("tags", MappingBuilder.Words(scenario.Tags));
+        if (scenario.Tags.Count > 0) builder.Add("tags", MappingBuilder.Words(scenario.Tags));
         var levels = new MappingBuilder();
         if (scenario.ProtocolLevels is var (from, to)) levels.Add("from", $"{from}").Add("to", $"{to}");
-        return text
-            .Add("seeds", Seeds(scenario.Seeds))
+        return builder
+            .Add("seeds", WriteSeeds(scenario.Seeds))
             .Add("limit", TimeText.Write(scenario.Limit))
             .AddUnless(scenario.Outcome == Outcome.Pass, "outcome", scenario.Outcome.ToString().ToLowerInvariant())
             .AddUnlessEmpty("protocol-levels", levels)
@@ -37,9 +37,9 @@ public static class ScenarioWriter
             .Add("other-cluster", scenario.OtherCluster is { } other
                 ? new ClusterWriter(other.Configuration, defaultName: "", other.Devices, other.Clocks).Write()
                 : null)
-            .AddUnlessEmpty("network", Network(scenario))
+            .AddUnlessEmpty("network", WriteNetwork(scenario))
             .Add("agents", AgentModelsWriter.BuildTree(scenario.Agents))
-            .Add("workload", Workloads(scenario))
+            .Add("workload", WriteWorkloads(scenario))
             .Add("steps", new StepWriter(scenario.Cluster, scenario.Steps).Write())
             .Add("expect", new ExpectationsWriter(scenario).Write(scenario.Expect))
             .Mapping;
@@ -50,7 +50,7 @@ public static class ScenarioWriter
     /// </summary>
     private static YamlMapping WithoutSweepClaims(YamlMapping file) => file.Put("expect", "sometimes", "");
 
-    private static YamlSequence? Workloads(Scenario scenario) => scenario.Workloads.Count == 0
+    private static YamlSequence? WriteWorkloads(Scenario scenario) => scenario.Workloads.Count == 0
         ? null
         : new YamlSequence(Place: default, [.. scenario.Workloads.Select(Write)]);
 
@@ -66,12 +66,12 @@ public static class ScenarioWriter
         .AddUnless(workload.Keys == 0, "timeout", TimeText.Write(workload.Timeout))
         .Mapping;
 
-    private static YamlNode Seeds(SeedSet seeds) => seeds.Ranges.Count == 1
+    private static YamlNode WriteSeeds(SeedSet seeds) => seeds.Ranges.Count == 1
         ? MappingBuilder.Word($"{seeds.Ranges[0]}")
         : MappingBuilder.Words(seeds.Ranges.Select(range => $"{range}"));
 
     /// <summary>Writes <c>network</c>: the link properties that differ from the defaults, and the link rules.</summary>
-    private static MappingBuilder Network(Scenario scenario)
+    private static MappingBuilder WriteNetwork(Scenario scenario)
     {
         var (quality, links) = scenario.Network;
         var defaultQuality = LinkQuality.Default;
@@ -87,11 +87,11 @@ public static class ScenarioWriter
             DropLarger = quality.DropLarger == defaultQuality.DropLarger ? null : quality.DropLarger,
         };
         var network = new MappingBuilder()
-            .AddUnlessEmpty("default", LinkText.AddChange(new MappingBuilder(), change));
-        var nodes = new SelectorText(scenario.Cluster);
+            .AddUnlessEmpty("default", LinkYaml.AddChange(new MappingBuilder(), change));
+        var nodes = new SelectorWriter(scenario.Cluster);
         return links.Count == 0
             ? network
             : network.Add("links", new YamlSequence(
-                Place: default, [.. links.Select(link => LinkText.WriteRule(nodes, link))]));
+                Place: default, [.. links.Select(link => LinkYaml.WriteRule(nodes, link))]));
     }
 }

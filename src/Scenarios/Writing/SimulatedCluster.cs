@@ -24,11 +24,11 @@ public static class SimulatedCluster
     /// </summary>
     /// <param name="devices">The models of the fence devices, or null if all take the default time.</param>
     public static string Write(ClusterConfiguration cluster, DeviceModels? devices = null) =>
-        YamlWriter.Write(new MappingBuilder().Add("cluster", Tree(cluster, devices)).Mapping);
+        YamlWriter.Write(new MappingBuilder().Add("cluster", BuildTree(cluster, devices)).Mapping);
 
-    internal static YamlNode Tree(ClusterConfiguration cluster, DeviceModels? devices)
+    internal static YamlNode BuildTree(ClusterConfiguration cluster, DeviceModels? devices)
     {
-        var plain = Map(cluster, WithoutParameters) with
+        var sanitized = MapGroups(cluster, WithoutParameters) with
         {
             Fencing = [.. cluster.Fencing.Select(WithoutSecrets)],
             Properties = cluster.Properties with { AgentEnvironment = [] },
@@ -39,15 +39,15 @@ public static class SimulatedCluster
                 Disk = WithoutCommands(cluster.Quorum.Disk),
             },
         };
-        return ClusterWriter.BuildTree(plain, devices);
+        return ClusterWriter.BuildTree(sanitized, devices);
     }
 
     /// <summary>Applies a function to each group, and to the patterns from which replicas are written.</summary>
-    internal static ClusterConfiguration Map(ClusterConfiguration cluster, Func<ResourceGroup, ResourceGroup> change)
+    internal static ClusterConfiguration MapGroups(ClusterConfiguration cluster, Func<ResourceGroup, ResourceGroup> change)
     {
-        return cluster with { Groups = [.. cluster.Groups.Select(change).Select(WithPattern)] };
+        return cluster with { Groups = [.. cluster.Groups.Select(change).Select(WithChangedPattern)] };
 
-        ResourceGroup WithPattern(ResourceGroup group)
+        ResourceGroup WithChangedPattern(ResourceGroup group)
         {
             if (group.Instance is not { Owner: var owner } instance) return group;
             var changed = instance with { Owner = owner with { Pattern = change(owner.Pattern) } };
@@ -59,14 +59,14 @@ public static class SimulatedCluster
     /// Returns the cluster annotated with what its fence devices really cut, for the test environment and the checkers.
     /// Each node must discover that for itself.
     /// </summary>
-    internal static ClusterConfiguration AsWired(ClusterConfiguration cluster) =>
-        AgentScopes.Apply(cluster, running: null, Describe);
+    internal static ClusterConfiguration WithActualFenceScopes(ClusterConfiguration cluster) =>
+        AgentScopes.ApplyScopes(cluster, running: null, GetFenceAbilities);
 
     /// <summary>
     /// Returns what a device's agent would declare in its meta-data. MODEL: only <see cref="UnfencingAgent"/> has
     /// meta-data. The abilities of other agents are inferred from their names and parameters.
     /// </summary>
-    internal static FenceAbilities Describe(FencingDevice device) =>
+    internal static FenceAbilities GetFenceAbilities(FencingDevice device) =>
         device.Agent == UnfencingAgent ? FenceAbilities.Unknown with { Unfences = true } : FenceAbilities.Unknown;
 
     private static FencingDevice WithoutSecrets(FencingDevice device) =>
@@ -83,12 +83,12 @@ public static class SimulatedCluster
 
     private static ResourceGroup WithoutParameters(ResourceGroup group) => group with
     {
-        Members = [.. group.Members.Select(member => member with { Parameters = [.. ModelledOf(member)] })],
+        Members = [.. group.Members.Select(member => member with { Parameters = [.. GetModelledParameters(member)] })],
     };
 
-    private static IEnumerable<KeyValuePair<string, string>> ModelledOf(Resource resource) =>
+    private static IEnumerable<KeyValuePair<string, string>> GetModelledParameters(Resource resource) =>
         resource.Parameters.Where(each => resource.IsDatabase
             ? each.Key is DatabaseSettings.ModeKey or DatabaseSettings.MaxLagKey or DatabaseSettings.NodesKey
                 or DatabaseSettings.NeverSyncKey
-            : KernelLocks.IsClusterFileSystem(each) || each is { Key: "rep_mode", Value: "async" });
+            : KernelDlmModel.IsClusterFileSystem(each) || each is { Key: "rep_mode", Value: "async" });
 }

@@ -14,17 +14,17 @@ public sealed class ChoiceRecording
     /// <summary>The number of choices in all streams.</summary>
     public long Choices { get; internal set; }
 
-    internal int Open(string domain, string owner)
+    internal int OpenStream(string domain, string owner)
     {
         Streams.Add(new Stream($"{domain}/{owner}"));
         return Streams.Count - 1;
     }
 
     /// <summary>Adds a stream from its encoded bytes.</summary>
-    internal void Restore(string name, ReadOnlySpan<byte> written)
+    internal void AddEncodedStream(string name, ReadOnlySpan<byte> bytes)
     {
         Streams.Add(new Stream(name));
-        Streams[^1].Written.Write(written);
+        Streams[^1].Bytes.Write(bytes);
     }
 
     internal void Add(int stream, long count, long choice)
@@ -40,7 +40,7 @@ public sealed class ChoiceRecording
 
         public string Name { get; } = name;
 
-        public ArrayBufferWriter<byte> Written { get; } = new();
+        public ArrayBufferWriter<byte> Bytes { get; } = new();
 
         /// <summary>
         /// Appends a choice among <c>count</c> alternatives. The lowest bit of its varint says whether a new count
@@ -48,16 +48,16 @@ public sealed class ChoiceRecording
         /// </summary>
         public void Add(long count, long choice)
         {
-            var isNew = count != _lastCount;
-            Put((ulong)choice << 1 | (isNew ? 1UL : 0));
-            if (isNew) Put((ulong)count);
+            var hasNewCount = count != _lastCount;
+            WriteVarint((ulong)choice << 1 | (hasNewCount ? 1UL : 0));
+            if (hasNewCount) WriteVarint((ulong)count);
             _lastCount = count;
         }
 
         /// <summary>Writes seven bits per byte, lowest first. The top bit of a byte means that more follow.</summary>
-        private void Put(ulong value)
+        private void WriteVarint(ulong value)
         {
-            var span = Written.GetSpan(10);
+            var span = Bytes.GetSpan(10);
             var length = 0;
             while (value >= 0x80)
             {
@@ -66,7 +66,7 @@ public sealed class ChoiceRecording
             }
 
             span[length++] = (byte)value;
-            Written.Advance(length);
+            Bytes.Advance(length);
         }
     }
 }

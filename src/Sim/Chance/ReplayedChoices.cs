@@ -11,7 +11,7 @@ namespace Ocf.Sim;
 /// </param>
 public sealed class ReplayedChoices(ChoiceRecording recording, IChoices? afterwards = null) : IChoices
 {
-    private readonly List<Reader> _streams = [];
+    private readonly List<StreamCursor> _streams = [];
 
     /// <summary>Throws if the replay ended earlier than the recorded run, leaving choices unused.</summary>
     public void Finish()
@@ -20,66 +20,66 @@ public sealed class ReplayedChoices(ChoiceRecording recording, IChoices? afterwa
             throw new DivergedException($"{recording.Streams[_streams.Count].Name} is not opened");
         foreach (var stream in _streams)
             if (!stream.IsAtEnd)
-                throw new DivergedException($"{stream.Name} has choices left after number {stream.Read}");
+                throw new DivergedException($"{stream.Name} has choices left after number {stream.ChoicesRead}");
     }
 
     public int Open(string domain, string owner)
     {
         var name = $"{domain}/{owner}";
         var index = _streams.Count;
-        var beyond = afterwards?.Open(domain, owner);
-        if (index >= recording.Streams.Count && beyond is { } opened) return opened;
+        var fallbackStream = afterwards?.Open(domain, owner);
+        if (index >= recording.Streams.Count && fallbackStream is { } opened) return opened;
         if (index == recording.Streams.Count) throw new DivergedException($"{name} is not in the recording");
         var stream = recording.Streams[index];
         if (stream.Name != name) throw new DivergedException($"{name} is opened where {stream.Name} was");
-        _streams.Add(new Reader(stream));
+        _streams.Add(new StreamCursor(stream));
         return index;
     }
 
     public long Choose(int stream, long count) =>
         afterwards is not null && (stream >= _streams.Count || _streams[stream].IsAtEnd)
             ? afterwards.Choose(stream, count)
-            : _streams[stream].Next(count);
+            : _streams[stream].ReadChoice(count);
 
     /// <summary>Decodes the recorded choices of one stream in order.</summary>
-    private sealed class Reader(ChoiceRecording.Stream stream)
+    private sealed class StreamCursor(ChoiceRecording.Stream stream)
     {
-        private int _at;
+        private int _position;
         private long _lastCount;
 
         public string Name => stream.Name;
 
-        public long Read { get; private set; }
+        public long ChoicesRead { get; private set; }
 
-        public bool IsAtEnd => _at == stream.Written.WrittenCount;
+        public bool IsAtEnd => _position == stream.Bytes.WrittenCount;
 
-        public long Next(long count)
+        public long ReadChoice(long count)
         {
-            if (IsAtEnd) throw new DivergedException($"{Name} wants more than the {Read} choices that it made");
+            if (IsAtEnd) throw new DivergedException($"{Name} wants more than the {ChoicesRead} choices that it made");
             // The lowest bit says whether a new number of alternatives follows, and the other bits are the choice.
-            var word = Take();
-            if ((word & 1) != 0) _lastCount = (long)Take();
+            var encoded = ReadVarint();
+            if ((encoded & 1) != 0) _lastCount = (long)ReadVarint();
             if (_lastCount != count)
-                throw new DivergedException($"{Name} chooses among {count} where it had {_lastCount}, number {Read}");
-            var choice = (long)(word >> 1);
+                throw new DivergedException($"{Name} chooses among {count} where it had {_lastCount}, number {ChoicesRead}");
+            var choice = (long)(encoded >> 1);
             if (choice >= count)
-                throw new DivergedException($"{Name} has {choice} of {count} recorded, number {Read}");
-            Read++;
+                throw new DivergedException($"{Name} has {choice} of {count} recorded, number {ChoicesRead}");
+            ChoicesRead++;
             return choice;
         }
 
-        private ulong Take()
+        private ulong ReadVarint()
         {
-            var bytes = stream.Written.WrittenSpan;
+            var bytes = stream.Bytes.WrittenSpan;
             ulong value = 0;
             for (var shift = 0; shift < 64 && !IsAtEnd; shift += 7)
             {
-                var part = bytes[_at++];
+                var part = bytes[_position++];
                 value |= (ulong)(part & 0x7f) << shift;
                 if (part < 0x80) return value;
             }
 
-            throw new DivergedException($"{Name} has half a choice recorded, number {Read}");
+            throw new DivergedException($"{Name} has half a choice recorded, number {ChoicesRead}");
         }
     }
 }

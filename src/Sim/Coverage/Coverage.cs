@@ -12,78 +12,78 @@ public sealed record CoverageRow(string Group, string Name, long Count);
 /// </summary>
 public sealed class Coverage(Testbed testbed)
 {
-    private readonly long[] _faults = new long[testbed.Verbs.Faults.Count];
-    private readonly long[] _states = new long[testbed.Probes.Count];
-    private readonly long[] _messages = new long[testbed.Messages.Max(message => message.Tag) + 1];
+    private readonly long[] _faultCounts = new long[testbed.Verbs.Faults.Count];
+    private readonly long[] _stateCounts = new long[testbed.Probes.Count];
+    private readonly long[] _messageCounts = new long[testbed.Messages.Max(message => message.Tag) + 1];
     private FeaturePairs? _pairs;
 
     /// <summary>How many runs had each feature; empty unless the runs were fully generated.</summary>
-    public IEnumerable<(string Name, long Runs)> Features => _pairs?.Runs ?? [];
+    public IEnumerable<(string Name, long Runs)> Features => _pairs?.RunCounts ?? [];
 
     /// <summary>
     /// The pairs of compatible features that both occurred, but never in the same run; null unless the runs were fully
     /// generated.
     /// </summary>
-    public IEnumerable<(string One, string Other)>? NeverMet => _pairs?.NeverMet;
+    public IEnumerable<(string One, string Other)>? NeverMet => _pairs?.UncoveredPairs;
 
     /// <summary>All rows in a fixed order, including those with a count of zero.</summary>
     public IEnumerable<CoverageRow> Rows
     {
         get
         {
-            for (var i = 0; i < _faults.Length; i++)
-                yield return new CoverageRow("fault", testbed.Verbs.Faults[i].Name, _faults[i]);
-            for (var i = 0; i < _states.Length; i++)
-                yield return new CoverageRow("state", testbed.Probes[i].Name, _states[i]);
+            for (var i = 0; i < _faultCounts.Length; i++)
+                yield return new CoverageRow("fault", testbed.Verbs.Faults[i].Name, _faultCounts[i]);
+            for (var i = 0; i < _stateCounts.Length; i++)
+                yield return new CoverageRow("state", testbed.Probes[i].Name, _stateCounts[i]);
             foreach (var (tag, name) in testbed.Messages)
-                yield return new CoverageRow("message", name, _messages[tag]);
+                yield return new CoverageRow("message", name, _messageCounts[tag]);
         }
     }
 
-    public long this[Probe probe] => _states[testbed.PlaceOf(probe)];
+    public long this[Probe probe] => _stateCounts[testbed.PlaceOf(probe)];
 
     public void Add(Coverage other)
     {
-        Add(_faults, other._faults);
-        Add(_states, other._states);
-        Add(_messages, other._messages);
+        Add(_faultCounts, other._faultCounts);
+        Add(_stateCounts, other._stateCounts);
+        Add(_messageCounts, other._messageCounts);
         if (other._pairs is not { } pairs) return;
         _pairs ??= new(testbed.Features);
         _pairs.Add(pairs);
     }
 
-    internal void CountFeatures(IReadOnlyList<int> places)
+    internal void CountFeatures(IReadOnlyList<int> featureIndexes)
     {
-        if (places.Count == 0) return;
+        if (featureIndexes.Count == 0) return;
         _pairs ??= new(testbed.Features);
-        _pairs.Add(places);
+        _pairs.Add(featureIndexes);
     }
 
     internal void Count(Probe? probe)
     {
-        if (probe is not null) _states[testbed.PlaceOf(probe)]++;
+        if (probe is not null) _stateCounts[testbed.PlaceOf(probe)]++;
     }
 
     /// <summary>Counts the probes that a raised event reaches.</summary>
     /// <param name="probes">The indexes of the probes that watch the event's type.</param>
     internal void CountRaised(Kernel.Event raised, int[] probes)
     {
-        foreach (var place in probes)
-            if (testbed.Probes[place].IsReachedBy?.Invoke(raised) == true)
-                _states[place]++;
+        foreach (var probeIndex in probes)
+            if (testbed.Probes[probeIndex].IsReachedBy?.Invoke(raised) == true)
+                _stateCounts[probeIndex]++;
     }
 
     /// <returns>False if no component of the testbed declares a message with so high a tag.</returns>
     internal bool TryCountMessage(int tag)
     {
-        if (tag >= _messages.Length) return false;
-        _messages[tag]++;
+        if (tag >= _messageCounts.Length) return false;
+        _messageCounts[tag]++;
         return true;
     }
 
     internal void CountFault(Verb verb)
     {
-        if (testbed.Verbs.FaultOf(verb) is >= 0 and var kind) _faults[kind]++;
+        if (testbed.Verbs.FaultOf(verb) is >= 0 and var kind) _faultCounts[kind]++;
     }
 
     private static void Add(long[] sums, long[] counts)

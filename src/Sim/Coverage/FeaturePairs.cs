@@ -8,43 +8,43 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class FeaturePairs(IReadOnlyList<Feature> features)
 {
-    private readonly bool[,] _haveMet = new bool[features.Count, features.Count];
-    private readonly long[] _runs = new long[features.Count];
+    private readonly bool[,] _occurredTogether = new bool[features.Count, features.Count];
+    private readonly long[] _runCounts = new long[features.Count];
 
-    public IEnumerable<(string Name, long Runs)> Runs => features.Select((each, place) => (each.Name, _runs[place]));
+    public IEnumerable<(string Name, long Runs)> RunCounts => features.Select((each, index) => (each.Name, _runCounts[index]));
 
     /// <summary>
     /// The pairs that could occur in one run but never did, the rarer feature first. A feature that no run had is left
     /// out, because it would add a pair with every other feature.
     /// </summary>
-    public IEnumerable<(string One, string Other)> NeverMet
+    public IEnumerable<(string One, string Other)> UncoveredPairs
     {
         get
         {
-            int[] seen = [.. Enumerable.Range(0, features.Count).Where(at => _runs[at] > 0).OrderBy(at => _runs[at])];
-            return from one in seen.Index()
-                from other in seen.Skip(one.Index + 1)
-                where !_haveMet[one.Item, other] && features[one.Item].IsCompatibleWith(features[other])
-                select (features[one.Item].Name, features[other].Name);
+            int[] seen = [.. Enumerable.Range(0, features.Count).Where(index => _runCounts[index] > 0).OrderBy(index => _runCounts[index])];
+            return from first in seen.Index()
+                from second in seen.Skip(first.Index + 1)
+                where !_occurredTogether[first.Item, second] && features[first.Item].IsCompatibleWith(features[second])
+                select (features[first.Item].Name, features[second].Name);
         }
     }
 
-    /// <param name="places">The indexes of the features of one run.</param>
-    public void Add(IReadOnlyList<int> places)
+    /// <param name="featureIndexes">The indexes of the features of one run.</param>
+    public void Add(IReadOnlyList<int> featureIndexes)
     {
-        foreach (var one in places)
+        foreach (var first in featureIndexes)
         {
-            _runs[one]++;
-            foreach (var other in places) _haveMet[one, other] = true;
+            _runCounts[first]++;
+            foreach (var second in featureIndexes) _occurredTogether[first, second] = true;
         }
     }
 
-    public void Add(FeaturePairs more)
+    public void Add(FeaturePairs added)
     {
-        for (var one = 0; one < features.Count; one++)
+        for (var first = 0; first < features.Count; first++)
         {
-            _runs[one] += more._runs[one];
-            for (var other = 0; other < features.Count; other++) _haveMet[one, other] |= more._haveMet[one, other];
+            _runCounts[first] += added._runCounts[first];
+            for (var second = 0; second < features.Count; second++) _occurredTogether[first, second] |= added._occurredTogether[first, second];
         }
     }
 }

@@ -16,56 +16,56 @@ internal sealed class CausalWalk(RecordedRun run)
 {
     private static readonly TimeSpan LongWait = TimeSpan.FromMilliseconds(500);
 
-    private readonly Queue<long> _open = new();
-    private readonly SortedSet<long> _passed = [];
-    private readonly List<Clue> _facts = [];
-    private readonly SortedSet<long> _actions = [.. run.Recording.Deeds.Select(action => action.Number)];
+    private readonly Queue<long> _eventsToExplain = new();
+    private readonly SortedSet<long> _visited = [];
+    private readonly List<Clue> _clues = [];
+    private readonly SortedSet<long> _scenarioActionEvents = [.. run.Recording.Deeds.Select(action => action.Number)];
 
-    public IEnumerable<Clue> Facts => _facts.DistinctBy(fact => (fact.Number, fact.Node, fact.Text));
+    public IEnumerable<Clue> Clues => _clues.DistinctBy(clue => (clue.Number, clue.Node, clue.Text));
 
-    public bool Passed(long number) => _passed.Contains(number);
+    public bool HasVisited(long eventNumber) => _visited.Contains(eventNumber);
 
     /// <summary>Collects the causes of an event that should not have happened.</summary>
-    public void From(long number)
+    public void ExplainEvent(long eventNumber)
     {
-        _open.Enqueue(number);
-        foreach (var step in run.StepsIn(number))
+        _eventsToExplain.Enqueue(eventNumber);
+        foreach (var step in run.StepsIn(eventNumber))
             if (step.Happened is QuorumDecided decided)
-                NoteRivals(number, step.Node, decided);
+                AddQuorumConflictClues(eventNumber, step.Node, decided);
         Walk();
     }
 
     /// <summary>
     /// Explains a lack of progress: how far each node got, and which message keeps repeating without effect.
     /// </summary>
-    public void FromStandstill(long number)
+    public void ExplainStandstill(long eventNumber)
     {
         var latest = 0L;
         foreach (var node in run.Scenario.Cluster.AllNodes)
         {
-            if (run.LastKeyEvent(number, change => change.Node == node) is not { } last) continue;
-            _facts.Add(Clue.Of(last, Weights.Stuck - 1));
+            if (run.FindLastKeyEvent(eventNumber, keyEvent => keyEvent.Node == node) is not { } last) continue;
+            _clues.Add(Clue.FromKeyEvent(last, ClueWeights.Stuck - 1));
             latest = Math.Max(latest, last.Number);
         }
 
-        if (RepeatedMessages.Find(run, latest, number) is { } stuck) Follow(stuck);
+        if (RepeatedMessageFinder.Find(run, latest, eventNumber) is { } stuck) AddClueAndEnqueueCause(stuck);
 
-        if (latest > 0) _open.Enqueue(latest);
+        if (latest > 0) _eventsToExplain.Enqueue(latest);
         Walk();
     }
 
     private void Walk()
     {
-        while (_open.TryDequeue(out var start))
+        while (_eventsToExplain.TryDequeue(out var start))
         {
             var effect = default(RecordedEvent);
             foreach (var recorded in run.Recording.CausesOf(start))
             {
-                if (!_passed.Add(recorded.Number)) break;
-                var stopsHere = !IsPlainBeat(recorded, effect) && Note(recorded);
+                if (!_visited.Add(recorded.Number)) break;
+                var stopsHere = !IsRoutineHeartbeat(recorded, effect) && CollectClues(recorded);
                 if (stopsHere) break;
                 // An action of the scenario is a root cause, whatever it waited for.
-                if (_actions.Contains(recorded.Number)) break;
+                if (_scenarioActionEvents.Contains(recorded.Number)) break;
                 effect = recorded;
             }
         }
@@ -75,7 +75,7 @@ internal sealed class CausalWalk(RecordedRun run)
     /// Whether the event is a heartbeat that only caused another heartbeat event. Such an event explains nothing,
     /// unless it changed the node's connectivity.
     /// </summary>
-    private bool IsPlainBeat(RecordedEvent recorded, RecordedEvent effect) =>
+    private bool IsRoutineHeartbeat(RecordedEvent recorded, RecordedEvent effect) =>
         EventWords.IsBeat(recorded.Content) && EventWords.IsBeat(effect.Content)
         && !run.StepsIn(recorded.Number).Any(step => step.Happened is ConnectivityChanged);
 
@@ -83,114 +83,114 @@ internal sealed class CausalWalk(RecordedRun run)
     /// Adds the clues of one event. Returns true if the walk should stop here, because the event is a timer that
     /// detected a silent peer, and the events before it did not cause that silence.
     /// </summary>
-    private bool Note(RecordedEvent recorded)
+    private bool CollectClues(RecordedEvent recorded)
     {
-        foreach (var change in run.KeyEventsIn(recorded.Number)) NoteKeyEvent(change);
+        foreach (var keyEvent in run.KeyEventsIn(recorded.Number)) AddKeyEventClue(keyEvent);
         var isSilence = false;
         foreach (var step in run.StepsIn(recorded.Number))
         {
             switch (step.Happened)
             {
                 case RunAction action:
-                    NoteOrder(recorded, step, action);
+                    AddAgentActionClues(recorded, step, action);
                     break;
                 case FencingChanged changed:
-                    NoteBelief(recorded, step, changed);
+                    AddKnownOffClue(recorded, step, changed);
                     break;
                 case FenceWanted { Targets.IsEmpty: false } wanted:
                     var text = $"wants {run.NamesOf(wanted.Targets)} fenced: {wanted.Reason}";
-                    _facts.Add(new Clue(step.Number, recorded.Time, step.Node, text, Weights.Order));
+                    _clues.Add(new Clue(step.Number, recorded.Time, step.Node, text, ClueWeights.Decision));
                     break;
                 case ConnectivityChanged changed:
-                    isSilence |= NoteSilence(recorded, step, changed);
+                    isSilence |= AddLostContactClue(recorded, step, changed);
                     break;
             }
         }
 
-        NoteInput(recorded);
+        AddInputClue(recorded);
         return isSilence;
     }
 
-    private void NoteKeyEvent(KeyEvent change)
+    private void AddKeyEventClue(KeyEvent keyEvent)
     {
-        var fact = Clue.Of(change, WeightOf(change.What));
-        switch (change.What)
+        var clue = Clue.FromKeyEvent(keyEvent, GetWeight(keyEvent.What));
+        switch (keyEvent.What)
         {
             case PromiseBroken:
                 return;
             case FenceAsked or FenceAnswered:
-                if (FaultBefore<FailDevice>(change.Number) is { } device) _open.Enqueue(device.Number);
-                if (change.What is FenceAnswered { Outcome: PowerOutcome.Off } answer
-                    && run.HasPower(answer.Target, change.Number))
+                if (FindActiveFault<FailDevice>(keyEvent.Number) is { } device) _eventsToExplain.Enqueue(device.Number);
+                if (keyEvent.What is FenceAnswered { Outcome: PowerOutcome.Off } answer
+                    && run.HasPower(answer.Target, keyEvent.Number))
                 {
-                    var lie = $"{change.Text}, which is not true";
-                    fact = fact with { Text = lie, DeduplicationKey = lie, Weight = Weights.WrongBelief };
+                    var correctedText = $"{keyEvent.Text}, which is not true";
+                    clue = clue with { Text = correctedText, DeduplicationKey = correctedText, Weight = ClueWeights.WrongBelief };
                 }
 
                 break;
-            case AgentFailed when FaultBefore<FailResource>(change.Number) is { } agent:
-                _open.Enqueue(agent.Number);
+            case AgentFailed when FindActiveFault<FailResource>(keyEvent.Number) is { } agent:
+                _eventsToExplain.Enqueue(agent.Number);
                 break;
         }
 
-        _facts.Add(fact);
+        _clues.Add(clue);
     }
 
     /// <summary>
     /// Returns the last injected fault of this type, on a power switch or an agent; null if there is none or it has
     /// ended.
     /// </summary>
-    private RecordedDeed? FaultBefore<T>(long number)
+    private RecordedDeed? FindActiveFault<T>(long eventNumber)
         where T : Verb
     {
-        var last = run.LastAction(number, verb => verb is T);
-        return last is null || (last.Until > last.From && last.Until <= run.EventAt(number).Time) ? null : last;
+        var last = run.FindLastAction(eventNumber, verb => verb is T);
+        return last is null || (last.Until > last.From && last.Until <= run.EventAt(eventNumber).Time) ? null : last;
     }
 
-    private void NoteOrder(RecordedEvent recorded, RecordedStep step, RunAction action)
+    private void AddAgentActionClues(RecordedEvent recorded, RecordedStep step, RunAction action)
     {
-        var by = recorded.Kind == RecordedKind.Message ? recorded.From ?? step.Node : step.Node;
-        var what = $"{action.Action.ToString().ToLowerInvariant()} {action.Resource}";
-        var text = by == step.Node ? $"decides to {what}" : $"is told by {run.NameOf(by)} to {what}";
-        _facts.Add(new Clue(step.Number, recorded.Time, step.Node, text, Weights.Order));
+        var decider = recorded.Kind == RecordedKind.Message ? recorded.From ?? step.Node : step.Node;
+        var actionText = $"{action.Action.ToString().ToLowerInvariant()} {action.Resource}";
+        var text = decider == step.Node ? $"decides to {actionText}" : $"is told by {run.NameOf(decider)} to {actionText}";
+        _clues.Add(new Clue(step.Number, recorded.Time, step.Node, text, ClueWeights.Decision));
         if (action.Action != AgentAction.Start) return;
-        var resource = run.Scenario.Cluster.FindResource(Aliases.Original(action.Resource, run.Scenario.Cluster));
-        _facts.AddRange(Rivals.OfStart(run, recorded.Number, step.Node, resource));
-        ExplainBelief(recorded.Number, by);
+        var resource = run.Scenario.Cluster.FindResource(ResourceAliases.GetOriginalId(action.Resource, run.Scenario.Cluster));
+        _clues.AddRange(ConflictFinder.FindOtherActiveNodes(run, recorded.Number, step.Node, resource));
+        EnqueueKnownOffCause(recorded.Number, decider);
     }
 
-    private void NoteRivals(long number, NodeId node, QuorumDecided decided)
+    private void AddQuorumConflictClues(long eventNumber, NodeId node, QuorumDecided decided)
     {
-        if (run.LastKeyEvent(number - 1, change => change.Node == node && change.What is ViewChanged) is { } before)
-            _facts.Add(Clue.Of(before, Weights.Action));
+        if (run.FindLastKeyEvent(eventNumber - 1, keyEvent => keyEvent.Node == node && keyEvent.What is ViewChanged) is { } before)
+            _clues.Add(Clue.FromKeyEvent(before, ClueWeights.Action));
         if (!decided.Quorate) return;
-        foreach (var rival in Rivals.OfQuorum(run, number, node, decided)) Follow(rival);
+        foreach (var rival in ConflictFinder.FindOtherQuorateNodes(run, eventNumber, node, decided)) AddClueAndEnqueueCause(rival);
     }
 
-    private void Follow(Clue fact)
+    private void AddClueAndEnqueueCause(Clue clue)
     {
-        _facts.Add(fact);
-        _open.Enqueue(fact.Number);
+        _clues.Add(clue);
+        _eventsToExplain.Enqueue(clue.Number);
     }
 
     /// <summary>
     /// Queues the event since which the node has known other nodes to be off. A coordinator that starts a resource
     /// assumes that all nodes outside its view are off, so that belief needs explaining.
     /// </summary>
-    private void ExplainBelief(long number, NodeId node)
+    private void EnqueueKnownOffCause(long eventNumber, NodeId node)
     {
         var since = 0L;
-        foreach (var step in run.StepsUpTo(number, node))
+        foreach (var step in run.StepsUpTo(eventNumber, node))
         {
             if (step.Happened is not FencingChanged changed) continue;
             if (changed.KnownOff.IsEmpty) break;
             since = step.Number;
         }
 
-        if (since > 0) _open.Enqueue(since);
+        if (since > 0) _eventsToExplain.Enqueue(since);
     }
 
-    private void NoteBelief(RecordedEvent recorded, RecordedStep step, FencingChanged changed)
+    private void AddKnownOffClue(RecordedEvent recorded, RecordedStep step, FencingChanged changed)
     {
         var before = run.StepsUpTo(step.Number - 1, step.Node)
             .Where(earlier => earlier.Component == step.Component)
@@ -203,15 +203,15 @@ internal sealed class CausalWalk(RecordedRun run)
                 alive += node;
         var text = $"takes {run.NamesOf(off)} for off"
             + (alive.IsEmpty ? "" : $", although {run.NamesOf(alive)} {(alive.Count == 1 ? "has" : "have")} power");
-        var weight = alive.IsEmpty ? Weights.Fencing : Weights.WrongBelief;
-        _facts.Add(new Clue(step.Number, recorded.Time, step.Node, text, weight));
+        var weight = alive.IsEmpty ? ClueWeights.Fencing : ClueWeights.WrongBelief;
+        _clues.Add(new Clue(step.Number, recorded.Time, step.Node, text, weight));
     }
 
     /// <summary>
     /// Adds a clue if the node has lost contact with peers, and queues the causes. Returns true if a liveness timer
     /// detected that loss.
     /// </summary>
-    private bool NoteSilence(RecordedEvent recorded, RecordedStep step, ConnectivityChanged changed)
+    private bool AddLostContactClue(RecordedEvent recorded, RecordedStep step, ConnectivityChanged changed)
     {
         var before = run.StepsUpTo(step.Number - 1, step.Node)
             .Where(earlier => earlier.Component == step.Component)
@@ -220,30 +220,30 @@ internal sealed class CausalWalk(RecordedRun run)
         var lost = before.Connectivity.Reachable - changed.Connectivity.Reachable;
         if (lost.IsEmpty) return false;
         var text = $"is no longer in contact with {run.NamesOf(lost)}";
-        _facts.Add(new Clue(step.Number, recorded.Time, step.Node, text, Weights.Silence));
+        _clues.Add(new Clue(step.Number, recorded.Time, step.Node, text, ClueWeights.Silence));
         foreach (var node in lost)
-            if (Silence.CauseOf(run, step.Number, step.Node, node) is { } cause)
-                _open.Enqueue(cause);
+            if (Silence.FindCause(run, step.Number, step.Node, node) is { } cause)
+                _eventsToExplain.Enqueue(cause);
         return recorded.Content is BeatDue or SilenceDue;
     }
 
     /// <summary>Adds a clue for the message or timer that triggered the event, unless it is routine traffic.</summary>
-    private void NoteInput(RecordedEvent recorded)
+    private void AddInputClue(RecordedEvent recorded)
     {
         var content = EventWords.Inner(recorded.Content);
         var text = content switch
         {
             Heartbeat or Acknowledge or RunAction or BeatDue or SilenceDue or KeepAlive or KeepAliveDue => "",
             Message message => $"gets {message.GetType().Name} from {run.NameOf(recorded.From ?? default)}",
-            Alarm timer => Waited(recorded, timer),
+            Alarm timer => DescribeLongWait(recorded, timer),
             _ => "",
         };
         if (text == "") return;
-        var weight = content is Alarm ? Weights.Waiting : Weights.Message;
-        _facts.Add(new Clue(recorded.Number, recorded.Time, recorded.Node, text, weight));
+        var weight = content is Alarm ? ClueWeights.Waiting : ClueWeights.Message;
+        _clues.Add(new Clue(recorded.Number, recorded.Time, recorded.Node, text, weight));
     }
 
-    private string Waited(RecordedEvent recorded, Alarm timer)
+    private string DescribeLongWait(RecordedEvent recorded, Alarm timer)
     {
         if (recorded.Cause == 0) return "";
         var waited = recorded.Time - run.EventAt(recorded.Cause).Time;
@@ -252,13 +252,13 @@ internal sealed class CausalWalk(RecordedRun run)
             : $"is woken by {timer.GetType().Name}, set {waited / TimeSpan.TicksPerMillisecond / 1000m:F3} s before";
     }
 
-    private static int WeightOf(Happening what) => what switch
+    private static int GetWeight(Happening what) => what switch
     {
-        FenceAsked or FenceAnswered => Weights.Fencing,
-        ViewChanged => Weights.View,
+        FenceAsked or FenceAnswered => ClueWeights.Fencing,
+        ViewChanged => ClueWeights.View,
         PowerChanged { IsOn: true } or DaemonChanged { IsRunning: true } or DaemonFrozen { IsFrozen: false } =>
-            Weights.Waiting,
-        ResourceChanged or AgentFailed or PowerChanged or DaemonChanged or DaemonFrozen => Weights.Action,
-        _ => Weights.Fault,
+            ClueWeights.Waiting,
+        ResourceChanged or AgentFailed or PowerChanged or DaemonChanged or DaemonFrozen => ClueWeights.Action,
+        _ => ClueWeights.Fault,
     };
 }

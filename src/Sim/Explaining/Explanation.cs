@@ -32,39 +32,39 @@ public sealed record Explanation(
         Scenario scenario, RunResult run, string id, FailureKind? kind, TimeSpan at, string text)
     {
         var recorded = new RecordedRun(scenario, run);
-        var number = recorded.LastUpTo(at);
-        var failure = new Because(number, at, Node: null, $"{id} fails: {text}");
-        if (recorded.Recording.IsCutShort && number == recorded.Recording.Events.Count)
-            return new Explanation(id, kind, at, number, NodeSet.Empty, [failure, TooLong(number, at)], Faults: []);
+        var eventNumber = recorded.FindLastEventNumber(at);
+        var failure = new Because(eventNumber, at, Node: null, $"{id} fails: {text}");
+        if (recorded.Recording.IsCutShort && eventNumber == recorded.Recording.Events.Count)
+            return new Explanation(id, kind, at, eventNumber, NodeSet.Empty, [failure, DescribeTruncatedRecording(eventNumber, at)], Faults: []);
         var walk = new CausalWalk(recorded);
-        if (kind == FailureKind.Liveness && !recorded.KeyEventsIn(number).Any(change => change.Node is not null))
-            walk.FromStandstill(number);
+        if (kind == FailureKind.Liveness && !recorded.KeyEventsIn(eventNumber).Any(change => change.Node is not null))
+            walk.ExplainStandstill(eventNumber);
         else
-            walk.From(number);
-        var because = Shortened([.. walk.Facts.Where(fact => fact.Number <= number)]);
-        Because[] chain = [failure, .. because];
+            walk.ExplainEvent(eventNumber);
+        var causes = SelectMainCauses([.. walk.Clues.Where(clue => clue.Number <= eventNumber)]);
+        Because[] chain = [failure, .. causes];
         var nodes = NodeSet.Empty;
         foreach (var line in chain)
             if (line.Node is { } node)
                 nodes += node;
-        return new Explanation(id, kind, at, number, nodes, chain, FaultInForce.At(recorded, number, walk.Passed));
+        return new Explanation(id, kind, at, eventNumber, nodes, chain, FaultInForce.FindActive(recorded, eventNumber, walk.HasVisited));
     }
 
-    private static Because TooLong(long number, TimeSpan at) => new(
-        number,
+    private static Because DescribeTruncatedRecording(long eventNumber, TimeSpan at) => new(
+        eventNumber,
         at,
         Node: null,
-        $"a cause that is not recorded: the run is longer than the {number} events that are kept");
+        $"a cause that is not recorded: the run is longer than the {eventNumber} events that are kept");
 
     /// <summary>Selects the clues with the highest weight. A clue counts less the further back it lies.</summary>
-    private static IEnumerable<Because> Shortened(IReadOnlyList<Clue> facts)
+    private static IEnumerable<Because> SelectMainCauses(IReadOnlyList<Clue> clues)
     {
         // Drop minor clues from before the first fault; they only describe how the cluster was set up.
-        var firstFault = facts.Where(fact => fact.Weight == Weights.Fault).MinBy(fact => fact.Number)?.Number ?? 0;
-        var newestFirst = facts
-            .Where(fact => fact.Number >= firstFault || fact.Weight >= Weights.Action)
-            .OrderByDescending(fact => fact.Number)
-            .DistinctBy(fact => (fact.Node, fact.DeduplicationKey));
+        var firstFault = clues.Where(clue => clue.Weight == ClueWeights.Fault).MinBy(clue => clue.Number)?.Number ?? 0;
+        var newestFirst = clues
+            .Where(clue => clue.Number >= firstFault || clue.Weight >= ClueWeights.Action)
+            .OrderByDescending(clue => clue.Number)
+            .DistinctBy(clue => (clue.Node, clue.DeduplicationKey));
 
         // Each later clue lowers a clue's weight by one. Keep the heaviest, and restore their order in time.
         return newestFirst
@@ -73,7 +73,7 @@ public sealed record Explanation(
             .Take(MaxLines - 1)
             .OrderBy(each => each.Index)
             .Select(each => each.Item)
-            .Select(fact => new Because(fact.Number, new TimeSpan(fact.Time), fact.Node, fact.Text));
+            .Select(clue => new Because(clue.Number, new TimeSpan(clue.Time), clue.Node, clue.Text));
     }
 }
 

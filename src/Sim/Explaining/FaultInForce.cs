@@ -13,25 +13,25 @@ public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event
     /// </summary>
     private const int MaxFaults = 10;
 
-    internal static IReadOnlyList<FaultInForce> At(RecordedRun run, long number, Predicate<long> isCause)
+    internal static IReadOnlyList<FaultInForce> FindActive(RecordedRun run, long eventNumber, Predicate<long> isCause)
     {
-        var now = number == 0 ? 0 : run.Recording.Events[(int)number - 1].Time;
+        var now = eventNumber == 0 ? 0 : run.Recording.Events[(int)eventNumber - 1].Time;
         var faults = new List<FaultInForce>();
         foreach (var action in run.Recording.Deeds)
         {
-            if (action.Number > number) break;
-            if (!FaultSpan.IsFault(action.Verb) || MadeNoDifference(run, action)) continue;
-            var cause = isCause(action.Number);
-            if (IsOver(run, action, now, cause)) continue;
+            if (action.Number > eventNumber) break;
+            if (!FaultSpan.IsFault(action.Verb) || HadNoEffect(run, action)) continue;
+            var isAmongCauses = isCause(action.Number);
+            if (HasEnded(run, action, now, isAmongCauses)) continue;
             var since = new TimeSpan(action.From);
             var text = Describe(run, action);
-            faults.Add(new FaultInForce(action.Step.Index, action.Step.Line, since, action.Number, text, cause));
+            faults.Add(new FaultInForce(action.Step.Index, action.Step.Line, since, action.Number, text, isAmongCauses));
         }
 
         while (faults.Count > MaxFaults)
         {
-            var first = faults.FindIndex(fault => !fault.IsCause);
-            faults.RemoveAt(Math.Max(0, first));
+            var oldestNonCause = faults.FindIndex(fault => !fault.IsCause);
+            faults.RemoveAt(Math.Max(0, oldestNonCause));
         }
 
         return faults;
@@ -41,7 +41,7 @@ public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event
     /// Whether the fault had ended by that time. An instantaneous fault never counts as ended, nor does a node's outage
     /// that caused the failure, even if the node is up again.
     /// </summary>
-    private static bool IsOver(RecordedRun run, RecordedDeed action, long now, bool isCause)
+    private static bool HasEnded(RecordedRun run, RecordedDeed action, long now, bool isCause)
     {
         if (isCause && action.Verb.Lasts == Lasting.UntilBoot) return false;
         return FaultSpan.EndOf(action, run.Run) is { } end && end > action.From && end <= now;
@@ -50,7 +50,7 @@ public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event
     /// <summary>
     /// Whether a fault on a machine had no effect. The world reports no key event if the machine was already down.
     /// </summary>
-    private static bool MadeNoDifference(RecordedRun run, RecordedDeed action) =>
+    private static bool HadNoEffect(RecordedRun run, RecordedDeed action) =>
         action.Verb.Kind.Family == VerbFamily.Machines && !run.KeyEventsIn(action.Number).Any();
 
     private static string Describe(RecordedRun run, RecordedDeed action)

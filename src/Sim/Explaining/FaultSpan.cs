@@ -25,7 +25,7 @@ public static class FaultSpan
         if (deed.Until > deed.From) return deed.Until;
         return deed.Verb.Lasts switch
         {
-            Lasting.UntilBoot => LastBoot(deed, run),
+            Lasting.UntilBoot => FindLastBootTime(deed, run),
             Lasting.UntilEnded => run.Recording?.Deeds.FirstOrDefault(
                 later => later.Number > deed.Number && deed.Verb.IsEndedBy(later.Verb))?.From,
             _ => deed.From,
@@ -36,15 +36,15 @@ public static class FaultSpan
     /// Returns when the last of the nodes that the action took down started again; null if one never did. Only the key
     /// events show which nodes were chosen. If they name none, no node was up.
     /// </summary>
-    private static long? LastBoot(RecordedDeed action, RunResult run)
+    private static long? FindLastBootTime(RecordedDeed action, RunResult run)
     {
         var last = action.From;
-        foreach (var down in run.Story)
+        foreach (var keyEvent in run.Story)
         {
-            if (down.Number > action.Number) break;
-            if (down.Number < action.Number || !IsDown(down.What)) continue;
+            if (keyEvent.Number > action.Number) break;
+            if (keyEvent.Number < action.Number || !IsNodeGoingDown(keyEvent.What)) continue;
             var boot = run.Story.FirstOrDefault(
-                change => change.Number > action.Number && change.Node == down.Node
+                change => change.Number > action.Number && change.Node == keyEvent.Node
                     && change.What is DaemonChanged { IsRunning: true });
             if (boot is null) return null;
             last = Math.Max(last, boot.Time);
@@ -53,6 +53,6 @@ public static class FaultSpan
         return last;
     }
 
-    private static bool IsDown(Happening what) =>
+    private static bool IsNodeGoingDown(Happening what) =>
         what is DaemonChanged { IsRunning: false } or PowerChanged { IsOn: false } or LeaveWanted;
 }

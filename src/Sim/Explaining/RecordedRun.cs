@@ -19,32 +19,32 @@ internal sealed class RecordedRun(Scenario scenario, RunResult run)
 
     public string NamesOf(NodeSet nodes) => string.Join(" and ", nodes.Select(NameOf));
 
-    public RecordedEvent EventAt(long number) => Recording.Events[(int)number - 1];
+    public RecordedEvent EventAt(long eventNumber) => Recording.Events[(int)eventNumber - 1];
 
     /// <summary>Returns the number of the last event at or before that time.</summary>
-    public long LastUpTo(TimeSpan time) => FirstWhere(Recording.Events, each => each.Time > time.Ticks);
+    public long FindLastEventNumber(TimeSpan time) => FindFirstIndex(Recording.Events, each => each.Time > time.Ticks);
 
-    public IEnumerable<RecordedStep> StepsIn(long number)
+    public IEnumerable<RecordedStep> StepsIn(long eventNumber)
     {
         var steps = Recording.Steps;
-        var first = FirstWhere(steps, step => step.Number >= number);
-        for (var i = first; i < steps.Count && steps[i].Number == number; i++) yield return steps[i];
+        var first = FindFirstIndex(steps, step => step.Number >= eventNumber);
+        for (var i = first; i < steps.Count && steps[i].Number == eventNumber; i++) yield return steps[i];
     }
 
-    public IEnumerable<KeyEvent> KeyEventsIn(long number)
+    public IEnumerable<KeyEvent> KeyEventsIn(long eventNumber)
     {
-        var story = Run.Story;
-        var first = FirstWhere(story, change => change.Number >= number);
-        for (var i = first; i < story.Count && story[i].Number == number; i++) yield return story[i];
+        var keyEvents = Run.Story;
+        var first = FindFirstIndex(keyEvents, keyEvent => keyEvent.Number >= eventNumber);
+        for (var i = first; i < keyEvents.Count && keyEvents[i].Number == eventNumber; i++) yield return keyEvents[i];
     }
 
     /// <summary>
     /// Returns the steps of a node's components up to an event, newest first, back to the node's last start.
     /// </summary>
-    public IEnumerable<RecordedStep> StepsUpTo(long number, NodeId node)
+    public IEnumerable<RecordedStep> StepsUpTo(long eventNumber, NodeId node)
     {
         var steps = Recording.Steps;
-        for (var i = FirstWhere(steps, step => step.Number > number) - 1; i >= 0; i--)
+        for (var i = FindFirstIndex(steps, step => step.Number > eventNumber) - 1; i >= 0; i--)
         {
             if (steps[i].Node != node) continue;
             if (steps[i].Happened is Started) yield break;
@@ -53,33 +53,33 @@ internal sealed class RecordedRun(Scenario scenario, RunResult run)
     }
 
     /// <summary>Returns the newest matching key event up to that event number, or null.</summary>
-    public KeyEvent? LastKeyEvent(long number, Predicate<KeyEvent> chosen)
+    public KeyEvent? FindLastKeyEvent(long eventNumber, Predicate<KeyEvent> matches)
     {
-        for (var i = FirstWhere(Run.Story, change => change.Number > number) - 1; i >= 0; i--)
-            if (chosen(Run.Story[i]))
+        for (var i = FindFirstIndex(Run.Story, keyEvent => keyEvent.Number > eventNumber) - 1; i >= 0; i--)
+            if (matches(Run.Story[i]))
                 return Run.Story[i];
         return null;
     }
 
-    public bool HasPower(NodeId node, long number) =>
-        LastKeyEvent(
-            number, change => change.Node == node && change.What is PowerChanged)?.What is PowerChanged { IsOn: true };
+    public bool HasPower(NodeId node, long eventNumber) =>
+        FindLastKeyEvent(
+            eventNumber, keyEvent => keyEvent.Node == node && keyEvent.What is PowerChanged)?.What is PowerChanged { IsOn: true };
 
     /// <summary>Returns the newest action of the scenario up to that event whose verb matches, or null.</summary>
-    public RecordedDeed? LastAction(long number, Predicate<Verb> chosen) =>
-        Recording.Deeds.LastOrDefault(action => action.Number <= number && chosen(action.Verb));
+    public RecordedDeed? FindLastAction(long eventNumber, Predicate<Verb> matches) =>
+        Recording.Deeds.LastOrDefault(action => action.Number <= eventNumber && matches(action.Verb));
 
     /// <summary>
     /// Returns by binary search the index of the first item that matches. All later items must match too.
     /// </summary>
-    private static int FirstWhere<T>(IReadOnlyList<T> list, Predicate<T> holds)
+    private static int FindFirstIndex<T>(IReadOnlyList<T> list, Predicate<T> matches)
     {
         var low = 0;
         var high = list.Count;
         while (low < high)
         {
             var middle = low + (high - low) / 2;
-            if (holds(list[middle])) high = middle;
+            if (matches(list[middle])) high = middle;
             else low = middle + 1;
         }
 

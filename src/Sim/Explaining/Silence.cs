@@ -9,40 +9,40 @@ namespace Ocf.Sim;
 internal static class Silence
 {
     /// <summary>How old a lost packet may be and still explain the silence, in token timeouts.</summary>
-    private const int Memory = 3;
+    private const int LookbackTokens = 3;
 
     /// <summary>Returns the number of the event that caused the silence, or null if none is found.</summary>
-    public static long? CauseOf(RecordedRun run, long number, NodeId hearer, NodeId lost)
+    public static long? FindCause(RecordedRun run, long eventNumber, NodeId receiver, NodeId silentPeer)
     {
-        var state = run.LastKeyEvent(
-            number, change => change.Node == lost && change.What is PowerChanged or DaemonChanged or DaemonFrozen);
+        var state = run.FindLastKeyEvent(
+            eventNumber, keyEvent => keyEvent.Node == silentPeer && keyEvent.What is PowerChanged or DaemonChanged or DaemonFrozen);
         if (state?.What is PowerChanged { IsOn: false } or DaemonChanged { IsRunning: false }
             or DaemonFrozen { IsFrozen: true })
             return state.Number;
-        var packets = LostBetween(run, number, hearer, lost);
+        var packets = FindLostPackets(run, eventNumber, receiver, silentPeer);
         if (packets.Any(packet => packet.WasCut))
-            return (run.LastAction(packets[^1].Number, Cuts) ?? run.LastAction(number, Cuts))?.Number;
-        if (packets.Count > 0 && run.LastAction(number, Loses) is { } link) return link.Number;
+            return (run.FindLastAction(packets[^1].Number, IsLinkCut) ?? run.FindLastAction(eventNumber, IsLinkCut))?.Number;
+        if (packets.Count > 0 && run.FindLastAction(eventNumber, IsLinkDegradation) is { } linkFault) return linkFault.Number;
         // Otherwise either the peer or the receiver was temporarily away.
-        return run.LastKeyEvent(
-            number,
-            change => (change.Node == lost || change.Node == hearer) && change.What
+        return run.FindLastKeyEvent(
+            eventNumber,
+            keyEvent => (keyEvent.Node == silentPeer || keyEvent.Node == receiver) && keyEvent.What
                 is DaemonChanged { IsRunning: true } or DaemonFrozen { IsFrozen: false } or PartChanged)?.Number;
     }
 
-    private static bool Cuts(Verb verb) => IsOfLinks(verb) && verb.Needs.Contains(Act.CutLinks);
+    private static bool IsLinkCut(Verb verb) => IsNetworkFault(verb) && verb.RequiredOperations.Contains(Act.CutLinks);
 
-    private static bool Loses(Verb verb) => IsOfLinks(verb) && !verb.Needs.Contains(Act.CutLinks);
+    private static bool IsLinkDegradation(Verb verb) => IsNetworkFault(verb) && !verb.RequiredOperations.Contains(Act.CutLinks);
 
-    private static bool IsOfLinks(Verb verb) =>
+    private static bool IsNetworkFault(Verb verb) =>
         verb.Kind is { Family: VerbFamily.Network, Role: VerbRole.Fault };
 
-    private static List<LostPacket> LostBetween(RecordedRun run, long number, NodeId one, NodeId other)
+    private static List<LostPacket> FindLostPackets(RecordedRun run, long eventNumber, NodeId one, NodeId other)
     {
-        var since = run.EventAt(number).Time - Memory * run.Scenario.Cluster.Timing.Token.Ticks;
+        var since = run.EventAt(eventNumber).Time - LookbackTokens * run.Scenario.Cluster.Timing.Token.Ticks;
         return
         [
-            .. run.Recording.Lost.Where(packet => packet.Number <= number && packet.Time >= since && IsBetween(packet)),
+            .. run.Recording.Lost.Where(packet => packet.Number <= eventNumber && packet.Time >= since && IsBetween(packet)),
         ];
 
         bool IsBetween(LostPacket packet) =>

@@ -27,16 +27,16 @@ public sealed record NodeMoment(NodeId Node, string Name, IReadOnlyList<StateSec
         foreach (var before in Sections)
             foreach (var line in before.Lines)
             {
-                var now = later.ValueOf(before.Name, line.Name);
-                if (now != line.Value) yield return new StateChange(Name, before.Name, line.Name, line.Value, now);
+                var newValue = later.FindValue(before.Name, line.Name);
+                if (newValue != line.Value) yield return new StateChange(Name, before.Name, line.Name, line.Value, newValue);
             }
         foreach (var after in later.Sections)
             foreach (var line in after.Lines)
-                if (ValueOf(after.Name, line.Name) is null)
+                if (FindValue(after.Name, line.Name) is null)
                     yield return new StateChange(Name, after.Name, line.Name, Before: null, line.Value);
     }
 
-    private string? ValueOf(string section, string line)
+    private string? FindValue(string section, string line)
     {
         foreach (var candidate in Sections)
             if (candidate.Name == section)

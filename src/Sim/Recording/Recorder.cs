@@ -16,18 +16,18 @@ internal sealed class Recorder(World world) : IRecorder
     private readonly Simulation _simulation = world.Simulation;
     private readonly List<RecordedEvent> _events = [];
     private readonly List<RecordedStep> _steps = [];
-    private readonly List<LostPacket> _lost = [];
+    private readonly List<LostPacket> _lostPackets = [];
     private readonly List<RecordedDeed> _actions = [];
 
     /// <summary>The log of state changes; null if they are not recorded.</summary>
     public ChangeLog? Changes { get; set; }
 
     /// <summary>The latest event; null before the first, and once recording has stopped.</summary>
-    public RecordedEvent? Last => _events.Count == _simulation.Events && _events.Count > 0 ? _events[^1] : null;
+    public RecordedEvent? LastEvent => _events.Count == _simulation.EventCount && _events.Count > 0 ? _events[^1] : null;
 
     private bool IsFull => _events.Count >= MaxEvents;
 
-    public void Record(in Occurrence occurrence, long cause)
+    public void Record(in ScheduledEvent occurrence, long cause)
     {
         if (IsFull) return;
         // The number of an occurrence is the sender for a message, and the receiving component for a timer or a reply.
@@ -35,7 +35,7 @@ internal sealed class Recorder(World world) : IRecorder
         var code = occurrence.Part is SimNode ? occurrence.Code : -1;
         var isAddressed = code is NodeInput.Timer or NodeInput.Reply;
         _events.Add(new RecordedEvent(
-            _simulation.Events,
+            _simulation.EventCount,
             _simulation.Now,
             cause,
             KindOf(occurrence),
@@ -45,24 +45,24 @@ internal sealed class Recorder(World world) : IRecorder
             occurrence.Content as Event));
     }
 
-    public void Stepped(NodeId node, int component, Event @event)
+    public void RecordStep(NodeId node, int component, Event @event)
     {
-        if (!IsFull) _steps.Add(new RecordedStep(_simulation.Events, node, component, @event));
+        if (!IsFull) _steps.Add(new RecordedStep(_simulation.EventCount, node, component, @event));
     }
 
-    public void Lost(NodeId from, NodeId to, Message message, bool wasCut)
+    public void RecordLostPacket(NodeId from, NodeId to, Message message, bool wasCut)
     {
-        if (!IsFull) _lost.Add(new LostPacket(_simulation.Events, _simulation.Now, from, to, message, wasCut));
+        if (!IsFull) _lostPackets.Add(new LostPacket(_simulation.EventCount, _simulation.Now, from, to, message, wasCut));
     }
 
     /// <summary>
     /// Records the start of a scenario's action. Returns a callback for its end, which records the time and then calls
     /// <c>done</c>.
     /// </summary>
-    public Action Did(Verb verb, Step step, Action done)
+    public Action RecordAction(Verb verb, Step step, Action done)
     {
         var index = _actions.Count;
-        _actions.Add(new RecordedDeed(verb, step, _simulation.Events, _simulation.Now, Until: -1));
+        _actions.Add(new RecordedDeed(verb, step, _simulation.EventCount, _simulation.Now, Until: -1));
         return () =>
         {
             _actions[index] = _actions[index] with { Until = _simulation.Now };
@@ -70,7 +70,7 @@ internal sealed class Recorder(World world) : IRecorder
         };
     }
 
-    public Recording Finish(PhysicalTruth truth) => new(_events, _steps, _lost, _simulation.Events > _events.Count)
+    public Recording BuildRecording(GroundTruth truth) => new(_events, _steps, _lostPackets, _simulation.EventCount > _events.Count)
     {
         Roles = world.Roles,
         Deeds = _actions,
@@ -78,7 +78,7 @@ internal sealed class Recorder(World world) : IRecorder
         Active = [.. Enumerable.Range(0, truth.ResourceCount).Select(i => truth.Resource(i).Intervals)],
     };
 
-    private static RecordedKind KindOf(in Occurrence occurrence) => occurrence.Part switch
+    private static RecordedKind KindOf(in ScheduledEvent occurrence) => occurrence.Part switch
     {
         SimNode => occurrence.Code switch
         {
@@ -89,7 +89,7 @@ internal sealed class Recorder(World world) : IRecorder
             NodeInput.Command => RecordedKind.Command,
             _ => RecordedKind.Boot,
         },
-        Script => RecordedKind.Scenario,
+        ActionScheduler => RecordedKind.Scenario,
         _ => RecordedKind.Outside,
     };
 }

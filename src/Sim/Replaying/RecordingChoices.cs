@@ -12,7 +12,7 @@ public sealed class RecordingChoices(IChoices inner) : IChoices
     public int Open(string domain, string owner)
     {
         _innerStreams.Add(inner.Open(domain, owner));
-        return Recording.Open(domain, owner);
+        return Recording.OpenStream(domain, owner);
     }
 
     public long Choose(int stream, long count)
@@ -39,7 +39,7 @@ public sealed class RecordingChoices(IChoices inner) : IChoices
         {
             _choices = choices;
             _order = order;
-            _stream = choices.Open(ChosenOrder.Domain, owner: "");
+            _stream = choices.Open(RandomDeliveryOrder.Domain, owner: "");
         }
 
         public int Next(IReadOnlyList<DueInput> due, long now, bool shared)

@@ -65,11 +65,11 @@ public sealed record RunTrace(
         var run = ScenarioRunner.Run(scenario, Seed, Options with { Choices = _ => choices });
         choices.Finish();
         if (run.TraceHash == Hash) return run;
-        var shared = 0;
-        var least = Math.Min(Checkpoints.Count, run.Checkpoints.Count);
-        while (shared < least && Checkpoints[shared] == run.Checkpoints[shared]) shared++;
+        var commonCheckpoints = 0;
+        var comparableCheckpoints = Math.Min(Checkpoints.Count, run.Checkpoints.Count);
+        while (commonCheckpoints < comparableCheckpoints && Checkpoints[commonCheckpoints] == run.Checkpoints[commonCheckpoints]) commonCheckpoints++;
         throw new DivergedException(
-            $"it makes the same choices, but after entry {(long)shared * Trace.CheckpointEvery} of its trace "
+            $"it makes the same choices, but after entry {(long)commonCheckpoints * Trace.CheckpointEvery} of its trace "
             + "something else happens");
     }
 }

@@ -15,7 +15,7 @@ public sealed class TimeMachine
     private readonly List<(long Event, ulong Seed)> _forks = [];
     private ForkedChoices _choices;
     private ScenarioRun _run;
-    private int _forked;
+    private int _forksPassed;
 
     /// <param name="options">As for <see cref="ScenarioRunner"/>; the run is always recorded.</param>
     public TimeMachine(Scenario scenario, ulong seed, RunOptions? options = null)
@@ -23,11 +23,11 @@ public sealed class TimeMachine
         _scenario = scenario.For(seed);
         _seed = seed;
         _options = (options ?? RunOptions.Default) with { Record = true };
-        (_choices, _run) = Begin();
+        (_choices, _run) = StartRun();
     }
 
     /// <summary>The number of the last event that has happened; 0 before the first.</summary>
-    public long Event => _run.World.Simulation.Events;
+    public long Event => _run.World.Simulation.EventCount;
 
     public TimeSpan Time => new(_run.World.Simulation.Now);
 
@@ -47,13 +47,13 @@ public sealed class TimeMachine
     public ulong TraceHash => _run.World.Trace.Hash;
 
     /// <summary>Returns a snapshot of the cluster after the current event.</summary>
-    public Moment Look() => MomentCamera.Capture(_run.World);
+    public Moment Look() => WorldSnapshotter.Capture(_run.World);
 
     /// <summary>Moves forward or back to just after this event, or to the end if the run is shorter.</summary>
     public void GoTo(long number)
     {
         if (number < Event) Rewind();
-        while (Event < number && Next())
+        while (Event < number && TryStep())
         {
         }
     }
@@ -62,7 +62,7 @@ public sealed class TimeMachine
     public void GoTo(TimeSpan time)
     {
         if (time < Time) Rewind();
-        while (_run.World.Simulation.NextTime is { } next && next <= time.Ticks && Next())
+        while (_run.World.Simulation.NextTime is { } next && next <= time.Ticks && TryStep())
         {
         }
     }
@@ -73,7 +73,7 @@ public sealed class TimeMachine
     public bool GoToNext(Predicate<KeyEvent> wanted)
     {
         var storyLength = Story.Count;
-        while (Next())
+        while (TryStep())
         {
             for (; storyLength < Story.Count; storyLength++)
                 if (wanted(Story[storyLength]))
@@ -86,24 +86,24 @@ public sealed class TimeMachine
     /// <summary>Continues the run with another seed from this event on. Earlier events are unchanged.</summary>
     public void Fork(ulong seed)
     {
-        var here = Event;
-        _forks.RemoveAll(fork => fork.Event >= here);
-        _forks.Add((here, seed));
+        var currentEvent = Event;
+        _forks.RemoveAll(fork => fork.Event >= currentEvent);
+        _forks.Add((currentEvent, seed));
         Rewind();
-        GoTo(here);
+        GoTo(currentEvent);
     }
 
-    private bool Next()
+    private bool TryStep()
     {
-        if (_forked < _forks.Count && _forks[_forked].Event == Event)
+        if (_forksPassed < _forks.Count && _forks[_forksPassed].Event == Event)
         {
             _choices.Fork();
-            _forked++;
+            _forksPassed++;
         }
 
         try
         {
-            if (!IsOver && _run.Next()) return true;
+            if (!IsOver && _run.TryStep()) return true;
         }
         catch (InvariantViolation violation)
         {
@@ -116,13 +116,13 @@ public sealed class TimeMachine
 
     private void Rewind()
     {
-        _forked = 0;
+        _forksPassed = 0;
         IsOver = false;
         Bug = "";
-        (_choices, _run) = Begin();
+        (_choices, _run) = StartRun();
     }
 
-    private (ForkedChoices Choices, ScenarioRun Run) Begin()
+    private (ForkedChoices Choices, ScenarioRun Run) StartRun()
     {
         var choices = new ForkedChoices(
             [_options.Choices(_seed), .. _forks.Select(fork => new SeededChoices(fork.Seed))]);

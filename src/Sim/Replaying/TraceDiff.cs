@@ -16,23 +16,23 @@ public static class TraceDiff
     /// <returns>Null if the runs are the same.</returns>
     public static TraceDifference? Find(Func<ITraceWindow?, RunResult> left, Func<ITraceWindow?, RunResult> right)
     {
-        var one = left(null);
-        var other = right(null);
-        if (one.TraceHash == other.TraceHash) return null;
+        var leftRun = left(null);
+        var rightRun = right(null);
+        if (leftRun.TraceHash == rightRun.TraceHash) return null;
 
-        var shared = 0;
-        var least = Math.Min(one.Checkpoints.Count, other.Checkpoints.Count);
-        while (shared < least && one.Checkpoints[shared] == other.Checkpoints[shared]) shared++;
+        var commonCheckpoints = 0;
+        var comparableCheckpoints = Math.Min(leftRun.Checkpoints.Count, rightRun.Checkpoints.Count);
+        while (commonCheckpoints < comparableCheckpoints && leftRun.Checkpoints[commonCheckpoints] == rightRun.Checkpoints[commonCheckpoints]) commonCheckpoints++;
 
-        var from = (long)shared * Trace.CheckpointEvery;
-        var leftWindow = new TraceRecorder(from, Trace.CheckpointEvery);
-        var rightWindow = new TraceRecorder(from, Trace.CheckpointEvery);
+        var firstEntry = (long)commonCheckpoints * Trace.CheckpointEvery;
+        var leftWindow = new TraceRecorder(firstEntry, Trace.CheckpointEvery);
+        var rightWindow = new TraceRecorder(firstEntry, Trace.CheckpointEvery);
         left(leftWindow);
         right(rightWindow);
         var line = 0;
-        while (At(leftWindow, line) != "" && At(leftWindow, line) == At(rightWindow, line)) line++;
-        return new TraceDifference(from + line, At(leftWindow, line), At(rightWindow, line));
+        while (LineOrEmpty(leftWindow, line) != "" && LineOrEmpty(leftWindow, line) == LineOrEmpty(rightWindow, line)) line++;
+        return new TraceDifference(firstEntry + line, LineOrEmpty(leftWindow, line), LineOrEmpty(rightWindow, line));
     }
 
-    private static string At(TraceRecorder window, int line) => line < window.Lines.Count ? window.Lines[line] : "";
+    private static string LineOrEmpty(TraceRecorder window, int line) => line < window.Lines.Count ? window.Lines[line] : "";
 }

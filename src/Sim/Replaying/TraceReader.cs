@@ -10,74 +10,74 @@ namespace Ocf.Sim;
 /// </summary>
 public sealed class TraceReader
 {
-    private const string Again = "copy it once more, or record the run again";
+    private const string RetryAdvice = "copy it once more, or record the run again";
 
     private readonly byte[] _bytes;
-    private int _at;
-    private int _line;
+    private int _position;
+    private int _lineNumber;
 
     private TraceReader(byte[] bytes) => _bytes = bytes;
 
     /// <summary>
     /// Whether the bytes begin like a trace file, even one that is damaged or of another format version.
     /// </summary>
-    public static bool IsTrace(ReadOnlySpan<byte> start) => start.StartsWith(Encoding.ASCII.GetBytes(TraceHead.Magic));
+    public static bool IsTrace(ReadOnlySpan<byte> start) => start.StartsWith(Encoding.ASCII.GetBytes(TraceHeader.Magic));
 
     public static RunTrace Read(byte[] bytes) => new TraceReader(bytes).Read();
 
     private RunTrace Read()
     {
         if (!IsTrace(_bytes)) throw new TraceFault("1:1", "this is no trace of a run");
-        var format = Line(TraceHead.Magic);
-        var program = Line(TraceHead.Program);
-        if (format != $"{TraceHead.Format}")
+        var format = ReadHeaderLine(TraceHeader.Magic);
+        var program = ReadHeaderLine(TraceHeader.Program);
+        if (format != $"{TraceHeader.FormatVersion}")
             throw new TraceFault(
-                $"1:{TraceHead.Magic.Length + 2}",
-                $"this trace is in format {format}, and this program reads format {TraceHead.Format}: take the program "
+                $"1:{TraceHeader.Magic.Length + 2}",
+                $"this trace is in format {format}, and this program reads format {TraceHeader.FormatVersion}: take the program "
                 + $"that wrote it ({program}), or record the run again");
-        var scenario = Line(TraceHead.Scenario);
-        var seed = Parse(Line(TraceHead.Seed), NumberStyles.None);
-        var search = Line(TraceHead.Search);
-        var slotText = Line(TraceHead.Slot);
+        var scenario = ReadHeaderLine(TraceHeader.Scenario);
+        var seed = ParseNumber(ReadHeaderLine(TraceHeader.Seed), NumberStyles.None);
+        var search = ReadHeaderLine(TraceHeader.Search);
+        var slotText = ReadHeaderLine(TraceHeader.Slot);
         // The slot is given in ticks. Force it into the range of positive durations.
-        TimeSpan? slot = slotText == TraceHead.None
+        TimeSpan? slot = slotText == TraceHeader.None
             ? null
-            : new TimeSpan(Math.Max(1, (long)(Parse(slotText, NumberStyles.None) & long.MaxValue)));
-        var hash = Parse(Line(TraceHead.Hash), NumberStyles.AllowHexSpecifier);
-        var content = new TraceContent(Unpack());
-        var text = content.Text();
-        var checkpoints = content.Checkpoints();
+            : new TimeSpan(Math.Max(1, (long)(ParseNumber(slotText, NumberStyles.None) & long.MaxValue)));
+        var hash = ParseNumber(ReadHeaderLine(TraceHeader.Hash), NumberStyles.AllowHexSpecifier);
+        var content = new TraceContentReader(Unpack());
+        var text = content.ReadText();
+        var checkpoints = content.ReadCheckpoints();
         return new RunTrace(
-            program, scenario, text, seed, search == TraceHead.None ? "" : search, slot, content.Choices(), hash,
+            program, scenario, text, seed, search == TraceHeader.None ? "" : search, slot, content.ReadChoices(), hash,
             checkpoints);
     }
 
     /// <summary>Reads the rest of the header, verifies the size and the digest, and decompresses the content.</summary>
     private byte[] Unpack()
     {
-        var sizes = Line(TraceHead.Content).Split(' ');
-        if (sizes.Length != 2) throw Damaged("two numbers are expected here");
-        var packedSize = (long)Math.Min(Parse(sizes[0], NumberStyles.None), long.MaxValue);
-        var size = Parse(sizes[1], NumberStyles.None);
-        if (size > TraceHead.MaxContent) throw Damaged($"{size} bytes are more than any trace has");
-        var head = _bytes.AsSpan(0, _at);
-        var digest = Parse(Line(TraceHead.Digest), NumberStyles.AllowHexSpecifier);
-        var digestLine = _line;
-        if (Line("") != "") throw Damaged("an empty line is expected here");
-        var packed = _bytes.AsSpan(_at);
+        var sizes = ReadHeaderLine(TraceHeader.Content).Split(' ');
+        if (sizes.Length != 2) throw CreateDamageFault("two numbers are expected here");
+        var packedSize = (long)Math.Min(ParseNumber(sizes[0], NumberStyles.None), long.MaxValue);
+        var size = ParseNumber(sizes[1], NumberStyles.None);
+        if (size > TraceHeader.MaxContentBytes) throw CreateDamageFault($"{size} bytes are more than any trace has");
+        var header = _bytes.AsSpan(0, _position);
+        var digest = ParseNumber(ReadHeaderLine(TraceHeader.Digest), NumberStyles.AllowHexSpecifier);
+        var digestLine = _lineNumber;
+        if (ReadHeaderLine("") != "") throw CreateDamageFault("an empty line is expected here");
+        var packed = _bytes.AsSpan(_position);
         if (packed.Length < packedSize)
             throw new TraceFault(
                 $"byte {_bytes.Length}",
-                $"the file ends here, and {packedSize - packed.Length} bytes are missing: it was cut short; {Again}");
+                $"the file ends here, and {packedSize - packed.Length} bytes are missing: it was cut short; {RetryAdvice}");
         if (packed.Length > packedSize)
             throw new TraceFault(
-                $"byte {_at + packedSize}",
-                $"the trace ends here, and {packed.Length - packedSize} bytes follow: something was added; {Again}");
-        var found = TraceWriter.DigestOf(head, packed);
-        if (found != digest)
+                $"byte {_position + packedSize}",
+                $"the trace ends here, and {packed.Length - packedSize} bytes follow: something was added; {RetryAdvice}");
+        var actualDigest = TraceWriter.ComputeDigest(header, packed);
+        if (actualDigest != digest)
             throw new TraceFault(
-                $"{digestLine}:{TraceHead.Digest.Length + 2}",
-                $"the file's digest is {found:x16} where {digest:x16} is noted: it is damaged; {Again}");
+                $"{digestLine}:{TraceHeader.Digest.Length + 2}",
+                $"the file's digest is {actualDigest:x16} where {digest:x16} is noted: it is damaged; {RetryAdvice}");
         return Unpack(packed.ToArray(), (int)size);
     }
 
@@ -87,8 +87,8 @@ public sealed class TraceReader
         {
             using var brotli = new BrotliStream(new MemoryStream(packed), CompressionMode.Decompress);
             using var content = new MemoryStream();
-            var part = new byte[1 << 16];
-            while (content.Length <= size && brotli.Read(part) is > 0 and var read) content.Write(part, 0, read);
+            var buffer = new byte[1 << 16];
+            while (content.Length <= size && brotli.Read(buffer) is > 0 and var read) content.Write(buffer, 0, read);
             if (content.Length == size) return content.ToArray();
         }
         catch (InvalidDataException)
@@ -96,29 +96,29 @@ public sealed class TraceReader
             // Reported by the exception below.
         }
 
-        throw new TraceFault($"byte {_at}", $"what is packed here cannot be unpacked: it is damaged; {Again}");
+        throw new TraceFault($"byte {_position}", $"what is packed here cannot be unpacked: it is damaged; {RetryAdvice}");
     }
 
     /// <summary>Reads the next line, which must begin with this word, and returns the rest of it.</summary>
-    private string Line(string word)
+    private string ReadHeaderLine(string keyword)
     {
-        _line++;
-        var rest = _bytes.AsSpan(_at, Math.Min(_bytes.Length, TraceHead.MaxBytes) - Math.Min(_at, TraceHead.MaxBytes));
+        _lineNumber++;
+        var rest = _bytes.AsSpan(_position, Math.Min(_bytes.Length, TraceHeader.MaxHeaderBytes) - Math.Min(_position, TraceHeader.MaxHeaderBytes));
         var end = rest.IndexOf((byte)'\n');
         var line = Encoding.UTF8.GetString(rest[..Math.Max(0, end)]);
-        var start = word == "" ? "" : $"{word} ";
-        if (end < 0 || !line.StartsWith(start, StringComparison.Ordinal))
-            throw Damaged(word == "" ? "an empty line is expected here" : $"a line '{word} ...' is expected here");
-        _at += end + 1;
-        return line[start.Length..];
+        var prefix = keyword == "" ? "" : $"{keyword} ";
+        if (end < 0 || !line.StartsWith(prefix, StringComparison.Ordinal))
+            throw CreateDamageFault(keyword == "" ? "an empty line is expected here" : $"a line '{keyword} ...' is expected here");
+        _position += end + 1;
+        return line[prefix.Length..];
     }
 
-    private ulong Parse(string text, NumberStyles style) =>
+    private ulong ParseNumber(string text, NumberStyles style) =>
         ulong.TryParse(text, style, CultureInfo.InvariantCulture, out var number)
             ? number
-            : throw Damaged($"'{text}' is no number");
+            : throw CreateDamageFault($"'{text}' is no number");
 
-    private TraceFault Damaged(string what) => new($"{_line}:1", $"{what}: the file is damaged; {Again}");
+    private TraceFault CreateDamageFault(string problem) => new($"{_lineNumber}:1", $"{problem}: the file is damaged; {RetryAdvice}");
 }
 
 /// <summary>Thrown for a file that is not a trace, or is damaged.</summary>

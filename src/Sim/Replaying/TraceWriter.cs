@@ -13,56 +13,56 @@ public static class TraceWriter
 {
     public static void Write(RunTrace trace, Stream stream)
     {
-        var content = ContentOf(trace);
-        var packed = Pack(content);
-        var head = Encoding.UTF8.GetBytes(
-            $"{TraceHead.Magic} {TraceHead.Format}\n"
-            + $"{TraceHead.Program} {OneLine(trace.Program)}\n"
-            + $"{TraceHead.Scenario} {OneLine(trace.FileName)}\n"
-            + $"{TraceHead.Seed} {trace.Seed}\n"
-            + $"{TraceHead.Search} {OneLine(trace.Search == "" ? TraceHead.None : trace.Search)}\n"
-            + $"{TraceHead.Slot} {trace.Slot?.Ticks.ToString() ?? TraceHead.None}\n"
-            + $"{TraceHead.Hash} {trace.Hash:x16}\n"
-            + $"{TraceHead.Content} {packed.Length} {content.Length}\n");
-        stream.Write(head);
-        stream.Write(Encoding.ASCII.GetBytes($"{TraceHead.Digest} {DigestOf(head, packed):x16}\n\n"));
+        var content = SerializeContent(trace);
+        var packed = Compress(content);
+        var header = Encoding.UTF8.GetBytes(
+            $"{TraceHeader.Magic} {TraceHeader.FormatVersion}\n"
+            + $"{TraceHeader.Program} {ReplaceControlCharacters(trace.Program)}\n"
+            + $"{TraceHeader.Scenario} {ReplaceControlCharacters(trace.FileName)}\n"
+            + $"{TraceHeader.Seed} {trace.Seed}\n"
+            + $"{TraceHeader.Search} {ReplaceControlCharacters(trace.Search == "" ? TraceHeader.None : trace.Search)}\n"
+            + $"{TraceHeader.Slot} {trace.Slot?.Ticks.ToString() ?? TraceHeader.None}\n"
+            + $"{TraceHeader.Hash} {trace.Hash:x16}\n"
+            + $"{TraceHeader.Content} {packed.Length} {content.Length}\n");
+        stream.Write(header);
+        stream.Write(Encoding.ASCII.GetBytes($"{TraceHeader.Digest} {ComputeDigest(header, packed):x16}\n\n"));
         stream.Write(packed);
     }
 
     /// <summary>Hashes the header lines above the digest, and the compressed content.</summary>
-    internal static ulong DigestOf(ReadOnlySpan<byte> head, ReadOnlySpan<byte> packed)
+    internal static ulong ComputeDigest(ReadOnlySpan<byte> header, ReadOnlySpan<byte> packed)
     {
         var hash = new XxHash3();
-        hash.Append(head);
+        hash.Append(header);
         hash.Append(packed);
         return hash.GetCurrentHashAsUInt64();
     }
 
-    private static byte[] ContentOf(RunTrace trace)
+    private static byte[] SerializeContent(RunTrace trace)
     {
         using var content = new MemoryStream();
-        Put(content, Encoding.UTF8.GetBytes(trace.Text));
-        Put(content, trace.Checkpoints.Count);
-        Span<byte> number = stackalloc byte[8];
+        WriteField(content, Encoding.UTF8.GetBytes(trace.Text));
+        WriteField(content, trace.Checkpoints.Count);
+        Span<byte> buffer = stackalloc byte[8];
         foreach (var checkpoint in trace.Checkpoints)
         {
-            BinaryPrimitives.WriteUInt64LittleEndian(number, checkpoint);
-            content.Write(number);
+            BinaryPrimitives.WriteUInt64LittleEndian(buffer, checkpoint);
+            content.Write(buffer);
         }
 
-        BinaryPrimitives.WriteInt64LittleEndian(number, trace.Choices.Choices);
-        content.Write(number);
-        Put(content, trace.Choices.Streams.Count);
+        BinaryPrimitives.WriteInt64LittleEndian(buffer, trace.Choices.Choices);
+        content.Write(buffer);
+        WriteField(content, trace.Choices.Streams.Count);
         foreach (var stream in trace.Choices.Streams)
         {
-            Put(content, Encoding.UTF8.GetBytes(stream.Name));
-            Put(content, stream.Written.WrittenSpan);
+            WriteField(content, Encoding.UTF8.GetBytes(stream.Name));
+            WriteField(content, stream.Bytes.WrittenSpan);
         }
 
         return content.ToArray();
     }
 
-    private static byte[] Pack(byte[] content)
+    private static byte[] Compress(byte[] content)
     {
         using var packed = new MemoryStream();
         using (var brotli = new BrotliStream(packed, CompressionLevel.Optimal)) brotli.Write(content);
@@ -70,19 +70,19 @@ public static class TraceWriter
     }
 
     /// <summary>Writes the bytes, preceded by their length.</summary>
-    private static void Put(Stream content, ReadOnlySpan<byte> bytes)
+    private static void WriteField(Stream content, ReadOnlySpan<byte> bytes)
     {
-        Put(content, bytes.Length);
+        WriteField(content, bytes.Length);
         content.Write(bytes);
     }
 
-    private static void Put(Stream content, int count)
+    private static void WriteField(Stream content, int count)
     {
-        Span<byte> number = stackalloc byte[4];
-        BinaryPrimitives.WriteInt32LittleEndian(number, count);
-        content.Write(number);
+        Span<byte> buffer = stackalloc byte[4];
+        BinaryPrimitives.WriteInt32LittleEndian(buffer, count);
+        content.Write(buffer);
     }
 
-    private static string OneLine(string text) =>
+    private static string ReplaceControlCharacters(string text) =>
         string.Concat(text.Select(letter => char.IsControl(letter) ? '?' : letter));
 }

@@ -15,15 +15,15 @@ internal sealed class ConditionPoll
 
     private readonly World _world;
     private readonly ConditionComparison _checker;
-    private readonly IReadOnlyDictionary<string, object?> _before;
+    private readonly IReadOnlyDictionary<string, object?> _truthAtStart;
     private readonly long _deadline;
-    private int _open;
+    private int _pendingAnswers;
 
     public ConditionPoll(World world, ConditionComparison checker)
     {
         _world = world;
         _checker = checker;
-        _before = checker.ReadTruth();
+        _truthAtStart = checker.ReadTruth();
         _deadline = world.Simulation.Now + Timeout;
         foreach (var node in world.Nodes.Where(each => each.HasManager && !each.IsFrozen))
         {
@@ -31,18 +31,18 @@ internal sealed class ConditionPoll
             var request = new GetHealthFacts(
                 GetStatus.InteractiveTimeout, Explain: "") { Call = call, Caller = "uid=0" };
             node.Schedule(delay: 0, NodeInput.Command, number: 0, request);
-            _open++;
+            _pendingAnswers++;
         }
     }
 
-    public bool IsOver => _open == 0 || _world.Simulation.Now >= _deadline;
+    public bool IsOver => _pendingAnswers == 0 || _world.Simulation.Now >= _deadline;
 
     private void OnAnswered(SimNode node, IReadOnlyList<ClientAnswer> parts)
     {
         if (!IsOver && parts.OfType<StatusTold>().Any())
-            _checker.Compare(node.Id, ClusterSnapshot.Join(parts), _before);
-        _world.Truth.Changed |= Aspect.Scenario;
-        _open--;
+            _checker.Compare(node.Id, ClusterSnapshot.Join(parts), _truthAtStart);
+        _world.Truth.ChangedAspects |= Aspect.Scenario;
+        _pendingAnswers--;
     }
 
     private sealed class Call(ConditionPoll poll, SimNode node) : IClient
@@ -56,6 +56,6 @@ internal sealed class ConditionPoll
         }
 
         /// <summary>Discards a partial answer. The poll then ends at its deadline.</summary>
-        public void Ended() => _parts.Clear();
+        public void OnEnded() => _parts.Clear();
     }
 }

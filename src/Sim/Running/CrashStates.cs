@@ -15,13 +15,13 @@ public static class CrashStates
     public static IEnumerable<CrashRun> Of(Scenario scenario, ulong seed, RunOptions options, CrashPoint crash)
     {
         // The number of disk states is known only after the first run.
-        var count = 1;
-        for (var state = 0; state < count; state++)
+        var stateCount = 1;
+        for (var state = 0; state < stateCount; state++)
         {
             var point = crash with { DiskState = state };
             var run = ScenarioRunner.Run(scenario, seed, options with { CrashAt = point });
-            count = run.CrashStates;
-            if (count > 0) yield return new CrashRun(point, run);
+            stateCount = run.CrashStates;
+            if (stateCount > 0) yield return new CrashRun(point, run);
         }
     }
 
@@ -32,14 +32,14 @@ public static class CrashStates
     {
         for (var step = first.Step;; step++)
         {
-            var found = false;
+            var isStepReached = false;
             foreach (var run in Of(scenario, seed, options, first with { Step = step }))
             {
-                found = true;
+                isStepReached = true;
                 yield return run;
             }
 
-            if (!found) yield break;
+            if (!isStepReached) yield break;
         }
     }
 }

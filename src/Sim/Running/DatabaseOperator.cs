@@ -11,77 +11,77 @@ namespace Ocf.Sim;
 /// node, for two minutes.
 /// </summary>
 internal sealed class DatabaseOperator(
-    World world, Script script, IClusterEditor editor, int resource, SimReplication copies)
+    World world, ActionScheduler script, IClusterEditor editor, int resource, SimReplication copies)
 {
     private const int MaxRequests = 240;
 
-    private static readonly long Pause = TimeSpan.TicksPerSecond / 2;
+    private static readonly long PollInterval = TimeSpan.TicksPerSecond / 2;
 
-    private readonly string _id = world.Configuration.Resources[resource].Id;
-    private int _requests;
+    private readonly string _resourceId = world.Configuration.Resources[resource].Id;
+    private int _requestCount;
 
     /// <param name="goal">Null to cancel.</param>
-    public void Order(DatabaseGoal? goal)
+    public void GiveCommand(DatabaseGoal? goal)
     {
         var date = world.Simulation.Now / TimeSpan.TicksPerMicrosecond;
         if (goal is { Task: DatabaseTask.Restore, Time: 0 })
         {
-            copies.Writes.Remember(date);
+            copies.Writes.RecordRestoreTarget(date);
             goal = goal with { Time = date };
         }
 
         if (goal?.Task == DatabaseTask.Upgrade) goal = goal with { Place = new(SimReplication.FirstVersion + 1) };
-        copies.Writes.MayGoBack |= goal?.Task == DatabaseTask.Undo;
-        world.Operators.AnyGiven = true;
-        Send(new DatabaseOrder(copies.NextId(), _id, goal, Date: date));
+        copies.Writes.IsUpgradeUndoRequested |= goal?.Task == DatabaseTask.Undo;
+        world.Operators.HasSentAny = true;
+        Send(new DatabaseOrder(copies.NextId(), _resourceId, goal, Date: date));
     }
 
-    private void Send(DatabaseOrder order) => Ask(new OrderDatabase(order), answer =>
+    private void Send(DatabaseOrder order) => SendRequest(new OrderDatabase(order), answer =>
     {
-        if (answer is Previewed { Objection: not "" and var why })
-            world.Report(node: null, CommandStory.NoEffect($"database {order.Goal?.Word ?? "cancel"} {_id}", why));
+        if (answer is Previewed { Objection: not "" and var objection })
+            world.Report(node: null, CommandTimelineEntries.NoEffect($"database {order.Goal?.Word ?? "cancel"} {_resourceId}", objection));
         else if (answer is Previewed { Outcome: OperatorOutcome.Done }
             or StateChanged { Result.Outcome: StateOutcome.Done })
-            Follow(order.Goal?.Task, hasMoved: false);
-        else script.After(Pause, () => Send(order));
+            SuperviseProcedure(order.Goal?.Task, isVersionSet: false);
+        else script.After(PollInterval, () => Send(order));
     });
 
     /// <summary>
     /// Polls the database's record until the procedure needs no more help. Meanwhile it sets the version parameter when
     /// that is due, and orders an undo after a failure. A null task means a cancellation.
     /// </summary>
-    private void Follow(DatabaseTask? task, bool hasMoved)
+    private void SuperviseProcedure(DatabaseTask? task, bool isVersionSet)
     {
         if (task is DatabaseTask.Restart or DatabaseTask.Restore) return;
-        var read = new ReadState(DatabaseKeys.Record(_id), IsPrefix: false, IsNewest: true, IsWatch: false, After: 0);
-        Ask(read, answer =>
+        var read = new ReadState(DatabaseKeys.GetRecordKey(_resourceId), IsPrefix: false, IsNewest: true, IsWatch: false, After: 0);
+        SendRequest(read, answer =>
         {
             if (answer is StateTold response)
             {
-                var last = DatabaseKeys.Parse<DatabaseRecord>(
+                var databaseRecord = DatabaseKeys.Parse<DatabaseRecord>(
                     response.Entries.Select(each => each.Value).FirstOrDefault());
-                if (task is null && last is { Former.Successor: { } upgraded, Procedure: not { IsOpen: true } })
-                    editor.Add($"resource update {_id} {upgraded.Parameters[0]}");
-                if (last?.Procedure is not { } open || open.Goal.Task != task) return;
+                if (task is null && databaseRecord is { Former.Successor: { } upgraded, Procedure: not { IsOpen: true } })
+                    editor.AddEdit($"resource update {_resourceId} {upgraded.Parameters[0]}");
+                if (databaseRecord?.Procedure is not { } procedure || procedure.Goal.Task != task) return;
                 // The editor returns null if it accepts the edit.
-                if (!hasMoved && open.Goal.DueIn(open.Stage) is { } place)
-                    hasMoved = editor.Add($"resource update {_id} {place.Parameters[0]}") is null;
-                if (open.Stage >= DatabaseStage.Following) return;
-                if (open.Failure != "")
+                if (!isVersionSet && procedure.Goal.GetRequiredParameters(procedure.Stage) is { } place)
+                    isVersionSet = editor.AddEdit($"resource update {_resourceId} {place.Parameters[0]}") is null;
+                if (procedure.Stage >= DatabaseStage.Following) return;
+                if (procedure.Failure != "")
                 {
-                    Order(new(DatabaseTask.Undo));
+                    GiveCommand(new(DatabaseTask.Undo));
                     return;
                 }
             }
 
-            script.After(Pause, () => Follow(task, hasMoved));
+            script.After(PollInterval, () => SuperviseProcedure(task, isVersionSet));
         });
     }
 
-    private void Ask(ClientRequest request, Action<ClientAnswer?> then)
+    private void SendRequest(ClientRequest request, Action<ClientAnswer?> onAnswer)
     {
-        _requests++;
-        if (_requests > MaxRequests) return;
+        _requestCount++;
+        if (_requestCount > MaxRequests) return;
         SimNode[] ready =
         [
             .. world.Nodes.Where(node => node is { IsHealthy: true, Stack.Context.IsRemote: false }
@@ -89,8 +89,8 @@ internal sealed class DatabaseOperator(
         ];
         world.Truth.DryRuns.OnDisturbed();
         // Defer the callback, because the answer arrives during a step of the node.
-        if (ready is []) script.After(delay: 0, () => then(null));
+        if (ready is []) script.After(delay: 0, () => onAnswer(null));
         else new SimCall(
-            ready[_requests % ready.Length], answer => script.After(delay: 0, () => then(answer))).Ask(request);
+            ready[_requestCount % ready.Length], answer => script.After(delay: 0, () => onAnswer(answer))).Send(request);
     }
 }

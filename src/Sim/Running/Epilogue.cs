@@ -25,44 +25,44 @@ internal sealed class Epilogue(
     private static readonly TimeSpan OperatorInterval = TimeSpan.FromSeconds(30);
 
     private readonly ConditionPoll? _poll =
-        isAtRest && invariants.IsJudged(OperatorsTestbed.TrueConditions) ? new(world, facts.Conditions) : null;
+        isAtRest && invariants.IsChecked(OperatorsTestbed.TrueConditions) ? new(world, facts.Conditions) : null;
 
-    private TimeSpan? _began;
-    private TimeSpan? _lastRemedy;
-    private TimeSpan _nextCheck;
+    private TimeSpan? _startTime;
+    private TimeSpan? _lastRemedyTime;
+    private TimeSpan _nextStatusCheck;
 
     public bool IsPolling => _poll is { IsOver: false };
 
     /// <summary>Advances the epilogue, which may apply remedies, and returns whether it has ended.</summary>
     /// <param name="isCalm">Nothing has changed for some seconds.</param>
-    public bool IsOver(TimeSpan now, bool isCalm)
+    public bool Advance(TimeSpan now, bool isCalm)
     {
         if (IsPolling) return false;
-        if (_lastRemedy is null)
+        if (_lastRemedyTime is null)
         {
             // Wait first: an exemption may apply at once, and the cluster's own attempts would then go unchecked.
-            _began ??= now;
-            if (now - _began.Value < OperatorInterval && invariants.IsServiceExcused()) return false;
+            _startTime ??= now;
+            if (now - _startTime.Value < OperatorInterval && invariants.IsConvergenceExcused()) return false;
             // Without a running node there is no status to follow.
             if (administrator is null || !world.Nodes.Any(node => node.HasManager)) return true;
             // From here on L1 grants no exemption for a wait that an operator can end.
-            world.Exemptions.ServedByOperator = ResourcesTestbed.Converges.Id;
-            if (!invariants.LacksService()) return true;
-            _lastRemedy = now;
+            world.Exemptions.InvariantServedByOperator = ResourcesTestbed.Converges.Id;
+            if (!invariants.IsConvergenceUnsatisfied()) return true;
+            _lastRemedyTime = now;
             invariants.RestartDeadlines();
         }
 
-        if (now >= _nextCheck && administrator is { HasGivenUp: false } && invariants.LacksService())
+        if (now >= _nextStatusCheck && administrator is { HasGivenUp: false } && invariants.IsConvergenceUnsatisfied())
         {
-            _nextCheck = now + OperatorInterval;
+            _nextStatusCheck = now + OperatorInterval;
             if (administrator.TryRemedies())
             {
-                _lastRemedy = now;
+                _lastRemedyTime = now;
                 invariants.RestartDeadlines();
                 return false;
             }
         }
 
-        return invariants.IsComplete(now - _lastRemedy.Value) && (isCalm || now >= _nextCheck + OperatorInterval);
+        return invariants.IsComplete(now - _lastRemedyTime.Value) && (isCalm || now >= _nextStatusCheck + OperatorInterval);
     }
 }

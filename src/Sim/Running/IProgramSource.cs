@@ -6,5 +6,5 @@ namespace Ocf.Sim;
 internal interface IProgramSource : INodePrograms
 {
     /// <returns>The action to call after each event of that world.</returns>
-    Action Begin(World world, Script script, ulong seed);
+    Action Begin(World world, ActionScheduler script, ulong seed);
 }

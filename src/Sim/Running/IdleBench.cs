@@ -34,18 +34,18 @@ public static class IdleBench
             StandardTestbed.Testbed,
             new Expectations(StandardTestbed.Testbed.Promises, Claims: [], Limits: []),
             _ => { });
-        world.Begin();
+        world.Start();
         Run(world, checkers, WarmUp);
-        var events = world.Simulation.Events;
-        var steps = world.Steps;
+        var events = world.Simulation.EventCount;
+        var steps = world.StepCount;
         var bytes = GC.GetAllocatedBytesForCurrentThread();
         var clock = Stopwatch.StartNew();
         Run(world, checkers, virtualTime);
         clock.Stop();
         bytes = GC.GetAllocatedBytesForCurrentThread() - bytes;
-        events = world.Simulation.Events - events;
+        events = world.Simulation.EventCount - events;
         return new BenchResult(
-            nodes, virtualTime, clock.Elapsed, events, world.Steps - steps, bytes, world.Trace.Hash);
+            nodes, virtualTime, clock.Elapsed, events, world.StepCount - steps, bytes, world.Trace.Hash);
     }
 
     private static void Run(World world, PromiseJudge checkers, TimeSpan span)
@@ -53,10 +53,10 @@ public static class IdleBench
         var limit = world.Simulation.Now + span.Ticks;
         while (world.Simulation.Step(limit))
         {
-            if (world.Truth.Changed == Aspect.None) continue;
-            checkers.Look(world.Truth.Changed);
-            world.Truth.Observed();
-            world.Truth.Changed = Aspect.None;
+            if (world.Truth.ChangedAspects == Aspect.None) continue;
+            checkers.Look(world.Truth.ChangedAspects);
+            world.Truth.ClearNewEvents();
+            world.Truth.ChangedAspects = Aspect.None;
         }
     }
 

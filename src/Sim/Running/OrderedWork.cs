@@ -12,7 +12,7 @@ public sealed class OrderedWork<TItem, TResult>
     /// How many results per thread may wait for an earlier one. The limit keeps results from piling up behind a slow
     /// item.
     /// </summary>
-    private const int WaitingPerWorker = 16;
+    private const int MaxUndeliveredPerWorker = 16;
 
     private readonly IEnumerator<TItem> _items;
     private readonly Func<TItem, TResult> _work;
@@ -20,10 +20,10 @@ public sealed class OrderedWork<TItem, TResult>
     private readonly int _workers;
     private readonly CancellationToken _cancellation;
     private readonly object _gate = new();
-    private readonly Dictionary<long, TResult> _waiting = [];
+    private readonly Dictionary<long, TResult> _undeliveredResults = [];
     private ExceptionDispatchInfo? _failure;
-    private long _begun;
-    private long _handed;
+    private long _startedCount;
+    private long _deliveredCount;
 
     private OrderedWork(
         IEnumerator<TItem> items, Func<TItem, TResult> work, Action<TResult> take, int workers,
@@ -44,8 +44,8 @@ public sealed class OrderedWork<TItem, TResult>
         IEnumerable<TItem> items, Func<TItem, TResult> work, Action<TResult> take, int workers,
         CancellationToken cancellation = default)
     {
-        using var each = items.GetEnumerator();
-        new OrderedWork<TItem, TResult>(each, work, take, workers, cancellation).RunAll();
+        using var enumerator = items.GetEnumerator();
+        new OrderedWork<TItem, TResult>(enumerator, work, take, workers, cancellation).RunAll();
     }
 
     private void RunAll()
@@ -53,21 +53,21 @@ public sealed class OrderedWork<TItem, TResult>
         var threads = new Thread[Math.Max(1, _workers) - 1];
         for (var i = 0; i < threads.Length; i++)
         {
-            threads[i] = new Thread(Work) { IsBackground = true, Name = $"worker {i + 1}" };
+            threads[i] = new Thread(RunWorker) { IsBackground = true, Name = $"worker {i + 1}" };
             threads[i].Start();
         }
 
-        Work();
+        RunWorker();
         foreach (var thread in threads) thread.Join();
         _failure?.Throw();
         _cancellation.ThrowIfCancellationRequested();
     }
 
-    private void Work()
+    private void RunWorker()
     {
         try
         {
-            while (TryBegin(out var index, out var item)) HandOver(index, _work(item));
+            while (TryGetNextItem(out var index, out var item)) DeliverInOrder(index, _work(item));
         }
         catch (Exception failure)
         {
@@ -80,29 +80,29 @@ public sealed class OrderedWork<TItem, TResult>
         }
     }
 
-    private bool TryBegin(out long index, [System.Diagnostics.CodeAnalysis.MaybeNullWhen(false)] out TItem item)
+    private bool TryGetNextItem(out long index, [System.Diagnostics.CodeAnalysis.MaybeNullWhen(false)] out TItem item)
     {
         lock (_gate)
         {
-            while (_failure is null && _begun - _handed > (long)_workers * WaitingPerWorker) Monitor.Wait(_gate);
-            index = _begun;
+            while (_failure is null && _startedCount - _deliveredCount > (long)_workers * MaxUndeliveredPerWorker) Monitor.Wait(_gate);
+            index = _startedCount;
             item = default;
             if (_failure is not null || _cancellation.IsCancellationRequested || !_items.MoveNext()) return false;
             item = _items.Current;
-            _begun++;
+            _startedCount++;
             return true;
         }
     }
 
-    private void HandOver(long index, TResult result)
+    private void DeliverInOrder(long index, TResult result)
     {
         lock (_gate)
         {
-            _waiting.Add(index, result);
-            while (_waiting.Remove(_handed, out var ready))
+            _undeliveredResults.Add(index, result);
+            while (_undeliveredResults.Remove(_deliveredCount, out var ready))
             {
                 _onResult(ready);
-                _handed++;
+                _deliveredCount++;
             }
 
             Monitor.PulseAll(_gate);

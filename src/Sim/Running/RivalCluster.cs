@@ -21,24 +21,24 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
 
     private readonly World _home;
     private readonly WorldFacts _facts;
-    private readonly Script _script;
+    private readonly ActionScheduler _script;
     private readonly SimStage _stage;
-    private readonly ComponentStory _story;
-    private readonly SharedArbiters _arbiters;
-    private Action<IStage>? _step;
+    private readonly ComponentStatusWatcher _story;
+    private readonly SharedArbiterConnection _arbiters;
+    private Action<IScenarioHost>? _runNextEvent;
 
     // The time of the scheduled wake-up; -1 if there is none.
-    private long _wakesAt = -1;
+    private long _wakeUpTime = -1;
     private bool _isEntered;
 
     // Whether this site's state concerned the checkers of the first world at the last check.
-    private bool _hasMattered;
+    private bool _wasRelevant;
 
     /// <param name="actions">The run's log of actions.</param>
     public RivalCluster(
         World home, ClusterParts parts, Func<ClusterConfiguration, NodeId, Stack> build, ActionLog actions)
     {
-        var arbiters = new SharedArbiters(home, this);
+        var arbiters = new SharedArbiterConnection(home, this);
         _home = home;
         _arbiters = arbiters;
         var cluster = parts.Configuration;
@@ -46,20 +46,20 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         var options = new WorldOptions
         {
             Devices = parts.Devices, Clocks = parts.Clocks, Agents = home.Options.Agents, Testbed = testbed,
-            HasFaultyPeer = home.Options.HasFaultyPeer, Arbiters = _arbiters,
+            HasFaultyPeer = home.Options.HasFaultyPeer, SharedArbiters = _arbiters,
         };
         World = new World(
-            cluster, build, new CodecFormat(Composition.CodecOf(cluster)), new OwnChoices(home.Choices), options);
+            cluster, build, new CodecFormat(Composition.CodecOf(cluster)), new PrefixedChoices(home.Choices), options);
         _facts = new WorldFacts(World, _ => false);
-        _script = new Script(World.Simulation);
-        _story = new ComponentStory(_facts, testbed.Story, World.Report);
-        var own = new ActionLog
+        _script = new ActionScheduler(World.Simulation);
+        _story = new ComponentStatusWatcher(_facts, testbed.Story, World.Report);
+        var forwardingLog = new ActionLog
         {
-            PassTo = action => actions.Add(action with { Verb = new AtOtherCluster(action.Verb, cluster) }),
+            ForwardTo = action => actions.Add(action with { Verb = new OtherClusterVerb(action.Verb, cluster) }),
         };
 
         // An exemption at the other site does not apply here, and no verb that can fail or stop a run acts there.
-        _stage = new SimStage(World, _facts, _script, own, _ => { }, _ => { }, () => { });
+        _stage = new SimStage(World, _facts, _script, forwardingLog, _ => { }, _ => { }, () => { });
         World.Chronicle.EventAdded += ForwardKeyEvent;
     }
 
@@ -72,87 +72,87 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     {
         get
         {
-            World.Simulation.MoveTo(_home.Simulation.Now);
+            World.Simulation.AdvanceTimeTo(_home.Simulation.Now);
             return _facts;
         }
     }
 
-    public void Begin() => Enter(_ => World.Begin());
+    public void Start() => RunInWorld(_ => World.Start());
 
     /// <summary>
     /// Runs an action in the other world; all access goes through this method. It first advances that world's clock,
     /// and afterwards schedules a wake-up for its next event.
     /// </summary>
-    public void Enter(Action<IStage> act)
+    public void RunInWorld(Action<IScenarioHost> action)
     {
         if (_isEntered)
         {
-            act(_stage);
+            action(_stage);
             return;
         }
 
         _isEntered = true;
-        World.Simulation.MoveTo(_home.Simulation.Now);
-        act(_stage);
-        if (World.Truth.Changed != Aspect.None) Check();
+        World.Simulation.AdvanceTimeTo(_home.Simulation.Now);
+        action(_stage);
+        if (World.Truth.ChangedAspects != Aspect.None) ObserveChanges();
         _isEntered = false;
-        if (World.Simulation.NextTime is not { } next || (_wakesAt >= 0 && _wakesAt <= next)) return;
-        _wakesAt = next;
-        _home.Simulation.ScheduleAt(next, new Occurrence(this, Code: 0, Number: next));
+        if (World.Simulation.NextTime is not { } next || (_wakeUpTime >= 0 && _wakeUpTime <= next)) return;
+        _wakeUpTime = next;
+        _home.Simulation.ScheduleAt(next, new ScheduledEvent(this, Code: 0, Number: next));
     }
 
     /// <summary>Runs a single event of the other world, so that the checkers see each state.</summary>
-    public void Happen(in Occurrence occurrence)
+    public void HandleEvent(in ScheduledEvent occurrence)
     {
-        if (occurrence.Number != _wakesAt) return;
-        _wakesAt = -1;
-        _step ??= _ => World.Simulation.Step(World.Simulation.Now);
-        Enter(_step);
+        if (occurrence.Number != _wakeUpTime) return;
+        _wakeUpTime = -1;
+        _runNextEvent ??= _ => World.Simulation.Step(World.Simulation.Now);
+        RunInWorld(_runNextEvent);
     }
 
     /// <summary>This cluster as a rival for one ticket.</summary>
-    public IRival RivalFor(ArbitratedTicket ticket) => new Rival(this, ticket);
+    public IControllableRivalSite RivalFor(ArbitratedTicket ticket) => new Rival(this, ticket);
 
-    private void Check()
+    private void ObserveChanges()
     {
-        var isOnlyRaised = World.Truth.Changed == Aspect.Raised;
-        World.Truth.Changed = Aspect.None;
+        var isOnlyRaised = World.Truth.ChangedAspects == Aspect.Raised;
+        World.Truth.ChangedAspects = Aspect.None;
         _story.Check();
-        World.Truth.Observed();
-        _script.Check();
+        World.Truth.ClearNewEvents();
+        _script.RunReadyActions();
 
         // Only a use of a ticket and a slow clock concern the checkers. A renewal must not keep the run going.
-        var matters = World.Sites?.IsAnyClockSlow == true
-            || World.Configuration.ArbitratedTickets.Any(each => Uses(each.Id));
-        if (matters != _hasMattered || (matters && !isOnlyRaised)) _home.Truth.Changed |= Aspect.Resources;
-        _hasMattered = matters;
+        var isRelevant = World.Sites?.IsAnyClockSlow == true
+            || World.Configuration.ArbitratedTickets.Any(each => UsesTicket(each.Id));
+        if (isRelevant != _wasRelevant || (isRelevant && !isOnlyRaised)) _home.Truth.ChangedAspects |= Aspect.Resources;
+        _wasRelevant = isRelevant;
     }
 
-    private bool Uses(string ticket) =>
-        Truth.Tickets?.HoldersOf(ticket).IsEmpty == false || TicketUses.Users(Truth, ticket).Any();
+    private bool UsesTicket(string ticket) =>
+        Truth.Tickets?.GetHolders(ticket).IsEmpty == false || TicketUsageTracker.FindRunningInstances(Truth, ticket).Any();
 
-    private void ForwardKeyEvent(KeyEvent change)
+    private void ForwardKeyEvent(KeyEvent keyEvent)
     {
-        var subject = change.Node is { } node ? World.Configuration.NameOf(node) + " " : "";
-        _home.Report(node: null, new Told("other-site", $"at {Name} {subject}{change.Text}"));
+        var subject = keyEvent.Node is { } node ? World.Configuration.NameOf(node) + " " : "";
+        _home.Report(node: null, new Told("other-site", $"at {Name} {subject}{keyEvent.Text}"));
     }
 
     /// <summary>
     /// Cuts this site off from the arbiters, crashes it, or has it take the ticket by force. Returns the action that
     /// undoes that.
     /// </summary>
-    private Action Do(RivalAct act, string ticket)
+    private Action Do(OtherSiteAction act, string ticket)
     {
         var nodes = World.Configuration.AllNodes;
         switch (act)
         {
-            case RivalAct.Cut:
-                return World.Witnesses.Break(new WitnessFault(WitnessFaultKind.Cut));
-            case RivalAct.Crash:
-                foreach (var node in nodes) _stage.Acts.CutPower(node, "loses its power");
+            case OtherSiteAction.Cut:
+                return World.Witnesses.InjectFault(new WitnessFault(WitnessFaultKind.Cut));
+            case OtherSiteAction.Crash:
+                foreach (var node in nodes) _stage.Injector.CutPower(node, "loses its power");
                 return () =>
                 {
-                    foreach (var node in nodes) _stage.Acts.GivePower(node);
+                    foreach (var node in nodes) _stage.Injector.PowerOn(node);
                 };
             default:
                 RepeatUntilDone(new(ticket, IsGrant: false, IsForced: true), MaxAttempts, () =>
@@ -162,20 +162,20 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     }
 
     /// <summary>Repeats a ticket command until it is done or the attempts are used up.</summary>
-    private void RepeatUntilDone(ChangeTicket request, int attempts, Action then)
+    private void RepeatUntilDone(ChangeTicket request, int attempts, Action onDone)
     {
-        if (_stage.FindQuorate(World.Configuration.MemberNodes.Contains) is { } node)
-            _stage.Acts.Ask(node, request, End);
-        else End(answer: null);
+        if (_stage.FindQuorateNode(World.Configuration.MemberNodes.Contains) is { } node)
+            _stage.Injector.SendRequest(node, request, OnAnswer);
+        else OnAnswer(answer: null);
 
-        void End(ClientAnswer? answer)
+        void OnAnswer(ClientAnswer? answer)
         {
-            if (answer is OrderAnswered { Outcome: OperatorOutcome.Done } || attempts == 1) then();
-            else _stage.After(RetryPause, () => RepeatUntilDone(request, attempts - 1, then));
+            if (answer is OrderAnswered { Outcome: OperatorOutcome.Done } || attempts == 1) onDone();
+            else _stage.Schedule(RetryPause, () => RepeatUntilDone(request, attempts - 1, onDone));
         }
     }
 
-    private sealed class Rival(RivalCluster site, ArbitratedTicket ticket) : IRival
+    private sealed class Rival(RivalCluster site, ArbitratedTicket ticket) : IControllableRivalSite
     {
         public string Name => site.Name;
 
@@ -183,17 +183,17 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
 
         public IServiceTruth? Cluster => site.Truth;
 
-        public bool IsActive => site.Uses(ticket.Id);
+        public bool IsActive => site.UsesTicket(ticket.Id);
 
-        public bool IsCandidate => VacantTickets.IsCandidate(ticket, site.Truth);
+        public bool IsCandidate => VacantTicketChecker.IsCandidate(ticket, site.Truth);
 
-        public string? Awaited => site._arbiters.AwaitedFor(ticket);
+        public string? AwaitedSite => site._arbiters.FindAwaitedSite(ticket);
 
-        public Action Do(RivalAct act)
+        public Action Perform(OtherSiteAction act)
         {
-            Action end = () => { };
-            site.Enter(_ => end = site.Do(act, ticket.Id));
-            return () => site.Enter(_ => end());
+            Action undo = () => { };
+            site.RunInWorld(_ => undo = site.Do(act, ticket.Id));
+            return () => site.RunInWorld(_ => undo());
         }
     }
 
@@ -201,7 +201,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     /// Gives the other world its own random streams, because its nodes and links may have the same names as those of
     /// the first.
     /// </summary>
-    private sealed class OwnChoices(IChoices choices) : IChoices
+    private sealed class PrefixedChoices(IChoices choices) : IChoices
     {
         public int Open(string domain, string owner) => choices.Open($"other-{domain}", owner);
 

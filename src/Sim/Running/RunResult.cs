@@ -69,17 +69,17 @@ public sealed record RunResult(
 
     /// <summary>The claims and invariants that the run leaves open, with the reason for each.</summary>
     public IEnumerable<(string Id, string Why)> Undecided =>
-        Claims.Where(IsOpen).Select(result => (result.Claim.Id, result.Explanation)).Concat(
+        Claims.Where(IsUndecided).Select(result => (result.Claim.Id, result.Explanation)).Concat(
             from result in Promises
             where result.Verdict == Verdict.Undecided
             select (result.Promise.Id, result.Pending ?? result.Promise.WhyUnknown));
 
     /// <summary>The waits and warnings of each node, when the failure of liveness at that time was noticed.</summary>
-    public IEnumerable<string> DescribeWaits(TimeSpan at) => StandstillAt(at)?.Lines() ?? [];
+    public IEnumerable<string> DescribeWaits(TimeSpan at) => StandstillAt(at)?.FormatLines() ?? [];
 
     internal Standstill? StandstillAt(TimeSpan at) => Standstills.FirstOrDefault(each => each.At >= at);
 
     // A 'sometimes' claim that did not come true in this run may in another, so the sweep judges it.
-    private static bool IsOpen(ClaimResult result) =>
+    private static bool IsUndecided(ClaimResult result) =>
         result.Verdict == Verdict.Undecided && result.Claim.Kind != ClaimKind.Sometimes;
 }

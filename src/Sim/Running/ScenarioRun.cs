@@ -18,7 +18,7 @@ internal sealed class ScenarioRun
     /// <summary>
     /// An application may keep the cluster busy for ever, so its run goes on only so long after its work.
     /// </summary>
-    private static readonly long AfterWork = TimeSpan.FromSeconds(15).Ticks;
+    private static readonly long MaxTimeAfterWork = TimeSpan.FromSeconds(15).Ticks;
 
     /// <summary>
     /// The interval between checks for the end of the run. Checking after every event would add to the cost of each.
@@ -29,15 +29,15 @@ internal sealed class ScenarioRun
     private readonly RunOptions _options;
     private readonly World _world;
     private readonly WorldFacts _facts;
-    private readonly ClaimJudge _judge;
-    private readonly Script _script;
+    private readonly ClaimJudge _claims;
+    private readonly ActionScheduler _script;
     private readonly SimStage _stage;
     private readonly StepDriver _steps;
     private readonly PromiseJudge _invariants;
     private readonly MeterPanel _meters;
-    private readonly ComponentStory _story;
-    private readonly WorkloadPanel _workloads;
-    private readonly CommandClients _commands;
+    private readonly ComponentStatusWatcher _story;
+    private readonly WorkloadDriver _workloads;
+    private readonly CommandWorkloadRunner _commands;
     private readonly ActionLog _actions = new();
     private readonly Recorder? _recorder;
     private readonly List<Standstill> _standstills = [];
@@ -45,9 +45,9 @@ internal sealed class ScenarioRun
     private readonly Action? _advancePrograms;
 
     // The numbers of liveness failures for which a Standstill has been recorded.
-    private (int Claims, int Invariants) _stalled;
+    private (int Claims, int Invariants) _recordedLivenessFailures;
     private Epilogue? _epilogue;
-    private Ending? _ending;
+    private ScenarioResults? _scenarioResults;
     private TimeSpan _limit;
 
     // In ticks: the last change of any kind, the last one that counts as activity, and the last check at which a run
@@ -59,8 +59,8 @@ internal sealed class ScenarioRun
     private long _nextDeadline = -1;
 
     // The time at which a failed run ends; -1 while nothing has failed.
-    private long _end = -1;
-    private bool _hasBegun;
+    private long _endAfterFailure = -1;
+    private bool _isInitialBootOver;
     private bool _isStopped;
 
     public ScenarioRun(Scenario scenario, ulong seed, RunOptions options)
@@ -69,18 +69,18 @@ internal sealed class ScenarioRun
         _options = options;
         _limit = scenario.Limit;
         _earliestEnd = ExpectsLastingService(scenario) ? scenario.Limit.Ticks - QuietPeriod : 0;
-        _world = WorldOf(scenario, seed, options);
-        _world.Exemptions.Denied = options.DeniedExemption;
-        _world.Watcher.Coverage.CountFeatures(scenario.Features);
-        _workloads = new WorkloadPanel(_world, scenario);
-        _judge = new ClaimJudge(scenario) { Histories = _workloads.Histories };
-        _script = new Script(_world.Simulation);
+        _world = CreateWorld(scenario, seed, options);
+        _world.Exemptions.DisabledExemption = options.DeniedExemption;
+        _world.CoverageCounter.Coverage.CountFeatures(scenario.FeatureIndexes);
+        _workloads = new WorkloadDriver(_world, scenario);
+        _claims = new ClaimJudge(scenario) { Histories = _workloads.Histories };
+        _script = new ActionScheduler(_world.Simulation);
         foreach (var slice in scenario.Testbed.Slices)
             if (slice.Programs is IProgramSource programs)
                 _advancePrograms += programs.Begin(_world, _script, seed);
         _facts = new WorldFacts(_world, IsStepDone)
         {
-            Clients = _workloads.Seen,
+            Clients = _workloads.ClientTimes,
             HasWorkloads = scenario.Workloads.Count > 0,
         };
         _invariants = new PromiseJudge(
@@ -89,15 +89,15 @@ internal sealed class ScenarioRun
             scenario.Expect,
             offence => _world.Report(node: null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_facts, scenario.Testbed);
-        _story = new ComponentStory(_facts, scenario.Testbed.Story, _world.Report);
+        _story = new ComponentStatusWatcher(_facts, scenario.Testbed.Story, _world.Report);
         _stage = new SimStage(
             _world, _facts, _script, _actions, _invariants.Excuse, _invariants.Fail, () => _isStopped = true)
         {
-            Lacks = _invariants.Lacks,
-            HasBroken = _invariants.HasBroken,
+            HasUnmetDemands = _invariants.IsUnsatisfied,
+            HasInvariantFailed = _invariants.HasViolation,
         };
-        _steps = new StepDriver(scenario.Steps, _stage, _judge);
-        _commands = new CommandClients(_stage, scenario.Workloads);
+        _steps = new StepDriver(scenario.Steps, _stage, _claims);
+        _commands = new CommandWorkloadRunner(_stage, scenario.Workloads);
         if (options.Record)
         {
             _recorder = new Recorder(_world);
@@ -109,9 +109,9 @@ internal sealed class ScenarioRun
     public World World => _world;
 
     /// <summary>The run up to now; null unless <see cref="RunOptions.Record"/>.</summary>
-    public Recording? Recording => _recorder?.Finish(_world.Truth);
+    public Recording? Recording => _recorder?.BuildRecording(_world.Truth);
 
-    private bool AreStepsOver => _steps.AllDone && _workloads.AreOver && _commands.AreOver;
+    private bool AreStepsOver => _steps.AllDone && _workloads.AreOver && _commands.IsFinished;
 
     public RunResult Run(ulong seed)
     {
@@ -119,7 +119,7 @@ internal sealed class ScenarioRun
         try
         {
             Begin();
-            while (Next())
+            while (TryStep())
             {
             }
         }
@@ -128,36 +128,36 @@ internal sealed class ScenarioRun
             // An internal bug in a node or in the simulator. The rest of the run would be meaningless.
             bug = $"{violation.Message}\n{violation.StackTrace}";
         }
-        catch (Exception fault) when (MayBeOfPlugin(fault))
+        catch (Exception fault) when (MayComeFromPlugin(fault))
         {
             bug = $"{fault.GetType().Name}: {fault.Message}\n{fault.StackTrace}";
         }
 
         var now = new TimeSpan(_world.Simulation.Now);
-        if (now >= _limit && _steps.Blocked is { } step) _invariants.NoteUnfinished(step);
-        var isCutShort = now >= _limit && !_steps.AreUnderWay && _workloads.AreOver && _commands.AreOver;
+        if (now >= _limit && _steps.BlockingStep is { } step) _invariants.RecordUnfinishedStep(step);
+        var isCutShort = now >= _limit && !_steps.HasActiveSteps && _workloads.AreOver && _commands.IsFinished;
         var invariants = _invariants.Results(isCutShort);
-        var ending = _ending ?? End(now);
+        var scenarioResults = _scenarioResults ?? FinishClaimsAndMeters(now);
         var result = new RunResult(
-            seed, [.. ending.Claims.Where(each => Applies(each, invariants))], invariants, now,
-            _world.Simulation.Events, _world.Steps, _world.Trace.Hash, _world.Trace.Checkpoints, ending.Meters,
-            ending.Fencing, _world.Chronicle.Events, bug, Recording)
+            seed, [.. scenarioResults.Claims.Where(each => IsClaimApplicable(each, invariants))], invariants, now,
+            _world.Simulation.EventCount, _world.StepCount, _world.Trace.Hash, _world.Trace.Checkpoints, scenarioResults.Meters,
+            scenarioResults.Fencing, _world.Chronicle.Events, bug, Recording)
         {
-            ValuesForLimits = ending.ValuesForLimits,
-            Remarks = ending.Remarks,
-            CrashStates = _world.CrashStates,
-            Coverage = _world.Watcher.Coverage,
+            ValuesForLimits = scenarioResults.ValuesForLimits,
+            Remarks = scenarioResults.Remarks,
+            CrashStates = _world.CrashStateCount,
+            Coverage = _world.CoverageCounter.Coverage,
             Histories = _workloads.Histories,
             Deeds = _actions.Actions,
-            DeedsAreCut = _actions.IsCut,
+            DeedsAreCut = _actions.IsTruncated,
             Standstills = _standstills,
             Files = _world.Files,
         };
 
         // A claim may fail, or stay open, only when the run ends.
         if (result.Verdict == Verdict.Undecided || (_options.KeepsLastStatus && bug == ""))
-            _standstills.Add(Standstill.Of(_world));
-        else if (bug == "") NoteStandstill(_judge.LivenessFailures);
+            _standstills.Add(Standstill.Capture(_world));
+        else if (bug == "") RecordStandstillIfNewFailure(_claims.LivenessFailures);
         return result;
     }
 
@@ -166,9 +166,9 @@ internal sealed class ScenarioRun
     /// history to check. A history of the replicated state is also covered by the exemption under which that state was
     /// lost.
     /// </summary>
-    private bool Applies(ClaimResult result, IReadOnlyList<PromiseResult> invariants)
+    private bool IsClaimApplicable(ClaimResult result, IReadOnlyList<PromiseResult> invariants)
     {
-        if (_scenario.Features.Count == 0 || result.Claim.Kind != ClaimKind.History) return true;
+        if (_scenario.FeatureIndexes.Count == 0 || result.Claim.Kind != ClaimKind.History) return true;
         var workload = _scenario.Workloads[result.Claim.Workload];
         var loss = invariants.FirstOrDefault(each => each.Promise == StateTestbed.StateAgreement)?.Violation;
         if (workload.Kind == WorkloadKind.StateRegister && loss is { IsBeyondBudget: true } && loss.At <= result.At)
@@ -181,22 +181,22 @@ internal sealed class ScenarioRun
     /// Whether the exception may come from a user's component, in which case it fails the run. The excluded types are
     /// those with which a search aborts a run.
     /// </summary>
-    private bool MayBeOfPlugin(Exception fault) => _scenario.Testbed.Components.Count > 0
+    private bool MayComeFromPlugin(Exception fault) => _scenario.Testbed.Components.Count > 0
         && fault is not (DivergedException or RedundantRunException or ThreadInterruptedException);
 
     /// <summary>Powers everything on. Afterwards the first event is due.</summary>
     public void Begin()
     {
-        _world.Begin();
+        _world.Start();
         if (_options.RecordChanges && _recorder is not null) _recorder.Changes = new ChangeLog(_world, _recorder);
-        _steps.Begin();
+        _steps.Start();
         _workloads.Begin();
-        _commands.Begin();
-        Check();
+        _commands.Start();
+        ObserveChanges();
     }
 
     /// <summary>Executes the next event. Returns false when the run is over.</summary>
-    public bool Next()
+    public bool TryStep()
     {
         if (IsOver()) return false;
         Advance();
@@ -207,14 +207,14 @@ internal sealed class ScenarioRun
     {
         _world.Simulation.Step(_limit.Ticks);
         _advancePrograms?.Invoke();
-        _recorder?.Changes?.Note();
-        if (_world.Truth.Changed != Aspect.None) Check();
+        _recorder?.Changes?.RecordLastEvent();
+        if (_world.Truth.ChangedAspects != Aspect.None) ObserveChanges();
     }
 
-    private void Check()
+    private void ObserveChanges()
     {
-        var changed = _world.Truth.Changed;
-        _world.Truth.Changed = Aspect.None;
+        var changed = _world.Truth.ChangedAspects;
+        _world.Truth.ChangedAspects = Aspect.None;
         _lastChange = _world.Simulation.Now;
 
         // Lease renewals do not count as activity: they come every few seconds, and would keep the run going until its
@@ -225,33 +225,33 @@ internal sealed class ScenarioRun
         _story.Check();
         _invariants.Look(changed);
         _workloads.Check(changed);
-        if (_ending is null && HasBegun()) _judge.Observe(now, _facts);
+        if (_scenarioResults is null && IsInitialBootOver()) _claims.Observe(now, _facts);
         if (_options.Observer is { } observer) observer(_world, changed);
-        else if (_ending is null) _meters.Look();
+        else if (_scenarioResults is null) _meters.Look();
         _options.Listener?.Invoke(_world, changed);
-        _world.Truth.Observed();
-        _script.Check();
-        _world.Transitions.Observed();
-        WatchDeadline();
+        _world.Truth.ClearNewEvents();
+        _script.RunReadyActions();
+        _world.Transitions.Clear();
+        ScheduleDeadlineObservation();
     }
 
     // Claims ignore the initial boot, so that 'always: up(n1)' can hold. That boot is over for a node that a step has
     // powered off, and for all nodes as soon as the cluster starts or fences anything.
-    private bool HasBegun()
+    private bool IsInitialBootOver()
     {
-        if (_hasBegun) return true;
-        _hasBegun = !_world.Nodes.Any(node => node is { IsBooting: true, PowerGeneration: 1, IncarnationCount: 1 })
-            || _world.Truth.Touched.Count > 0 || _world.Nodes.Any(node => _facts.FenceAttempts(node.Id) > 0);
-        return _hasBegun;
+        if (_isInitialBootOver) return true;
+        _isInitialBootOver = !_world.Nodes.Any(node => node is { IsBooting: true, PowerGeneration: 1, IncarnationCount: 1 })
+            || _world.Truth.ChangedResources.Count > 0 || _world.Nodes.Any(node => _facts.FenceAttempts(node.Id) > 0);
+        return _isInitialBootOver;
     }
 
     // Some claims are decided by time alone, so schedule an observation at their deadline even if nothing else happens.
-    private void WatchDeadline()
+    private void ScheduleDeadlineObservation()
     {
-        if (_judge.NextDeadline is not { } deadline || deadline.Ticks == _nextDeadline) return;
+        if (_claims.NextDeadline is not { } deadline || deadline.Ticks == _nextDeadline) return;
         _nextDeadline = deadline.Ticks;
         var wait = Math.Max(0, _nextDeadline - _world.Simulation.Now);
-        _script.After(wait, () => _world.Truth.Changed |= Aspect.Scenario);
+        _script.After(wait, () => _world.Truth.ChangedAspects |= Aspect.Scenario);
     }
 
     /// <summary>
@@ -260,27 +260,27 @@ internal sealed class ScenarioRun
     private bool IsOver()
     {
         var now = _world.Simulation.Now;
-        NoteStandstill(now == _lastChange ? _judge.LivenessFailures : _stalled.Claims);
+        RecordStandstillIfNewFailure(now == _lastChange ? _claims.LivenessFailures : _recordedLivenessFailures.Claims);
         if (_isStopped) return true;
         // Try the epilogue even at the limit: a cluster that retries a broken fence device needs an operator, and never
         // settles.
         if (now >= _limit.Ticks)
             return _epilogue is not null || _options.Observer is not null || !AreStepsOver
-                || !IsComplete(now) || !TryBeginEpilogue(now);
-        if (_end < 0 && _options.StopAtFailure && HasFailed(now)) _end = now + _options.Aftermath.Ticks;
-        if (_end >= 0 && now >= _end) return true;
+                || !AreInvariantsComplete(now) || !TryBeginEpilogue(now);
+        if (_endAfterFailure < 0 && _options.StopAtFailure && HasFailed(now)) _endAfterFailure = now + _options.Aftermath.Ticks;
+        if (_endAfterFailure >= 0 && now >= _endAfterFailure) return true;
         if (now < _nextEndCheck || _epilogue is { IsPolling: true }) return false;
         _nextEndCheck = now + EndCheckInterval;
         if (_options.IsGivenUp()) return true;
         if (_options.Observer is not null) return false;
         _invariants.Poll();
-        if (_epilogue is not null) return _epilogue.IsOver(new TimeSpan(now), now - _calmSince >= QuietPeriod);
-        if (_advancePrograms is not null && !(AreStepsOver && IsComplete(now))) _lastIncomplete = now;
+        if (_epilogue is not null) return _epilogue.Advance(new TimeSpan(now), now - _calmSince >= QuietPeriod);
+        if (_advancePrograms is not null && !(AreStepsOver && AreInvariantsComplete(now))) _lastIncomplete = now;
         return AreStepsOver && IsSettled(now) && !TryBeginEpilogue(now);
     }
 
     private bool HasFailed(long now) =>
-        _invariants.AnyFailed || (_options.StopAtBrokenClaim && now == _lastChange && _judge.AnyFailed);
+        _invariants.AnyFailed || (_options.StopAtBrokenClaim && now == _lastChange && _claims.AnyFailed);
 
     /// <summary>
     /// Starts the epilogue if the run needs one. It is skipped, for example, for a rehearsal, which shows the last
@@ -289,31 +289,31 @@ internal sealed class ScenarioRun
     private bool TryBeginEpilogue(long now)
     {
         if (_options is { KeepsLastStatus: true } or { Reordering: not null } or { HasFaultyPeer: true }
-            || _invariants.AnyFailed || _invariants.MayBeDeceived) return false;
-        _ending = End(new TimeSpan(now));
-        if (_ending.Claims.Any(each => each.Verdict != Verdict.Held)) return false;
+            || _invariants.AnyFailed || _invariants.MayHaveFalseStatus) return false;
+        _scenarioResults = FinishClaimsAndMeters(new TimeSpan(now));
+        if (_scenarioResults.Claims.Any(each => each.Verdict != Verdict.Held)) return false;
         var administrator = _options.HasOperator ? new SimAdministrator(_world, _stage, _invariants.Excuse) : null;
         _epilogue = new Epilogue(_world, _facts, _invariants, administrator, isAtRest: now - _calmSince >= QuietPeriod);
-        if (_epilogue.IsOver(new TimeSpan(now), isCalm: true)) return false;
+        if (_epilogue.Advance(new TimeSpan(now), isCalm: true)) return false;
         _limit = new TimeSpan(now) + Epilogue.Limit;
         _nextEndCheck = now;
         return true;
     }
 
-    private Ending End(TimeSpan now)
+    private ScenarioResults FinishClaimsAndMeters(TimeSpan now)
     {
-        var claims = _judge.Finish(now);
+        var claims = _claims.Finish(now);
         var measured = _meters.Finish();
-        var forLimits = _scenario.Expect.Limits.Count == 0 ? measured : _meters.ValuesForLimits(measured);
-        var remarks = _judge.Remarks(forLimits, _facts);
-        return new Ending(claims, measured, forLimits, remarks, [.. _world.Truth.Fencing.Entries]);
+        var forLimits = _scenario.Expect.Limits.Count == 0 ? measured : _meters.GetValuesForLimits(measured);
+        var remarks = _claims.ListRemarks(forLimits, _facts);
+        return new ScenarioResults(claims, measured, forLimits, remarks, [.. _world.Truth.Fencing.Entries]);
     }
 
-    private void NoteStandstill(int claims)
+    private void RecordStandstillIfNewFailure(int claimFailures)
     {
-        if (_stalled == (claims, _invariants.LivenessFailures)) return;
-        _stalled = (claims, _invariants.LivenessFailures);
-        _standstills.Add(Standstill.Of(_world));
+        if (_recordedLivenessFailures == (claimFailures, _invariants.LivenessFailures)) return;
+        _recordedLivenessFailures = (claimFailures, _invariants.LivenessFailures);
+        _standstills.Add(Standstill.Capture(_world));
     }
 
     /// <summary>
@@ -324,12 +324,12 @@ internal sealed class ScenarioRun
         scenario.Expect.Claims.Any(claim => claim is { Kind: ClaimKind.Recovers, Window.Until: null })
         || scenario.Expect.Limits.Any(limit => limit.Metric == "downtime_seconds");
 
-    private bool IsComplete(long now) => _invariants.IsComplete(new TimeSpan(now) - _steps.LastActivity);
+    private bool AreInvariantsComplete(long now) => _invariants.IsComplete(new TimeSpan(now) - _steps.LastActivity);
 
-    private bool HasRested(long now) =>
-        now - _calmSince >= QuietPeriod || (_advancePrograms is not null && now - _lastIncomplete >= AfterWork);
+    private bool HasBeenQuiet(long now) =>
+        now - _calmSince >= QuietPeriod || (_advancePrograms is not null && now - _lastIncomplete >= MaxTimeAfterWork);
 
-    private bool IsSettled(long now) => IsComplete(now) && HasRested(now) && _judge.AllDecided
+    private bool IsSettled(long now) => AreInvariantsComplete(now) && HasBeenQuiet(now) && _claims.AllDecided
         && _world.Configuration.RemoteNodes.Where(IsAboutToDetach).IsEmpty && !HasLatentFault() && now >= _earliestEnd;
 
     /// <summary>
@@ -349,34 +349,34 @@ internal sealed class ScenarioRun
 
     private bool IsStepDone(int step) => _steps.IsDone(step);
 
-    private World WorldOf(Scenario scenario, ulong seed, RunOptions options)
+    private World CreateWorld(Scenario scenario, ulong seed, RunOptions options)
     {
-        var (before, after) = Upgrade.LevelsOf(scenario);
-        var world = new WorldOptions
+        var (before, after) = Upgrade.GetProtocolLevels(scenario);
+        var worldOptions = new WorldOptions
         {
-            Speaks = LevelRange.Ours with { Newest = before },
-            Upgraded = LevelRange.Ours with { Newest = after },
+            InitialLevels = LevelRange.Ours with { Newest = before },
+            UpgradedLevels = LevelRange.Ours with { Newest = after },
             Network = scenario.Network,
             Devices = scenario.Devices,
             Clocks = scenario.Clocks,
             Agents = scenario.Agents,
-            DisksLie = options.DisksLie,
+            DisksAcknowledgeEarly = options.DisksLie,
             CopyRules = options.CopyRules,
             HasFaultyPeer = options.HasFaultyPeer,
             CrashAt = options.CrashAt,
             Reordering = options.Reordering,
             Testbed = scenario.Testbed,
-            OtherCluster = scenario.OtherCluster is { } other
+            CreateOtherCluster = scenario.OtherCluster is { } other
                 ? home => new RivalCluster(home, other, options.BuildStack, _actions)
                 : null,
         };
         return new World(
             scenario.Cluster, options.BuildStack, new CodecFormat(Composition.CodecOf(scenario.Cluster)),
-            options.Choices(seed), world, options.Window);
+            options.Choices(seed), worldOptions, options.Window);
     }
 
     /// <summary>The part of the result that covers the scenario alone, without its <see cref="Epilogue"/>.</summary>
-    private sealed record Ending(
+    private sealed record ScenarioResults(
         IReadOnlyList<ClaimResult> Claims, IReadOnlyDictionary<string, IReadOnlyList<long>> Meters,
         IReadOnlyDictionary<string, IReadOnlyList<long>> ValuesForLimits, IReadOnlyList<Remark> Remarks,
         IReadOnlyList<FencingEntry> Fencing);

@@ -21,7 +21,7 @@ public static class ScheduleBench
     public static long Run(ulong seed, Func<int, int>? choose)
     {
         var choices = new SeededChoices(seed);
-        var order = new CountedOrder(choose, choices);
+        var order = new CountingDeliveryOrder(choose, choices);
         var options = new WorldOptions { Reordering = new Reordering(Slot, () => order) };
         var world = new World(
             IdleBench.Cluster(3), RunOptions.Default.BuildStack, new CodecFormat(Composition.Codec), choices, options);
@@ -30,29 +30,29 @@ public static class ScheduleBench
             StandardTestbed.Testbed,
             new Expectations(StandardTestbed.Testbed.Promises, Claims: [], Limits: []),
             _ => { });
-        world.Begin();
-        while (order.Made < Choices)
+        world.Start();
+        while (order.ChoicesMade < Choices)
         {
             Invariant.That(world.Simulation.Step(long.MaxValue));
-            if (world.Truth.Changed == Aspect.None) continue;
-            checkers.Look(world.Truth.Changed);
-            world.Truth.Observed();
-            world.Truth.Changed = Aspect.None;
+            if (world.Truth.ChangedAspects == Aspect.None) continue;
+            checkers.Look(world.Truth.ChangedAspects);
+            world.Truth.ClearNewEvents();
+            world.Truth.ChangedAspects = Aspect.None;
         }
 
-        return world.Simulation.Events;
+        return world.Simulation.EventCount;
     }
 
-    private sealed class CountedOrder(Func<int, int>? choose, IChoices choices) : IDeliveryOrder
+    private sealed class CountingDeliveryOrder(Func<int, int>? choose, IChoices choices) : IDeliveryOrder
     {
-        private readonly RandomSource _random = new(choices, ChosenOrder.Domain, owner: "");
+        private readonly RandomSource _random = new(choices, RandomDeliveryOrder.Domain, owner: "");
 
-        public int Made { get; private set; }
+        public int ChoicesMade { get; private set; }
 
         public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
         {
             if (due.Count == 1) return 0;
-            Made++;
+            ChoicesMade++;
             return choose?.Invoke(due.Count) ?? (int)_random.Below(due.Count);
         }
     }

@@ -22,17 +22,17 @@ public static class SeedSweep
         CancellationToken cancellation = default)
     {
         var result = new SweepResult(scenario);
-        OrderedWork<ulong, RunResult>.Run(seeds, RunOne, Take, workers, cancellation);
+        OrderedWork<ulong, RunResult>.Run(seeds, RunSeed, Deliver, workers, cancellation);
         return result;
 
-        RunResult RunOne(ulong seed)
+        RunResult RunSeed(ulong seed)
         {
             var run = ScenarioRunner.Run(scenario, seed, options);
             progress?.Invoke();
             return run;
         }
 
-        void Take(RunResult run)
+        void Deliver(RunResult run)
         {
             result.Add(run);
             take?.Invoke(run);

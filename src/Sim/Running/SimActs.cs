@@ -8,193 +8,193 @@ namespace Ocf.Sim;
 /// <summary>
 /// Carries out the physical actions of scenario verbs in the simulated world, which supports all of them.
 /// </summary>
-internal sealed class SimActs(World world, WorldFacts facts, Script script) : IActs
+internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler script) : IFaultInjector
 {
-    private readonly SimOperator _orders = new(world, facts, script);
-    private readonly AppliedFiles _applied = AppliedFiles.Of(world, facts.OperatorIntent);
+    private readonly SimOperator _operator = new(world, facts, script);
+    private readonly AppliedFiles _appliedFiles = AppliedFiles.Attach(world, facts.OperatorIntent);
     private readonly ProcedureClients _procedures = new(world, script);
 
-    public Cables Cables => world.Network.Cables;
+    public NetworkLinks Cables => world.Network.Cables;
 
-    public OperatorIntent Intents => facts.OperatorIntent;
+    public OperatorIntent OperatorIntent => facts.OperatorIntent;
 
     // The kill callback does not short-circuit, so that both kinds of client are killed.
     public IClusterEditor Editor =>
-        field ??= new EditedCluster(world.Edited[0], Changes.Apply, () => Changes.Kill() | _procedures.Kill());
+        field ??= new EditedCluster(world.EditedConfigurations[0], ConfigClient.Apply, () => ConfigClient.Kill() | _procedures.Kill());
 
-    public IRecoveryActs Recovery => field ??= new SimRecovery(world, _applied, script);
+    public IRecoveryCommands Recovery => field ??= new SimRecovery(world, _appliedFiles, script);
 
-    private ChangeClient Changes => field ??= new ChangeClient(world, _applied, script);
+    private ConfigApplyClient ConfigClient => field ??= new ConfigApplyClient(world, _appliedFiles, script);
 
-    public void Kill(NodeId node, string reason) => Machine(node).StopDaemon(reason);
+    public void Kill(NodeId node, string reason) => GetMachine(node).StopDaemon(reason);
 
-    public void Start(NodeId node) => Machine(node).StartDaemon();
+    public void Start(NodeId node) => GetMachine(node).StartDaemon();
 
-    public void KillAgent(NodeId node) => Machine(node).Agents.KillOne();
+    public void KillAgent(NodeId node) => GetMachine(node).Agents.KillRandomAgent();
 
     public void CutPower(NodeId node, string reason, bool keepsUnsynced)
     {
-        if (keepsUnsynced) Machine(node).Disk.Flush();
-        Machine(node).PowerOff(reason);
+        if (keepsUnsynced) GetMachine(node).Disk.Flush();
+        GetMachine(node).PowerOff(reason);
     }
 
-    public void GivePower(NodeId node, SpanDistribution? bootsIn)
+    public void PowerOn(NodeId node, SpanDistribution? bootTime)
     {
-        Machine(node).Wake();
-        Machine(node).PowerOn(bootsIn ?? world.Options.BootTime);
+        GetMachine(node).Wake();
+        GetMachine(node).PowerOn(bootTime ?? world.Options.BootTime);
     }
 
-    public void Pause(NodeId node) => Machine(node).Pause();
+    public void Pause(NodeId node) => GetMachine(node).Pause();
 
-    public void Resume(NodeId node) => Machine(node).Resume();
+    public void Resume(NodeId node) => GetMachine(node).Resume();
 
-    public void Suspend(NodeId node) => Machine(node).Suspend();
+    public void Suspend(NodeId node) => GetMachine(node).Suspend();
 
-    public void Wake(NodeId node) => Machine(node).Wake();
+    public void Wake(NodeId node) => GetMachine(node).Wake();
 
-    public void Slow(NodeId node, SpanDistribution? takes) => Machine(node).Slow(takes);
+    public void SlowDown(NodeId node, SpanDistribution? latency) => GetMachine(node).SetProcessingTime(latency);
 
-    public void SetClock(NodeId node, TimeSpan by)
+    public void SetClock(NodeId node, TimeSpan offset)
     {
-        Machine(node).Clock.Jump(by.Ticks);
-        world.Report(node, new PartChanged(MachinePart.Clock, $"has its clock set by {(long)by.TotalMilliseconds} ms"));
+        GetMachine(node).Clock.Jump(offset.Ticks);
+        world.Report(node, new PartChanged(MachinePart.Clock, $"has its clock set by {(long)offset.TotalMilliseconds} ms"));
     }
 
     public long DriftClock(NodeId node, long ppm)
     {
-        var before = Machine(node).Clock.DriftPpm;
-        Machine(node).Drift(ppm);
+        var before = GetMachine(node).Clock.DriftPpm;
+        GetMachine(node).SetClockDrift(ppm);
         world.Report(node, new PartChanged(MachinePart.Clock, $"has a clock that gains {ppm} ppm"));
         return before;
     }
 
     public void FreezeClock(NodeId node)
     {
-        Machine(node).FreezeClock();
-        world.Truth.Hampered(node, new PartChanged(MachinePart.Clock, "has a clock that stands still"));
+        GetMachine(node).FreezeClock();
+        world.Truth.OnImpairmentChanged(node, new PartChanged(MachinePart.Clock, "has a clock that stands still"));
     }
 
     public void ThawClock(NodeId node)
     {
-        Machine(node).ThawClock();
-        world.Truth.Hampered(node, new PartChanged(MachinePart.Clock, "has a clock that goes again"));
+        GetMachine(node).ThawClock();
+        world.Truth.OnImpairmentChanged(node, new PartChanged(MachinePart.Clock, "has a clock that goes again"));
     }
 
-    public void SetDisk(NodeId node, DiskFaultKind how, SpanDistribution takes)
+    public void SetDiskFault(NodeId node, DiskFaultKind kind, SpanDistribution latency)
     {
-        Machine(node).Disk.Fail(how, takes);
+        GetMachine(node).Disk.SetFault(kind, latency);
         // A lack of space is a reason to move resources, but not to fence.
-        var isFull = how is DiskFaultKind.NoSpace or DiskFaultKind.NoInodes;
-        world.Truth.DiskChanged(node, isFull || how is DiskFaultKind.None or DiskFaultKind.LowSpace);
-        if (isFull) world.Truth.Orders.Empty(node);
+        var isFull = kind is DiskFaultKind.NoSpace or DiskFaultKind.NoInodes;
+        world.Truth.OnDiskChanged(node, isFull || kind is DiskFaultKind.None or DiskFaultKind.LowSpace);
+        if (isFull) world.Truth.CommandRecorder.OnDiskFull(node);
     }
 
-    public void ReplaceDisk(NodeId node, Action done, DiskFaultKind how) => Machine(node).ReplaceDisk(done, how);
+    public void ReplaceDisk(NodeId node, Action onDone, DiskFaultKind kind) => GetMachine(node).ReplaceDisk(onDone, kind);
 
     public void SnapshotDisk(NodeId node)
     {
-        Machine(node).Disk.CreateSnapshot();
+        GetMachine(node).Disk.CreateSnapshot();
         world.Exemptions.Quorums.OnSnapshot(node);
     }
 
     public Action BreakSwitch(int device, DeviceFault fault)
     {
-        world.Power[device].Add(fault);
-        return () => world.Power[device].Remove(fault);
+        world.FenceDevices[device].Add(fault);
+        return () => world.FenceDevices[device].Remove(fault);
     }
 
-    public Action BreakWitness(WitnessFault fault) => world.Witnesses.Break(fault);
+    public Action BreakWitness(WitnessFault fault) => world.Witnesses.InjectFault(fault);
 
     public Action BreakAgent(NodeSet nodes, AgentFault fault)
     {
-        foreach (var node in nodes) Machine(node).Agents.Faults.Add(fault);
+        foreach (var node in nodes) GetMachine(node).Agents.Faults.Add(fault);
         return () =>
         {
-            foreach (var node in nodes) Machine(node).Agents.Faults.Remove(fault);
+            foreach (var node in nodes) GetMachine(node).Agents.Faults.Remove(fault);
         };
     }
 
     public Action BreakDatabase(NodeSet nodes, int resource, DatabaseFault fault) =>
-        world.Truth.Replication(resource)?.Break(nodes, fault) ?? (() => { });
+        world.Truth.Replication(resource)?.InjectFault(nodes, fault) ?? (() => { });
 
-    public void OrderDatabase(int resource, DatabaseGoal? goal)
+    public void SetDatabaseGoal(int resource, DatabaseGoal? goal)
     {
         if (world.Truth.Replication(resource) is { } copies)
-            new DatabaseOperator(world, script, Editor, resource, copies).Order(goal);
+            new DatabaseOperator(world, script, Editor, resource, copies).GiveCommand(goal);
     }
 
-    public void ByHand(NodeId node, int resource, HandAction action) =>
-        new ManualActions(world, facts).Do(node, resource, action);
+    public void RunManualAction(NodeId node, int resource, ManualAction action) =>
+        new ManualActions(world, facts).Perform(node, resource, action);
 
     public void CancelProcedure(NodeId at) => _procedures.Cancel(at);
 
-    public void Run(ProcedureKind procedure, NodeId node) => _procedures.Run(procedure, node);
+    public void RunProcedure(ProcedureKind procedure, NodeId node) => _procedures.Run(procedure, node);
 
-    public void EndResource(NodeId node, int resource) => Machine(node).Agents.Die(resource);
+    public void EndResource(NodeId node, int resource) => GetMachine(node).Agents.CrashResource(resource);
 
-    public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default)
+    public void SendCommand(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default)
     {
-        if (action == OperatorAction.Reload) world.Truth.ParameterChanged(subject);
+        if (action == OperatorAction.Reload) world.Truth.OnParameterChanged(subject);
         if (action == OperatorAction.Leave)
         {
-            world.Operators.Give(Machine(node), action, node, subject);
+            world.Operators.SendCommand(GetMachine(node), action, node, subject);
             return;
         }
 
-        if (CommandInDoubtExemption.ExcusesOmission(world.Facts, action, _applied.Removed == subject))
+        if (CommandInDoubtExemption.ExcusesOmission(world.Facts, action, _appliedFiles.RemovedGroup == subject))
         {
-            var command = CommandStory.TextOf(new OperatorCommand(action, node, subject), world.Configuration);
-            world.Report(node: null, CommandStory.NoEffect(command, "another operator removes it"));
+            var command = CommandTimelineEntries.FormatCommand(new OperatorCommand(action, node, subject), world.Configuration);
+            world.Report(node: null, CommandTimelineEntries.NoEffect(command, "another operator removes it"));
             return;
         }
 
-        _orders.Give(action, node, subject, lifetime);
+        _operator.Give(action, node, subject, lifetime);
     }
 
-    public void Command(NodeId node, Message command) =>
-        Machine(node).Schedule(delay: 0, NodeInput.Message, node.Index, command);
+    public void SendCommand(NodeId node, Message command) =>
+        GetMachine(node).Schedule(delay: 0, NodeInput.Message, node.Index, command);
 
-    public void Upgrade(NodeId node) => Machine(node).Program.Installed = world.Options.Upgraded;
+    public void Upgrade(NodeId node) => GetMachine(node).Program.InstalledLevels = world.Options.UpgradedLevels;
 
-    public void Ask(NodeId node, ClientRequest request, Action<ClientAnswer?> then)
+    public void SendRequest(NodeId node, ClientRequest request, Action<ClientAnswer?> onAnswer)
     {
         if (request is FenceNode { Life: not null } fence && world.Configuration.FindNode(fence.Node) is { } target)
-            NoteFencing(target, isConfirmation: fence.IsOff);
+            RecordFenceCommand(target, isConfirmation: fence.IsOff);
         world.Truth.DryRuns.OnDisturbed();
-        if (request is TerminateNode { Life: not null }) NoteFencing(node, isConfirmation: false);
+        if (request is TerminateNode { Life: not null }) RecordFenceCommand(node, isConfirmation: false);
         if (request is StopCluster)
             foreach (var each in world.Configuration.AllNodes)
-                world.Truth.Orders.Add(OperatorAction.Leave, each, subject: 0);
+                world.Truth.CommandRecorder.Record(OperatorAction.Leave, each, subject: 0);
         // Defer the callback: the answer arrives during a step of the node, which a verb must not disturb.
-        world.Truth.Prohibitions.Attributes.Ask(
-            Machine(node), request, answer => script.After(delay: 0, () => then(answer)));
+        world.Truth.Prohibitions.Attributes.SendRequest(
+            GetMachine(node), request, answer => script.After(delay: 0, () => onAnswer(answer)));
     }
 
-    public Action AtOtherSites(RivalAct act) => world.Sites?.Do(act) ?? (() => { });
+    public Action ActAtOtherSites(OtherSiteAction act) => world.Sites?.Perform(act) ?? (() => { });
 
-    public Action CopyCluster(CopyKind how) => ClusterCopy.Start(world, how) + world.Sites?.Copy();
+    public Action CopyCluster(ClusterCopyKind kind) => SimClusterCopy.Start(world, kind) + world.Sites?.StartCopy();
 
-    public int IncarnationOf(NodeId node) => Machine(node).IncarnationCount;
+    public int GetIncarnation(NodeId node) => GetMachine(node).IncarnationCount;
 
-    public bool IsHealthy(NodeId node) => Machine(node).IsHealthy;
+    public bool IsHealthy(NodeId node) => GetMachine(node).IsHealthy;
 
-    public bool HasBooted(NodeId node) => Machine(node).HasBooted;
+    public bool HasBooted(NodeId node) => GetMachine(node).HasBooted;
 
-    public bool IsStoreDamaged(NodeId node) => Machine(node).Disk.IsDamaged;
+    public bool IsStoreDamaged(NodeId node) => GetMachine(node).Disk.IsDamaged;
 
-    private void NoteFencing(NodeId target, bool isConfirmation)
+    private void RecordFenceCommand(NodeId target, bool isConfirmation)
     {
-        world.Truth.Changed |= Aspect.Fencing;
+        world.Truth.ChangedAspects |= Aspect.Fencing;
         if (isConfirmation)
         {
-            if (!Machine(target).HasPower) world.Truth.Fencing.Confirm(target);
+            if (!GetMachine(target).HasPower) world.Truth.Fencing.RecordOperatorConfirmation(target);
             world.Exemptions.Quorums.OnConfirmedOff(target);
             return;
         }
 
-        world.Truth.Orders.Fenced.Add((target, IncarnationOf(target)));
-        world.Truth.Orders.Add(OperatorAction.Leave, target, subject: 0);
+        world.Truth.CommandRecorder.Fenced.Add((target, GetIncarnation(target)));
+        world.Truth.CommandRecorder.Record(OperatorAction.Leave, target, subject: 0);
     }
 
-    private SimNode Machine(NodeId node) => world.Nodes[node.Index];
+    private SimNode GetMachine(NodeId node) => world.Nodes[node.Index];
 }

@@ -11,8 +11,8 @@ namespace Ocf.Sim;
 /// reads the waits, fulfils the condition of a remedy, and gives that command. The invariant L1 then demands that the
 /// service returns.
 /// </summary>
-/// <param name="excuse">Called with each action of the operator, because some invariants cannot hold after it.</param>
-internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> excuse)
+/// <param name="grantExemption">Called with each action of the operator, because some invariants cannot hold after it.</param>
+internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<Verb> grantExemption)
 {
     private const int MaxRounds = 12;
 
@@ -22,7 +22,7 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
     private const int MaxAttempts = 2;
 
     private readonly Dictionary<Advice, int> _attempts = [];
-    private NodeSet _dropped;
+    private NodeSet _droppedStores;
     private int _rounds;
 
     public bool HasGivenUp => _rounds >= MaxRounds;
@@ -32,7 +32,7 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
     /// <summary>
     /// The node whose status the operator reads: the coordinator, or else a node of the largest partition.
     /// </summary>
-    private SimNode? Reader => world.Nodes
+    private SimNode? StatusNode => world.Nodes
         .Where(node => node.HasManager && !node.IsFrozen && !Cluster.RemoteNodes.Contains(node.Id))
         .MaxBy(node => (
             node.Stack?.Of<IManager>().IsCoordinator == true, stage.Facts.ViewOf(node.Id)?.Nodes.Count ?? 0,
@@ -43,19 +43,19 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
     /// </summary>
     public bool TryRemedies()
     {
-        if (Reader is not { Stack: { } stack } reader) return false;
-        if (TryDropStores(reader)) return true;
-        var waits = StatusBuilder.ReadWaits(new HostFacts(stack, reader.Date, MachineFacts.Simulated));
+        if (StatusNode is not { Stack: { } stack } statusNode) return false;
+        if (TryDropStores(statusNode)) return true;
+        var waits = StatusBuilder.ReadWaits(new HostFacts(stack, statusNode.Date, MachineFacts.Simulated));
         // The cluster-wide wait comes first, and is often the cause of the others.
-        var chosen = waits.Select(Choose).OfType<Advice>().Distinct().ToList();
+        var chosen = waits.Select(ChooseRemedy).OfType<Advice>().Distinct().ToList();
         if (chosen is []) return false;
         _rounds++;
-        foreach (var advice in waits[0].Subject == WaitSummary.OfCluster ? chosen[..1] : chosen)
+        foreach (var advice in waits[0].Subject == WaitSummary.ClusterSubject ? chosen[..1] : chosen)
         {
             _attempts[advice] = _attempts.GetValueOrDefault(advice) + 1;
-            stage.Report("remedy", reader.Id, $"advises '{advice.Command}', and an operator follows");
-            world.Truth.FaultChanged();
-            Follow(advice, reader.Id);
+            stage.Report("remedy", statusNode.Id, $"advises '{advice.Command}', and an operator follows");
+            world.Truth.OnFaultChanged();
+            ApplyRemedy(advice, statusNode.Id);
         }
 
         return true;
@@ -66,16 +66,16 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
     /// only a finding reports it. The operator keeps the side whose status was read
     /// (an-operator-ends-the-dispute-of-two-recoveries).
     /// </summary>
-    private bool TryDropStores(SimNode reader)
+    private bool TryDropStores(SimNode statusNode)
     {
-        var stores = HistoryAdvice.StoresToDrop(world, reader) - _dropped;
+        var stores = DivergenceAdviceReader.FindStoresToDrop(world, statusNode) - _droppedStores;
         if (stores.IsEmpty) return false;
-        _dropped |= stores;
+        _droppedStores |= stores;
         _rounds++;
         var names = Cluster.NamesOf(stores);
-        stage.Report("remedy", reader.Id, $"advises an empty data directory for {names}, and an operator follows");
-        world.Truth.FaultChanged();
-        Do(new DiskFault(NodeSelector.Of(stores), DiskFaultKind.Replaced, SpanDistribution.Zero));
+        stage.Report("remedy", statusNode.Id, $"advises an empty data directory for {names}, and an operator follows");
+        world.Truth.OnFaultChanged();
+        RunVerb(new DiskFault(NodeSelector.Of(stores), DiskFaultKind.Replaced, SpanDistribution.Zero));
         return true;
     }
 
@@ -83,57 +83,57 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
     /// Chooses a remedy for a wait. Remedies that give up data or votes come last. Ties are broken by a hash of the
     /// time, so that seeds differ.
     /// </summary>
-    private Advice? Choose(AdvisedWait wait) => wait.Remedies
-        .Where(each => CanFollow(each) && _attempts.GetValueOrDefault(each) < MaxAttempts).Index()
+    private Advice? ChooseRemedy(AdvisedWait wait) => wait.Remedies
+        .Where(each => CanApply(each) && _attempts.GetValueOrDefault(each) < MaxAttempts).Index()
         .OrderBy(each => each.Item is { Kind: AdviceKind.Recover } or { Action: OperatorAction.ForcePromote })
         .ThenBy(each => _attempts.GetValueOrDefault(each.Item))
         .ThenBy(each => StableHash.Mix((ulong)world.Simulation.Now, (ulong)each.Index))
         .Select(each => each.Item).FirstOrDefault();
 
-    private bool CanFollow(Advice advice) => advice.Kind switch
+    private bool CanApply(Advice advice) => advice.Kind switch
     {
         AdviceKind.Inquiry or AdviceKind.Grant => false,
-        AdviceKind.Start => NodesOf(advice).Where(node => !stage.Facts.IsUp(node) && stage.Acts.HasBooted(node)
+        AdviceKind.Start => FindNodes(advice).Where(node => !stage.Facts.IsUp(node) && stage.Injector.HasBooted(node)
             || !stage.Facts.HasPower(node)) is { IsEmpty: false },
-        AdviceKind.Order => SubjectOf(advice) >= 0,
+        AdviceKind.Order => FindSubjectIndex(advice) >= 0,
         _ => true,
     };
 
-    private void Follow(Advice advice, NodeId reader)
+    private void ApplyRemedy(Advice advice, NodeId statusNode)
     {
-        var nodes = NodesOf(advice);
+        var nodes = FindNodes(advice);
         switch (advice.Kind)
         {
             case AdviceKind.Start:
-                Restart.SwitchOn(stage, nodes.Lowest);
+                Restart.PowerOnOrStart(stage, nodes.Lowest);
                 break;
             case AdviceKind.Fence:
-                Do(new FenceByOperator(NodeSelector.Of(nodes)));
+                RunVerb(new FenceByOperator(NodeSelector.Of(nodes)));
                 break;
             case AdviceKind.Confirm:
                 foreach (var node in nodes.Where(stage.Facts.HasPower))
-                    stage.Acts.CutPower(node, "is switched off by an operator");
-                excuse(new FenceConfirm(NodeSelector.Of(nodes), ConfirmationBasis.PowerOff));
-                new FenceCall(stage, nodes.Lowest, isConfirmation: true).Send(reader);
+                    stage.Injector.CutPower(node, "is switched off by an operator");
+                grantExemption(new FenceConfirm(NodeSelector.Of(nodes), ConfirmationBasis.PowerOff));
+                new OperatorFenceRequest(stage, nodes.Lowest, isConfirmation: true).Send(statusNode);
                 break;
             case AdviceKind.Recover:
                 foreach (var node in nodes.Where(stage.Facts.HasPower))
-                    stage.Acts.CutPower(node, "is switched off by an operator");
-                Do(new Recover(NodeSelector.Of(NodeSet.Of(Survivor(reader)))));
+                    stage.Injector.CutPower(node, "is switched off by an operator");
+                RunVerb(new Recover(NodeSelector.Of(NodeSet.Of(ChooseRecoveryNode(statusNode)))));
                 break;
             case AdviceKind.Arm:
-                Do(new EditCluster("property set fencing-disarmed=false"));
+                RunVerb(new EditCluster("property set fencing-disarmed=false"));
                 break;
             case AdviceKind.Cancel or AdviceKind.Undo:
-                Do(new DatabaseVerb(
+                RunVerb(new DatabaseVerb(
                     Cluster.FindResource(advice.Subject),
                     advice.Kind == AdviceKind.Undo ? new(DatabaseTask.Undo) : null));
                 break;
             case AdviceKind.Edit:
-                Do(new EditCluster(advice.Subject));
+                RunVerb(new EditCluster(advice.Subject));
                 break;
             default:
-                Order(advice, nodes);
+                GiveCommand(advice, nodes);
                 break;
         }
     }
@@ -142,39 +142,39 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
     /// Chooses the node on which to run the recovery. A node with a new disk refuses, and refers the operator to one
     /// that has had quorum.
     /// </summary>
-    private NodeId Survivor(NodeId reader) =>
-        stage.Facts.ViewOf(reader) is { } view && view.Newcomers.Contains(reader)
+    private NodeId ChooseRecoveryNode(NodeId statusNode) =>
+        stage.Facts.ViewOf(statusNode) is { } view && view.Newcomers.Contains(statusNode)
         && view.Nodes - view.Newcomers is { IsEmpty: false } others
             ? others.Lowest
-            : reader;
+            : statusNode;
 
-    private void Order(Advice advice, NodeSet nodes)
+    private void GiveCommand(Advice advice, NodeSet nodes)
     {
-        var subject = SubjectOf(advice);
+        var subject = FindSubjectIndex(advice);
         if (advice.Action == OperatorAction.ForcePromote)
         {
-            Do(new Switchover(advice.Action, subject, NodeSelector.Of(nodes)));
+            RunVerb(new Switchover(advice.Action, subject, NodeSelector.Of(nodes)));
             return;
         }
 
         if (advice.Action is OperatorAction.Cleanup or OperatorAction.Refresh)
             foreach (var node in world.Nodes)
                 node.Agents.Faults.Repair(subject);
-        if (!advice.StopByHand.IsEmpty) Do(new ByHand(subject, NodeSelector.Of(advice.StopByHand), HandAction.Stop));
-        stage.Acts.Command(advice.Action, nodes.IsEmpty ? default : nodes.Lowest, subject);
+        if (!advice.StopByHand.IsEmpty) RunVerb(new ManualResourceAction(subject, NodeSelector.Of(advice.StopByHand), ManualAction.Stop));
+        stage.Injector.SendCommand(advice.Action, nodes.IsEmpty ? default : nodes.Lowest, subject);
     }
 
-    private void Do(DirectVerb verb)
+    private void RunVerb(DirectVerb verb)
     {
-        excuse(verb);
-        verb.Do(stage);
+        grantExemption(verb);
+        verb.Execute(stage);
     }
 
-    private NodeSet NodesOf(Advice advice) =>
+    private NodeSet FindNodes(Advice advice) =>
         Cluster.AllNodes.Where(node => advice.Nodes.Split(',').Contains(Cluster.NameOf(node)));
 
     /// <summary>The index of the resource or group that the command takes; negative if there is none.</summary>
-    private int SubjectOf(Advice advice) => OperatorActionKind.Of(advice.Action).Subject switch
+    private int FindSubjectIndex(Advice advice) => OperatorActionKind.Of(advice.Action).Subject switch
     {
         OperatorSubject.Node => 0,
         OperatorSubject.Resource when Cluster.FindResource(advice.Subject) is >= 0 and var resource => resource,

@@ -10,12 +10,12 @@ namespace Ocf.Sim;
 /// <remarks>
 /// The callback of each operation receives null on success, and otherwise the reason for the failure.
 /// </remarks>
-internal sealed class SimRecovery(World world, AppliedFiles applied, Script script) : IRecoveryActs
+internal sealed class SimRecovery(World world, AppliedFiles applied, ActionScheduler script) : IRecoveryCommands
 {
     private const string NoAnswer = "the node ended before it answered";
 
     private (List<BackupPart> Parts, SimFile File)? _backup;
-    private NodeSet _recovered;
+    private NodeSet _recoveredNodes;
 
     public bool HasBackup => _backup is not null;
 
@@ -24,7 +24,7 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
     /// carries it out.
     /// </summary>
     public void Recover(NodeId node, NodeSet lost, Action<string?> onDone) =>
-        Ask<RecoveryPlan>(node, new RecoverCluster(NodeSet.Empty, File: default, By: ""), plan =>
+        SendRequest<RecoveryPlan>(node, new RecoverCluster(NodeSet.Empty, File: default, By: ""), plan =>
         {
             if (plan is not { Refusal: "" })
             {
@@ -32,60 +32,60 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
                 return;
             }
 
-            foreach (var each in lost) world.Truth.Fencing.Confirm(each);
+            foreach (var each in lost) world.Truth.Fencing.RecordOperatorConfirmation(each);
             world.Exemptions.Quorums.OnRecovered(lost);
-            world.Truth.Changed |= Aspect.Fencing;
+            world.Truth.ChangedAspects |= Aspect.Fencing;
             var running = world.Nodes[node.Index].Program.File;
-            var file = world.Drafts.Add(
-                Recovery.WithoutVotes(running, plan.Voteless), world.Drafts.RecipeOf(running),
-                next => applied.AddRevived(next, running.Agreed.Number));
+            var file = world.FileRegistry.Add(
+                QuorumRecovery.WithoutVotes(running, plan.Voteless), world.FileRegistry.RecipeOf(running),
+                next => applied.AddRecovered(next, running.Agreed.Number));
 
             // The real command asks the operator for the last epoch only if the survivors cannot estimate it.
-            var after = plan.IsUndated && _recovered.Overlaps(lost) ? world.Truth.Beliefs.LastEpoch : 0;
-            _recovered += node;
-            Ask<RecoveryPlan>(
-                node, new RecoverCluster(lost, file.Content, By: "", after),
-                done => onDone(done is { Refusal: "" } ? null : done?.Refusal ?? NoAnswer));
+            var lastEpoch = plan.IsUndated && _recoveredNodes.Overlaps(lost) ? world.Truth.Beliefs.LastEpoch : 0;
+            _recoveredNodes += node;
+            SendRequest<RecoveryPlan>(
+                node, new RecoverCluster(lost, file.Content, By: "", lastEpoch),
+                result => onDone(result is { Refusal: "" } ? null : result?.Refusal ?? NoAnswer));
         });
 
-    public void Backup(NodeId node, Action<string?> onDone) => Ask<StateTold>(
+    public void Backup(NodeId node, Action<string?> onDone) => SendRequest<StateTold>(
         node, new ReadState(ClusterEntry.Prefix, IsPrefix: false, IsWatch: false, IsNewest: true, After: 0),
-        _ => Fetch(node, next: 0, parts: [], onDone));
+        _ => FetchBackupParts(node, next: 0, parts: [], onDone));
 
     public void Restore(NodeId node, Action<string?> onDone)
     {
         Invariant.That(_backup is not null);
         var (parts, file) = _backup.Value;
         var machine = world.Nodes[node.Index];
-        var restoration = new Restoration(parts, machine.Date);
-        var why = file.Cluster.AllNodes.Contains(node) ? restoration.Objection : "the backup has no such node";
-        if (why is null)
+        var restoration = new BackupRestorer(parts, machine.Date);
+        var refusal = file.Cluster.AllNodes.Contains(node) ? restoration.RefusalReason : "the backup has no such node";
+        if (refusal is null)
         {
-            machine.Disk.Fill(restoration.RecordsOf(node, file.Cluster));
-            machine.Keys.Copy(file.KeyFiles);
-            machine.Program.Installed = LevelRange.Ours;
+            machine.Disk.Preload(restoration.CreateRecords(node, file.Cluster));
+            machine.Keys.InstallKeys(file.KeyFiles);
+            machine.Program.InstalledLevels = LevelRange.Ours;
             machine.Program.File = file.Cluster with { Agreed = new AgreedText(restoration.Revision, file.Text) };
-            applied.AddRevived(machine.Program.File, file.Cluster.Agreed.Number);
+            applied.AddRecovered(machine.Program.File, file.Cluster.Agreed.Number);
         }
 
-        onDone(why);
+        onDone(refusal);
     }
 
-    private void Fetch(NodeId node, ulong next, List<BackupPart> parts, Action<string?> then) =>
-        Ask<BackupTold>(node, new GetBackup(next), response =>
+    private void FetchBackupParts(NodeId node, ulong next, List<BackupPart> parts, Action<string?> onDone) =>
+        SendRequest<BackupTold>(node, new GetBackup(next), response =>
         {
             if (response?.Part is not { } part)
             {
-                then(response?.Refusal ?? NoAnswer);
+                onDone(response?.Refusal ?? NoAnswer);
             }
             else if (response.Next != 0)
             {
-                Fetch(node, response.Next, [.. parts, part], then);
+                FetchBackupParts(node, response.Next, [.. parts, part], onDone);
             }
             else
             {
-                _backup = ([.. parts, part], world.Nodes[node.Index].ClusterFile.Copy());
-                then(null);
+                _backup = ([.. parts, part], world.Nodes[node.Index].ClusterFile.CreateCopy());
+                onDone(null);
             }
         });
 
@@ -93,7 +93,7 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
     /// Sends a request and defers the callback, because the answer arrives during a step of the node, which a verb must
     /// not disturb.
     /// </summary>
-    private void Ask<T>(NodeId node, ClientRequest request, Action<T?> then)
+    private void SendRequest<T>(NodeId node, ClientRequest request, Action<T?> onDone)
         where T : ClientAnswer =>
-        new SimCall(world.Nodes[node.Index], answer => script.After(delay: 0, () => then(answer as T))).Ask(request);
+        new SimCall(world.Nodes[node.Index], answer => script.After(delay: 0, () => onDone(answer as T))).Send(request);
 }

@@ -5,12 +5,12 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>The environment in which a scenario's steps act on the simulated world.</summary>
-/// <param name="excuse">Called with each action performed, because some invariants cannot hold after it.</param>
+/// <param name="grantExemption">Called with each action performed, because some invariants cannot hold after it.</param>
 /// <param name="fail">Fails the run with the given reason.</param>
 /// <param name="stop">Ends the run.</param>
 internal sealed class SimStage(
-    World world, WorldFacts facts, Script script, ActionLog actions, Action<Verb> excuse, Action<string> fail,
-    Action stop) : IStage
+    World world, WorldFacts facts, ActionScheduler script, ActionLog actions, Action<Verb> grantExemption, Action<string> fail,
+    Action stop) : IScenarioHost
 {
     public ClusterConfiguration Cluster => world.Configuration;
 
@@ -18,49 +18,49 @@ internal sealed class SimStage(
 
     public IFacts Facts => facts;
 
-    public IActs Acts { get; } = new SimActs(world, facts, script);
+    public IFaultInjector Injector { get; } = new SimActs(world, facts, script);
 
     public IChoices Choices => world.Choices;
 
     public Func<bool>? IsRecoveryPending { get; set; }
 
     /// <summary>Whether that invariant would demand more of the cluster, if no step were left.</summary>
-    public Func<Promise, bool> Lacks { get; init; } = _ => false;
+    public Func<Promise, bool> HasUnmetDemands { get; init; } = _ => false;
 
     /// <summary>Whether that invariant has failed so far.</summary>
-    public Func<Promise, bool> HasBroken { get; init; } = _ => false;
+    public Func<Promise, bool> HasInvariantFailed { get; init; } = _ => false;
 
-    public void After(TimeSpan delay, Action then) => script.After(delay.Ticks, then);
+    public void Schedule(TimeSpan delay, Action action) => script.After(delay.Ticks, action);
 
-    public void When(Func<bool> condition, Action then) => script.When(condition, then);
+    public void RunWhen(Func<bool> condition, Action action) => script.When(condition, action);
 
-    public void Report(NodeId? node, Happening what) => world.Report(node, what);
+    public void Report(NodeId? node, Happening timelineEvent) => world.Report(node, timelineEvent);
 
-    public void Changed() => world.Truth.Changed |= Aspect.Scenario;
+    public void NotifyChanged() => world.Truth.ChangedAspects |= Aspect.Scenario;
 
-    public Action Begins(Verb verb, Step step, Action done) =>
-        world.Simulation.Recorder is { } recorder ? recorder.Did(verb, step, done) : done;
+    public Action OnVerbStarting(Verb verb, Step step, Action onDone) =>
+        world.Simulation.Recorder is { } recorder ? recorder.RecordAction(verb, step, onDone) : onDone;
 
-    public void Decided(Decision decision)
+    public void RecordDecision(ResolvedVerb decision)
     {
-        if (!decision.HitsNobody) world.Watcher.Coverage.CountFault(decision.Verb);
+        if (!decision.AffectsNoNode) world.CoverageCounter.Coverage.CountFault(decision.Verb);
         foreach (var action in decision.Actions) actions.Add(new Deed(Now, action, decision.For, decision.Step));
-        if (!decision.HitsNobody)
+        if (!decision.AffectsNoNode)
         {
-            world.Truth.FaultChanged();
+            world.Truth.OnFaultChanged();
             foreach (var action in decision.Actions)
                 world.InjectedFaults.Add(new InjectedFault(Now.Ticks, action.Domain));
         }
 
-        if (decision is { HitsNobody: false, Verb.Kind.Role: VerbRole.Fault })
+        if (decision is { AffectsNoNode: false, Verb.Kind.Role: VerbRole.Fault })
             world.Options.Reordering?.Window?.OnFault(Now.Ticks);
-        excuse(decision.Verb);
+        grantExemption(decision.Verb);
     }
 
-    public void EnterOtherCluster(Action<IStage> act) =>
-        (world.Sites?.Cluster ?? throw new InvariantViolation("the scenario has no other cluster")).Enter(act);
+    public void RunOnOtherCluster(Action<IScenarioHost> act) =>
+        (world.Sites?.OtherCluster ?? throw new InvariantViolation("the scenario has no other cluster")).RunInWorld(act);
 
-    public void Fail(string why) => fail(why);
+    public void Fail(string reason) => fail(reason);
 
     public void Stop() => stop();
 }

@@ -8,13 +8,13 @@ namespace Ocf.Sim;
 /// </summary>
 public sealed class SweepResult(Scenario scenario)
 {
-    private const int FailuresKept = 8;
+    private const int MaxStoredFailures = 8;
 
     private readonly List<RunResult> _failures = [];
     private readonly LimitJudge _limits = new(scenario);
-    private readonly HashSet<string> _seen = new(StringComparer.Ordinal);
-    private bool _failed;
-    private bool _isOpen;
+    private readonly HashSet<string> _seenClaimIds = new(StringComparer.Ordinal);
+    private bool _hasFailedRun;
+    private bool _hasUndecidedRun;
 
     /// <summary>The run with the first seed, or null if there was none.</summary>
     public RunResult? First { get; private set; }
@@ -30,7 +30,7 @@ public sealed class SweepResult(Scenario scenario)
     /// </summary>
     public IReadOnlyList<Claim> NeverSeen =>
     [
-        .. scenario.Expect.Claims.Where(claim => claim.Kind == ClaimKind.Sometimes && !_seen.Contains(claim.Id)),
+        .. scenario.Expect.Claims.Where(claim => claim.Kind == ClaimKind.Sometimes && !_seenClaimIds.Contains(claim.Id)),
     ];
 
     public IReadOnlyList<LimitResult> Limits => _limits.Judge();
@@ -47,11 +47,11 @@ public sealed class SweepResult(Scenario scenario)
         get
         {
             if (Bug is not null) return Verdict.Failed;
-            if (scenario.Outcome == Outcome.Fail) return _failed ? Verdict.Held : Verdict.Failed;
+            if (scenario.Outcome == Outcome.Fail) return _hasFailedRun ? Verdict.Held : Verdict.Failed;
             if (scenario.Outcome == Outcome.Unknown) return Verdict.Held;
-            if (_failed || NeverSeen.Count > 0) return Verdict.Failed;
+            if (_hasFailedRun || NeverSeen.Count > 0) return Verdict.Failed;
             if (Limits.Any(limit => limit.Verdict == Verdict.Failed)) return Verdict.Failed;
-            return _isOpen ? Verdict.Undecided : Verdict.Held;
+            return _hasUndecidedRun ? Verdict.Undecided : Verdict.Held;
         }
     }
 
@@ -61,13 +61,13 @@ public sealed class SweepResult(Scenario scenario)
         First ??= run;
         Coverage.Add(run.Coverage);
         if (run.Bug != "") Bug ??= run;
-        _failed |= run.Verdict == Verdict.Failed;
-        _isOpen |= run.Verdict == Verdict.Undecided;
-        if (run.Verdict != Verdict.Held && _failures.Count < FailuresKept) _failures.Add(run);
+        _hasFailedRun |= run.Verdict == Verdict.Failed;
+        _hasUndecidedRun |= run.Verdict == Verdict.Undecided;
+        if (run.Verdict != Verdict.Held && _failures.Count < MaxStoredFailures) _failures.Add(run);
         TraceHash = StableHash.Mix(TraceHash, run.TraceHash);
         _limits.Add(run.Seed, run.ValuesForLimits);
         foreach (var claim in run.Claims)
             if (claim.Seen)
-                _seen.Add(claim.Claim.Id);
+                _seenClaimIds.Add(claim.Claim.Id);
     }
 }

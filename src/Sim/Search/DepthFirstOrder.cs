@@ -17,7 +17,7 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
     private const int PastWindow = int.MaxValue;
 
     // The choice points of the current order, and how many of them the current run has passed.
-    private readonly List<Fork> _path = [];
+    private readonly List<ChoicePoint> _path = [];
     private int _depth;
 
     /// <summary>The time window of the current run. Outside it, inputs are delivered in the default order.</summary>
@@ -36,66 +36,66 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
         }
 
         if (due.Count > 1) Window.OnRace(now);
-        if (_depth == _path.Count) _path.Add(new Fork([.. due], Asleep()));
-        var fork = _path[_depth];
+        if (_depth == _path.Count) _path.Add(new ChoicePoint([.. due], GetSleepSet()));
+        var choicePoint = _path[_depth];
         _depth++;
-        Invariant.That(fork.Due.Count == due.Count);
-        if (fork.IsExhausted) throw new RedundantRunException();
-        return fork.Chosen;
+        Invariant.That(choicePoint.Due.Count == due.Count);
+        if (choicePoint.IsExhausted) throw new RedundantRunException();
+        return choicePoint.ChosenIndex;
     }
 
     /// <summary>Moves to the next order. False if there is none left.</summary>
-    public bool Advance()
+    public bool MoveToNextOrder()
     {
         _depth = 0;
-        while (_path.Count > 0 && !_path[^1].Advance(reduce)) _path.RemoveAt(_path.Count - 1);
+        while (_path.Count > 0 && !_path[^1].MoveToNextOrder(reduce)) _path.RemoveAt(_path.Count - 1);
         return _path.Count > 0;
     }
 
-    private List<DueInput> Asleep() => reduce && _depth > 0 ? _path[_depth - 1].StillAsleep() : [];
+    private List<DueInput> GetSleepSet() => reduce && _depth > 0 ? _path[_depth - 1].GetNextSleepSet() : [];
 
     /// <summary>A choice point: a state in which inputs are due, and which of them have been tried.</summary>
-    private sealed class Fork
+    private sealed class ChoicePoint
     {
         // The sleep set: inputs that need not be tried here, because an equivalent order has been explored.
-        private readonly List<DueInput> _asleep;
+        private readonly List<DueInput> _sleepSet;
         private readonly List<bool> _tried;
 
         // Whether the chosen input touched shared state. That is assumed until the run reports otherwise.
-        private bool _shared = true;
+        private bool _touchedSharedState = true;
 
-        public Fork(List<DueInput> due, List<DueInput> asleep)
+        public ChoicePoint(List<DueInput> due, List<DueInput> sleepSet)
         {
             Due = due;
-            _asleep = asleep;
-            _tried = [.. due.Select(asleep.Contains)];
-            Chosen = _tried.IndexOf(false);
+            _sleepSet = sleepSet;
+            _tried = [.. due.Select(sleepSet.Contains)];
+            ChosenIndex = _tried.IndexOf(false);
         }
 
         public List<DueInput> Due { get; }
 
-        public int Chosen { get; private set; }
+        public int ChosenIndex { get; private set; }
 
         /// <summary>Whether every choice here leads to an order equivalent to one that was already tried.</summary>
-        public bool IsExhausted => Chosen < 0;
+        public bool IsExhausted => ChosenIndex < 0;
 
-        public void RecordShared(bool shared) => _shared = shared;
+        public void RecordShared(bool shared) => _touchedSharedState = shared;
 
-        public bool Advance(bool reduce)
+        public bool MoveToNextOrder(bool reduce)
         {
             if (IsExhausted) return false;
-            _tried[Chosen] = true;
+            _tried[ChosenIndex] = true;
             // An input that touched shared state never sleeps, because it is dependent on every other.
-            if (reduce && !_shared) _asleep.Add(Due[Chosen]);
-            _shared = true;
-            Chosen = _tried.IndexOf(false);
+            if (reduce && !_touchedSharedState) _sleepSet.Add(Due[ChosenIndex]);
+            _touchedSharedState = true;
+            ChosenIndex = _tried.IndexOf(false);
             return !IsExhausted;
         }
 
         /// <summary>
         /// The sleep set of the next choice point: the sleeping inputs that are independent of the chosen one.
         /// </summary>
-        public List<DueInput> StillAsleep() =>
-            _shared ? [] : [.. _asleep.Where(sleeper => sleeper.Node != Due[Chosen].Node)];
+        public List<DueInput> GetNextSleepSet() =>
+            _touchedSharedState ? [] : [.. _sleepSet.Where(sleeper => sleeper.Node != Due[ChosenIndex].Node)];
     }
 }

@@ -29,7 +29,7 @@ public sealed class DepthFirstSearch(TimeSpan slot, TimeSpan from, TimeSpan span
                 // The run was aborted because an earlier run has covered the rest of it.
             }
 
-            if (!order.Advance()) return true;
+            if (!order.MoveToNextOrder()) return true;
         }
 
         return false;

@@ -13,40 +13,40 @@ internal sealed class PriorityOrder : IDeliveryOrder
 {
     private readonly RandomSource _random;
     private readonly Dictionary<int, long> _priorities = []; // Looked up, never enumerated.
-    private readonly List<long> _falls = [];
-    private long _choices;
-    private long _lowest;
+    private readonly List<long> _changePoints = [];
+    private long _choiceCount;
+    private long _lowestPriority;
 
     /// <param name="length">The estimated number of choices in a run.</param>
     public PriorityOrder(IChoices choices, int depth, long length)
     {
         _random = new RandomSource(choices, "priority", owner: "");
-        for (var i = 1; i < depth; i++) _falls.Add(_random.Below(Math.Max(1, length)));
+        for (var i = 1; i < depth; i++) _changePoints.Add(_random.Below(Math.Max(1, length)));
     }
 
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
     {
         if (due.Count == 1) return 0;
-        var isChangePoint = _falls.Contains(_choices);
-        _choices++;
+        var isChangePoint = _changePoints.Contains(_choiceCount);
+        _choiceCount++;
         if (isChangePoint)
         {
-            _lowest--;
-            _priorities[due[Highest(due)].Lane] = _lowest;
+            _lowestPriority--;
+            _priorities[due[IndexOfHighestPriority(due)].Lane] = _lowestPriority;
         }
-        return Highest(due);
+        return IndexOfHighestPriority(due);
     }
 
-    private int Highest(IReadOnlyList<DueInput> due)
+    private int IndexOfHighestPriority(IReadOnlyList<DueInput> due)
     {
         var best = 0;
         for (var i = 1; i < due.Count; i++)
-            if (PriorityOf(due[i].Lane) > PriorityOf(due[best].Lane))
+            if (GetOrDrawPriority(due[i].Lane) > GetOrDrawPriority(due[best].Lane))
                 best = i;
         return best;
     }
 
-    private long PriorityOf(int lane)
+    private long GetOrDrawPriority(int lane)
     {
         if (_priorities.TryGetValue(lane, out var priority)) return priority;
         priority = _random.Below(uint.MaxValue);

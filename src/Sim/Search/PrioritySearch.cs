@@ -7,7 +7,7 @@ public sealed class PrioritySearch : ISearchStrategy
 {
     private readonly TimeSpan _slot;
     private readonly int _depth;
-    private readonly long _length;
+    private readonly long _estimatedChoices;
 
     /// <param name="depth">How many inputs must arrive in a particular order to trigger the bug that is sought.</param>
     public PrioritySearch(Scenario scenario, TimeSpan slot, int depth)
@@ -18,23 +18,23 @@ public sealed class PrioritySearch : ISearchStrategy
         var counter = new CountingOrder();
         var options = RunOptions.Default with { Reordering = new Reordering(slot, () => counter) };
         ScenarioRunner.Run(scenario, scenario.Seeds.All().First(), options);
-        _length = counter.Choices;
+        _estimatedChoices = counter.ChoiceCount;
     }
 
     public bool Explore(ulong seed, Func<IChoices, Reordering?, RunResult> run)
     {
         var choices = new SeededChoices(seed);
-        run(choices, new Reordering(_slot, () => new PriorityOrder(choices, _depth, _length)));
+        run(choices, new Reordering(_slot, () => new PriorityOrder(choices, _depth, _estimatedChoices)));
         return false;
     }
 
     private sealed class CountingOrder : IDeliveryOrder
     {
-        public long Choices { get; private set; }
+        public long ChoiceCount { get; private set; }
 
         public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
         {
-            if (due.Count > 1) Choices++;
+            if (due.Count > 1) ChoiceCount++;
             return 0;
         }
     }

@@ -10,7 +10,7 @@ namespace Ocf.Sim;
 public sealed record Failure(
     string Id, FailureKind Kind, Promise? Promise, Claim? Claim, TimeSpan At, string Explanation)
 {
-    private const string Bug = "bug";
+    private const string BugId = "bug";
 
     /// <summary>
     /// See <see cref="Sim.Symptom"/>. Empty for a claim, which has one condition and so fails in only one way.
@@ -18,34 +18,34 @@ public sealed record Failure(
     internal string Symptom { get; private init; } = "";
 
     /// <summary>Null if nothing failed in the run.</summary>
-    public static Failure? FirstOf(RunResult run) => AllOf(run).FirstOrDefault();
+    public static Failure? FirstOf(RunResult run) => FindAll(run).FirstOrDefault();
 
     /// <summary>Whether the run has this same failure, regardless of any others.</summary>
     public bool IsIn(RunResult run) =>
-        AllOf(run).Any(other => other.Id == Id && other.Kind == Kind && (Symptom == "" || other.Symptom == Symptom));
+        FindAll(run).Any(other => other.Id == Id && other.Kind == Kind && (Symptom == "" || other.Symptom == Symptom));
 
     /// <summary>
     /// Returns all failures of a run, earliest first. A bug is returned alone, because it makes the other results
     /// meaningless.
     /// </summary>
-    internal static IEnumerable<Failure> AllOf(RunResult run)
+    internal static IEnumerable<Failure> FindAll(RunResult run)
     {
         if (run.Verdict != Verdict.Failed) return [];
-        var names = Sim.Symptom.NamesIn(run.Files);
+        var names = Sim.Symptom.CollectNames(run.Files);
         var all = run.Bug == ""
-            ? Broken(run).OrderBy(failure => failure.At).ToArray()
+            ? FindViolations(run).OrderBy(failure => failure.At).ToArray()
             : [new Failure(
-                Bug, FailureKind.Safety, Promise: null, Claim: null, run.VirtualTime, run.Bug.Split('\n')[0])];
+                BugId, FailureKind.Safety, Promise: null, Claim: null, run.VirtualTime, run.Bug.Split('\n')[0])];
         return all.Select(
-            each => each.Claim is null ? each with { Symptom = Sim.Symptom.Of(each.Explanation, names) } : each);
+            each => each.Claim is null ? each with { Symptom = Sim.Symptom.FromMessage(each.Explanation, names) } : each);
     }
 
-    private static IEnumerable<Failure> Broken(RunResult run)
+    private static IEnumerable<Failure> FindViolations(RunResult run)
     {
         foreach (var result in run.Promises)
-            if (result.Violation is { IsBeyondBudget: false } broken)
+            if (result.Violation is { IsBeyondBudget: false } violation)
                 yield return new Failure(
-                    result.Promise.Id, broken.Kind, result.Promise, Claim: null, broken.At, broken.Explanation);
+                    result.Promise.Id, violation.Kind, result.Promise, Claim: null, violation.At, violation.Explanation);
         foreach (var result in run.Claims)
             if (result is { Verdict: Verdict.Failed, Kind: { } kind })
                 yield return new Failure(

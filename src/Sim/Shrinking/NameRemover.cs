@@ -14,9 +14,9 @@ internal sealed class NameRemover(string name)
         var entries = new List<YamlEntry>();
         foreach (var entry in file.Entries)
         {
-            var isText = entry.Key.Value is not ("cluster" or "other-cluster" or "network" or "workload" or "steps");
-            if (isText) entries.Add(entry);
-            else if (remover.Without(entry.Value, isTop: true) is { } rest) entries.Add(entry with { Value = rest });
+            var isLeftUnchanged = entry.Key.Value is not ("cluster" or "other-cluster" or "network" or "workload" or "steps");
+            if (isLeftUnchanged) entries.Add(entry);
+            else if (remover.RemoveReferences(entry.Value, isTopLevel: true) is { } remaining) entries.Add(entry with { Value = remaining });
         }
 
         return file with { Entries = entries };
@@ -26,35 +26,35 @@ internal sealed class NameRemover(string name)
     /// Returns the YAML node without references to the name, or null if it must be removed as a whole. A top-level
     /// section is only emptied.
     /// </summary>
-    private YamlNode? Without(YamlNode node, bool isTop = false) => node switch
+    private YamlNode? RemoveReferences(YamlNode node, bool isTopLevel = false) => node switch
     {
         YamlScalar scalar => IsNamedIn(scalar.Value) ? null : scalar,
-        YamlSequence list => Without(list, isTop),
-        YamlMapping mapping => Without(mapping, isTop),
+        YamlSequence list => RemoveReferences(list, isTopLevel),
+        YamlMapping mapping => RemoveReferences(mapping, isTopLevel),
         _ => node,
     };
 
-    private YamlSequence? Without(YamlSequence list, bool isTop)
+    private YamlSequence? RemoveReferences(YamlSequence list, bool isTopLevel)
     {
         var items = new List<YamlNode>();
         foreach (var item in list.Items)
-            if (Without(item) is { } rest)
-                items.Add(rest);
-        if (items.Count == list.Items.Count || isTop) return list with { Items = items };
+            if (RemoveReferences(item) is { } remaining)
+                items.Add(remaining);
+        if (items.Count == list.Items.Count || isTopLevel) return list with { Items = items };
         // A list of lists is a partition, which needs at least two groups.
-        var least = items.Count > 0 && items[0] is YamlSequence ? 2 : 1;
-        return items.Count < least ? null : list with { Items = items };
+        var minItems = items.Count > 0 && items[0] is YamlSequence ? 2 : 1;
+        return items.Count < minItems ? null : list with { Items = items };
     }
 
-    private YamlMapping? Without(YamlMapping mapping, bool isTop)
+    private YamlMapping? RemoveReferences(YamlMapping mapping, bool isTopLevel)
     {
         var entries = new List<YamlEntry>();
         foreach (var entry in mapping.Entries)
         {
             if (entry.Key.Value == name) continue;
-            var rest = Without(entry.Value);
-            if (rest is null && !isTop && !IsList(entry)) return null;
-            if (rest is not null && !IsEmptied(entry.Value, rest)) entries.Add(entry with { Value = rest });
+            var remaining = RemoveReferences(entry.Value);
+            if (remaining is null && !isTopLevel && !IsOptionalList(entry)) return null;
+            if (remaining is not null && !BecameEmpty(entry.Value, remaining)) entries.Add(entry with { Value = remaining });
         }
 
         return mapping with { Entries = entries };
@@ -65,8 +65,8 @@ internal sealed class NameRemover(string name)
     /// </summary>
     private bool IsNamedIn(string text) => text.Split(' ', '(', ')', ',').Contains(name);
 
-    private static bool IsList(YamlEntry entry) => entry.Key.Value is "fencing" or "resources" or "links";
+    private static bool IsOptionalList(YamlEntry entry) => entry.Key.Value is "fencing" or "resources" or "links";
 
-    private static bool IsEmptied(YamlNode before, YamlNode after) =>
+    private static bool BecameEmpty(YamlNode before, YamlNode after) =>
         before is YamlMapping { Entries.Count: > 0 } && after is YamlMapping { Entries.Count: 0 };
 }

@@ -15,7 +15,7 @@ internal static class ScenarioExpander
     /// <summary>
     /// Returns the scenario with only this seed, and without any expectation but the one that failed.
     /// </summary>
-    public static Scenario Focus(Scenario scenario, ulong seed, Failure failure)
+    public static Scenario NarrowToFailure(Scenario scenario, ulong seed, Failure failure)
     {
         var suffix = $"-seed-{seed}";
         var name = scenario.Name[..Math.Min(scenario.Name.Length, MaxNameLength - suffix.Length)] + suffix;
@@ -35,7 +35,7 @@ internal static class ScenarioExpander
                 failure.Claim is { } claim ? [claim] : [],
                 Limits: [])
             {
-                Unexcused = [.. scenario.Expect.Unexcused.Where(invariant => invariant == failure.Promise)],
+                WithoutExemptions = [.. scenario.Expect.WithoutExemptions.Where(invariant => invariant == failure.Promise)],
             },
         };
     }
@@ -44,41 +44,41 @@ internal static class ScenarioExpander
     /// Replaces the scenario's steps with the actions of the run. Returns null if that is impossible, because the claim
     /// refers to a step that never ran, or the run's log of actions is truncated.
     /// </summary>
-    /// <param name="later">
+    /// <param name="extraDelay">
     /// An extra delay, by which each step runs later than the previous one. A step triggered by a condition ran after
     /// the event that made the condition true, but at the same fixed time it would run before that event. Likewise a
     /// swarm ends after its last faults are undone, in the same tick. The delay preserves both orders.
     /// </param>
-    public static Scenario? Expand(Scenario focused, RunResult run, Failure failure, TimeSpan later = default)
+    public static Scenario? Expand(Scenario focused, RunResult run, Failure failure, TimeSpan extraDelay = default)
     {
         if (run.DeedsAreCut) return null;
         var steps = new List<Step>();
-        var places = new SortedDictionary<string, int>(StringComparer.Ordinal);
+        var stepIndexById = new SortedDictionary<string, int>(StringComparer.Ordinal);
         foreach (var action in run.Deeds)
         {
-            var id = places.ContainsKey(action.Step.Id) ? "" : action.Step.Id;
+            var id = stepIndexById.ContainsKey(action.Step.Id) ? "" : action.Step.Id;
             if (action.Verb is Wait && failure.Promise != StepsTestbed.Wait) continue;
             // A flap is not delayed, because the exact tick at which it begins decides when the link goes up and down.
-            var trigger = At(action.At + new TimeSpan(action.Verb is Flap ? 0 : later.Ticks * (steps.Count + 1)));
-            var lasts = action.For is { } span ? SpanDistribution.Fixed(span) : null;
-            var step = new Step(steps.Count, id, trigger, Repeat: null, lasts, action.Verb, action.Step.Line);
+            var trigger = CreateTrigger(action.At + new TimeSpan(action.Verb is Flap ? 0 : extraDelay.Ticks * (steps.Count + 1)));
+            var duration = action.For is { } span ? SpanDistribution.Fixed(span) : null;
+            var step = new Step(steps.Count, id, trigger, Repeat: null, duration, action.Verb, action.Step.Line);
             if (failure.Promise == ResourcesTestbed.Converges && action.Step.Verb is Chaos)
-                step = Ending(step, focused.Limit);
-            if (action.Verb is not Wait && !CanBeRead(step, focused)) continue;
-            if (id != "") places.Add(id, steps.Count);
+                step = MakeStepFinish(step, focused.Limit);
+            if (action.Verb is not Wait && !IsValidInFile(step, focused)) continue;
+            if (id != "") stepIndexById.Add(id, steps.Count);
             steps.Add(step);
         }
 
         // The nodes begin with the earlier release only if the file has this verb.
         if (Upgrade.IsIn(focused) && !steps.Any(step => step.Verb is Upgrade))
             steps.Add(new Step(
-                steps.Count, Id: "", At(failure.At), Repeat: null, For: null, new Upgrade(NodeSelector.All), Line: 0));
+                steps.Count, Id: "", CreateTrigger(failure.At), Repeat: null, For: null, new Upgrade(NodeSelector.All), Line: 0));
 
         var expect = focused.Expect;
         if (failure.Claim is { } claim)
         {
-            if (Rebind(claim, focused, places) is not { } bound) return null;
-            expect = expect with { Claims = [bound] };
+            if (RemapStepIndexes(claim, focused, stepIndexById) is not { } remapped) return null;
+            expect = expect with { Claims = [remapped] };
         }
 
         return focused with { Steps = steps, Expect = expect };
@@ -89,7 +89,7 @@ internal static class ScenarioExpander
     /// waiting for its restarts and lasting faults. A pause cannot outlast its step, so it becomes a kill, which is
     /// equally silent to the peers.
     /// </summary>
-    private static Step Ending(Step step, TimeSpan limit) => step.Verb switch
+    private static Step MakeStepFinish(Step step, TimeSpan limit) => step.Verb switch
     {
         Restart restart => step with { Verb = restart with { JoinTimeout = JoinTimeout } },
         _ when step.For is null || step.For.First < limit => step,
@@ -101,37 +101,37 @@ internal static class ScenarioExpander
     /// Whether the step is valid in a file. A swarm also generates no-op faults that are not, such as a kill of no node
     /// or a link from a node to itself, and a single one would make the whole file unreadable.
     /// </summary>
-    private static bool CanBeRead(Step step, Scenario scenario)
+    private static bool IsValidInFile(Step step, Scenario scenario)
     {
-        var alone = scenario with { Steps = [step], Expect = scenario.Expect with { Claims = [] } };
-        var text = YamlWriter.Write(ScenarioWriter.Tree(alone));
+        var singleStepScenario = scenario with { Steps = [step], Expect = scenario.Expect with { Claims = [] } };
+        var text = YamlWriter.Write(ScenarioWriter.BuildTree(singleStepScenario));
         return ScenarioReader.Read(text, "candidate", scenario.ReadWith).Value is not null;
     }
 
-    private static Trigger At(TimeSpan time) => new(SpanDistribution.Fixed(time), SpanDistribution.Zero, When: null);
+    private static Trigger CreateTrigger(TimeSpan time) => new(SpanDistribution.Fixed(time), SpanDistribution.Zero, When: null);
 
     /// <summary>
     /// Translates the step indexes in a claim to those of the new steps. Returns null if one of its steps is missing. A
     /// negative index means no step.
     /// </summary>
-    private static Claim? Rebind(Claim claim, Scenario scenario, SortedDictionary<string, int> places)
+    private static Claim? RemapStepIndexes(Claim claim, Scenario scenario, SortedDictionary<string, int> stepIndexById)
     {
         var isComplete = true;
         var window = claim.Window;
-        var bound = claim with
+        var remapped = claim with
         {
-            After = Find(claim.After),
+            After = RemapStep(claim.After),
             Window = new Window(
-                Edge(window.From), Edge(window.Until), Find(window.During), Find(window.Outside)),
+                RemapEdge(window.From), RemapEdge(window.Until), RemapStep(window.During), RemapStep(window.Outside)),
         };
-        return isComplete ? bound : null;
+        return isComplete ? remapped : null;
 
-        WindowEdge? Edge(WindowEdge? edge) => edge is null ? null : edge with { Step = Find(edge.Step) };
+        WindowEdge? RemapEdge(WindowEdge? edge) => edge is null ? null : edge with { Step = RemapStep(edge.Step) };
 
-        int Find(int step)
+        int RemapStep(int step)
         {
             if (step < 0) return -1;
-            if (places.TryGetValue(scenario.Steps[step].Id, out var place)) return place;
+            if (stepIndexById.TryGetValue(scenario.Steps[step].Id, out var index)) return index;
             isComplete = false;
             return -1;
         }

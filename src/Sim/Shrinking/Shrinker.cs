@@ -13,20 +13,20 @@ public static class Shrinker
     /// <summary>
     /// The maximum number of rounds. A removal in one round may enable more in the next; most scenarios need two.
     /// </summary>
-    private const int Rounds = 4;
+    private const int MaxRounds = 4;
 
     /// <summary>
     /// How many other seeds are tried for the expanded scenario. Once a swarm is written out step by step, a failure
     /// that depends on a lost packet recurs only with some seeds. And without explicit steps there is nothing to
     /// remove.
     /// </summary>
-    private const ulong OtherSeeds = 40;
+    private const ulong MaxOtherSeeds = 40;
 
     /// <summary>
     /// How many seeds are tried in the default input order. A failure that a search found may occur in that order too,
     /// and can then be reproduced without the search.
     /// </summary>
-    private const ulong DefaultOrders = 100;
+    private const ulong MaxDefaultOrderSeeds = 100;
 
     /// <summary>Shrinks the scenario. Returns null if the run with this seed does not fail.</summary>
     /// <param name="search">
@@ -40,43 +40,43 @@ public static class Shrinker
         options ??= RunOptions.Default;
         budget ??= new ShrinkBudget();
         search ??= ShrinkSearch.None;
-        var found = SearchedRun.First(
+        var found = SearchRunner.FindFirstRun(
             search.For(scenario), scenario, seed, options, run => Failure.FirstOf(run) is not null);
         if (found is null || Failure.FirstOf(found) is not { } failure) return null;
-        var start = seed;
-        var first = found;
-        if (search != ShrinkSearch.None && InDefaultOrder(scenario, seed, options, failure, budget) is { } defaultValue)
+        var startSeed = seed;
+        var failedRun = found;
+        if (search != ShrinkSearch.None && FindFailureInDefaultOrder(scenario, seed, options, failure, budget) is { } reproduction)
         {
-            start = defaultValue.Seed;
-            first = defaultValue.Run;
+            startSeed = reproduction.Seed;
+            failedRun = reproduction.Run;
             search = ShrinkSearch.None;
         }
-        var trials = new Trials(failure, options, budget, search, scenario.ReadWith)
+        var trials = new CandidateTester(failure, options, budget, search, scenario.ReadWith)
         {
-            LeastNodes = scenario.Testbed.Slices.Any(slice => slice.Programs is not null)
+            MinNodes = scenario.Testbed.Slices.Any(slice => slice.Programs is not null)
                 ? scenario.Cluster.AllNodes.Count
                 : 0,
         };
-        Begin(trials, scenario, start, first);
-        for (var round = 0; round < Rounds && !trials.IsOver; round++)
+        SelectStartingScenario(trials, scenario, startSeed, failedRun);
+        for (var round = 0; round < MaxRounds && !trials.IsBudgetExhausted; round++)
         {
-            var before = trials.File;
-            if (budget.KeepsCluster) StepPass.Run(trials);
-            else Round(trials);
-            if (ReferenceEquals(before, trials.File)) break;
+            var before = trials.SmallestFile;
+            if (budget.KeepsCluster) StepRemovalPass.Run(trials);
+            else RunAllPasses(trials);
+            if (ReferenceEquals(before, trials.SmallestFile)) break;
         }
 
-        return Result(trials, scenario, seed, first);
+        return BuildResult(trials, scenario, seed, failedRun);
     }
 
-    private static (ulong Seed, RunResult Run)? InDefaultOrder(
+    private static (ulong Seed, RunResult Run)? FindFailureInDefaultOrder(
         Scenario scenario, ulong seed, RunOptions options, Failure failure, ShrinkBudget budget)
     {
-        for (ulong other = 0; other <= DefaultOrders && !budget.IsTimeUp(); other++)
+        for (ulong other = 0; other <= MaxDefaultOrderSeeds && !budget.IsTimeUp(); other++)
         {
-            var tried = other == 0 ? seed : other;
-            var run = ScenarioRunner.Run(scenario, tried, options);
-            if (failure.IsIn(run)) return (tried, run);
+            var candidateSeed = other == 0 ? seed : other;
+            var run = ScenarioRunner.Run(scenario, candidateSeed, options);
+            if (failure.IsIn(run)) return (candidateSeed, run);
         }
 
         return null;
@@ -86,55 +86,55 @@ public static class Shrinker
     /// Finds the first scenario to shrink. It prefers the run written out as explicit steps, and falls back on the
     /// original steps.
     /// </summary>
-    private static void Begin(Trials trials, Scenario scenario, ulong seed, RunResult first)
+    private static void SelectStartingScenario(CandidateTester trials, Scenario scenario, ulong seed, RunResult failedRun)
     {
-        var focused = ScenarioExpander.Focus(scenario, seed, trials.Failure);
+        var focused = ScenarioExpander.NarrowToFailure(scenario, seed, trials.Failure);
         // Try the exact times first. Then delay each step by one tick more than the previous one, so that a step which
         // a condition had triggered still runs after the event that made the condition true. Only that last try uses
         // other seeds.
-        foreach (var later in (ReadOnlySpan<TimeSpan>)[TimeSpan.Zero, TimeSpan.FromTicks(1)])
+        foreach (var extraDelay in (ReadOnlySpan<TimeSpan>)[TimeSpan.Zero, TimeSpan.FromTicks(1)])
         {
-            var expanded = ScenarioExpander.Expand(focused, first, trials.Failure, later);
-            var isLast = later > TimeSpan.Zero;
+            var expanded = ScenarioExpander.Expand(focused, failedRun, trials.Failure, extraDelay);
+            var isLast = extraDelay > TimeSpan.Zero;
             if (expanded is null) break;
-            if (trials.Begin(ScenarioWriter.Tree(expanded), seed, isLast ? OtherSeeds : 0)) return;
+            if (trials.TryStartFrom(ScenarioWriter.BuildTree(expanded), seed, isLast ? MaxOtherSeeds : 0)) return;
         }
 
-        if (trials.Begin(ScenarioWriter.Tree(focused), seed)) return;
+        if (trials.TryStartFrom(ScenarioWriter.BuildTree(focused), seed)) return;
         // Keep all expectations: another claim may have kept the run going until this one failed.
-        if (trials.Begin(ScenarioWriter.Tree(focused with { Expect = scenario.Expect }), seed)) return;
+        if (trials.TryStartFrom(ScenarioWriter.BuildTree(focused with { Expect = scenario.Expect }), seed)) return;
         throw new InvariantViolation($"seed {seed} does not break {trials.Failure.Id} a second time");
     }
 
-    private static void Round(Trials trials)
+    private static void RunAllPasses(CandidateTester trials)
     {
-        LimitPass.Run(trials);
-        PartPass.RemoveWorkloads(trials);
-        StepPass.Run(trials);
-        NamePass.Run(trials);
-        PartPass.Run(trials);
-        MomentPass.Run(trials);
-        TimePass.Run(trials);
-        LimitPass.Run(trials);
+        TimeLimitPass.Run(trials);
+        KeyRemovalPass.RemoveWorkloads(trials);
+        StepRemovalPass.Run(trials);
+        EntityRemovalPass.Run(trials);
+        KeyRemovalPass.Run(trials);
+        StepTimePass.Run(trials);
+        DurationPass.Run(trials);
+        TimeLimitPass.Run(trials);
     }
 
-    private static ShrinkResult Result(Trials trials, Scenario scenario, ulong seed, RunResult first)
+    private static ShrinkResult BuildResult(CandidateTester trials, Scenario scenario, ulong seed, RunResult failedRun)
     {
-        var file = trials.File.With("seeds", MappingBuilder.Word($"{trials.Seed}"));
+        var file = trials.SmallestFile.With("seeds", MappingBuilder.Word($"{trials.Seed}"));
         var text = YamlWriter.Write(file);
         var shrunk = ScenarioReader.Read(text, scenario.FileName, scenario.ReadWith).Value;
-        if (shrunk is null || trials.Run is not { } run)
+        if (shrunk is null || trials.FailingRun is not { } run)
             throw new InvariantViolation("a shrunk scenario cannot be read back");
-        var before = ShrinkSize.Of(scenario, first);
+        var before = ShrinkSize.Of(scenario, failedRun);
         var after = ShrinkSize.Of(shrunk, run);
-        var now = Failure.FirstOf(run) ?? trials.Failure;
+        var finalFailure = Failure.FirstOf(run) ?? trials.Failure;
         var needsSearch = trials.Search != ShrinkSearch.None;
-        var order = needsSearch ? $", searched with {trials.Search.Words}" : "";
-        var head = $"# Breaks {now.Id} with seed {trials.Seed}{order}: {OneLine(now.Explanation)}\n"
+        var searchNote = needsSearch ? $", searched with {trials.Search.Words}" : "";
+        var header = $"# Breaks {finalFailure.Id} with seed {trials.Seed}{searchNote}: {OneLine(finalFailure.Explanation)}\n"
             + $"# Shrunk from {scenario.FileName} with seed {seed}: "
             + $"{before.Faults} fault{(before.Faults == 1 ? "" : "s")} became {after.Faults}.\n";
         return new ShrinkResult(
-            head + text, trials.Seed, needsSearch, now, before, after, trials.Runs, !trials.IsOver);
+            header + text, trials.Seed, needsSearch, finalFailure, before, after, trials.RunCount, !trials.IsBudgetExhausted);
     }
 
     private static string OneLine(string text) => text.ReplaceLineEndings(" ");

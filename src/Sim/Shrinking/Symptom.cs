@@ -12,7 +12,7 @@ internal static partial class Symptom
 {
     private const string Blank = "_";
 
-    public static IReadOnlySet<string> NamesIn(IEnumerable<ClusterConfiguration> files) => files.SelectMany(file =>
+    public static IReadOnlySet<string> CollectNames(IEnumerable<ClusterConfiguration> files) => files.SelectMany(file =>
         (string[])
         [
             .. file.AllNodes.Select(file.NameOf), .. file.Nodes.Select(each => each.Zone),
@@ -21,20 +21,20 @@ internal static partial class Symptom
             .. file.ArbitratedTickets.SelectMany(each => each.Sites.Append(each.Id)),
         ]).ToHashSet(StringComparer.Ordinal);
 
-    public static string Of(string sentence, IReadOnlySet<string> names)
+    public static string FromMessage(string message, IReadOnlySet<string> names)
     {
-        var blanked = Word().Replace(sentence, word =>
+        var blanked = WordPattern().Replace(message, word =>
             names.Contains(word.Value) || word.Value[0] == '\'' || word.Value.Any(char.IsAsciiDigit)
                 ? Blank
                 : word.Value);
-        return ListOfBlanks().Replace(blanked, Blank);
+        return BlankListPattern().Replace(blanked, Blank);
     }
 
     /// <summary>Matches quoted text, or a word whose parts may be joined by '-', '.', ':' or '/'.</summary>
     [GeneratedRegex(@"(?<!\w)'[^']*'|\w+(?:[-.:/]\w+)*")]
-    private static partial Regex Word();
+    private static partial Regex WordPattern();
 
     /// <summary>Matches a list of blanks, such as "_, _ and _", so that the length of a list does not matter.</summary>
     [GeneratedRegex("_(?:(?:, | and | )_)+")]
-    private static partial Regex ListOfBlanks();
+    private static partial Regex BlankListPattern();
 }

@@ -10,38 +10,38 @@ namespace Ocf.Sim;
 internal static class UnrepairedFaults
 {
     /// <summary>The keys with which a step limits its own duration.</summary>
-    private static readonly string[] Ends = ["for", "down-for", "count"];
+    private static readonly string[] DurationKeys = ["for", "down-for", "count"];
 
     /// <param name="verbs">The verbs of the scenario, including those of plug-ins.</param>
-    public static bool IsNewIn(YamlMapping file, YamlMapping before, VerbList verbs) =>
-        Lasting(file, verbs) > Lasting(before, verbs);
+    public static bool HasMoreThan(YamlMapping file, YamlMapping before, VerbList verbs) =>
+        CountUnrepaired(file, verbs) > CountUnrepaired(before, verbs);
 
-    private static int Lasting(YamlMapping file, VerbList verbs)
+    private static int CountUnrepaired(YamlMapping file, VerbList verbs)
     {
         var steps = (file.Find("steps") as YamlSequence)?.Items ?? [];
-        YamlNode[] there = [.. steps.OfType<YamlMapping>().Select(AtOtherCluster).OfType<YamlMapping>()];
-        return Lasting(steps, verbs) + Lasting(there, verbs);
+        YamlNode[] otherClusterSteps = [.. steps.OfType<YamlMapping>().Select(AtOtherCluster).OfType<YamlMapping>()];
+        return CountUnrepaired(steps, verbs) + CountUnrepaired(otherClusterSteps, verbs);
     }
 
     /// <summary>Returns the step as the other cluster sees it; null if it does nothing there.</summary>
     private static YamlMapping? AtOtherCluster(YamlMapping step) =>
         step.Find("other-site") is YamlMapping verb ? step with { Entries = [.. step.Entries, .. verb.Entries] } : null;
 
-    private static int Lasting(IReadOnlyList<YamlNode> steps, VerbList verbs)
+    private static int CountUnrepaired(IReadOnlyList<YamlNode> steps, VerbList verbs)
     {
         var count = 0;
         for (var i = 0; i < steps.Count; i++)
             foreach (var verb in verbs.Kinds)
-                if (verb.Cures is { } remedies && Lasts(steps[i], verb.Name)
-                    && !steps.Skip(i + 1).Any(later => HasOne(later, remedies)))
+                if (verb.Cures is { } remedies && IsEndlessFault(steps[i], verb.Name)
+                    && !steps.Skip(i + 1).Any(later => HasAnyKey(later, remedies)))
                     count++;
         return count;
     }
 
-    private static bool Lasts(YamlNode step, string fault) =>
+    private static bool IsEndlessFault(YamlNode step, string fault) =>
         step is YamlMapping mapping && mapping.Find(fault) is { } value
-        && !HasOne(mapping, Ends) && !HasOne(value, Ends);
+        && !HasAnyKey(mapping, DurationKeys) && !HasAnyKey(value, DurationKeys);
 
-    private static bool HasOne(YamlNode node, IReadOnlyList<string> keys) =>
+    private static bool HasAnyKey(YamlNode node, IReadOnlyList<string> keys) =>
         node is YamlMapping mapping && keys.Any(key => mapping.Find(key) is not null);
 }

@@ -10,21 +10,21 @@ internal readonly struct EventKey : IComparable<EventKey>
 {
     private const int SlotBits = 24;
 
-    private readonly long _order;
+    private readonly long _sequenceAndSlot;
 
     public EventKey(long time, long sequence, int slot)
     {
         Invariant.That(slot < 1 << SlotBits);
         Time = time;
-        _order = sequence << SlotBits | (long)slot;
+        _sequenceAndSlot = sequence << SlotBits | (long)slot;
     }
 
     public long Time { get; }
 
-    public int Slot => (int)(_order & (1 << SlotBits) - 1);
+    public int Slot => (int)(_sequenceAndSlot & (1 << SlotBits) - 1);
 
     // Branch-free, because the processor would mispredict half of these comparisons.
-    public bool IsBefore(EventKey other) => Time < other.Time | (Time == other.Time & _order < other._order);
+    public bool IsBefore(EventKey other) => Time < other.Time | (Time == other.Time & _sequenceAndSlot < other._sequenceAndSlot);
 
     public int CompareTo(EventKey other)
     {
@@ -67,7 +67,7 @@ internal sealed class EventHeap
 
     /// <summary>Empties the heap.</summary>
     /// <returns>What was in it, in order.</returns>
-    public EventKey[] TakeAll()
+    public EventKey[] DrainSorted()
     {
         var keys = _keys[..Count];
         Array.Sort(keys);
@@ -83,14 +83,14 @@ internal sealed class EventHeap
         {
             var child = (index << 2) + 1;
             if (child >= Count) break;
-            var least = child;
+            var earliest = child;
             var end = Math.Min(child + 4, Count);
             for (var other = child + 1; other < end; other++)
-                if (keys[other].IsBefore(keys[least]))
-                    least = other;
-            if (!keys[least].IsBefore(key)) break;
-            keys[index] = keys[least];
-            index = least;
+                if (keys[other].IsBefore(keys[earliest]))
+                    earliest = other;
+            if (!keys[earliest].IsBefore(key)) break;
+            keys[index] = keys[earliest];
+            index = earliest;
         }
 
         keys[index] = key;

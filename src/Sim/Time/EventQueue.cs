@@ -13,54 +13,54 @@ namespace Ocf.Sim;
 /// </remarks>
 internal sealed class EventQueue
 {
-    private const int MaxRow = 16;
+    private const int FrontCapacity = 16;
 
     /// <summary>How many keys move from the heap into an empty front. The rest of it is left for packets.</summary>
-    private const int Refill = 8;
+    private const int RefillCount = 8;
 
     // The front is sorted latest first, so the next event is its last element.
-    private readonly EventKey[] _row = new EventKey[MaxRow];
+    private readonly EventKey[] _front = new EventKey[FrontCapacity];
     private readonly EventHeap _heap = new();
 
     // By slot: the contents of an event, and the number of the event that scheduled it.
-    private Occurrence[] _slab = new Occurrence[256];
+    private ScheduledEvent[] _slab = new ScheduledEvent[256];
     private long[] _causes = new long[256];
 
     // A stack of the slots that can be reused.
-    private int[] _free = new int[256];
-    private int _rowCount;
+    private int[] _freeSlots = new int[256];
+    private int _frontCount;
     private int _freeCount;
     private int _slabCount;
     private long _sequence;
 
     // The slot of the last popped event, which the caller may still be reading; -1 before the first.
-    private int _popped = -1;
+    private int _poppedSlot = -1;
 
-    public int Count => _rowCount + _heap.Count;
+    public int Count => _frontCount + _heap.Count;
 
-    public long NextTime => _row[_rowCount - 1].Time;
+    public long NextTime => _front[_frontCount - 1].Time;
 
-    public ref readonly Occurrence Next => ref _slab[_row[_rowCount - 1].Slot];
+    public ref readonly ScheduledEvent Next => ref _slab[_front[_frontCount - 1].Slot];
 
     /// <param name="cause">The number of the event that scheduled it.</param>
-    public void Push(long time, in Occurrence occurrence, long cause = 0)
+    public void Push(long time, in ScheduledEvent occurrence, long cause = 0)
     {
-        var slot = _freeCount > 0 ? _free[--_freeCount] : AllocateSlot();
+        var slot = _freeCount > 0 ? _freeSlots[--_freeCount] : AllocateSlot();
         _slab[slot] = occurrence;
         _causes[slot] = cause;
         var key = new EventKey(time, _sequence++, slot);
-        if (_rowCount == 0 || key.IsBefore(_row[0])) Insert(key);
+        if (_frontCount == 0 || key.IsBefore(_front[0])) InsertIntoFront(key);
         else _heap.Push(key);
     }
 
     /// <summary>Removes the next event and returns a reference to it, which is valid until the next call.</summary>
-    public ref readonly Occurrence Pop(out long time, out long cause)
+    public ref readonly ScheduledEvent Pop(out long time, out long cause)
     {
-        Invariant.That(_rowCount > 0);
-        if (_popped >= 0) Release(_popped);
-        var key = _row[--_rowCount];
-        if (_rowCount == 0) FillRow();
-        _popped = key.Slot;
+        Invariant.That(_frontCount > 0);
+        if (_poppedSlot >= 0) Release(_poppedSlot);
+        var key = _front[--_frontCount];
+        if (_frontCount == 0) RefillFront();
+        _poppedSlot = key.Slot;
         time = key.Time;
         cause = _causes[key.Slot];
         return ref _slab[key.Slot];
@@ -69,13 +69,13 @@ internal sealed class EventQueue
     /// <summary>
     /// Removes and returns all matching events, in the order in which they would have happened.
     /// </summary>
-    public List<(long Time, Occurrence Occurrence)> Remove(Predicate<Occurrence> chosen)
+    public List<(long Time, ScheduledEvent Occurrence)> Remove(Predicate<ScheduledEvent> matches)
     {
-        while (_rowCount > 0) _heap.Push(_row[--_rowCount]);
-        var removed = new List<(long, Occurrence)>();
-        foreach (var key in _heap.TakeAll())
+        while (_frontCount > 0) _heap.Push(_front[--_frontCount]);
+        var removed = new List<(long, ScheduledEvent)>();
+        foreach (var key in _heap.DrainSorted())
         {
-            if (chosen(_slab[key.Slot]))
+            if (matches(_slab[key.Slot]))
             {
                 removed.Add((key.Time, _slab[key.Slot]));
                 Release(key.Slot);
@@ -86,34 +86,34 @@ internal sealed class EventQueue
             }
         }
 
-        FillRow();
+        RefillFront();
         return removed;
     }
 
-    private void Insert(EventKey key)
+    private void InsertIntoFront(EventKey key)
     {
-        if (_rowCount == MaxRow)
+        if (_frontCount == FrontCapacity)
         {
-            _heap.Push(_row[0]);
-            Array.Copy(_row, 1, _row, 0, --_rowCount);
+            _heap.Push(_front[0]);
+            Array.Copy(_front, 1, _front, 0, --_frontCount);
         }
 
-        var place = _rowCount++;
-        for (; place > 0 && _row[place - 1].IsBefore(key); place--) _row[place] = _row[place - 1];
-        _row[place] = key;
+        var index = _frontCount++;
+        for (; index > 0 && _front[index - 1].IsBefore(key); index--) _front[index] = _front[index - 1];
+        _front[index] = key;
     }
 
-    private void FillRow()
+    private void RefillFront()
     {
-        _rowCount = Math.Min(Refill, _heap.Count);
-        for (var place = _rowCount - 1; place >= 0; place--) _row[place] = _heap.Pop();
+        _frontCount = Math.Min(RefillCount, _heap.Count);
+        for (var index = _frontCount - 1; index >= 0; index--) _front[index] = _heap.Pop();
     }
 
     // The slot is not cleared, because that would cost as much as filling it. The next event overwrites it.
     private void Release(int slot)
     {
-        if (_freeCount == _free.Length) Array.Resize(ref _free, _freeCount * 2);
-        _free[_freeCount++] = slot;
+        if (_freeCount == _freeSlots.Length) Array.Resize(ref _freeSlots, _freeCount * 2);
+        _freeSlots[_freeCount++] = slot;
     }
 
     private int AllocateSlot()

@@ -7,14 +7,14 @@ namespace Ocf.Sim;
 internal interface IRecorder
 {
     /// <param name="cause">The number of the event that scheduled it.</param>
-    void Record(in Occurrence occurrence, long cause);
+    void Record(in ScheduledEvent occurrence, long cause);
 
-    void Stepped(NodeId node, int component, Event @event);
+    void RecordStep(NodeId node, int component, Event @event);
 
-    void Lost(NodeId from, NodeId to, Message message, bool wasCut);
+    void RecordLostPacket(NodeId from, NodeId to, Message message, bool wasCut);
 
     /// <summary>Records the start of a scenario step, or of an action that a chaos step generated.</summary>
     /// <param name="done">The callback for the end of the action.</param>
     /// <returns>A callback that records the end and then calls <c>done</c>.</returns>
-    Action Did(Verb verb, Step step, Action done);
+    Action RecordAction(Verb verb, Step step, Action done);
 }

@@ -11,14 +11,14 @@ namespace Ocf.Sim;
 internal sealed class NodeClock
 {
     /// <summary>Each run begins on 1 January 2024, a Monday.</summary>
-    private const long FirstDay = 1_704_067_200;
+    private const long StartUnixSeconds = 1_704_067_200;
 
     private const long Million = 1_000_000;
 
     // At the virtual time _virtualBase, the monotonic clock showed _localBase.
     private long _virtualBase;
     private long _localBase;
-    private int _frozen;
+    private int _freezeCount;
 
     public NodeClock(long offsetTicks, long driftPpm)
     {
@@ -28,39 +28,39 @@ internal sealed class NodeClock
 
     public long DriftPpm { get; private set; }
 
-    public bool IsFrozen => _frozen > 0;
+    public bool IsFrozen => _freezeCount > 0;
 
     /// <summary>How far the wall clock has been moved against the monotonic one.</summary>
     public long JumpedTicks { get; private set; }
 
     /// <summary>Seconds since 1970 by the wall clock.</summary>
-    public long Date(long now) => FirstDay + (now + JumpedTicks) / TimeSpan.TicksPerSecond;
+    public long GetUnixSeconds(long now) => StartUnixSeconds + (now + JumpedTicks) / TimeSpan.TicksPerSecond;
 
     /// <summary>Milliseconds since 1970 by the wall clock.</summary>
-    public long ExactDate(long now) => FirstDay * 1000 + (now + JumpedTicks) / TimeSpan.TicksPerMillisecond;
+    public long GetUnixMilliseconds(long now) => StartUnixSeconds * 1000 + (now + JumpedTicks) / TimeSpan.TicksPerMillisecond;
 
     /// <summary>Returns the reading of the monotonic clock at that virtual time, in ticks.</summary>
     public long Read(long now)
     {
         if (IsFrozen) return _localBase;
-        var passed = now - _virtualBase;
-        return _localBase + passed + Scale(passed);
+        var elapsed = now - _virtualBase;
+        return _localBase + elapsed + ComputeDriftTicks(elapsed);
     }
 
     /// <summary>The first moment of virtual time at which this clock shows at least <paramref name="local"/>.</summary>
-    public long WhenShows(long local)
+    public long ToVirtualTime(long local)
     {
-        var wanted = local - _localBase;
-        if (DriftPpm == 0) return _virtualBase + wanted;
+        var localElapsed = local - _localBase;
+        if (DriftPpm == 0) return _virtualBase + localElapsed;
         var rate = Million + DriftPpm;
-        var guess = _virtualBase + wanted / rate * Million + wanted % rate * Million / rate;
+        var guess = _virtualBase + localElapsed / rate * Million + localElapsed % rate * Million / rate;
         // Correct the rounding error of the integer division.
         while (Read(guess) < local) guess++;
         while (Read(guess - 1) >= local) guess--;
         return guess;
     }
 
-    public void Drift(long now, long driftPpm)
+    public void SetDrift(long now, long driftPpm)
     {
         _localBase = Read(now);
         _virtualBase = now;
@@ -71,18 +71,18 @@ internal sealed class NodeClock
     public void Freeze(long now)
     {
         _localBase = Read(now);
-        _frozen++;
+        _freezeCount++;
     }
 
     public void Thaw(long now)
     {
-        _frozen--;
+        _freezeCount--;
         _virtualBase = now;
     }
 
     public void Jump(long ticks) => JumpedTicks += ticks;
 
     // Whole millions first, so that a year at a large drift does not overflow.
-    private long Scale(long passed) =>
-        DriftPpm == 0 ? 0 : passed / Million * DriftPpm + passed % Million * DriftPpm / Million;
+    private long ComputeDriftTicks(long elapsed) =>
+        DriftPpm == 0 ? 0 : elapsed / Million * DriftPpm + elapsed % Million * DriftPpm / Million;
 }

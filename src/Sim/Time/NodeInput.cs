@@ -1,6 +1,6 @@
 namespace Ocf.Sim;
 
-/// <summary>The kinds of input that a node can receive, as codes of an <see cref="Occurrence"/>.</summary>
+/// <summary>The kinds of input that a node can receive, as codes of an <see cref="ScheduledEvent"/>.</summary>
 internal static class NodeInput
 {
     public const int Message = 0;
@@ -17,7 +17,7 @@ internal static class NodeInput
     public const int Boot = 5;
 
     /// <summary>A slow processor is done with an input.</summary>
-    public const int Worked = 6;
+    public const int ProcessingDone = 6;
 
     public const int StoreFailed = 7;
 }

@@ -7,7 +7,7 @@ namespace Ocf.Sim;
 /// next. Events due at the same tick happen in the order in which they were scheduled, unless reordering makes that
 /// order a choice.
 /// </summary>
-internal sealed class Simulation(SlotOrder? order = null)
+internal sealed class Simulation(SlotInputBuffer? order = null)
 {
     private readonly EventQueue _queue = new();
 
@@ -15,7 +15,7 @@ internal sealed class Simulation(SlotOrder? order = null)
     public long Now { get; private set; }
 
     /// <summary>Events taken from the queue so far.</summary>
-    public long Events { get; private set; }
+    public long EventCount { get; private set; }
 
     /// <summary>When the next event is due; null if nothing is.</summary>
     public long? NextTime
@@ -30,13 +30,13 @@ internal sealed class Simulation(SlotOrder? order = null)
     /// <summary>Records every event and its cause; null unless the run will be inspected.</summary>
     public IRecorder? Recorder { get; set; }
 
-    public void Schedule(long delay, in Occurrence occurrence)
+    public void Schedule(long delay, in ScheduledEvent occurrence)
     {
         Invariant.That(delay >= 0);
         Push(Now + delay, occurrence);
     }
 
-    public void ScheduleAt(long time, in Occurrence occurrence)
+    public void ScheduleAt(long time, in ScheduledEvent occurrence)
     {
         Invariant.That(time >= Now);
         Push(time, occurrence);
@@ -48,9 +48,9 @@ internal sealed class Simulation(SlotOrder? order = null)
     /// </summary>
     public bool Step(long limit)
     {
-        if (order is { } choice && GatherSlot(choice, limit))
+        if (order is { } slotOrder && GatherSlot(slotOrder, limit))
         {
-            Happen(choice.Take(Now, out var reason), reason);
+            Dispatch(slotOrder.DequeueChosen(Now, out var slotCause), slotCause);
             return true;
         }
 
@@ -63,12 +63,12 @@ internal sealed class Simulation(SlotOrder? order = null)
         ref readonly var occurrence = ref _queue.Pop(out var time, out var cause);
         Invariant.That(time >= Now);
         Now = time;
-        Happen(occurrence, cause);
+        Dispatch(occurrence, cause);
         return true;
     }
 
     /// <summary>Advances the time to match another simulation's clock. The time must not pass the next event.</summary>
-    public void MoveTo(long time)
+    public void AdvanceTimeTo(long time)
     {
         Invariant.That(time >= Now && !(NextTime < time), time, Now);
         Now = time;
@@ -77,25 +77,25 @@ internal sealed class Simulation(SlotOrder? order = null)
     /// <summary>
     /// Removes the matching events, and returns them with the times at which they would have happened.
     /// </summary>
-    public List<(long Time, Occurrence Occurrence)> Remove(Predicate<Occurrence> chosen)
+    public List<(long Time, ScheduledEvent Occurrence)> Remove(Predicate<ScheduledEvent> matches)
     {
-        var removed = _queue.Remove(chosen);
-        if (order is not null) removed.AddRange(order.Remove(chosen).Select(occurrence => (Now, occurrence)));
+        var removed = _queue.Remove(matches);
+        if (order is not null) removed.AddRange(order.Remove(matches).Select(occurrence => (Now, occurrence)));
         return removed;
     }
 
-    private void Push(long time, in Occurrence occurrence) =>
-        _queue.Push(order is null ? time : order.TimeOf(time, occurrence), occurrence, Events);
+    private void Push(long time, in ScheduledEvent occurrence) =>
+        _queue.Push(order is null ? time : order.GetDeliveryTime(time, occurrence), occurrence, EventCount);
 
-    private void Happen(in Occurrence occurrence, long cause)
+    private void Dispatch(in ScheduledEvent occurrence, long cause)
     {
-        Events++;
+        EventCount++;
         Recorder?.Record(occurrence, cause);
-        occurrence.Part.Happen(occurrence);
+        occurrence.Part.HandleEvent(occurrence);
     }
 
     // Collects the earliest node inputs into the slot. Stops at any other event, so that it keeps its place among them.
-    private bool GatherSlot(SlotOrder slot, long limit)
+    private bool GatherSlot(SlotInputBuffer slot, long limit)
     {
         while (_queue.Count > 0 && _queue.NextTime <= limit)
         {

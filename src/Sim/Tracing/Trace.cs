@@ -27,7 +27,7 @@ public sealed class Trace
     public IReadOnlyList<ulong> Checkpoints => _checkpoints;
 
     /// <summary>Adds an entry for a component's step on a node.</summary>
-    internal void Step(long time, NodeId node, int component, string role, Event @event, ulong kind, ulong digest)
+    internal void AddStep(long time, NodeId node, int component, string role, Event @event, ulong kind, ulong digest)
     {
         if (_window is not null && _window.Wants(Entries))
             _window.Step(Entries, time, node, role, @event, digest);
@@ -37,7 +37,7 @@ public sealed class Trace
     /// <summary>
     /// Adds an entry for an event of the world itself, such as a power change, a fault, or an agent's action.
     /// </summary>
-    internal void World(long time, string kind, NodeId? node, string text)
+    internal void AddWorldEvent(long time, string kind, NodeId? node, string text)
     {
         if (_window is not null && _window.Wants(Entries)) _window.World(Entries, time, kind, node, text);
         // The value 0xff stands for no node, and for no component.
@@ -45,11 +45,11 @@ public sealed class Trace
     }
 
     /// <summary>Hashes the encoded bytes of a message.</summary>
-    internal static ulong DigestOf(ReadOnlySpan<byte> bytes) => XxHash3.HashToUInt64(bytes);
+    internal static ulong ComputeDigest(ReadOnlySpan<byte> bytes) => XxHash3.HashToUInt64(bytes);
 
-    private void Add(long time, ulong place, ulong kind, ulong digest)
+    private void Add(long time, ulong nodeAndComponent, ulong kind, ulong digest)
     {
-        Hash = StableHash.Mix(StableHash.Mix(Hash, (ulong)time ^ place << 48), kind ^ digest);
+        Hash = StableHash.Mix(StableHash.Mix(Hash, (ulong)time ^ nodeAndComponent << 48), kind ^ digest);
         Entries++;
         if (Entries % CheckpointEvery == 0) _checkpoints.Add(Hash);
     }

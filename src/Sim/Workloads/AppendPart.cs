@@ -7,9 +7,9 @@ namespace Ocf.Sim;
 internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool IsAppended)> Keys)
 {
     private StoreTold? _readResult;
-    private int _disk;
+    private int _diskNumberAtRead;
 
-    public string Name => AppendWorkload.NameOf(Store);
+    public string Name => AppendWorkload.GetStoreName(Store);
 
     public bool IsRead => _readResult is not null;
 
@@ -17,36 +17,36 @@ internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool
     /// Whether the disk that was read has been replaced. The store is not replicated, so the new disk holds a different
     /// store.
     /// </summary>
-    public bool IsGone => IsRead && _disk != Disk;
+    public bool IsDiskReplaced => IsRead && _diskNumberAtRead != CurrentDiskNumber;
 
-    private int Disk => Store.Disk.Number;
+    private int CurrentDiskNumber => Store.Disk.ReplacementCount;
 
-    public ReadStore Question => new([.. Keys.Select(each => each.Key)]);
+    public ReadStore ReadRequest => new([.. Keys.Select(each => each.Key)]);
 
     /// <summary>The values that were read, keyed by a list name that is unique across all stores.</summary>
-    public IEnumerable<KeyValuePair<string, IReadOnlyList<string>>> Reads => Keys.Select((each, place) =>
+    public IEnumerable<KeyValuePair<string, IReadOnlyList<string>>> Reads => Keys.Select((each, index) =>
         KeyValuePair.Create<string, IReadOnlyList<string>>(
-            ListOf(each.Key), ValueAt(place).Split(' ', StringSplitOptions.RemoveEmptyEntries)));
+            GetListName(each.Key), ValueAt(index).Split(' ', StringSplitOptions.RemoveEmptyEntries)));
 
-    public IEnumerable<string> Appends => Keys.Where(each => each.IsAppended).Select(each => ListOf(each.Key));
+    public IEnumerable<string> Appends => Keys.Where(each => each.IsAppended).Select(each => GetListName(each.Key));
 
-    public void Learn(StoreTold response)
+    public void RecordReadResult(StoreTold response)
     {
         _readResult = response;
-        _disk = Disk;
+        _diskNumberAtRead = CurrentDiskNumber;
     }
 
-    public PrepareBranch Prepare(string branch, string value, bool isAlone) => new(
+    public PrepareBranch CreatePrepareRequest(string branch, string value, bool isOnePhase) => new(
         branch,
-        [.. Keys.Select((each, place) => new StoreRead(each.Key, _readResult?.Entries[place].Version ?? 0))],
+        [.. Keys.Select((each, index) => new StoreRead(each.Key, _readResult?.Entries[index].Version ?? 0))],
         [
             .. from each in Keys.Index()
                where each.Item.IsAppended
                select new StoreWrite(each.Item.Key, $"{ValueAt(each.Index)} {value}"),
         ],
-        isAlone);
+        isOnePhase);
 
-    private string ListOf(string key) => _disk == 0 ? $"{Name}/{key}" : $"{Name}/{key} on disk {_disk + 1}";
+    private string GetListName(string key) => _diskNumberAtRead == 0 ? $"{Name}/{key}" : $"{Name}/{key} on disk {_diskNumberAtRead + 1}";
 
-    private string ValueAt(int place) => _readResult?.Entries[place].Value ?? "";
+    private string ValueAt(int index) => _readResult?.Entries[index].Value ?? "";
 }

@@ -13,20 +13,20 @@ internal sealed class AppendTransaction(
     SimNode node,
     RandomSource random,
     string value,
-    IReadOnlyList<AppendPart> parts) : IWorkingClient
+    IReadOnlyList<AppendPart> parts) : ITimedClient
 {
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];
-    private long _steps = random.Below(50);
+    private long _stepsUntilDeath = random.Below(50);
     private ClientCall _call;
-    private ulong _lastCall;
-    private string _id = "";
+    private ulong _lastCallNumber;
+    private string _transactionId = "";
     private bool _isOver;
 
     public void Begin()
     {
         _call = node.Clients.Connect(this);
-        _lastCall = _call.Number;
+        _lastCallNumber = _call.Number;
         var timeout = TimeSpan.FromMilliseconds(random.Between(1000, 20_000));
         node.Schedule(delay: 0, NodeInput.Command, number: 0, new BeginTransaction(timeout, Text: "") { Call = _call });
     }
@@ -34,86 +34,86 @@ internal sealed class AppendTransaction(
     public void OnAnswer(ClientAnswer answer, bool isLast)
     {
         if (_isOver || answer is not TransactionTold response) return;
-        if (_id == "" && response.Id != "")
+        if (_transactionId == "" && response.Id != "")
         {
-            _id = response.Id;
+            _transactionId = response.Id;
             // Work schedules the next call of OnWake after a random time.
-            workload.Work(this, random);
+            workload.WakeAfterThinkTime(this, random);
             return;
         }
 
-        if (_id != "") workload.Ends(value, response.Outcome);
+        if (_transactionId != "") workload.RecordOutcome(value, response.Outcome);
         foreach (var order in response.Orders) _orders.Enqueue(order);
-        if (_orders.Count == 0) Ended();
-        else workload.Work(this, random);
+        if (_orders.Count == 0) OnEnded();
+        else workload.WakeAfterThinkTime(this, random);
     }
 
     public void OnWake()
     {
         if (_isOver) return;
-        var dies = _steps == 0;
-        _steps--;
-        if (dies || !node.IsRunning) Ended();
-        else if (parts.FirstOrDefault(part => !part.IsRead) is { } unread) Read(unread);
-        else if (_orders.TryDequeue(out var order)) CarryOut(order);
-        else Report();
+        var dies = _stepsUntilDeath == 0;
+        _stepsUntilDeath--;
+        if (dies || !node.IsRunning) OnEnded();
+        else if (parts.FirstOrDefault(part => !part.IsRead) is { } unread) ReadPart(unread);
+        else if (_orders.TryDequeue(out var order)) ExecuteBranchOrder(order);
+        else SendBranchReports();
     }
 
     /// <summary>The client has ended, or its node has.</summary>
-    public void Ended()
+    public void OnEnded()
     {
         if (_isOver) return;
         _isOver = true;
         if (node.IsRunning) node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(_call));
         node.Clients.Disconnect(_call);
-        workload.BeginAnother(random);
+        workload.StartReplacementClient(random);
     }
 
-    private void Read(AppendPart part) => new SimCall(part.Store, answer =>
+    private void ReadPart(AppendPart part) => new SimCall(part.Store, answer =>
     {
         if (answer is not StoreTold response)
         {
-            Ended();
+            OnEnded();
             return;
         }
 
-        part.Learn(response);
+        part.RecordReadResult(response);
         if (parts.All(each => each.IsRead))
         {
             var reads = parts.SelectMany(each => each.Reads).ToDictionary();
-            workload.Begins(new ListTransaction(value, reads, [.. parts.SelectMany(each => each.Appends)]));
+            workload.RecordTransaction(new ListTransaction(value, reads, [.. parts.SelectMany(each => each.Appends)]));
             _reports.AddRange(parts.Select(each =>
-                new BranchReport(each.Name, $"{_id}{TransactionEntries.Separator}{each.Name}", BranchState.Worked)));
+                new BranchReport(each.Name, $"{_transactionId}{TransactionEntries.Separator}{each.Name}", BranchState.Worked)));
         }
 
-        workload.Work(this, random);
-    }).Ask(part.Question);
+        workload.WakeAfterThinkTime(this, random);
+    }).Send(part.ReadRequest);
 
-    private void CarryOut(BranchOrder order)
+    private void ExecuteBranchOrder(BranchOrder order)
     {
         var part = parts.Single(each => each.Name == order.Participant);
-        if (part.IsGone)
+        if (part.IsDiskReplaced)
         {
-            Ended();
+            OnEnded();
             return;
         }
 
         ClientRequest request = order.Action is BranchAction.Prepare or BranchAction.CommitAtOnce
-            ? part.Prepare(order.Branch, value, order.Action == BranchAction.CommitAtOnce)
+            ? part.CreatePrepareRequest(order.Branch, value, order.Action == BranchAction.CommitAtOnce)
             : new EndBranch(order.Branch, order.Action == BranchAction.Commit);
         new SimCall(part.Store, answer =>
         {
             var state = (answer as BranchTold)?.State ?? BranchState.Unreachable;
             _reports.Add(new BranchReport(order.Participant, order.Branch, state));
-            workload.World.Truth.Changed |= Aspect.Operators;
+            workload.World.Truth.ChangedAspects |= Aspect.Operators;
             // Occasionally a client hangs long enough for a node to restart.
-            workload.Work(this, random, times: random.Below(20) == 0 ? 50 : 1);
-        }).Ask(request);
+            workload.WakeAfterThinkTime(this, random, multiplier: random.Below(20) == 0 ? 50 : 1);
+        }).Send(request);
     }
 
-    private void Report()
+    private void SendBranchReports()
     {
-        var call = _call with { Number = ++_lastCall };
+        var call = _call with { Number = ++_lastCallNumber };
         node.Schedule(
             delay: 0, NodeInput.Command, number: 0, new ReportBranches(_call.Number, [.. _reports]) { Call = call });
         _reports.Clear();

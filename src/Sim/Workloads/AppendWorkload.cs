@@ -15,59 +15,59 @@ internal sealed class AppendWorkload(World world, Workload workload) : SimWorklo
     /// <summary>
     /// How many transactions end between two checks of the history. A check takes longer as the history grows.
     /// </summary>
-    private const int EndsBetweenChecks = 200;
+    private const int TransactionsPerCheck = 200;
 
     private readonly SerialHistory _history = new();
-    private long _last;
-    private int _ends;
+    private long _lastValue;
+    private int _endedSinceCheck;
 
     /// <summary>Always true, because recovery clients keep running for the whole run.</summary>
-    public override bool HasMore => true;
+    public override bool IsActive => true;
 
-    public static string NameOf(SimNode store) =>
+    public static string GetStoreName(SimNode store) =>
         string.Create(CultureInfo.InvariantCulture, $"store-{store.Id.Index}");
 
-    public void Begins(ListTransaction transaction) => _history.Add(transaction);
+    public void RecordTransaction(ListTransaction transaction) => _history.Add(transaction);
 
-    public void Ends(string value, TransactionOutcome outcome)
+    public void RecordOutcome(string value, TransactionOutcome outcome)
     {
         if (outcome == TransactionOutcome.Open) return;
         if (outcome == TransactionOutcome.Committed) _history.Committed(value);
         else if (outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
                  or TransactionOutcome.NoGroupQuorum)
             _history.RolledBack(value);
-        _ends++;
-        if (_ends % EndsBetweenChecks == 0) Judge();
+        _endedSinceCheck++;
+        if (_endedSinceCheck % TransactionsPerCheck == 0) CheckHistory();
     }
 
     protected override void BeginOn(SimNode node, RandomSource random)
     {
-        var isOver = !base.HasMore;
-        if (isOver && _ends > 0) Judge();
+        var isOver = !base.IsActive;
+        if (isOver && _endedSinceCheck > 0) CheckHistory();
         // One client in four does recovery instead of a transaction. Once no more transactions begin, all do.
         if (isOver || random.Below(4) == 0)
         {
-            new BranchKeeper(this, node, World.Nodes.ElementAt((int)random.Below(World.Nodes.Count())), random).Begin();
+            new AppendRecoveryClient(this, node, World.Nodes.ElementAt((int)random.Below(World.Nodes.Count())), random).Begin();
             return;
         }
 
-        var parts = World.Nodes.Where(_ => random.CoinFlip()).Select(store => new AppendPart(store, [.. Draw(random)]));
-        var value = string.Create(CultureInfo.InvariantCulture, $"{++_last}");
+        var parts = World.Nodes.Where(_ => random.CoinFlip()).Select(store => new AppendPart(store, [.. DrawKeys(random)]));
+        var value = string.Create(CultureInfo.InvariantCulture, $"{++_lastValue}");
         new AppendTransaction(this, node, random, value, [.. parts]).Begin();
     }
 
-    private IEnumerable<(string Key, bool IsAppended)> Draw(RandomSource random)
+    private IEnumerable<(string Key, bool IsAppended)> DrawKeys(RandomSource random)
     {
-        var first = random.Below(Keys);
-        for (var i = 0L; i < Math.Min(Keys, 1 + random.Below(2)); i++)
-            yield return (string.Create(CultureInfo.InvariantCulture, $"k{(first + i) % Keys}"), random.CoinFlip());
+        var first = random.Below(KeyCount);
+        for (var i = 0L; i < Math.Min(KeyCount, 1 + random.Below(2)); i++)
+            yield return (string.Create(CultureInfo.InvariantCulture, $"k{(first + i) % KeyCount}"), random.CoinFlip());
     }
 
-    private void Judge()
+    private void CheckHistory()
     {
-        _ends = 0;
+        _endedSinceCheck = 0;
         if (_history.FindAnomaly() is not { } anomaly) return;
         World.Transactions.Blame(anomaly);
-        World.Truth.Changed |= Aspect.Operators;
+        World.Truth.ChangedAspects |= Aspect.Operators;
     }
 }

@@ -17,47 +17,47 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
     /// How many later commands a key is sure to survive. It is half the number of keys that the cluster keeps, because
     /// commands that began earlier need room too.
     /// </summary>
-    private const int SurelyKept = 50;
+    private const int KeyRetentionCommands = 50;
 
     private readonly string _resource = workload.Via;
-    private long _last;
+    private long _commandCount;
 
     protected override void BeginOn(SimNode node, RandomSource random)
     {
         var action = random.CoinFlip()
             ? random.OneOf(OperatorAction.Move, OperatorAction.Unmove)
             : random.OneOf(OperatorAction.Restart, OperatorAction.Cleanup);
-        var once = string.Create(CultureInfo.InvariantCulture, $"{++_last}-{action}-{Id}");
+        var idempotencyKey = string.Create(CultureInfo.InvariantCulture, $"{++_commandCount}-{action}-{Id}");
         var order = new OrderGiven(
             action,
             World.Configuration.NameOf(node.Id),
             _resource,
             TimeSpan.FromSeconds(20),
             IsToBeCarriedOut: false,
-            once,
+            idempotencyKey,
             IsForced: action == OperatorAction.Move); // The resource may be disabled.
-        World.Truth.Orders.Add(action, node.Id, World.Configuration.FindGroupWith(_resource));
+        World.Truth.CommandRecorder.Record(action, node.Id, World.Configuration.FindGroupWith(_resource));
         new Client(this, order, random).OnWake();
     }
 
-    private sealed class Client(CommandWorkload workload, OrderGiven order, RandomSource random) : IWorkingClient
+    private sealed class Client(CommandWorkload workload, OrderGiven order, RandomSource random) : ITimedClient
     {
-        private readonly long _number = workload._last;
-        private long _left = random.Between(1, 3);
+        private readonly long _commandNumber = workload._commandCount;
+        private long _remainingSuccesses = random.Between(1, 3);
         private SimNode? _node;
         private ClientCall _call;
 
         /// <summary>Gives the command.</summary>
         public void OnWake()
         {
-            _node = workload.World.Nodes.DrawRunning(random);
-            var isLate = workload._last - _number > SurelyKept;
-            if (isLate) _left = 0;
+            _node = workload.World.Nodes.PickRunningMember(random);
+            var mayBeForgotten = workload._commandCount - _commandNumber > KeyRetentionCommands;
+            if (mayBeForgotten) _remainingSuccesses = 0;
             if (_node is null
-                || (isLate
+                || (mayBeForgotten
                     && workload.World.Truth.Beliefs.ViewOf(_node.Id) is not { Level: >= FeatureLevel.CommandRetries }))
             {
-                End();
+                RetryOrFinish();
                 return;
             }
 
@@ -66,27 +66,27 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
                 delay: 0,
                 NodeInput.Command,
                 number: 0,
-                order with { Call = _call, IsRetry = isLate, Caller = "uid=0" });
+                order with { Call = _call, IsRetry = mayBeForgotten, Caller = "uid=0" });
         }
 
         public void OnAnswer(ClientAnswer answer, bool isLast)
         {
             if (answer is OrderAnswered { Outcome: OperatorOutcome.Done })
             {
-                workload.World.OrdersDone.Add(order.Once);
-                _left--;
+                workload.World.CompletedCommandKeys.Add(order.Once);
+                _remainingSuccesses--;
             }
 
             _node?.Clients.Disconnect(_call);
-            End();
+            RetryOrFinish();
         }
 
-        public void Ended() => End();
+        public void OnEnded() => RetryOrFinish();
 
-        private void End()
+        private void RetryOrFinish()
         {
-            if (_left > 0 && workload.HasMore) workload.Work(this, random);
-            else workload.BeginAnother(random);
+            if (_remainingSuccesses > 0 && workload.IsActive) workload.WakeAfterThinkTime(this, random);
+            else workload.StartReplacementClient(random);
         }
     }
 }

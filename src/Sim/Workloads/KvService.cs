@@ -13,27 +13,27 @@ namespace Ocf.Sim;
 internal sealed class KvService(World world, IReadOnlyList<int> resources, int keys)
 {
     private readonly long?[] _storage = new long?[keys];
-    private readonly KvCopy?[] _copies = new KvCopy?[world.Nodes.Length];
+    private readonly KvServiceInstance?[] _copies = new KvServiceInstance?[world.Nodes.Length];
 
     /// <summary>The nodes that answer, or would if they were not frozen.</summary>
-    public NodeSet Active { get; private set; }
+    public NodeSet ActiveNodes { get; private set; }
 
-    public KvCopy? CopyOn(NodeId node) => _copies[node.Index];
+    public KvServiceInstance? CopyOn(NodeId node) => _copies[node.Index];
 
     /// <summary>Starts and ends copies to match the nodes on which the resources are active.</summary>
-    public void Check()
+    public void UpdateCopies()
     {
         var active = world.Configuration.AllNodes;
         foreach (var resource in resources) active &= world.Truth.Resource(resource).ActiveOn;
-        if (active == Active) return;
+        if (active == ActiveNodes) return;
         foreach (var node in world.Configuration.AllNodes)
-            if (active.Contains(node) != Active.Contains(node))
-                _copies[node.Index] = active.Contains(node) ? new KvCopy([.. _storage]) : null;
-        Active = active;
+            if (active.Contains(node) != ActiveNodes.Contains(node))
+                _copies[node.Index] = active.Contains(node) ? new KvServiceInstance([.. _storage]) : null;
+        ActiveNodes = active;
     }
 
     /// <summary>Applies an operation. This is the instant at which it takes effect.</summary>
-    public void Execute(KvCopy copy, KvRequest request)
+    public void Execute(KvServiceInstance copy, KvRequest request)
     {
         request.IsDone = true;
         ref var cached = ref copy.Memory[request.Key];
@@ -44,8 +44,8 @@ internal sealed class KvService(World world, IReadOnlyList<int> resources, int k
         }
         else if (!request.IsRefused)
         {
-            _storage[request.Key] = request.Given;
-            cached = request.Given;
+            _storage[request.Key] = request.NewValue;
+            cached = request.NewValue;
         }
     }
 }

@@ -11,11 +11,11 @@ namespace Ocf.Sim;
 internal sealed class KvWorkload : IWorldPart, IClientWorkload
 {
     // The codes of this workload's events.
-    private const int Think = 0;
-    private const int Arrive = 1;
-    private const int Answer = 2;
-    private const int GiveUp = 3;
-    private const int Refuse = 4;
+    private const int ThinkTimeOver = 0;
+    private const int RequestArrives = 1;
+    private const int AnswerArrives = 2;
+    private const int RequestTimesOut = 3;
+    private const int RequestRefused = 4;
 
     /// <summary>
     /// The maximum length of a history. At this limit the clients stop, and a key event reports that.
@@ -30,8 +30,8 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
     private readonly Workload _workload;
     private readonly KvService _service;
     private readonly List<KvClient> _clients = [];
-    private readonly List<KvRequest> _frozen = [];
-    private readonly long _end;
+    private readonly List<KvRequest> _frozenRequests = [];
+    private readonly long _endTicks;
     private long _lastValue;
 
     public KvWorkload(World world, Workload workload, bool keepsLatencies)
@@ -39,8 +39,8 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         _world = world;
         _workload = workload;
         _service = new KvService(world, workload.Resources, workload.Keys);
-        Seen = new KvHistory(new SimClientStage(world), workload.Id, keepsLatencies);
-        _end = workload.Until?.Ticks ?? long.MaxValue;
+        RecordedHistory = new KvHistory(new SimClientStage(world), workload.Id, keepsLatencies);
+        _endTicks = workload.Until?.Ticks ?? long.MaxValue;
         for (var i = 0; i < workload.Clients; i++)
         {
             var random = new RandomSource(world.Choices, "workload", $"{workload.Id}/{i}");
@@ -48,130 +48,130 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         }
     }
 
-    public KvHistory Seen { get; }
+    public KvHistory RecordedHistory { get; }
 
     public string Id => _workload.Id;
 
     /// <summary>Whether the run no longer needs to wait for this workload.</summary>
-    public bool IsOver =>
+    public bool IsFinished =>
         _workload.Until is not { } until || _world.Simulation.Now >= (until + _workload.Timeout).Ticks;
 
     public void Begin()
     {
-        foreach (var client in _clients) Rest(client, _workload.From.Ticks);
+        foreach (var client in _clients) ScheduleNextRequest(client, _workload.From.Ticks);
     }
 
     /// <summary>Updates the service's copies, and resumes the requests whose node is no longer frozen.</summary>
-    public void Check()
+    public void OnClusterChanged()
     {
-        _service.Check();
-        for (var i = 0; i < _frozen.Count; i++)
+        _service.UpdateCopies();
+        for (var i = 0; i < _frozenRequests.Count; i++)
         {
-            if (IsFrozen(_frozen[i])) continue;
-            Schedule(delay: 0, _frozen[i].IsDone ? Answer : Arrive, _frozen[i]);
-            _frozen.RemoveAt(i--);
+            if (IsFrozen(_frozenRequests[i])) continue;
+            Schedule(delay: 0, _frozenRequests[i].IsDone ? AnswerArrives : RequestArrives, _frozenRequests[i]);
+            _frozenRequests.RemoveAt(i--);
         }
     }
 
-    public void Happen(in Occurrence occurrence)
+    public void HandleEvent(in ScheduledEvent occurrence)
     {
         if (occurrence.Content is KvClient client)
         {
-            Ask(client);
+            SendRequest(client);
             return;
         }
 
         if (occurrence.Content is not KvRequest request) return;
         switch (occurrence.Code)
         {
-            case Arrive:
+            case RequestArrives:
                 OnArrive(request);
                 break;
-            case Answer:
+            case AnswerArrives:
                 OnAnswer(request);
                 break;
-            case GiveUp:
-                End(request, EntryType.Info, "timeout");
+            case RequestTimesOut:
+                CompleteRequest(request, EntryType.Info, "timeout");
                 break;
             default:
-                End(request, EntryType.Fail, "refused");
+                CompleteRequest(request, EntryType.Fail, "refused");
                 break;
         }
     }
 
-    private void Rest(KvClient client, long atLeast) => _world.Simulation.Schedule(
-        atLeast + client.RandomSource.Draw(_workload.Think), new Occurrence(this, Think, Content: client));
+    private void ScheduleNextRequest(KvClient client, long minDelay) => _world.Simulation.Schedule(
+        minDelay + client.RandomSource.Draw(_workload.Think), new ScheduledEvent(this, ThinkTimeOver, Content: client));
 
-    private void Ask(KvClient client)
+    private void SendRequest(KvClient client)
     {
         var now = _world.Simulation.Now;
-        if (now >= _end || Seen.History.Operations.Count >= MaxOperations)
+        if (now >= _endTicks || RecordedHistory.History.Operations.Count >= MaxOperations)
         {
-            if (now < _end && client == _clients[0])
+            if (now < _endTicks && client == _clients[0])
                 _world.Report(node: null, new Told("workload", $"{Id} has made {MaxOperations} operations and ends"));
             return;
         }
 
-        var request = client.Ask(now, ++_lastValue);
-        Seen.Invoked(request);
-        if (_service.Active.IsEmpty)
+        var request = client.CreateRequest(now, ++_lastValue);
+        RecordedHistory.RecordInvocation(request);
+        if (_service.ActiveNodes.IsEmpty)
         {
-            Schedule(client.RandomSource.Draw(Latency), Refuse, request);
+            Schedule(client.RandomSource.Draw(Latency), RequestRefused, request);
             return;
         }
 
-        var chosen = client.RandomSource.Below(_service.Active.Count);
-        foreach (var node in _service.Active)
+        var chosen = client.RandomSource.Below(_service.ActiveNodes.Count);
+        foreach (var node in _service.ActiveNodes)
             if (chosen-- == 0)
                 request.Node = node;
-        request.Copy = _service.CopyOn(request.Node);
-        Schedule(client.RandomSource.Draw(Latency), Arrive, request);
+        request.Instance = _service.CopyOn(request.Node);
+        Schedule(client.RandomSource.Draw(Latency), RequestArrives, request);
     }
 
     private void OnArrive(KvRequest request)
     {
-        if (IsCutShort(request) || request.Copy is not { } copy) return;
+        if (HandleUnavailableCopy(request) || request.Instance is not { } copy) return;
         _service.Execute(copy, request);
-        Schedule(request.Client.RandomSource.Draw(Latency), Answer, request);
+        Schedule(request.Client.RandomSource.Draw(Latency), AnswerArrives, request);
     }
 
     private void OnAnswer(KvRequest request)
     {
-        if (IsCutShort(request)) return;
-        if (request.IsRefused) End(request, EntryType.Fail, "another value");
-        else End(request, EntryType.Ok);
+        if (HandleUnavailableCopy(request)) return;
+        if (request.IsRefused) CompleteRequest(request, EntryType.Fail, "another value");
+        else CompleteRequest(request, EntryType.Ok);
     }
 
     /// <summary>
     /// Returns true if the request's copy has ended or is frozen. It then schedules the client's timeout, and keeps a
     /// frozen request for later.
     /// </summary>
-    private bool IsCutShort(KvRequest request)
+    private bool HandleUnavailableCopy(KvRequest request)
     {
-        var isGone = _service.CopyOn(request.Node) != request.Copy;
+        var isGone = _service.CopyOn(request.Node) != request.Instance;
         if (!isGone && !IsFrozen(request)) return false;
-        if (!isGone) _frozen.Add(request);
-        var due = request.InvokedAt + _workload.Timeout.Ticks;
-        if (request.Client.Open == request) Schedule(Math.Max(0, due - _world.Simulation.Now), GiveUp, request);
+        if (!isGone) _frozenRequests.Add(request);
+        var deadline = request.InvokedAt + _workload.Timeout.Ticks;
+        if (request.Client.PendingRequest == request) Schedule(Math.Max(0, deadline - _world.Simulation.Now), RequestTimesOut, request);
         return true;
     }
 
     private bool IsFrozen(KvRequest request) =>
-        _service.CopyOn(request.Node) == request.Copy && _world.Nodes[request.Node.Index].IsPaused;
+        _service.CopyOn(request.Node) == request.Instance && _world.Nodes[request.Node.Index].IsPaused;
 
-    private void End(KvRequest request, EntryType type, string error = "")
+    private void CompleteRequest(KvRequest request, EntryType type, string error = "")
     {
         var client = request.Client;
-        if (client.Open != request) return;
-        client.Open = null;
-        if (type == EntryType.Ok) client.Learn(request);
-        Seen.Ended(request, type, error);
+        if (client.PendingRequest != request) return;
+        client.PendingRequest = null;
+        if (type == EntryType.Ok) client.RememberResult(request);
+        RecordedHistory.RecordCompletion(request, type, error);
         // An Info entry means an unknown outcome. That operation stays open in the history, so the client goes on under
         // a new process number.
         if (type == EntryType.Info) client.Process += _workload.Clients;
-        Rest(client, atLeast: 0);
+        ScheduleNextRequest(client, minDelay: 0);
     }
 
     private void Schedule(long delay, int code, KvRequest request) =>
-        _world.Simulation.Schedule(delay, new Occurrence(this, code, Content: request));
+        _world.Simulation.Schedule(delay, new ScheduledEvent(this, code, Content: request));
 }

@@ -21,8 +21,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         [.. AcquireFlags, LockFlags.QueueConversion, LockFlags.DemoteOnDeadlock];
 
     private bool _willDie = random.Below(plan.IsPersistent ? 2 : 5) == 0;
-    private long _left = random.Below(4);
-    private string _text = "";
+    private long _conversionsLeft = random.Below(4);
+    private string _clientTag = "";
 
     // The last call that acquired something. Earlier calls acquired its lockspace and parent lock.
     private ClientCall _call;
@@ -38,7 +38,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
     private LockLedger Ledger => workload.World.Locks;
 
     /// <summary>Whether the current call is for the lockspace or the parent lock, and not the lock itself.</summary>
-    private bool IsAbove => (int)_call.Number <= plan.Depth;
+    private bool IsAcquiringAncestor => (int)_call.Number <= plan.AncestorCount;
 
     public void Begin()
     {
@@ -46,7 +46,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         if (plan.IsPersistent && _willDie)
         {
             _sentinel = new Sentinel(this, node);
-            _text = $"{workload.NextValue()}";
+            _clientTag = $"{workload.NextValue()}";
         }
         // Wait until the sentinel is granted, because an expiring lease does not affect a request that still waits.
         if (_sentinel is not null && !_isOrphan && HolderExemptions.HasLeases(workload.World.Configuration))
@@ -66,22 +66,22 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
 
     private void ConvertOrFinish()
     {
-        var converts = _left > 0;
-        _left--;
+        var converts = _conversionsLeft > 0;
+        _conversionsLeft--;
         if (converts) Convert(plan.DrawMode(random));
         else if (_willDie && plan.IsPersistent) LeaveOrphan();
         else if (_willDie) End(isClean: false);
-        else if (LockRights.Of(_mode ?? LockMode.Null).WritesAlone) Convert(LockMode.Null);
+        else if (LockRights.ForMode(_mode ?? LockMode.Null).IsSoleWriter) Convert(LockMode.Null);
         else End(isClean: true);
     }
 
     public void OnAnswer(ClientAnswer answer, bool isLast)
     {
         if (_isOver || answer is LockTold { Outcome: LockOutcome.Wanted or LockOutcome.Done }) return;
-        workload.World.Truth.Changed |= Aspect.Operators;
+        workload.World.Truth.ChangedAspects |= Aspect.Operators;
         switch (answer)
         {
-            case LockTold { Outcome: LockOutcome.Granted } when IsAbove:
+            case LockTold { Outcome: LockOutcome.Granted } when IsAcquiringAncestor:
                 _call = _call with { Number = _call.Number + 1 };
                 Acquire();
                 break;
@@ -89,7 +89,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
                 OnGranted(response);
                 break;
             case LockTold { Outcome: LockOutcome.Unavailable } when _isPurging:
-                workload.Work(this, random);
+                workload.WakeAfterThinkTime(this, random);
                 break;
             case LockTold { Outcome: LockOutcome.NotFound or LockOutcome.Busy or LockOutcome.Mismatch } when _isOrphan:
                 Ledger.Blame($"the orphan of '{plan.Path}' is gone, though no client has purged it");
@@ -101,7 +101,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
                 _conversion = null;
                 _mode = response.Mode;
                 Ledger.Kept(plan.Path, this, node.Id, response.Mode, plan.Range);
-                workload.Work(this, random);
+                workload.WakeAfterThinkTime(this, random);
                 break;
             default:
                 End(isClean: false);
@@ -109,15 +109,15 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         }
     }
 
-    public void Ended() => End(isClean: false);
+    public void OnEnded() => End(isClean: false);
 
     private void Acquire()
     {
-        if (IsAbove)
+        if (IsAcquiringAncestor)
         {
-            Ask(plan.Above(_call, _text));
+            SendToNode(plan.CreateAncestorRequest(_call, _clientTag));
         }
-        else if (_isOrphan && (!LockRights.Of(_mode ?? LockMode.Null).WritesAlone || random.Below(3) == 0))
+        else if (_isOrphan && (!LockRights.ForMode(_mode ?? LockMode.Null).IsSoleWriter || random.Below(3) == 0))
         {
             Purge(); // A reader could adopt the orphan of another reader, whose successor would then miss it.
         }
@@ -125,13 +125,13 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         {
             var flags = _isOrphan
                 ? LockFlags.Adopt
-                : Draw(AcquireFlags) | (_sentinel is null ? 0 : LockFlags.Persistent);
+                : DrawFlag(AcquireFlags) | (_sentinel is null ? 0 : LockFlags.Persistent);
             var mode = _mode ?? plan.DrawMode(random);
             var timeout = random.Below(4) == 0 ? TimeSpan.Zero : DrawTimeout();
             if (random.Below(3) == 0) flags |= LockFlags.NotifyOfEach;
-            Ask(new TakeLock(plan.Name, mode, timeout, _text, Owner: "", (uint)flags, _call.Number - 1, plan.Range)
+            SendToNode(new TakeLock(plan.Name, mode, timeout, _clientTag, Owner: "", (uint)flags, _call.Number - 1, plan.Range)
             {
-                Call = _call, Name = plan.Bytes == default ? plan.Name : "", BinaryName = plan.Bytes,
+                Call = _call, Name = plan.BinaryName == default ? plan.Name : "", BinaryName = plan.BinaryName,
             });
         }
     }
@@ -144,31 +144,31 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         _conversion = null;
         _mode = response.Mode;
         _isOrphan = false;
-        var holdsLong = random.Below(10) == 0 || (plan.IsCalm && _mode == LockMode.Null);
-        workload.Work(this, random, times: holdsLong ? 10 : 1);
+        var holdsLong = random.Below(10) == 0 || (plan.IsLongHeld && _mode == LockMode.Null);
+        workload.WakeAfterThinkTime(this, random, multiplier: holdsLong ? 10 : 1);
     }
 
     private void Convert(LockMode mode)
     {
         // A writer that converts down stores a new value. Converting up from a writing mode lets no one in, so it
         // stores none.
-        var old = LockRights.Of(_mode ?? LockMode.Null);
-        var next = LockRights.Of(mode);
-        var isDown = (old & next) == next;
-        var flags = isDown || old.WritesAlone ? LockFlags.None : Draw(ConvertFlags);
-        _conversion = new Conversion(old.WritesAlone && isDown && plan.Range is null ? workload.NextValue() : null);
-        var least = flags switch
+        var oldRights = LockRights.ForMode(_mode ?? LockMode.Null);
+        var newRights = LockRights.ForMode(mode);
+        var isDownConversion = (oldRights & newRights) == newRights;
+        var flags = isDownConversion || oldRights.IsSoleWriter ? LockFlags.None : DrawFlag(ConvertFlags);
+        _conversion = new Conversion(oldRights.IsSoleWriter && isDownConversion && plan.Range is null ? workload.NextValue() : null);
+        var fallbackMode = flags switch
         {
             LockFlags.DemoteOnDeadlock => LockMode.Null,
             LockFlags.OrProtectedRead => LockMode.ProtectedRead,
             LockFlags.OrConcurrentWrite => LockMode.ConcurrentWrite,
             _ => mode,
         };
-        Ledger.Converts(plan.Path, this, least, null);
+        Ledger.Converts(plan.Path, this, fallbackMode, null);
         Ledger.Converts(plan.Path, this, mode, _conversion.Value);
         var value = _conversion.Value is { } number ? LockLedger.ValueOf(number) : (Payload?)null;
-        Ask(new ConvertLock(_call.Number, mode, DrawTimeout(), value, (uint)flags) { Call = Later(1) });
-        if (!isDown && random.Below(10) == 0) Ask(new CancelLock(_call.Number) { Call = Later(2) });
+        SendToNode(new ConvertLock(_call.Number, mode, DrawTimeout(), value, (uint)flags) { Call = CallAfter(1) });
+        if (!isDownConversion && random.Below(10) == 0) SendToNode(new CancelLock(_call.Number) { Call = CallAfter(2) });
     }
 
     private void LeaveOrphan()
@@ -176,14 +176,14 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         _isOrphan = true;
         _willDie = false;
         Disconnect(hasDied: true);
-        workload.Work(this, random, times: 3);
+        workload.WakeAfterThinkTime(this, random, multiplier: 3);
     }
 
     private void Purge()
     {
         _isPurging = true;
         Ledger.Ended(plan.Path, this, isClean: false);
-        Ask(new PurgeLocks(_call.Number - 1, plan.Name, Node: "", _text) { Call = _call });
+        SendToNode(new PurgeLocks(_call.Number - 1, plan.Name, Node: "", _clientTag) { Call = _call });
     }
 
     private void End(bool isClean)
@@ -191,34 +191,34 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         if (_isOver) return;
         _isOver = true;
         Ledger.Ended(plan.Path, this, isClean);
-        workload.World.Truth.Changed |= Aspect.Operators;
+        workload.World.Truth.ChangedAspects |= Aspect.Operators;
         // Release explicitly, as Ocf.Client does, so that the node asks the lock master for a receipt.
-        if (isClean) Ask(new ReleaseLock(_call.Number, ReleaseScope.All) { Call = Later(1) });
+        if (isClean) SendToNode(new ReleaseLock(_call.Number, ReleaseScope.All) { Call = CallAfter(1) });
         Disconnect(hasDied: !isClean);
         _sentinel?.End();
-        workload.BeginAnother(random);
+        workload.StartReplacementClient(random);
     }
 
     /// <summary>Ends all calls, the parents first, as on a real connection.</summary>
     private void Disconnect(bool hasDied)
     {
         for (var number = 1UL; number <= _call.Number; number++)
-            Ask(new CallEnded(_call with { Number = number }, hasDied));
+            SendToNode(new CallEnded(_call with { Number = number }, hasDied));
         node.Clients.Disconnect(_call);
     }
 
-    private LockFlags Draw(LockFlags[] flags) =>
+    private LockFlags DrawFlag(LockFlags[] flags) =>
         random.Below(3) == 0 ? flags[random.Below(flags.Length)] : LockFlags.None;
 
     private TimeSpan DrawTimeout() =>
         random.Below(2) == 0 ? LockPlan.Forever : TimeSpan.FromMilliseconds(random.Between(1, 3000));
 
-    private ClientCall Later(ulong by) => _call with { Number = _call.Number + by };
+    private ClientCall CallAfter(ulong offset) => _call with { Number = _call.Number + offset };
 
     /// <summary>Sends an event to the node if it runs. A daemon that has ended no longer knows the client.</summary>
-    private void Ask(Event asked)
+    private void SendToNode(Event request)
     {
-        if (node.IsRunning) node.Schedule(delay: 0, NodeInput.Command, number: 0, asked);
+        if (node.IsRunning) node.Schedule(delay: 0, NodeInput.Command, number: 0, request);
     }
 
     /// <param name="Value">The new value that the client stores with the lock; null for none.</param>
@@ -236,22 +236,22 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
             _call = node.Clients.Connect(this);
             _client = client;
             _node = node;
-            client.Ask(new TakeLock("sentinel", LockMode.Null, LockPlan.Forever, Text: "", Owner: "") { Call = _call });
+            client.SendToNode(new TakeLock("sentinel", LockMode.Null, LockPlan.Forever, Text: "", Owner: "") { Call = _call });
         }
 
         public Action? OnGranted { get; set; }
 
         public void OnAnswer(ClientAnswer answer, bool isLast)
         {
-            if (isLast) Ended();
+            if (isLast) OnEnded();
             else if (answer is LockTold { Outcome: LockOutcome.Granted }) OnGranted?.Invoke();
         }
 
-        public void Ended() => _client.Ended();
+        public void OnEnded() => _client.OnEnded();
 
         public void End()
         {
-            _client.Ask(new CallEnded(_call));
+            _client.SendToNode(new CallEnded(_call));
             _node.Clients.Disconnect(_call);
         }
     }

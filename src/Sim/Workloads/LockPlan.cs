@@ -18,15 +18,15 @@ internal sealed record LockPlan(
     private static readonly Payload Inode = new(new byte[] { 0, 1, 2, 0xFF });
 
     /// <summary>The binary name that the client sends, if the name is not text.</summary>
-    public Payload Bytes { get; private init; }
+    public Payload BinaryName { get; private init; }
 
     /// <summary>
     /// Whether the lock is held long and seldom written, so that it still has holders when its master is lost.
     /// </summary>
-    public bool IsCalm { get; private init; }
+    public bool IsLongHeld { get; private init; }
 
     /// <summary>How many locks are above it, counting the lockspace.</summary>
-    public int Depth => (Space is null ? 0 : 1) + (HasParent ? 1 : 0);
+    public int AncestorCount => (Space is null ? 0 : 1) + (HasParent ? 1 : 0);
 
     /// <summary>
     /// Generates a plan. Each rare kind of lock has a single name, so that its few clients contend for it.
@@ -34,36 +34,36 @@ internal sealed record LockPlan(
     /// <param name="node">The node of the client, which may want to be the master of the lockspace.</param>
     public static LockPlan Draw(string name, string node, RandomSource random)
     {
-        var plain = new LockPlan(name, name, Space: null, HasParent: false, Range: null, random.Below(4) == 0);
+        var basic = new LockPlan(name, name, Space: null, HasParent: false, Range: null, random.Below(4) == 0);
         var rules = new LockspaceRules(
             LockLimits.Value, IsFair: true, IsRestricted: false, random.Below(4) == 0 ? [node] : []);
-        var first = (ulong)random.Below(4);
+        var rangeStart = (ulong)random.Below(4);
         return random.Below(10) switch
         {
-            0 => plain with { Name = "l0", Path = "space:l0", Space = rules },
-            1 => plain with
+            0 => basic with { Name = "l0", Path = "space:l0", Space = rules },
+            1 => basic with
             {
-                Name = LockName.Of(Inode.Bytes.Span), Bytes = Inode, Path = "space:parent > inode", Space = rules,
+                Name = LockName.Of(Inode.Bytes.Span), BinaryName = Inode, Path = "space:parent > inode", Space = rules,
                 HasParent = true,
             },
-            2 => plain with { Name = "file", Path = "file", Range = new(first, first + (ulong)random.Below(3)) },
-            3 or 4 => plain with { Name = "calm", Path = "calm", IsCalm = true },
-            _ => plain,
+            2 => basic with { Name = "file", Path = "file", Range = new(rangeStart, rangeStart + (ulong)random.Below(3)) },
+            3 or 4 => basic with { Name = "calm", Path = "calm", IsLongHeld = true },
+            _ => basic,
         };
     }
 
     public LockMode DrawMode(RandomSource random)
     {
         const int ModeCount = 6;
-        var isQuiet = IsCalm && random.Below(4) > 0;
-        if (!isQuiet) return (LockMode)random.Below(ModeCount);
+        var isReadOnly = IsLongHeld && random.Below(4) > 0;
+        if (!isReadOnly) return (LockMode)random.Below(ModeCount);
         return random.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Null;
     }
 
     /// <summary>
     /// Returns the request for the lockspace or the parent lock. The number of the call gives the level, from 1.
     /// </summary>
-    public LockRequest Above(ClientCall call, string client) => Space is not null && call.Number == 1
+    public LockRequest CreateAncestorRequest(ClientCall call, string client) => Space is not null && call.Number == 1
         ? new OpenLockspace("space", Space, IsNew: false, IsAdministrator: false, client) { Call = call }
         : new TakeLock(
             "parent", LockMode.ConcurrentWrite, Forever, client, Owner: "", Flags: 0, call.Number - 1) { Call = call };

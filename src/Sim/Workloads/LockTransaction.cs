@@ -14,7 +14,7 @@ internal sealed class LockTransaction(
 {
     private ClientCall _call;
     private uint _priority;
-    private int _taken;
+    private int _acquiredCount;
     private bool _isOver;
 
     private LockLedger Ledger => workload.World.Locks;
@@ -22,9 +22,9 @@ internal sealed class LockTransaction(
     public void Begin()
     {
         _call = node.Clients.Connect(this);
-        if (workload.Favourite is null)
+        if (workload.HighestPriorityTransaction is null)
         {
-            workload.Favourite = this;
+            workload.HighestPriorityTransaction = this;
             _priority = workload.NextPriority();
         }
         AcquireNext();
@@ -35,46 +35,46 @@ internal sealed class LockTransaction(
         if (_isOver || answer is not LockTold response || response.Outcome == LockOutcome.Wanted) return;
         if (response.Outcome != LockOutcome.Granted)
         {
-            if (response.Outcome == LockOutcome.Deadlock && workload.Favourite == this)
-                Ledger.Blame($"the transaction with the highest priority is refused '{names[_taken]}' in a deadlock");
-            Ended();
+            if (response.Outcome == LockOutcome.Deadlock && workload.HighestPriorityTransaction == this)
+                Ledger.Blame($"the transaction with the highest priority is refused '{names[_acquiredCount]}' in a deadlock");
+            OnEnded();
             return;
         }
 
-        var name = names[_taken];
-        _taken++;
+        var name = names[_acquiredCount];
+        _acquiredCount++;
         Ledger.Granted(name, this, node.Id, response);
-        workload.World.Truth.Changed |= Aspect.Operators;
-        if (_taken < names.Count) AcquireNext();
-        else workload.Work(this, random);
+        workload.World.Truth.ChangedAspects |= Aspect.Operators;
+        if (_acquiredCount < names.Count) AcquireNext();
+        else workload.WakeAfterThinkTime(this, random);
     }
 
-    public void OnWake() => Ended();
+    public void OnWake() => OnEnded();
 
     /// <summary>Releases all locks, when the transaction has finished or was aborted.</summary>
-    public void Ended()
+    public void OnEnded()
     {
         if (_isOver) return;
         _isOver = true;
-        if (workload.Favourite == this) workload.Favourite = null;
-        foreach (var name in names.Take(_taken)) Ledger.Ended(name, this, isClean: true);
-        workload.World.Truth.Changed |= Aspect.Operators;
-        for (var i = 0; node.IsRunning && i <= _taken && i < names.Count; i++)
-            node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(CallOf(i)));
+        if (workload.HighestPriorityTransaction == this) workload.HighestPriorityTransaction = null;
+        foreach (var name in names.Take(_acquiredCount)) Ledger.Ended(name, this, isClean: true);
+        workload.World.Truth.ChangedAspects |= Aspect.Operators;
+        for (var i = 0; node.IsRunning && i <= _acquiredCount && i < names.Count; i++)
+            node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(GetCall(i)));
         node.Clients.Disconnect(_call);
-        workload.BeginAnother(random);
+        workload.StartReplacementClient(random);
     }
 
     private void AcquireNext()
     {
         var owner = $"{node.Id}/{_call.Session}";
         var mode = random.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Exclusive;
-        var take = new TakeLock(names[_taken], mode, LockPlan.Forever, Text: "", owner)
+        var request = new TakeLock(names[_acquiredCount], mode, LockPlan.Forever, Text: "", owner)
         {
-            Call = CallOf(_taken), Priority = _priority,
+            Call = GetCall(_acquiredCount), Priority = _priority,
         };
-        node.Schedule(delay: 0, NodeInput.Command, number: 0, take);
+        node.Schedule(delay: 0, NodeInput.Command, number: 0, request);
     }
 
-    private ClientCall CallOf(int lockIndex) => _call with { Number = _call.Number + (ulong)lockIndex };
+    private ClientCall GetCall(int lockIndex) => _call with { Number = _call.Number + (ulong)lockIndex };
 }

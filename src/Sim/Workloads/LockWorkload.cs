@@ -16,7 +16,7 @@ internal sealed class LockWorkload(World world, Workload workload) : SimWorkload
     /// <summary>
     /// The transaction whose priority is higher than that of all earlier and concurrent ones; null if there is none.
     /// </summary>
-    public LockTransaction? Favourite { get; set; }
+    public LockTransaction? HighestPriorityTransaction { get; set; }
 
     public uint NextPriority() => ++_lastPriority;
 
@@ -25,13 +25,13 @@ internal sealed class LockWorkload(World world, Workload workload) : SimWorkload
     /// <summary>
     /// Triggers a check. The node has received the last release by now, so a claim that waits for it can be decided.
     /// </summary>
-    protected override void OnClientDone() => World.Truth.Changed |= Aspect.Operators;
+    protected override void OnSlotFinished() => World.Truth.ChangedAspects |= Aspect.Operators;
 
     protected override void BeginOn(SimNode node, RandomSource random)
     {
-        var first = random.Below(Keys);
-        ILockClient client = Keys > 1 && random.Below(4) == 0
-            ? new LockTransaction(this, node, random, [$"l{first}", $"l{(first + 1 + random.Below(Keys - 1)) % Keys}"])
+        var first = random.Below(KeyCount);
+        ILockClient client = KeyCount > 1 && random.Below(4) == 0
+            ? new LockTransaction(this, node, random, [$"l{first}", $"l{(first + 1 + random.Below(KeyCount - 1)) % KeyCount}"])
             : new LockClient(
                 this, node, random, LockPlan.Draw($"l{first}", World.Configuration.NameOf(node.Id), random));
         client.Begin();
@@ -39,7 +39,7 @@ internal sealed class LockWorkload(World world, Workload workload) : SimWorkload
 }
 
 /// <summary>A client that uses locks.</summary>
-internal interface ILockClient : IWorkingClient
+internal interface ILockClient : ITimedClient
 {
     void Begin();
 }

@@ -21,7 +21,7 @@ internal sealed class SimSuperior(World world, string name)
     {
         if (!_decisions.TryAdd(transaction, isCommit)) return _decisions[transaction];
         world.Transactions.Told(transaction, isCommit ? TransactionOutcome.Committed : TransactionOutcome.RolledBack);
-        world.Truth.Changed |= Aspect.Operators;
+        world.Truth.ChangedAspects |= Aspect.Operators;
         return isCommit;
     }
 
@@ -29,11 +29,11 @@ internal sealed class SimSuperior(World world, string name)
     /// Asks the node for this coordinator's prepared branches, and sends the decision for each. An undecided branch is
     /// rolled back.
     /// </summary>
-    public void Recover(SimNode node, Action then) => new SimCall(node, answer =>
+    public void Recover(SimNode node, Action onDone) => new SimCall(node, answer =>
     {
         foreach (var branch in (answer as SubordinatesListed)?.Branches ?? [])
-            new SimCall(node, _ => { }).Ask(
+            new SimCall(node, _ => { }).Send(
                 new DecideSubordinate(Name, branch, Decide(branch, isCommit: false), IsHeuristic: false));
-        then();
-    }).Ask(new ListSubordinates(Name));
+        onDone();
+    }).Send(new ListSubordinates(Name));
 }

@@ -11,7 +11,7 @@ internal abstract class SimWorkload(World world, Workload workload)
 {
     public World World => world;
 
-    protected sealed override void BeginOn(NodeId node, RandomSource random) =>
+    protected sealed override void StartClient(NodeId node, RandomSource random) =>
         BeginOn(world.Nodes[node.Index], random);
 
     protected abstract void BeginOn(SimNode node, RandomSource random);

@@ -10,24 +10,24 @@ namespace Ocf.Sim;
 /// commands it has and asks for no more. Some transactions are only prepared, for a <see cref="SimSuperior"/>.
 /// </summary>
 internal sealed class TransactionClient(
-    TransactionWorkload workload, SimNode node, RandomSource random, IReadOnlyList<SimStore> stores, string group)
-    : IWorkingClient
+    TransactionWorkload workload, SimNode node, RandomSource random, IReadOnlyList<SimTransactionStore> stores, string group)
+    : ITimedClient
 {
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];
-    private readonly List<SimStore> _working = [];
+    private readonly List<SimTransactionStore> _unpreparedStores = [];
     private readonly bool _isSubordinate = random.Below(5) == 0;
-    private long _steps = random.Below(30);
+    private long _stepsUntilDeath = random.Below(30);
     private ClientCall _call;
-    private ulong _lastCall;
-    private string _id = "";
-    private bool _isAlone;
+    private ulong _lastCallNumber;
+    private string _transactionId = "";
+    private bool _hasDaemonEnded;
     private bool _isOver;
 
     public void Begin()
     {
         _call = node.Clients.Connect(this);
-        _lastCall = _call.Number;
+        _lastCallNumber = _call.Number;
         var timeout = TimeSpan.FromMilliseconds(random.Between(1, 20_000));
         node.Schedule(
             delay: 0,
@@ -39,40 +39,40 @@ internal sealed class TransactionClient(
     public void OnAnswer(ClientAnswer answer, bool isLast)
     {
         if (_isOver || answer is not TransactionTold response) return;
-        if (_id == "" && response.Id != "")
+        if (_transactionId == "" && response.Id != "")
         {
-            _id = response.Id;
-            _working.AddRange(stores);
+            _transactionId = response.Id;
+            _unpreparedStores.AddRange(stores);
             _reports.AddRange(stores.Select(store =>
-                new BranchReport(store.Name, BranchIn(store), BranchState.Worked)));
-            workload.Work(this, random);
+                new BranchReport(store.Name, GetBranchId(store), BranchState.Worked)));
+            workload.WakeAfterThinkTime(this, random);
             return;
         }
 
         if (response.Outcome == TransactionOutcome.Prepared)
-            workload.Superior.Decide(_id, isCommit: random.Below(2) == 0);
+            workload.Superior.Decide(_transactionId, isCommit: random.Below(2) == 0);
         var mayCommit = response.Outcome == TransactionOutcome.Prepared
             || response.Orders.Any(order => order.Action is BranchAction.Commit or BranchAction.CommitAtOnce);
         if (mayCommit && group == TransactionWorkload.EmptyGroup)
-            workload.World.Transactions.Blame($"{_id} may commit, and has named a group without voters");
-        workload.World.Transactions.Told(_id, response.Outcome);
-        workload.World.Truth.Changed |= Aspect.Operators;
+            workload.World.Transactions.Blame($"{_transactionId} may commit, and has named a group without voters");
+        workload.World.Transactions.Told(_transactionId, response.Outcome);
+        workload.World.Truth.ChangedAspects |= Aspect.Operators;
         foreach (var order in response.Orders) _orders.Enqueue(order);
         if (_orders.Count == 0) End();
-        else workload.Work(this, random, times: random.Below(10) == 0 ? 10 : 1);
+        else workload.WakeAfterThinkTime(this, random, multiplier: random.Below(10) == 0 ? 10 : 1);
     }
 
-    public void Ended()
+    public void OnEnded()
     {
-        _isAlone = true;
+        _hasDaemonEnded = true;
         if (_orders.Count == 0 || !node.HasPower) End();
     }
 
     public void OnWake()
     {
         if (_isOver) return;
-        var dies = _steps == 0;
-        _steps--;
+        var dies = _stepsUntilDeath == 0;
+        _stepsUntilDeath--;
         if (dies || !node.HasPower)
         {
             End();
@@ -82,21 +82,21 @@ internal sealed class TransactionClient(
         if (_orders.TryDequeue(out var order))
         {
             var store = stores.Single(each => each.Name == order.Participant);
-            if (order.Action != BranchAction.Rollback) _working.Remove(store);
-            _reports.Add(store.CarryOut(order, random));
+            if (order.Action != BranchAction.Rollback) _unpreparedStores.Remove(store);
+            _reports.Add(store.Execute(order, random));
         }
 
-        if (_orders.Count > 0) workload.Work(this, random);
-        else if (_isAlone) End();
-        else Report();
+        if (_orders.Count > 0) workload.WakeAfterThinkTime(this, random);
+        else if (_hasDaemonEnded) End();
+        else SendBranchReports();
     }
 
-    private string BranchIn(SimStore store) => $"{_id}{TransactionEntries.Separator}{store.Name}";
+    private string GetBranchId(SimTransactionStore store) => $"{_transactionId}{TransactionEntries.Separator}{store.Name}";
 
-    private void Report()
+    private void SendBranchReports()
     {
-        var call = _call with { Number = ++_lastCall };
-        var superior = _isSubordinate ? new SuperiorBranch(workload.Superior.Name, _id) : null;
+        var call = _call with { Number = ++_lastCallNumber };
+        var superior = _isSubordinate ? new SuperiorBranch(workload.Superior.Name, _transactionId) : null;
         node.Schedule(
             delay: 0,
             NodeInput.Command,
@@ -111,13 +111,13 @@ internal sealed class TransactionClient(
         if (_isOver) return;
         _isOver = true;
         // Skip this if the daemon has ended: in its next incarnation the session number belongs to another client.
-        if (!_isAlone)
+        if (!_hasDaemonEnded)
         {
             node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(_call));
             node.Clients.Disconnect(_call);
         }
 
-        foreach (var store in _working) store.Lose(BranchIn(store));
-        workload.End(random);
+        foreach (var store in _unpreparedStores) store.AbortUnprepared(GetBranchId(store));
+        workload.OnTransactionEnded(random);
     }
 }

@@ -14,20 +14,20 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
     private const int MaxRevisions = 100_000;
 
     /// <summary>By revision: the hash of the state of the first client that was complete up to that revision.</summary>
-    private readonly Dictionary<ulong, ulong> _known = [];
+    private readonly Dictionary<ulong, ulong> _stateHashByRevision = [];
 
     protected override void BeginOn(SimNode node, RandomSource random) => new Client(this, node, random).Begin();
 
-    private void Compare(SimNode node, ulong revision, ulong hash)
+    private void CheckStateHash(SimNode node, ulong revision, ulong hash)
     {
-        if (_known.Count < MaxRevisions && _known.TryAdd(revision, hash)) return;
-        if (!_known.TryGetValue(revision, out var known) || known == hash) return;
+        if (_stateHashByRevision.Count < MaxRevisions && _stateHashByRevision.TryAdd(revision, hash)) return;
+        if (!_stateHashByRevision.TryGetValue(revision, out var expectedHash) || expectedHash == hash) return;
         if (ReplicatedStateLostExemption.Excuses(World.Facts, OperatorsTestbed.Answered.Id)) return;
         var name = World.Configuration.NameOf(node.Id);
         World.ReportWrongAnswer($"a client on {name} knows something else of revision {revision} than others do");
     }
 
-    private enum Habit
+    private enum ReadPace
     {
         /// <summary>The client reads all answers on every turn.</summary>
         Prompt,
@@ -41,34 +41,34 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
         Never,
     }
 
-    private sealed class Client(WatcherWorkload workload, SimNode node, RandomSource random) : IWorker
+    private sealed class Client(WatcherWorkload workload, SimNode node, RandomSource random) : ITimerTarget
     {
-        private const int TurnsOfRest = 300;
+        private const int TurnsBetweenRareReads = 300;
 
         private readonly SimConnection _connection =
-            node.Clients.Open(workload.World, node, ClientAccess.Read);
+            node.Clients.OpenConnection(workload.World, node, ClientAccess.Read);
 
-        private readonly Habit _habit = random.OneOf(Habit.Prompt, Habit.Slow, Habit.Rare, Habit.Never);
+        private readonly ReadPace _pace = random.OneOf(ReadPace.Prompt, ReadPace.Slow, ReadPace.Rare, ReadPace.Never);
         private readonly SortedDictionary<string, EntryTold> _entries = new(StringComparer.Ordinal);
         // The parts of the current answer that have arrived so far.
         private readonly List<StateTold> _parts = [];
-        private long _turns = random.Between(100, 1000);
+        private long _turnsLeft = random.Between(100, 1000);
         private ulong _call;
         private ulong _revision;
 
         public void Begin()
         {
-            Watch();
-            workload.Work(this, random);
+            StartWatch();
+            workload.WakeAfterThinkTime(this, random);
         }
 
         public void OnWake()
         {
-            var reads = _habit switch
+            var reads = _pace switch
             {
-                Habit.Prompt => int.MaxValue,
-                Habit.Slow => 1,
-                Habit.Rare when _turns % TurnsOfRest == 0 => int.MaxValue,
+                ReadPace.Prompt => int.MaxValue,
+                ReadPace.Slow => 1,
+                ReadPace.Rare when _turnsLeft % TurnsBetweenRareReads == 0 => int.MaxValue,
                 _ => 0,
             };
             for (; reads > 0; reads--)
@@ -77,23 +77,23 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
                 Receive(response);
             }
 
-            var hasTurnsLeft = _turns > 0;
-            _turns--;
+            var hasTurnsLeft = _turnsLeft > 0;
+            _turnsLeft--;
             if (hasTurnsLeft && !_connection.HasEnded)
             {
-                workload.Work(this, random);
+                workload.WakeAfterThinkTime(this, random);
                 return;
             }
 
-            _connection.End();
-            workload.BeginAnother(random);
+            _connection.Close();
+            workload.StartReplacementClient(random);
         }
 
         /// <summary>Starts a watch from the last revision that the client knows.</summary>
-        private void Watch()
+        private void StartWatch()
         {
             _parts.Clear();
-            _connection.Ask(++_call, new ReadState(Key: "", IsPrefix: true, IsNewest: false, IsWatch: true, _revision));
+            _connection.SendRequest(++_call, new ReadState(Key: "", IsPrefix: true, IsNewest: false, IsWatch: true, _revision));
         }
 
         private void Receive(ClientTold response)
@@ -102,19 +102,19 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
             if (response.Answer is StateTold part)
             {
                 _parts.Add(part);
-                if (!part.IsMore) Learn();
+                if (!part.IsMore) ApplyAnswer();
             }
             else
             {
                 Invariant.That(response.Status == ClientStatus.Lost);
-                Watch();
+                StartWatch();
             }
         }
 
         /// <summary>
         /// Applies a complete answer to the client's copy of the state, and compares it with the other clients' copies.
         /// </summary>
-        private void Learn()
+        private void ApplyAnswer()
         {
             if (_parts[0].IsWhole) _entries.Clear();
             foreach (var part in _parts)
@@ -128,7 +128,7 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
             var hash = 0UL;
             foreach (var entry in _entries.Values)
                 hash = StableHash.Mix(StableHash.Of(entry.Value, StableHash.Mix(hash, entry.Changed)), entry.Created);
-            workload.Compare(node, _revision, hash);
+            workload.CheckStateHash(node, _revision, hash);
         }
     }
 }

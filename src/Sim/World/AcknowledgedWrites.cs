@@ -9,35 +9,35 @@ namespace Ocf.Sim;
 internal sealed class AcknowledgedWrites(World world, int resource)
 {
     // The timelines of previous primaries whose lost writes have already been reported.
-    private readonly HashSet<SimTimeline> _blamed = [];
-    private readonly SortedDictionary<long, SimWal> _moments = [];
+    private readonly HashSet<SimTimeline> _reportedTimelines = [];
+    private readonly SortedDictionary<long, SimWal> _restoreTargets = [];
 
     // What had been acknowledged before each major upgrade. An upgrade gives the log a new system identifier.
     private readonly List<(SimWal Wal, long Protected)> _beforeUpgrades = [];
 
     // The log of all acknowledged writes, and the position up to which no failover may lose them.
     private SimWal? _acknowledged;
-    private long _protected;
-    private (NodeId Node, SimWal Wal, bool IsForced)? _last;
+    private long _protectedEnd;
+    private (NodeId Node, SimWal Wal, bool IsForced)? _lastPrimary;
 
-    public NodeId? LastPrimary => _last?.Node;
+    public NodeId? LastPrimary => _lastPrimary?.Node;
 
     /// <summary>An operator has asked for the data from before an upgrade.</summary>
-    public bool MayGoBack { get; set; }
+    public bool IsUpgradeUndoRequested { get; set; }
 
     /// <summary>
     /// Records the target of a point-in-time restore: the log up to two thirds of the acknowledged writes.
     /// </summary>
-    public void Remember(long time)
+    public void RecordRestoreTarget(long time)
     {
-        if (_acknowledged is { } wal) _moments.TryAdd(time, wal.UpTo(wal.End * 2 / 3));
+        if (_acknowledged is { } wal) _restoreTargets.TryAdd(time, wal.UpTo(wal.End * 2 / 3));
     }
 
     /// <summary>
     /// Returns the archived log for that time; null if there is none, or if it is of another major version.
     /// </summary>
-    public SimWal? AsOf(long time) =>
-        _moments.TryGetValue(time, out var wal) && wal.Timeline.System == _acknowledged?.Timeline.System ? wal : null;
+    public SimWal? FindRestoreTarget(long time) =>
+        _restoreTargets.TryGetValue(time, out var wal) && wal.Timeline.System == _acknowledged?.Timeline.System ? wal : null;
 
     /// <summary>
     /// Accounts for data that a restore or an upgrade has replaced. A restore gives up the writes after its target
@@ -48,36 +48,36 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     public void OnReplaced(NodeId node, SimWal wal, SimWal source, bool isLatest)
     {
         var isRestore = wal.Timeline.System == source.Timeline.System;
-        _last = (node, wal, isRestore && !isLatest);
-        if (isLatest && _acknowledged is { } all) Report(all.End, _protected, source.SharedWith(all));
+        _lastPrimary = (node, wal, isRestore && !isLatest);
+        if (isLatest && _acknowledged is { } all) ReportPromotion(all.End, _protectedEnd, source.CommonPrefixLength(all));
         if (!isRestore && _acknowledged is { } before)
         {
-            Report(before.End, _protected, source.SharedWith(before));
-            _beforeUpgrades.Add((before, _protected));
+            ReportPromotion(before.End, _protectedEnd, source.CommonPrefixLength(before));
+            _beforeUpgrades.Add((before, _protectedEnd));
         }
 
         _acknowledged = isRestore ? source : wal;
-        _protected = _acknowledged.Value.End;
+        _protectedEnd = _acknowledged.Value.End;
     }
 
     /// <summary>Records that a primary has acknowledged the writes in this log.</summary>
-    /// <param name="safe">How many of these writes no failover may lose.</param>
-    public void Add(SimWal wal, long safe)
+    /// <param name="protectedEnd">How many of these writes no failover may lose.</param>
+    public void Add(SimWal wal, long protectedEnd)
     {
-        if (_last is not { } last) return;
+        if (_lastPrimary is not { } last) return;
         if (wal.Timeline == last.Wal.Timeline)
         {
             var isAlreadyRecorded = wal.End <= _acknowledged?.End;
             if (!isAlreadyRecorded) _acknowledged = wal;
-            _protected = Math.Max(_protected, safe);
+            _protectedEnd = Math.Max(_protectedEnd, protectedEnd);
             return;
         }
 
         // A previous primary may have acknowledged writes that its successor will never have.
-        var kept = wal.SharedWith(last.Wal);
-        if (kept >= wal.End) return;
-        var isFirstReport = _blamed.Add(wal.Timeline);
-        if (isFirstReport) Report(wal.End, safe, kept);
+        var retainedEnd = wal.CommonPrefixLength(last.Wal);
+        if (retainedEnd >= wal.End) return;
+        var isFirstReport = _reportedTimelines.Add(wal.Timeline);
+        if (isFirstReport) ReportPromotion(wal.End, protectedEnd, retainedEnd);
     }
 
     /// <summary>
@@ -86,42 +86,42 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     /// </summary>
     public void OnPromoted(NodeId node, SimWal wal, bool isForced)
     {
-        var isRollback = MayGoBack && wal.Timeline.System != _acknowledged?.Timeline.System;
+        var isRollback = IsUpgradeUndoRequested && wal.Timeline.System != _acknowledged?.Timeline.System;
         if (isRollback)
         {
             var index = _beforeUpgrades.FindLastIndex(each => each.Wal.Timeline.System == wal.Timeline.System);
-            if (index >= 0) (_acknowledged, _protected) = _beforeUpgrades[index];
+            if (index >= 0) (_acknowledged, _protectedEnd) = _beforeUpgrades[index];
         }
-        var kept = wal.SharedWith(_acknowledged);
-        _last = (node, wal, isForced);
-        Report(_acknowledged?.End ?? 0, _protected, kept);
-        Limit(kept);
+        var retainedEnd = wal.CommonPrefixLength(_acknowledged);
+        _lastPrimary = (node, wal, isForced);
+        ReportPromotion(_acknowledged?.End ?? 0, _protectedEnd, retainedEnd);
+        TruncateTo(retainedEnd);
     }
 
     /// <summary>
     /// Forgets the writes that a fault has erased from every disk, because no promotion is to blame for their loss.
     /// </summary>
-    public void OnErased(SimWal?[] left)
+    public void OnErased(SimWal?[] survivingLogs)
     {
-        Limit(left.Max(each => _acknowledged?.SharedWith(each) ?? 0));
+        TruncateTo(survivingLogs.Max(each => _acknowledged?.CommonPrefixLength(each) ?? 0));
         for (var i = 0; i < _beforeUpgrades.Count; i++)
         {
-            var (wal, safe) = _beforeUpgrades[i];
-            var end = left.Max(wal.SharedWith);
-            _beforeUpgrades[i] = (wal.UpTo(end), Math.Min(safe, end));
+            var (wal, protectedEnd) = _beforeUpgrades[i];
+            var end = survivingLogs.Max(wal.CommonPrefixLength);
+            _beforeUpgrades[i] = (wal.UpTo(end), Math.Min(protectedEnd, end));
         }
     }
 
-    private void Limit(long end)
+    private void TruncateTo(long end)
     {
         _acknowledged = _acknowledged?.UpTo(end);
-        _protected = Math.Min(_protected, end);
+        _protectedEnd = Math.Min(_protectedEnd, end);
     }
 
-    private void Report(long acknowledged, long safe, long kept)
+    private void ReportPromotion(long acknowledged, long protectedEnd, long retainedEnd)
     {
-        if (_last is not var (node, _, isForced)) return;
-        world.Truth.NewlyPromoted.Add(new DataPromotion(node, resource, acknowledged, safe, kept, isForced));
-        world.Truth.DataChanged(resource);
+        if (_lastPrimary is not var (node, _, isForced)) return;
+        world.Truth.NewlyPromoted.Add(new DataPromotion(node, resource, acknowledged, protectedEnd, retainedEnd, isForced));
+        world.Truth.OnDataChanged(resource);
     }
 }

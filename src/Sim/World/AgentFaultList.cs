@@ -9,14 +9,14 @@ internal sealed class AgentFaultList
     private readonly List<AgentFault> _faults = [];
 
     // The faults whose agents are running and never end. Such a fault applies to every later call for its resource.
-    private readonly List<AgentFault> _stuck = [];
+    private readonly List<AgentFault> _hangingFaults = [];
     private readonly HashSet<object?> _triggeredCauses = new(ReferenceEqualityComparer.Instance);
 
-    public bool IsAnyBroken => _stuck.Count > 0 || _faults.Exists(fault => fault.Remaining != 0);
+    public bool IsAnyBroken => _hangingFaults.Count > 0 || _faults.Exists(fault => fault.Remaining != 0);
 
     /// <summary>The resources whose next monitor has a fault that no action has shown yet.</summary>
-    public IEnumerable<int> Latent => _faults
-        .Where(fault => fault is { Action: AgentAction.Monitor, HasShown: false, Remaining: not 0 })
+    public IEnumerable<int> ResourcesWithLatentFault => _faults
+        .Where(fault => fault is { Action: AgentAction.Monitor, HasTakenEffect: false, Remaining: not 0 })
         .Select(fault => fault.Resource);
 
     /// <summary>Whether an action has ever begun with the fault that this instance of a verb has set.</summary>
@@ -27,14 +27,14 @@ internal sealed class AgentFaultList
     public void Remove(AgentFault fault)
     {
         _faults.Remove(fault);
-        _stuck.Remove(fault);
+        _hangingFaults.Remove(fault);
     }
 
     /// <summary>An operator fixes the cause of each failure of that resource.</summary>
     public void Repair(int resource)
     {
         _faults.RemoveAll(fault => fault.Resource == resource);
-        _stuck.RemoveAll(fault => fault.Resource == resource);
+        _hangingFaults.RemoveAll(fault => fault.Resource == resource);
     }
 
     /// <summary>
@@ -45,21 +45,21 @@ internal sealed class AgentFaultList
         foreach (var fault in _faults)
             if (fault.Resource == resource && fault.Remaining != 0)
                 return true;
-        foreach (var fault in _stuck)
+        foreach (var fault in _hangingFaults)
             if (fault.Resource == resource)
                 return true;
         return false;
     }
 
     /// <summary>Clears the unkillable agents, which end when the power is lost.</summary>
-    public void LosePower() => _stuck.Clear();
+    public void OnPowerLost() => _hangingFaults.Clear();
 
     /// <summary>
     /// Returns the fault that applies to this call, and uses up one of its occurrences; null if there is none.
     /// </summary>
     public AgentFault? ConsumeFault(AgentCall call)
     {
-        foreach (var fault in _stuck)
+        foreach (var fault in _hangingFaults)
             if (fault.Resource == call.Resource)
                 return fault;
         foreach (var fault in _faults)
@@ -67,7 +67,7 @@ internal sealed class AgentFaultList
             if (fault.Resource != call.Resource || fault.Action != call.Action || fault.Remaining == 0) continue;
             fault.Remaining--;
             _triggeredCauses.Add(fault.Cause);
-            if (fault.How == ResourceFaultKind.NeverEnds) _stuck.Add(fault);
+            if (fault.Kind == ResourceFaultKind.NeverEnds) _hangingFaults.Add(fault);
             return fault;
         }
 

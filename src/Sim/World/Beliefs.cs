@@ -14,14 +14,14 @@ internal sealed class Beliefs(World world)
     // These arrays are indexed by the node that holds the belief.
     private readonly View?[] _views = new View?[world.Configuration.Nodes.Count];
     private readonly bool[] _quorate = new bool[world.Configuration.Nodes.Count];
-    private readonly ViewId[] _attachedIn = new ViewId[world.Configuration.Nodes.Count];
-    private readonly int[] _departedIn = new int[world.Configuration.Nodes.Count];
+    private readonly ViewId[] _attachedViews = new ViewId[world.Configuration.Nodes.Count];
+    private readonly int[] _departedIncarnations = new int[world.Configuration.Nodes.Count];
     private readonly NodeSet[] _knownOff = new NodeSet[world.Configuration.Nodes.Count];
-    private readonly NodeSet[] _pending = new NodeSet[world.Configuration.Nodes.Count];
+    private readonly NodeSet[] _pendingFencing = new NodeSet[world.Configuration.Nodes.Count];
 
     // By target: since when its fencing has been pending on some node, and when it last ceased to be.
-    private readonly (long Since, long Until)[] _decided = new (long, long)[world.Configuration.Nodes.Count];
-    private NodeSet _allPending;
+    private readonly (long Since, long Until)[] _pendingSpans = new (long, long)[world.Configuration.Nodes.Count];
+    private NodeSet _allPendingFencing;
 
     /// <summary>The views installed since the last check. In a cascade, one node may install several.</summary>
     public List<InstalledView> NewlyInstalled { get; } = [];
@@ -32,7 +32,7 @@ internal sealed class Beliefs(World world)
     /// <summary>The nodes that have announced a detach, and have not reattached.</summary>
     public NodeSet Detached { get; private set; }
 
-    /// <inheritdoc cref="IServiceTruth.SureOfStorage"/>
+    /// <inheritdoc cref="IServiceTruth.NodesKnownUnfenced"/>
     public NodeSet SureOfStorage { get; private set; }
 
     /// <summary>The highest epoch in the log of any node.</summary>
@@ -44,17 +44,17 @@ internal sealed class Beliefs(World world)
 
     /// <summary>Whether the remote node relies on a view that no member has any more.</summary>
     public bool IsAttachedToPreviousView(NodeId remote) =>
-        IsQuorate(remote) && !Array.Exists(_views, view => view?.Id == _attachedIn[remote.Index]);
+        IsQuorate(remote) && !Array.Exists(_views, view => view?.Id == _attachedViews[remote.Index]);
 
     /// <summary>Returns the last incarnation in which the node stopped everything and left cleanly, or 0.</summary>
-    public int DepartedIn(NodeId node) => _departedIn[node.Index];
+    public int GetDepartedIncarnation(NodeId node) => _departedIncarnations[node.Index];
 
-    public void Raised(NodeId node, Event raised)
+    public void OnEventRaised(NodeId node, Event raised)
     {
-        if (world.Types.Of(raised).Probes is { } probes)
+        if (world.Types.Get(raised).Probes is { } probes)
         {
-            world.Truth.Changed |= Aspect.Raised;
-            world.Watcher.Coverage.CountRaised(raised, probes);
+            world.Truth.ChangedAspects |= Aspect.Raised;
+            world.CoverageCounter.Coverage.CountRaised(raised, probes);
             NewlyRaised.Add(new RaisedEvent(node, raised));
         }
 
@@ -62,21 +62,21 @@ internal sealed class Beliefs(World world)
         {
             case ResourcesLeftRunning { Instances: not null }:
                 Detached += node;
-                _departedIn[node.Index] = world.Nodes[node.Index].IncarnationCount;
-                world.Truth.Changed |= Aspect.Views;
+                _departedIncarnations[node.Index] = world.Nodes[node.Index].IncarnationCount;
+                world.Truth.ChangedAspects |= Aspect.Views;
                 break;
             case Reattached:
                 Detached -= node;
                 break;
             case LeftCluster:
                 // The node's leave announcement counts even if it is killed before it can repeat it.
-                _departedIn[node.Index] = world.Nodes[node.Index].IncarnationCount;
-                world.Truth.Changed |= Aspect.Views;
+                _departedIncarnations[node.Index] = world.Nodes[node.Index].IncarnationCount;
+                world.Truth.ChangedAspects |= Aspect.Views;
                 break;
             case NodeDeparted departed:
-                _departedIn[departed.Node.Index] = world.Nodes[departed.Node.Index].IncarnationCount;
-                world.Truth.Changed |= Aspect.Views;
-                world.Watcher.Coverage.Count(ManagerProbes.NodeLetGo);
+                _departedIncarnations[departed.Node.Index] = world.Nodes[departed.Node.Index].IncarnationCount;
+                world.Truth.ChangedAspects |= Aspect.Views;
+                world.CoverageCounter.Coverage.Count(ManagerProbes.NodeLetGo);
                 break;
             case QuorumDecided decided when world.Configuration.RemoteNodes.Contains(node):
                 OnAttachmentChanged(node, decided);
@@ -89,16 +89,16 @@ internal sealed class Beliefs(World world)
                 break;
             case FencingChanged changed:
                 var members = _views[node.Index]?.Nodes ?? NodeSet.Empty;
-                world.Watcher.KnownOff(_knownOff[node.Index], changed.KnownOff, members);
+                world.CoverageCounter.OnKnownOffChanged(_knownOff[node.Index], changed.KnownOff, members);
                 _knownOff[node.Index] = changed.KnownOff;
                 SetPending(node, changed.Pending);
-                world.Truth.Changed |= Aspect.Fencing;
+                world.Truth.ChangedAspects |= Aspect.Fencing;
                 break;
         }
     }
 
     /// <summary>Clears a node's beliefs when its daemon starts or ends.</summary>
-    public void Forget(NodeId node)
+    public void ClearNode(NodeId node)
     {
         SureOfStorage -= node;
         _views[node.Index] = null;
@@ -108,11 +108,11 @@ internal sealed class Beliefs(World world)
     }
 
     /// <inheritdoc cref="IServiceTruth.FencingDecidedAt"/>
-    public long? FencingDecidedAt(NodeId target) => _allPending.Contains(target) ? _decided[target.Index].Since : null;
+    public long? FencingDecidedAt(NodeId target) => _allPendingFencing.Contains(target) ? _pendingSpans[target.Index].Since : null;
 
     public NodeSet KnownOffOn(NodeId node) => _knownOff[node.Index];
 
-    public void Observed()
+    public void ClearNewEvents()
     {
         NewlyInstalled.Clear();
         NewlyRaised.Clear();
@@ -124,18 +124,18 @@ internal sealed class Beliefs(World world)
     /// </summary>
     private void SetPending(NodeId node, NodeSet pending)
     {
-        if (_pending[node.Index] == pending) return;
-        _pending[node.Index] = pending;
+        if (_pendingFencing[node.Index] == pending) return;
+        _pendingFencing[node.Index] = pending;
         var now = world.Simulation.Now;
-        var all = _pending.Aggregate((one, other) => one | other);
-        foreach (var target in _allPending - all) _decided[target.Index].Until = now;
-        foreach (var target in all - _allPending)
+        var all = _pendingFencing.Aggregate((one, other) => one | other);
+        foreach (var target in _allPendingFencing - all) _pendingSpans[target.Index].Until = now;
+        foreach (var target in all - _allPendingFencing)
         {
-            var lastPendingAt = _decided[target.Index].Until;
+            var lastPendingAt = _pendingSpans[target.Index].Until;
             var isNewDecision = lastPendingAt == 0 || now - lastPendingAt > world.Configuration.Timing.Token.Ticks;
-            if (isNewDecision) _decided[target.Index].Since = now;
+            if (isNewDecision) _pendingSpans[target.Index].Since = now;
         }
-        _allPending = all;
+        _allPendingFencing = all;
     }
 
     /// <summary>Handles a remote node's quorum, which means that the node is attached to a member.</summary>
@@ -143,8 +143,8 @@ internal sealed class Beliefs(World world)
     {
         if (!decided.Quorate && !_quorate[node.Index]) return;
         _quorate[node.Index] = decided.Quorate;
-        _attachedIn[node.Index] = decided.View.Id;
-        world.Truth.Changed |= Aspect.Views;
+        _attachedViews[node.Index] = decided.View.Id;
+        world.Truth.ChangedAspects |= Aspect.Views;
         var member = world.Configuration.NameOf(decided.View.Coordinator);
         world.Report(node, new Told("attachment", decided.Quorate ? $"is attached to {member}" : $"has lost {member}"));
     }
@@ -152,12 +152,12 @@ internal sealed class Beliefs(World world)
     private void OnQuorumDecided(NodeId node, QuorumDecided decided)
     {
         var isNew = _views[node.Index]?.Id != decided.View.Id;
-        world.Watcher.Installed(_views[node.Index], decided.View, _quorate[node.Index], decided.Quorate);
+        world.CoverageCounter.OnViewInstalled(_views[node.Index], decided.View, _quorate[node.Index], decided.Quorate);
         _views[node.Index] = decided.View;
         _quorate[node.Index] = decided.Quorate;
         LastEpoch = Math.Max(LastEpoch, decided.View.Id.Epoch);
         NewlyInstalled.Add(new InstalledView(node, world.Nodes[node.Index].IncarnationCount, decided.View));
-        world.Truth.Changed |= Aspect.Views;
+        world.Truth.ChangedAspects |= Aspect.Views;
         world.Report(node, new ViewChanged(decided.View, decided.Quorate, isNew));
     }
 }

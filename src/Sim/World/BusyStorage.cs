@@ -12,22 +12,22 @@ namespace Ocf.Sim;
 /// </summary>
 internal static class BusyStorage
 {
-    private static readonly string[] Agents = ["Filesystem", "drbd", "LVM", "LVM-activate", "Raid1", "mdraid", "ZFS"];
+    private static readonly string[] StorageAgents = ["Filesystem", "drbd", "LVM", "LVM-activate", "Raid1", "mdraid", "ZFS"];
 
     public static Resource? FindUser(World world, AgentCall call, NodeId node)
     {
         var cluster = world.Configuration;
         if (call.Action is not (AgentAction.Stop or AgentAction.Demote)) return null;
         var agentType = cluster.Resources[call.Resource].Agent.Split(':')[^1];
-        if (!Agents.Contains(agentType)) return null;
+        if (!StorageAgents.Contains(agentType)) return null;
         // In each dependency, First is the storage and Then is its user. Only users of the promoted role block a
         // demotion.
-        return FileDemands.Of(cluster).UsersOf[call.Resource]
-            .Where(need => need.IsLocal && (need.First.IsPromoted || call.Action == AgentAction.Stop)
-                && IsHere(need.First) && IsHere(need.Then))
-            .Select(need => cluster.Resources[need.Then.Resource]).FirstOrDefault();
+        return PlacementRequirements.ForCluster(cluster).DependentsByResource[call.Resource]
+            .Where(dependency => dependency.IsLocal && (dependency.First.IsPromoted || call.Action == AgentAction.Stop)
+                && IsPresentOnNode(dependency.First) && IsPresentOnNode(dependency.Then))
+            .Select(dependency => cluster.Resources[dependency.Then.Resource]).FirstOrDefault();
 
-        bool IsHere(InRole each) =>
+        bool IsPresentOnNode(InRole each) =>
             (each.IsPromoted ? world.Truth.Promotion(each.Resource) : world.Truth.Resource(each.Resource))
             .PresentOn.Contains(node);
     }

@@ -14,22 +14,22 @@ namespace Ocf.Sim;
 internal sealed class DryRunChecker(World world) : IChecker
 {
     /// <summary>How long the cluster must have been undisturbed before a command.</summary>
-    private static readonly long Calm = TimeSpan.FromSeconds(3).Ticks;
+    private static readonly long QuietPeriodTicks = TimeSpan.FromSeconds(3).Ticks;
 
     /// <summary>
     /// How long a difference must persist to count, because no answer says when all effects of a leave are over.
     /// </summary>
-    private static readonly long Lasting = TimeSpan.FromSeconds(45).Ticks;
+    private static readonly long PersistenceTicks = TimeSpan.FromSeconds(45).Ticks;
 
     // The comparison in progress; null if there is none.
-    private Comparison? _open;
-    private NodeSet _askingClients;
+    private Comparison? _comparison;
+    private NodeSet _nodesWaitingForClients;
 
     // The last two instants with a disturbance, and the number of disturbances at the last one.
-    private long _disturbedAt;
-    private long _disturbedBefore;
-    private int _disturbancesNow;
-    private string? _offence;
+    private long _lastDisturbanceAt;
+    private long _previousDisturbanceAt;
+    private int _disturbancesAtLastInstant;
+    private string? _violation;
 
     public Aspect Judges => Aspect.All & ~Aspect.Raised;
 
@@ -43,55 +43,55 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// Whether the cluster is quiet enough for a comparison. The step that gives the command has already counted as one
     /// disturbance, which is ignored.
     /// </summary>
-    public bool IsCalm()
+    public bool IsClusterQuiet()
     {
-        var since = _disturbedAt == Now && _disturbancesNow == 1 ? _disturbedBefore : _disturbedAt;
-        if (Now - since < Calm || Coordinator is not { } head) return false;
-        if (ManagerOf(head) is not { IsStable: true, Decisions.Lifetimes: [], Overview.Now: { } now }) return false;
-        var isAnyNodeLeaving = !(now.Leaving | _askingClients).IsEmpty;
-        if (isAnyNodeLeaving || HasTimers(now)) return false;
+        var since = _lastDisturbanceAt == Now && _disturbancesAtLastInstant == 1 ? _previousDisturbanceAt : _lastDisturbanceAt;
+        if (Now - since < QuietPeriodTicks || Coordinator is not { } coordinator) return false;
+        if (ManagerOf(coordinator) is not { IsStable: true, Decisions.Lifetimes: [], Overview.CurrentSituation: { } situation }) return false;
+        var isAnyNodeLeaving = !(situation.Leaving | _nodesWaitingForClients).IsEmpty;
+        if (isAnyNodeLeaving || MayMoveByTimer(situation)) return false;
         // A member gets no resources while a request to fence it is open, and no dry run knows when that ends.
-        return Enumerable.Range(0, world.Power.Count).All(i => world.Power[i] is { IsHealthy: true, IsBusy: false })
+        return Enumerable.Range(0, world.FenceDevices.Count).All(i => world.FenceDevices[i] is { IsHealthy: true, IsBusy: false })
             && world.Nodes.All(node => node.IsRunning
-                ? now.Members.Contains(node.Id) && IsHealthy(node) && IsKnown(node, now)
-                : !now.Members.Contains(node.Id) && !node.IsBooting);
+                ? situation.Members.Contains(node.Id) && IsHealthy(node) && IsStateKnownToCoordinator(node, situation)
+                : !situation.Members.Contains(node.Id) && !node.IsBooting);
     }
 
     /// <summary>
     /// Makes the dry run of a command, and starts a comparison if the cluster is quiet. The dry run is made in every
     /// state, to check that it never throws.
     /// </summary>
-    public void OnGiven(GivenCommand given, bool isCalm)
+    public void OnCommandSent(SentCommand sent, bool isQuiet)
     {
-        if (Coordinator is not { Stack: { } stack } head) return;
-        var command = given.Command;
-        var node = world.Configuration.NameOf(given.Command.Node);
+        if (Coordinator is not { Stack: { } stack } coordinator) return;
+        var command = sent.Command;
+        var node = world.Configuration.NameOf(sent.Command.Node);
         var request = new PreviewCommand(command.Action, node, command.Subject ?? "")
         {
-            Host = new HostFacts(stack, head.Date, MachineFacts.Simulated),
+            Host = new HostFacts(stack, coordinator.Date, MachineFacts.Simulated),
         };
         var answer = request.Answer(stack.Context.Configuration).Cast<Previewed>().ToArray();
         if (command is { Action: OperatorAction.Move, IsMove: false }) answer[0] = answer[0] with { Objection = "" };
-        if (!isCalm || answer[0].Outcome != OperatorOutcome.Done) return;
-        var foreseen = new ForeseenState(world, answer);
-        _open = new Comparison(given, foreseen, Inputs(foreseen)) { ChangedAt = Now };
+        if (!isQuiet || answer[0].Outcome != OperatorOutcome.Done) return;
+        var predicted = new PredictedState(world, answer);
+        _comparison = new Comparison(sent, predicted, ComputeInputFingerprint(predicted)) { ChangedAt = Now };
     }
 
-    public void OnAnswered(GivenCommand given)
+    public void OnAnswered(SentCommand sent)
     {
-        if (_open is not { } open || !ReferenceEquals(open.Given, given)) return;
-        var wasRefused = given.Outcome == OperatorOutcome.Refused;
-        if (given.Outcome == OperatorOutcome.Unknown) _open = null;
-        else if (wasRefused != open.Foreseen.IsRefused)
-            Conclude(open, open.Foreseen.IsRefused ? "it is accepted" : "it is refused");
-        else if (open.Foreseen.Ending.IsEmpty) Conclude(open, open.Foreseen.Difference());
+        if (_comparison is not { } comparison || !ReferenceEquals(comparison.Sent, sent)) return;
+        var wasRefused = sent.Outcome == OperatorOutcome.Refused;
+        if (sent.Outcome == OperatorOutcome.Unknown) _comparison = null;
+        else if (wasRefused != comparison.Predicted.IsRefused)
+            Conclude(comparison, comparison.Predicted.IsRefused ? "it is accepted" : "it is refused");
+        else if (comparison.Predicted.EndingNodes.IsEmpty) Conclude(comparison, comparison.Predicted.DescribeDifference());
     }
 
     public void OnStop(int resource, NodeId node)
     {
-        ConcludeLasting();
-        if (_open is { } open && open.Foreseen.IsUntouched(resource, node))
-            Conclude(open, $"{world.Configuration.Resources[resource].Id} stops on {world.Configuration.NameOf(node)}");
+        ConcludeIfSettled();
+        if (_comparison is { } comparison && comparison.Predicted.IsUntouched(resource, node))
+            Conclude(comparison, $"{world.Configuration.Resources[resource].Id} stops on {world.Configuration.NameOf(node)}");
     }
 
     /// <summary>
@@ -99,46 +99,46 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// coordinator does not know of it yet (a-leave-that-waits-for-clients-outlasts-a-later-command).
     /// </summary>
     public void OnLeave(NodeId node, bool asksClients) =>
-        _askingClients = asksClients ? _askingClients + node : _askingClients - node;
+        _nodesWaitingForClients = asksClients ? _nodesWaitingForClients + node : _nodesWaitingForClients - node;
 
     public void OnDaemonChanged(NodeId node, bool isRunning)
     {
-        _askingClients -= node;
-        if (_open is null || (isRunning && !_open.Foreseen.Restarting.Contains(node))) OnDisturbed();
+        _nodesWaitingForClients -= node;
+        if (_comparison is null || (isRunning && !_comparison.Predicted.RestartingNodes.Contains(node))) OnDisturbed();
     }
 
     public void OnDisturbed()
     {
-        ConcludeLasting();
-        if (_disturbedAt != Now)
+        ConcludeIfSettled();
+        if (_lastDisturbanceAt != Now)
         {
-            _disturbedBefore = _disturbedAt;
-            _disturbedAt = Now;
-            _disturbancesNow = 0;
+            _previousDisturbanceAt = _lastDisturbanceAt;
+            _lastDisturbanceAt = Now;
+            _disturbancesAtLastInstant = 0;
         }
-        _open = null;
-        _disturbancesNow++;
+        _comparison = null;
+        _disturbancesAtLastInstant++;
     }
 
     public string? Look()
     {
-        ConcludeLasting();
-        if (_open is not { Given.IsOver: true } open) return _offence;
-        var isBusy = world.Nodes.Any(node => node.Agents.IsMoving);
-        var difference = isBusy ? null : open.Foreseen.Difference();
-        if (isBusy || difference != open.Difference)
+        ConcludeIfSettled();
+        if (_comparison is not { Sent.IsFinished: true } comparison) return _violation;
+        var isBusy = world.Nodes.Any(node => node.Agents.IsRunningNonMonitorAction);
+        var difference = isBusy ? null : comparison.Predicted.DescribeDifference();
+        if (isBusy || difference != comparison.Difference)
         {
-            open.Difference = difference;
-            open.ChangedAt = Now;
+            comparison.Difference = difference;
+            comparison.ChangedAt = Now;
         }
         IsExercised |= !isBusy && difference is null;
-        return _offence;
+        return _violation;
     }
 
     public string? Missing()
     {
-        ConcludeLasting();
-        return _open is { Difference: { } difference } ? Describe(_open, difference) : _offence;
+        ConcludeIfSettled();
+        return _comparison is { Difference: { } difference } ? Describe(_comparison, difference) : _violation;
     }
 
     private static IPlanningManager? ManagerOf(SimNode node) =>
@@ -147,26 +147,26 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// <summary>
     /// Whether resources may move by themselves: at a date, or when a failure or the avoidance of a node expires.
     /// </summary>
-    private static bool HasTimers(Situation now) => now.Date != 0 || !now.Unsteady.IsEmpty
-        || now.Configuration.Resources.Any(
-            each => each.FailureTimeout > TimeSpan.Zero && !now.Table.FailedOn(each.Index).IsEmpty);
+    private static bool MayMoveByTimer(Situation situation) => situation.Date != 0 || !situation.Unsteady.IsEmpty
+        || situation.Configuration.Resources.Any(
+            each => each.FailureTimeout > TimeSpan.Zero && !situation.Table.FailedOn(each.Index).IsEmpty);
 
-    private bool IsHealthy(SimNode node) => node is { IsHealthy: true, IsHampered: false, Agents.IsMoving: false }
+    private bool IsHealthy(SimNode node) => node is { IsHealthy: true, IsImpaired: false, Agents.IsRunningNonMonitorAction: false }
         && world.Truth.Machines[node.Id.Index] is { IsDiskHealthy: true, LinksHealthySince: not null }
-        && world.Truth.Beliefs.IsQuorate(node.Id) && world.Power.HasStorage(node.Id);
+        && world.Truth.Beliefs.IsQuorate(node.Id) && world.FenceDevices.HasStorage(node.Id);
 
     /// <summary>
     /// Whether the coordinator knows the node's actual state: no agent is broken there, and no failure awaits a
     /// monitor.
     /// </summary>
-    private bool IsKnown(SimNode node, Situation now) => world.Configuration.Resources.All(each =>
-        !IsBroken(node, each.Index) && world.Truth.Promotion(each.Index).Unnoticed.IsEmpty
-        && !IsHealing(each.Index)
-        && world.Truth.IsActive(each.Index, node.Id) == IsBelievedRunning(now, each.Id, node.Id));
+    private bool IsStateKnownToCoordinator(SimNode node, Situation situation) => world.Configuration.Resources.All(each =>
+        !IsBroken(node, each.Index) && world.Truth.Promotion(each.Index).UnnoticedChangeOn.IsEmpty
+        && !IsCatchingUp(each.Index)
+        && world.Truth.IsActive(each.Index, node.Id) == IsBelievedRunning(situation, each.Id, node.Id));
 
     private static bool IsBelievedRunning(Situation situation, string resourceId, NodeId node)
     {
-        var index = situation.Configuration.FindResource(Aliases.In(situation.Configuration, resourceId));
+        var index = situation.Configuration.FindResource(ResourceAliases.FindCurrentId(situation.Configuration, resourceId));
         return index >= 0 && situation.Table[node, index].State.IsRunning();
     }
 
@@ -176,48 +176,48 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// <summary>
     /// Whether a copy of the database is catching up, and so may become eligible for promotion by itself.
     /// </summary>
-    private bool IsHealing(int resource) => world.Truth.Replication(resource) is { } copies
+    private bool IsCatchingUp(int resource) => world.Truth.Replication(resource) is { } replication
         && world.Truth.Promotion(resource).ActiveOn is { IsEmpty: false } primary
-        && !(copies.Streaming | primary).Contains(world.Truth.Resource(resource).ActiveOn);
+        && !(replication.Streaming | primary).Contains(world.Truth.Resource(resource).ActiveOn);
 
     /// <summary>
     /// Returns a fingerprint of the inputs that agents, clients and timers change by themselves, read from a node that
     /// keeps running.
     /// </summary>
-    private string Inputs(ForeseenState foreseen)
+    private string ComputeInputFingerprint(PredictedState predicted)
     {
-        if (world.Nodes.FirstOrDefault(node => node.IsRunning && !foreseen.Ending.Contains(node.Id))?.Stack
+        if (world.Nodes.FirstOrDefault(node => node.IsRunning && !predicted.EndingNodes.Contains(node.Id))?.Stack
             is not { } stack) return "";
-        var ending = foreseen.Ending.Select(world.Configuration.NameOf);
+        var ending = predicted.EndingNodes.Select(world.Configuration.NameOf);
         var attributes = stack.Of<IAttributes>().All.Changes
-            .Where(each => !ending.Contains(each.Name.Owner) && each.Name.Scope != AttributeName.Database);
+            .Where(each => !ending.Contains(each.Name.Owner) && each.Name.Scope != AttributeName.DatabaseScope);
         var tickets = string.Join(' ', stack.StatusOf("tickets")?.Values ?? []);
         return $"{stack.Context.Configuration.Agreed.Number} {string.Join(' ', attributes)} {tickets}";
     }
 
-    private void ConcludeLasting()
+    private void ConcludeIfSettled()
     {
-        if (_open is { Given.IsOver: true } open && Now - open.ChangedAt >= Lasting) Conclude(open, open.Difference);
+        if (_comparison is { Sent.IsFinished: true } comparison && Now - comparison.ChangedAt >= PersistenceTicks) Conclude(comparison, comparison.Difference);
     }
 
     /// <summary>
     /// Ends the comparison. A difference is a violation, unless the command has expired or the inputs have changed.
     /// </summary>
-    private void Conclude(Comparison open, string? difference)
+    private void Conclude(Comparison comparison, string? difference)
     {
-        _open = null;
-        var hasExpired = world.Truth.Lifetimes.MayBeOver(open.Given.Command.Resource, open.Given.Command.Until);
-        if (difference is not null && (hasExpired || Inputs(open.Foreseen) != open.Inputs)) return;
+        _comparison = null;
+        var hasExpired = world.Truth.Lifetimes.MayHaveExpired(comparison.Sent.Command.Resource, comparison.Sent.Command.Until);
+        if (difference is not null && (hasExpired || ComputeInputFingerprint(comparison.Predicted) != comparison.InputFingerprint)) return;
         IsExercised = true;
         if (difference is null) return;
-        _offence ??= Describe(open, difference);
-        world.Truth.Changed |= Aspect.Operators;
+        _violation ??= Describe(comparison, difference);
+        world.Truth.ChangedAspects |= Aspect.Operators;
     }
 
-    private string Describe(Comparison open, string difference) =>
-        $"'{CommandStory.TextOf(open.Given.Command, world.Configuration)}' differs from its dry run: {difference}";
+    private string Describe(Comparison comparison, string difference) =>
+        $"'{CommandTimelineEntries.FormatCommand(comparison.Sent.Command, world.Configuration)}' differs from its dry run: {difference}";
 
-    private sealed record Comparison(GivenCommand Given, ForeseenState Foreseen, string Inputs)
+    private sealed record Comparison(SentCommand Sent, PredictedState Predicted, string InputFingerprint)
     {
         public string? Difference { get; set; }
 

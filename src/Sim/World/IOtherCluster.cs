@@ -10,10 +10,10 @@ internal interface IOtherCluster
 
     string Name { get; }
 
-    void Begin();
+    void Start();
 
     /// <summary>Advances the other world's clock to the present, and runs an action in it.</summary>
-    void Enter(Action<IStage> act);
+    void RunInWorld(Action<IScenarioHost> action);
 
-    IRival RivalFor(ArbitratedTicket ticket);
+    IControllableRivalSite RivalFor(ArbitratedTicket ticket);
 }

@@ -7,8 +7,8 @@ namespace Ocf.Sim;
 internal sealed class MachineTruth
 {
     // The peers that the link faults make indistinguishable from this machine now, and until when others were so.
-    private readonly Dictionary<NodeId, long> _alikeUntil = [];
-    private NodeSet _alike;
+    private readonly Dictionary<NodeId, long> _indistinguishableUntil = [];
+    private NodeSet _indistinguishablePeers;
 
     /// <summary>
     /// When the machine lost its power, its daemon, its responsiveness or a connection, without having regained all of
@@ -21,16 +21,16 @@ internal sealed class MachineTruth
     public long ChangedAt { get; set; }
 
     /// <summary>Whether it has power and a daemon that nothing hampers, whatever its links.</summary>
-    public bool IsSound { get; set; }
+    public bool IsDaemonHealthy { get; set; }
 
-    /// <summary>When <see cref="IsSound"/> last changed.</summary>
-    public long SoundChangedAt { get; set; }
+    /// <summary>When <see cref="IsDaemonHealthy"/> last changed.</summary>
+    public long DaemonHealthChangedAt { get; set; }
 
     /// <summary>
     /// Until when the current daemon or the clock was frozen or slow: <c>long.MaxValue</c> while it still is, and null
     /// if neither ever was.
     /// </summary>
-    public long? HamperedUntil { get; private set; }
+    public long? ImpairedUntil { get; private set; }
 
     /// <summary>When it last had worse links than others; -1 for never.</summary>
     public long LinksFaultyAt { get; set; } = -1;
@@ -54,36 +54,36 @@ internal sealed class MachineTruth
     public bool HasFailedAction { get; set; }
 
     /// <summary>The last incarnation in which a stop failed here, or 0.</summary>
-    public int StopFailedIn { get; set; }
+    public int IncarnationOfLastFailedStop { get; set; }
 
     /// <inheritdoc cref="IExactTruth.LookedAlikeAt"/>
     public long? LookedAlikeAt(NodeId peer, long now)
     {
-        if (_alike.Contains(peer)) return now;
-        return _alikeUntil.TryGetValue(peer, out var until) ? until : null;
+        if (_indistinguishablePeers.Contains(peer)) return now;
+        return _indistinguishableUntil.TryGetValue(peer, out var until) ? until : null;
     }
 
-    public void RefreshTroubles(World world, NodeId node)
+    public void RefreshHealth(World world, NodeId node)
     {
         var now = world.Simulation.Now;
-        if (IsSound != world.Nodes[node.Index].IsHealthy)
+        if (IsDaemonHealthy != world.Nodes[node.Index].IsHealthy)
         {
-            IsSound = !IsSound;
-            SoundChangedAt = now;
+            IsDaemonHealthy = !IsDaemonHealthy;
+            DaemonHealthChangedAt = now;
         }
 
-        if (!world.Nodes[node.Index].IsRunning) HamperedUntil = null;
-        else if (!IsSound) HamperedUntil = long.MaxValue;
-        else if (HamperedUntil > now) HamperedUntil = now;
+        if (!world.Nodes[node.Index].IsRunning) ImpairedUntil = null;
+        else if (!IsDaemonHealthy) ImpairedUntil = long.MaxValue;
+        else if (ImpairedUntil > now) ImpairedUntil = now;
 
-        var isGood = world.Network.HasGoodLinks(node);
-        if (!isGood || !HasGoodLinks) LinksFaultyAt = now;
-        HasGoodLinks = isGood;
+        var hasGoodLinks = world.Network.HasGoodLinks(node);
+        if (!hasGoodLinks || !HasGoodLinks) LinksFaultyAt = now;
+        HasGoodLinks = hasGoodLinks;
         if (world.Network.HasBadLink(node)) LinksHealthySince = null;
         else LinksHealthySince ??= now;
 
-        foreach (var peer in _alike) _alikeUntil[peer] = now;
-        _alike = isGood ? world.Network.EndsThatLookAlike(node) : NodeSet.Empty;
+        foreach (var peer in _indistinguishablePeers) _indistinguishableUntil[peer] = now;
+        _indistinguishablePeers = hasGoodLinks ? world.Network.FindIndistinguishablePeers(node) : NodeSet.Empty;
 
         var isUntroubled = world.IsUntroubled(node);
         var wasUntroubled = TroubledSince < 0;

@@ -11,13 +11,13 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class MembershipWatcher(World world, NodeId id) : IClient
 {
-    private MembershipTold? _last;
+    private MembershipTold? _lastNotification;
 
     /// <summary>
     /// Connects to a daemon that has just started. It does so within the same event, to keep the number of event orders
     /// small.
     /// </summary>
-    public void Begin(NodeHost host, SimClients clients) =>
+    public void Connect(NodeHost host, SimClients clients) =>
         host.OnCommand(new WatchMembership { Call = clients.Connect(this) });
 
     public void OnAnswer(ClientAnswer answer, bool isLast)
@@ -26,15 +26,15 @@ internal sealed class MembershipWatcher(World world, NodeId id) : IClient
         var name = world.Configuration.NameOf(id);
         if (response.Node != name)
             world.ReportWrongAnswer($"a client on {name} is told what it did not ask");
-        else if (response.View < _last?.View)
+        else if (response.View < _lastNotification?.View)
             world.ReportWrongAnswer($"a client on {name} is told of an earlier view after a later one");
         else if (world.Truth.Beliefs.ViewOf(id) is { } view && view.Id.Packed == response.View
             && !MatchesView(response, view))
             world.ReportWrongAnswer($"a client on {name} is told other members than those of {view}");
-        _last = response;
+        _lastNotification = response;
     }
 
-    public void Ended()
+    public void OnEnded()
     {
     }
 

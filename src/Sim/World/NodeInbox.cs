@@ -12,89 +12,89 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class NodeInbox(World world, SimNode node)
 {
-    private const int SocketBuffer = 4096;
+    private const int SocketBufferPackets = 4096;
 
-    private readonly Queue<Occurrence> _waiting = new();
+    private readonly Queue<ScheduledEvent> _waiting = new();
 
-    // The input whose processing time is running. NodeInput.Worked signals the end of that time.
-    private Occurrence? _working;
+    // The input whose processing time is running. NodeInput.ProcessingDone signals the end of that time.
+    private ScheduledEvent? _currentInput;
 
     // The processing time of the current input ran out while the daemon was frozen.
-    private bool _isWorked;
+    private bool _hasFinishedWhileFrozen;
     private RandomSource? _random;
-    private SpanDistribution? _takes;
+    private SpanDistribution? _processingTime;
 
     /// <summary>How long each input takes; null where that is no time at all.</summary>
-    public SpanDistribution? Takes
+    public SpanDistribution? ProcessingTime
     {
-        get => _takes;
+        get => _processingTime;
         set
         {
-            _takes = value;
+            _processingTime = value;
             Refresh();
         }
     }
 
     /// <summary>Whether an input can be handled in the moment in which it comes.</summary>
-    public bool IsOpen { get; private set; } = true;
+    public bool CanHandleImmediately { get; private set; } = true;
 
     /// <summary>
     /// Updates the inbox after the daemon has frozen or resumed. On resuming, it receives the queued inputs in order.
     /// </summary>
     public void Refresh()
     {
-        IsOpen = !node.IsFrozen && _takes is null && _working is null;
+        CanHandleImmediately = !node.IsFrozen && _processingTime is null && _currentInput is null;
         if (node.IsFrozen) return;
 
         // Queued inputs stay behind the one being processed; otherwise a client's requests could be reordered.
-        if (_working is null) Release();
-        else if (_isWorked) node.Schedule(delay: 0, NodeInput.Worked, number: 0);
-        _isWorked = false;
+        if (_currentInput is null) RescheduleWaiting();
+        else if (_hasFinishedWhileFrozen) node.Schedule(delay: 0, NodeInput.ProcessingDone, number: 0);
+        _hasFinishedWhileFrozen = false;
     }
 
-    public void Add(in Occurrence occurrence)
+    public void Add(in ScheduledEvent occurrence)
     {
-        if (occurrence.Code == NodeInput.Worked && node.IsFrozen) _isWorked = true;
-        else if (occurrence.Code == NodeInput.Worked) Finish();
-        else if (node.IsFrozen || _working is not null) Keep(occurrence);
-        else Begin(occurrence);
+        if (occurrence.Code == NodeInput.ProcessingDone && node.IsFrozen) _hasFinishedWhileFrozen = true;
+        else if (occurrence.Code == NodeInput.ProcessingDone) FinishProcessing();
+        else if (node.IsFrozen || _currentInput is not null) Enqueue(occurrence);
+        else StartProcessing(occurrence);
     }
 
     public void Clear()
     {
         _waiting.Clear();
-        _working = null;
-        _isWorked = false;
-        IsOpen = !node.IsFrozen && _takes is null;
+        _currentInput = null;
+        _hasFinishedWhileFrozen = false;
+        CanHandleImmediately = !node.IsFrozen && _processingTime is null;
     }
 
-    private void Keep(in Occurrence occurrence)
+    private void Enqueue(in ScheduledEvent occurrence)
     {
-        if (occurrence.Code != NodeInput.Message || _waiting.Count < SocketBuffer) _waiting.Enqueue(occurrence);
+        if (occurrence.Code != NodeInput.Message || _waiting.Count < SocketBufferPackets) _waiting.Enqueue(occurrence);
     }
 
-    private void Begin(in Occurrence occurrence)
+    private void StartProcessing(in ScheduledEvent occurrence)
     {
-        _working = occurrence;
-        IsOpen = false;
+        _currentInput = occurrence;
+        CanHandleImmediately = false;
         _random ??= new RandomSource(world.Choices, "processor", world.Configuration.NameOf(node.Id));
-        node.Schedule(_takes is null ? 0 : _random.Value.Draw(_takes), NodeInput.Worked, number: 0);
+        node.Schedule(_processingTime is null ? 0 : _random.Value.Draw(_processingTime), NodeInput.ProcessingDone, number: 0);
     }
 
-    private void Finish()
+    private void FinishProcessing()
     {
-        if (_working is not { } done) return;
-        node.Handle(done);
+        if (_currentInput is not { } input) return;
+        node.Handle(input);
 
         // Handling the input may have ended this incarnation, which clears the inbox.
-        if (_working is null) return;
-        _working = null;
-        IsOpen = _takes is null;
-        if (IsOpen) Release();
-        else if (_waiting.TryDequeue(out var next)) Begin(next);
+        if (_currentInput is null) return;
+        _currentInput = null;
+        CanHandleImmediately = _processingTime is null;
+        if (CanHandleImmediately) RescheduleWaiting();
+        else if (_waiting.TryDequeue(out var next)) StartProcessing(next);
     }
 
-    private void Release()
+    private void RescheduleWaiting()
     {
         while (_waiting.TryDequeue(out var occurrence)) world.Simulation.Schedule(delay: 0, occurrence);
     }

@@ -8,34 +8,34 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class NodeTimers(Simulation simulation, IWorldPart node, NodeClock clock)
 {
-    private readonly List<Occurrence> _ofFrozenClock = [];
+    private readonly List<ScheduledEvent> _frozenTimers = [];
 
-    public void Set(in Occurrence timer)
+    public void Schedule(in ScheduledEvent timer)
     {
-        if (clock.IsFrozen) _ofFrozenClock.Add(timer);
-        else simulation.ScheduleAt(Math.Max(simulation.Now, clock.WhenShows((long)timer.Digest)), timer);
+        if (clock.IsFrozen) _frozenTimers.Add(timer);
+        else simulation.ScheduleAt(Math.Max(simulation.Now, clock.ToVirtualTime((long)timer.Digest)), timer);
     }
 
     public void Freeze()
     {
         clock.Freeze(simulation.Now);
-        foreach (var (_, timer) in simulation.Remove(IsTimer)) _ofFrozenClock.Add(timer);
+        foreach (var (_, timer) in simulation.Remove(IsTimer)) _frozenTimers.Add(timer);
     }
 
     public void Thaw()
     {
         clock.Thaw(simulation.Now);
         if (clock.IsFrozen) return;
-        foreach (var timer in _ofFrozenClock) Set(timer);
-        _ofFrozenClock.Clear();
+        foreach (var timer in _frozenTimers) Schedule(timer);
+        _frozenTimers.Clear();
     }
 
-    public void Drift(long ppm)
+    public void SetDrift(long ppm)
     {
         var timers = simulation.Remove(IsTimer);
-        clock.Drift(simulation.Now, ppm);
-        foreach (var (_, timer) in timers) Set(timer);
+        clock.SetDrift(simulation.Now, ppm);
+        foreach (var (_, timer) in timers) Schedule(timer);
     }
 
-    private bool IsTimer(Occurrence occurrence) => occurrence.Part == node && occurrence.Code == NodeInput.Timer;
+    private bool IsTimer(ScheduledEvent occurrence) => occurrence.Part == node && occurrence.Code == NodeInput.Timer;
 }

@@ -15,19 +15,19 @@ internal sealed class OperatorClients(World world) : IWorldPart
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
     /// <summary>How much later an answer may come, after whatever hampered the node is over.</summary>
-    private static readonly long Grace = TimeSpan.FromSeconds(2).Ticks;
+    private static readonly long GraceTicks = TimeSpan.FromSeconds(2).Ticks;
 
-    private readonly Dictionary<OperatorCommand, GivenCommand> _open = new(ReferenceEqualityComparer.Instance);
+    private readonly Dictionary<OperatorCommand, SentCommand> _pendingCommands = new(ReferenceEqualityComparer.Instance);
 
-    public ConfirmedDecisions Confirmed { get; } = new(world);
+    public ConfirmedCommandChecker ConfirmedCommands { get; } = new(world);
 
-    public bool AnyGiven { get; set; }
+    public bool HasSentAny { get; set; }
 
     /// <summary>Describes the first answer that was missing or unrequested; null if there was none.</summary>
-    public string? Offence { get; private set; }
+    public string? Violation { get; private set; }
 
     /// <summary>The nodes whose removal an operator has asked for, unless it was refused.</summary>
-    public NodeSet ToRemove { get; set; }
+    public NodeSet NodesToRemove { get; set; }
 
     /// <summary>
     /// Records that nodes are being drained. A drain justifies a stop only if an operator asked for the node's removal.
@@ -35,117 +35,117 @@ internal sealed class OperatorClients(World world) : IWorldPart
     public void OnDraining(NodeSet nodes)
     {
         world.Truth.DryRuns.OnDisturbed();
-        world.Exemptions.Commands.OnDraining(nodes & ToRemove);
+        world.Exemptions.Commands.OnDraining(nodes & NodesToRemove);
     }
 
     public void OnRemovalLeave(NodeId node)
     {
-        if (ToRemove.Contains(node)) world.Truth.Orders.Add(OperatorAction.Leave, node, subject: 0);
+        if (NodesToRemove.Contains(node)) world.Truth.CommandRecorder.Record(OperatorAction.Leave, node, subject: 0);
         else world.ReportWrongAnswer($"{world.Configuration.NameOf(node)} is to leave for a removal that was refused");
     }
 
-    public GivenCommand Give(SimNode listener, OperatorAction action, NodeId node, int subject) =>
-        Give(listener, new OperatorCommand(action, node, subject));
+    public SentCommand SendCommand(SimNode receiver, OperatorAction action, NodeId node, int subject) =>
+        SendCommand(receiver, new OperatorCommand(action, node, subject));
 
-    public GivenCommand Give(SimNode listener, OperatorCommand wanted)
+    public SentCommand SendCommand(SimNode receiver, OperatorCommand requested)
     {
-        var (action, node, subject) = wanted;
-        var isCalm = _open.Values.All(each => each.IsLost) && world.Truth.DryRuns.IsCalm();
-        var file = listener.Program.File;
+        var (action, node, subject) = requested;
+        var isQuiet = _pendingCommands.Values.All(each => each.IsLost) && world.Truth.DryRuns.IsClusterQuiet();
+        var file = receiver.Program.File;
         var id = OperatorActionKind.Of(action).Subject switch
         {
             OperatorSubject.Node => null,
-            OperatorSubject.Resource => Aliases.In(file, world.Configuration.Resources[subject].Id),
+            OperatorSubject.Resource => ResourceAliases.FindCurrentId(file, world.Configuration.Resources[subject].Id),
             _ when action is OperatorAction.Disable or OperatorAction.Enable =>
-                Aliases.In(file, world.Configuration.Groups[subject].Id),
-            _ => Aliases.GroupIn(file, world.Configuration.Groups[subject].Id),
+                ResourceAliases.FindCurrentId(file, world.Configuration.Groups[subject].Id),
+            _ => ResourceAliases.FindCurrentGroupId(file, world.Configuration.Groups[subject].Id),
         };
         // A node leaves as if its service manager had stopped it.
-        var command = wanted with
+        var command = requested with
         {
             Subject = id,
             Patience = Timeout,
-            IsMove = wanted.IsMove && isCalm,
+            IsMove = requested.IsMove && isQuiet,
             IsForced = action == OperatorAction.Leave,
         };
-        var given = new GivenCommand(command, listener, listener.IncarnationCount);
-        AnyGiven = true;
-        _open.Add(command, given);
-        Confirmed.OnGiven(given);
-        world.Truth.Orders.Add(action, node, subject, command.Until);
-        world.Truth.Lifetimes.OnGiven(given);
-        world.Truth.DryRuns.OnGiven(given, isCalm);
-        listener.Schedule(delay: 0, NodeInput.Command, number: 0, command);
-        StartDeadline(given);
-        return given;
+        var sent = new SentCommand(command, receiver, receiver.IncarnationCount);
+        HasSentAny = true;
+        _pendingCommands.Add(command, sent);
+        ConfirmedCommands.OnCommandSent(sent);
+        world.Truth.CommandRecorder.Record(action, node, subject, command.Until);
+        world.Truth.Lifetimes.OnCommandSent(sent);
+        world.Truth.DryRuns.OnCommandSent(sent, isQuiet);
+        receiver.Schedule(delay: 0, NodeInput.Command, number: 0, command);
+        StartDeadline(sent);
+        return sent;
     }
 
-    public void Answered(NodeId node, OperatorAnswer answer)
+    public void OnAnswered(NodeId node, OperatorAnswer answer)
     {
-        if (!_open.Remove(answer.Command, out var given) || given.Listener.Id != node)
+        if (!_pendingCommands.Remove(answer.Command, out var sent) || sent.Receiver.Id != node)
         {
-            Blame(node, answer.Command, "answers a second time to the command");
+            RecordViolation(node, answer.Command, "answers a second time to the command");
             return;
         }
 
-        given.Outcome = answer.Outcome;
-        Confirmed.OnAnswered(given);
-        world.Truth.DryRuns.OnAnswered(given);
-        Report(given, answer);
-        if (answer.Outcome != OperatorOutcome.Done || given.IsAwaited) world.Truth.Changed |= Aspect.Operators;
+        sent.Outcome = answer.Outcome;
+        ConfirmedCommands.OnAnswered(sent);
+        world.Truth.DryRuns.OnAnswered(sent);
+        ReportAnswer(sent, answer);
+        if (answer.Outcome != OperatorOutcome.Done || sent.IsAwaited) world.Truth.ChangedAspects |= Aspect.Operators;
     }
 
     /// <summary>Checks whether an answer is overdue, by the clock of the node that must answer.</summary>
-    public void Happen(in Occurrence occurrence)
+    public void HandleEvent(in ScheduledEvent occurrence)
     {
-        if (occurrence.Content is not GivenCommand given || !_open.ContainsKey(given.Command)) return;
-        var listener = given.Listener;
-        if (given.IsLost)
+        if (occurrence.Content is not SentCommand sent || !_pendingCommands.ContainsKey(sent.Command)) return;
+        var receiver = sent.Receiver;
+        if (sent.IsLost)
         {
-            _open.Remove(given.Command);
+            _pendingCommands.Remove(sent.Command);
         }
-        else if (given.Due is not { } due)
+        else if (sent.Deadline is not { } deadline)
         {
-            StartDeadline(given);
+            StartDeadline(sent);
         }
-        else if (!listener.IsHealthy || listener.Now.Ticks < due)
+        else if (!receiver.IsHealthy || receiver.Now.Ticks < deadline)
         {
-            given.WasHampered = true;
-            Watch(given, Grace);
+            sent.WasImpaired = true;
+            ScheduleDeadlineCheck(sent, GraceTicks);
         }
-        else if (given.WasHampered
-            || world.Simulation.Now - world.Truth.Machines[listener.Id.Index].SoundChangedAt < Grace)
+        else if (sent.WasImpaired
+            || world.Simulation.Now - world.Truth.Machines[receiver.Id.Index].DaemonHealthChangedAt < GraceTicks)
         {
             // The node has only just recovered, so it gets one more grace period.
-            given.WasHampered = false;
-            Watch(given, Grace);
+            sent.WasImpaired = false;
+            ScheduleDeadlineCheck(sent, GraceTicks);
         }
         else
         {
-            _open.Remove(given.Command);
-            Blame(listener.Id, given.Command, "has not answered in time to the command");
+            _pendingCommands.Remove(sent.Command);
+            RecordViolation(receiver.Id, sent.Command, "has not answered in time to the command");
         }
     }
 
     /// <summary>
     /// Reports the answer as a key event. Of a command's retries, only the successful one is reported.
     /// </summary>
-    private void Report(GivenCommand given, OperatorAnswer answer)
+    private void ReportAnswer(SentCommand sent, OperatorAnswer answer)
     {
-        var (command, outcome, why, wasSoAlready) = answer;
-        var text = CommandStory.TextOf(command, world.Configuration);
-        Told? response = null;
-        if (!given.IsRetry) response = CommandStory.Of(text, outcome, why, wasSoAlready, Shortfall(command));
-        else if (outcome == OperatorOutcome.Done) response = new Told("command", $"'{text}' is done after a retry");
-        if (response is not null) world.Report(node: null, response);
+        var (command, outcome, reason, wasAlreadyInEffect) = answer;
+        var text = CommandTimelineEntries.FormatCommand(command, world.Configuration);
+        Told? report = null;
+        if (!sent.IsRetry) report = CommandTimelineEntries.ForOutcome(text, outcome, reason, wasAlreadyInEffect, DescribeMissingEffect(command));
+        else if (outcome == OperatorOutcome.Done) report = new Told("command", $"'{text}' is done after a retry");
+        if (report is not null) world.Report(node: null, report);
     }
 
     /// <summary>Describes how the command's intended effect is still missing; null if it is not.</summary>
-    private string? Shortfall(OperatorCommand command)
+    private string? DescribeMissingEffect(OperatorCommand command)
     {
-        var about = OperatorActionKind.Of(command.Action).Subject;
-        if (about == OperatorSubject.Node) return null;
-        var resource = about == OperatorSubject.Resource
+        var subjectKind = OperatorActionKind.Of(command.Action).Subject;
+        if (subjectKind == OperatorSubject.Node) return null;
+        var resource = subjectKind == OperatorSubject.Resource
             ? world.Configuration.Resources[command.Resource]
             : world.Configuration.Groups[command.Resource].Members[0];
         var active = world.Truth.Resource(resource.Index).ActiveOn;
@@ -163,38 +163,38 @@ internal sealed class OperatorClients(World world) : IWorldPart
     /// <summary>
     /// Starts the deadline for an answer once the node can receive the command, which a frozen node cannot.
     /// </summary>
-    private void StartDeadline(GivenCommand given)
+    private void StartDeadline(SentCommand sent)
     {
-        if (given.Listener.IsHealthy) given.Due = given.Listener.Now.Ticks + Timeout.Ticks + Grace;
-        Watch(given, given.Due is null ? Grace : Timeout.Ticks + Grace);
+        if (sent.Receiver.IsHealthy) sent.Deadline = sent.Receiver.Now.Ticks + Timeout.Ticks + GraceTicks;
+        ScheduleDeadlineCheck(sent, sent.Deadline is null ? GraceTicks : Timeout.Ticks + GraceTicks);
     }
 
-    private void Watch(GivenCommand given, long delay) =>
-        world.Simulation.Schedule(delay, new Occurrence(this, Code: 0, Incarnation: 0, Number: 0, given));
+    private void ScheduleDeadlineCheck(SentCommand sent, long delay) =>
+        world.Simulation.Schedule(delay, new ScheduledEvent(this, Code: 0, Incarnation: 0, Number: 0, sent));
 
-    private void Blame(NodeId node, OperatorCommand command, string what)
+    private void RecordViolation(NodeId node, OperatorCommand command, string description)
     {
-        Offence ??= $"{world.Configuration.NameOf(node)} {what} '{command.Action.ToString().ToLowerInvariant()}'";
-        world.Truth.Changed |= Aspect.Operators;
+        Violation ??= $"{world.Configuration.NameOf(node)} {description} '{command.Action.ToString().ToLowerInvariant()}'";
+        world.Truth.ChangedAspects |= Aspect.Operators;
     }
 }
 
 /// <summary>A command that was sent to a node, and its outcome so far.</summary>
 /// <param name="Incarnation">The incarnation of the node that the command was sent to.</param>
-internal sealed record GivenCommand(OperatorCommand Command, SimNode Listener, int Incarnation)
+internal sealed record SentCommand(OperatorCommand Command, SimNode Receiver, int Incarnation)
 {
     /// <summary>
     /// The deadline for the answer, by the receiving node's clock. Null until the node can receive the command.
     /// </summary>
-    public long? Due { get; set; }
+    public long? Deadline { get; set; }
 
     /// <summary>Null while there is no answer.</summary>
     public OperatorOutcome? Outcome { get; set; }
 
     /// <summary>The daemon has ended: no answer will come.</summary>
-    public bool IsLost => Listener.IncarnationCount != Incarnation;
+    public bool IsLost => Receiver.IncarnationCount != Incarnation;
 
-    public bool IsOver => IsLost || Outcome is not null;
+    public bool IsFinished => IsLost || Outcome is not null;
 
     public bool IsRetry { get; set; }
 
@@ -202,5 +202,5 @@ internal sealed record GivenCommand(OperatorCommand Command, SimNode Listener, i
     public bool IsAwaited { get; set; }
 
     /// <summary>Whether the node was unhealthy, or its clock behind, at the last check of the deadline.</summary>
-    public bool WasHampered { get; set; }
+    public bool WasImpaired { get; set; }
 }

@@ -14,7 +14,7 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
     /// <summary>
     /// The maximum number of pending requests per daemon, as on a real node. Further requests are refused.
     /// </summary>
-    private const int MaxUnderWay = 8;
+    private const int MaxPendingRequests = 8;
 
     private static readonly SpanDistribution DefaultLatency =
         SpanDistribution.Uniform(TimeSpan.FromMilliseconds(1), TimeSpan.FromMilliseconds(20));
@@ -23,72 +23,72 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
     private readonly Dictionary<(NodeId? Owner, NodeId Node), Slot> _slots = [];
 
     // A request is pending until its time has come or, if it hangs, until the fault that makes it hang ends.
-    private readonly List<(PowerSession Session, long Until, DeviceFault? Hang)> _underWay = [];
+    private readonly List<(FenceSession Session, long Until, DeviceFault? Hang)> _pendingRequests = [];
 
     /// <summary>The nodes that a fault has kept from registering on the shared disk.</summary>
-    public NodeSet Unregistered { get; private set; }
+    public NodeSet UnregisteredNodes { get; private set; }
 
     /// <summary>The nodes that have ever tried to read the disk.</summary>
     public NodeSet Readers { get; private set; }
 
     /// <summary>The last incarnation of the target that has registered on the disk of the requester.</summary>
-    public ulong ReaderFor(PowerSession session, DeviceFaultKind? how) => SlotFor(session, how).Reader;
+    public ulong GetRegisteredReader(FenceSession session, DeviceFaultKind? faultKind) => GetOrAddSlot(session, faultKind).Reader;
 
     /// <summary>
     /// Serves a read of a node's slot (<c>PowerAction.ReadSentence</c>) or a write of a pill
     /// (<c>PowerAction.Condemn</c>). In a read, a nonzero <c>Life</c> registers that incarnation as the slot's reader.
     /// In the reply, <c>Life</c> is the incarnation that the pill names, or zero.
     /// </summary>
-    public void Ask(PowerSession session, DeviceFault? fault)
+    public void HandleRequest(FenceSession session, DeviceFault? fault)
     {
         var call = session.Call;
-        var how = fault?.How;
-        if (CountUnderWay(session.Requester, fault) == MaxUnderWay)
+        var faultKind = fault?.Kind;
+        if (PruneAndCountPending(session.Requester, fault) == MaxPendingRequests)
         {
             var refusal = new PowerReply(call.Id, PowerOutcome.Unknown, "the disk has not ended earlier requests");
             session.Requester.Schedule(delay: 0, NodeInput.Reply, session.Component, refusal);
             return;
         }
 
-        var slot = SlotFor(session, how);
-        var isDelayed = how is DeviceFaultKind.Slow or DeviceFaultKind.Late;
-        var takes = random.Draw(isDelayed ? fault?.Takes ?? DefaultLatency : DefaultLatency);
-        _underWay.Add((session, world.Simulation.Now + takes, how == DeviceFaultKind.Hang ? fault : null));
+        var slot = GetOrAddSlot(session, faultKind);
+        var isDelayed = faultKind is DeviceFaultKind.Slow or DeviceFaultKind.Late;
+        var latency = random.Draw(isDelayed ? fault?.Duration ?? DefaultLatency : DefaultLatency);
+        _pendingRequests.Add((session, world.Simulation.Now + latency, faultKind == DeviceFaultKind.Hang ? fault : null));
         var reply = new PowerReply(call.Id, PowerOutcome.On, Reason: "");
         if (call.Action == PowerAction.ReadSentence)
         {
             Readers += session.Requester.Id;
-            if (call.Life > 0 && how is not (DeviceFaultKind.Error or DeviceFaultKind.Hang)) slot.Reader = call.Life;
+            if (call.Life > 0 && faultKind is not (DeviceFaultKind.Error or DeviceFaultKind.Hang)) slot.Reader = call.Life;
 
             // A restarted daemon registers only after a read has shown it the disk of its last incarnation.
-            if (call.Life > 0 || how is not null)
-                Unregistered = ReaderFor(session, how: null) == session.Requester.Incarnation
-                    ? Unregistered - call.Target
-                    : Unregistered + call.Target;
-            reply = reply with { Life = how == DeviceFaultKind.Lie ? 0 : slot.Pill, Reader = slot.Reader };
+            if (call.Life > 0 || faultKind is not null)
+                UnregisteredNodes = GetRegisteredReader(session, faultKind: null) == session.Requester.Incarnation
+                    ? UnregisteredNodes - call.Target
+                    : UnregisteredNodes + call.Target;
+            reply = reply with { Life = faultKind == DeviceFaultKind.Lie ? 0 : slot.Pill, Reader = slot.Reader };
         }
         else
         {
-            world.Truth.FenceAsked(session.Requester.Id, call.Target);
+            world.Truth.OnFenceRequested(session.Requester.Id, call.Target);
             reply = reply with { Outcome = PowerOutcome.Off, Reader = slot.Reader };
         }
 
-        var writesPill = call.Action == PowerAction.Condemn && how is not (DeviceFaultKind.Lie or DeviceFaultKind.Hang);
-        if (how == DeviceFaultKind.Error) reply = new PowerReply(call.Id, PowerOutcome.Failed, "input/output error");
+        var writesPill = call.Action == PowerAction.Condemn && faultKind is not (DeviceFaultKind.Lie or DeviceFaultKind.Hang);
+        if (faultKind == DeviceFaultKind.Error) reply = new PowerReply(call.Id, PowerOutcome.Failed, "input/output error");
         else if (writesPill)
             world.Simulation.Schedule(
-                takes, new Occurrence(this, Code: 0, Number: call.Target.Index, Content: (call, slot)));
-        if (how == DeviceFaultKind.Hang || takes > call.Timeout.Ticks)
+                latency, new ScheduledEvent(this, Code: 0, Number: call.Target.Index, Content: (call, slot)));
+        if (faultKind == DeviceFaultKind.Hang || latency > call.Timeout.Ticks)
         {
-            takes = call.Timeout.Ticks;
+            latency = call.Timeout.Ticks;
             reply = new PowerReply(call.Id, PowerOutcome.Unknown, "no answer in time");
         }
-        world.Simulation.Schedule(takes, new Occurrence(
+        world.Simulation.Schedule(latency, new ScheduledEvent(
             session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome));
     }
 
     /// <summary>Completes the write of a pill.</summary>
-    public void Happen(in Occurrence occurrence)
+    public void HandleEvent(in ScheduledEvent occurrence)
     {
         if (occurrence.Content is not (PowerCall call, Slot slot)) return;
         // For a target that the requester has never seen, the pill names the incarnation registered on the disk.
@@ -97,20 +97,20 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
         world.Report(call.Target, new Told("sentence", $"is to reset itself, as {id} says"));
     }
 
-    private int CountUnderWay(SimNode node, DeviceFault? fault)
+    private int PruneAndCountPending(SimNode node, DeviceFault? fault)
     {
-        _underWay.RemoveAll(each =>
+        _pendingRequests.RemoveAll(each =>
         {
             if (each.Session.Requester != node) return false;
             if (each.Session.Incarnation != node.IncarnationCount) return true;
             return each.Hang is null ? each.Until <= world.Simulation.Now : each.Hang != fault;
         });
-        return _underWay.Count(each => each.Session.Requester == node);
+        return _pendingRequests.Count(each => each.Session.Requester == node);
     }
 
-    private Slot SlotFor(PowerSession session, DeviceFaultKind? how)
+    private Slot GetOrAddSlot(FenceSession session, DeviceFaultKind? faultKind)
     {
-        (NodeId?, NodeId) key = (how == DeviceFaultKind.Unshared ? session.Requester.Id : null, session.Call.Target);
+        (NodeId?, NodeId) key = (faultKind == DeviceFaultKind.Unshared ? session.Requester.Id : null, session.Call.Target);
         if (_slots.TryGetValue(key, out var slot)) return slot;
         slot = new Slot();
         _slots[key] = slot;

@@ -16,12 +16,12 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
 {
     private readonly WireWriter _writer = new();
     private readonly Queue<(StoreChange Change, Record? Record)> _unsynced = new();
-    private readonly List<Action<Message?, string>> _unanswered = [];
+    private readonly List<Action<Message?, string>> _pendingReplies = [];
     private readonly List<WitnessExchange> _connections = [];
     private StoredRecords _stored = new();
     private ArbiterHost? _host;
     private long _startedAt;
-    private long _syncedAt;
+    private long _lastSyncEndsAt;
 
     public Instant Now => new(world.Simulation.Now - _startedAt);
 
@@ -29,16 +29,16 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
 
     private SimWitnesses Witnesses => world.Witnesses;
 
-    public void Ask(ArbiterCall call, WitnessExchange exchange) => exchange.Travel(name, () =>
+    public void HandleCall(ArbiterCall call, WitnessExchange exchange) => exchange.SendRequest(name, () =>
     {
         var node = exchange.Node;
         if (!IsCutFrom(node))
         {
-            Connect(exchange);
+            RegisterConnection(exchange);
             Receive(CallerOf(node), call.Request, (answer, fault) =>
             {
                 if (IsCutFrom(node)) return;
-                exchange.Reply(Witnesses.DelayOf(name, node), new ArbiterReply(call.Id, answer, fault));
+                exchange.SendReply(Witnesses.DrawDelay(name, node), new ArbiterReply(call.Id, answer, fault));
             });
         }
 
@@ -48,15 +48,15 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
     /// <param name="reply">Gets the answer, or null and the reason.</param>
     public void Receive(ArbiterCaller caller, Message request, Action<Message?, string> reply)
     {
-        if (Witnesses.Has(WitnessFaultKind.Down, name))
+        if (Witnesses.HasFault(WitnessFaultKind.Down, name))
         {
             reply(null, "connection refused");
             return;
         }
 
-        _unanswered.Add(reply);
-        _host ??= Start();
-        _host.OnRequest(caller, OverTheWire(request), reply);
+        _pendingReplies.Add(reply);
+        _host ??= StartHost();
+        _host.OnRequest(caller, RoundTripThroughCodec(request), reply);
     }
 
     /// <summary>Puts a record into the arbiter's store before its first start.</summary>
@@ -66,8 +66,8 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
         _stored.Apply(Encode(record));
     }
 
-    public bool Serves(NodeId node) => !world.Network.Cables.Unplugged.Contains(node)
-        && !Enum.GetValues<WitnessFaultKind>().Any(how => Witnesses.Has(how, name, node));
+    public bool IsAvailableTo(NodeId node) => !world.Network.Cables.Unplugged.Contains(node)
+        && !Enum.GetValues<WitnessFaultKind>().Any(kind => Witnesses.HasFault(kind, name, node));
 
     /// <summary>Returns the ticket's grant or revocation as persisted on the arbiter's disk.</summary>
     public TicketTerm TermOf(string ticket) => _stored.Bytes.Select(bytes => Composition.Codec.DecodeRecord(bytes))
@@ -76,22 +76,22 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
     public void Crash(bool losesStore = false)
     {
         _host = null;
-        while (_unsynced.Count > 0 && Witnesses.RandomSource.CoinFlip()) SyncOne();
+        while (_unsynced.Count > 0 && Witnesses.RandomSource.CoinFlip()) SyncNextWrite();
         _unsynced.Clear();
         if (losesStore) _stored = new StoredRecords();
-        var lost = _unanswered.ToArray();
-        _unanswered.Clear();
-        foreach (var reply in lost) reply(null, "connection reset");
+        var lostReplies = _pendingReplies.ToArray();
+        _pendingReplies.Clear();
+        foreach (var reply in lostReplies) reply(null, "connection reset");
     }
 
     ulong IArbiterPorts.NewIdentity() => Witnesses.NewIdentity();
 
-    void IArbiterPorts.Answer(object call, Message? answer, string fault)
+    void IArbiterPorts.Answer(object call, Message? answer, string error)
     {
         var reply = (Action<Message?, string>)call;
-        var wasUnanswered = _unanswered.Remove(reply);
+        var wasUnanswered = _pendingReplies.Remove(reply);
         Invariant.That(wasUnanswered);
-        reply(answer is null ? null : OverTheWire(answer), fault);
+        reply(answer is null ? null : RoundTripThroughCodec(answer), error);
     }
 
     void IDisk.Write(long sequence, Record record) => Persist(sequence, Encode(record), record);
@@ -105,7 +105,7 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
         return StoreChange.Write(record.Tag, record.Key, _writer.Written.ToArray());
     }
 
-    private ArbiterHost Start()
+    private ArbiterHost StartHost()
     {
         _startedAt = world.Simulation.Now;
         var records = _stored.Bytes.Select(bytes =>
@@ -116,26 +116,26 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
     private ArbiterCaller CallerOf(NodeId node) => new(world.Configuration.Name, node);
 
     private bool IsCutFrom(NodeId node) =>
-        Witnesses.Has(WitnessFaultKind.Cut, name, node) || world.Network.Cables.Unplugged.Contains(node);
+        Witnesses.HasFault(WitnessFaultKind.Cut, name, node) || world.Network.Cables.Unplugged.Contains(node);
 
     /// <summary>
     /// Registers a connection, and reports the closed ones to the arbiter. A closed connection matters only to the next
     /// request, so it needs no event of its own.
     /// </summary>
-    private void Connect(WitnessExchange exchange)
+    private void RegisterConnection(WitnessExchange exchange)
     {
         for (var i = _connections.Count - 1; i >= 0; i--)
         {
-            var last = _connections[i];
-            var isClosed = last.IsClosed && !IsCutFrom(last.Node);
-            if (isClosed) _host?.OnDisconnected(CallerOf(last.Node));
-            if (isClosed || last.Node == exchange.Node) _connections.RemoveAt(i);
+            var connection = _connections[i];
+            var isClosed = connection.IsClosed && !IsCutFrom(connection.Node);
+            if (isClosed) _host?.OnDisconnected(CallerOf(connection.Node));
+            if (isClosed || connection.Node == exchange.Node) _connections.RemoveAt(i);
         }
 
         _connections.Add(exchange);
     }
 
-    private Message OverTheWire(Message message)
+    private Message RoundTripThroughCodec(Message message)
     {
         _writer.Clear();
         Codec.Encode(message, _writer);
@@ -148,12 +148,12 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
         var host = _host;
         var now = world.Simulation.Now;
         _unsynced.Enqueue((change, record));
-        _syncedAt = Math.Max(_syncedAt + 1, now + Witnesses.DelayOf(name));
-        Witnesses.After(_syncedAt - now, () =>
+        _lastSyncEndsAt = Math.Max(_lastSyncEndsAt + 1, now + Witnesses.DrawDelay(name));
+        Witnesses.Schedule(_lastSyncEndsAt - now, () =>
         {
             // The arbiter has crashed since the write began.
             if (host != _host) return;
-            if (Witnesses.Has(WitnessFaultKind.CrashOnWrite, name))
+            if (Witnesses.HasFault(WitnessFaultKind.CrashOnWrite, name))
             {
                 world.Report(
                     node: null, new Told("witness", $"the witness {name} crashes between a write and its answer"));
@@ -161,15 +161,15 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
                 return;
             }
 
-            SyncOne();
+            SyncNextWrite();
             host?.OnDurable(sequence);
         });
     }
 
-    private void SyncOne()
+    private void SyncNextWrite()
     {
         var (change, record) = _unsynced.Dequeue();
         _stored.Apply(change);
-        if (record is ArbiterVotesRecord votes) Witnesses.OnWritten(name, votes.Ledger);
+        if (record is ArbiterVotesRecord votes) Witnesses.OnLedgerStored(name, votes.Ledger);
     }
 }

@@ -6,7 +6,7 @@ internal readonly record struct SimWalRange(SimWal Wal, long From)
     private const int WritesPerSegment = 2000;
 
     /// <summary>The range without the segment that is still being written.</summary>
-    public SimWalRange Complete => this with { Wal = Wal.UpTo(Wal.End - Wal.End % WritesPerSegment) };
+    public SimWalRange CompleteSegments => this with { Wal = Wal.UpTo(Wal.End - Wal.End % WritesPerSegment) };
 
     /// <summary>
     /// The start of the segment that contains <c>From</c>. A server that has a write also has the earlier writes of its
@@ -26,11 +26,11 @@ internal sealed class SimArchive
 
     public void Add(SimWalRange range)
     {
-        var complete = range.Complete;
-        var known = _ranges.FindLastIndex(
+        var complete = range.CompleteSegments;
+        var existingIndex = _ranges.FindLastIndex(
             each => each.Wal.Timeline == complete.Wal.Timeline && each.From == range.From);
-        if (known < 0) _ranges.Add(complete);
-        else if (_ranges[known].Wal.End < complete.Wal.End) _ranges[known] = complete;
+        if (existingIndex < 0) _ranges.Add(complete);
+        else if (_ranges[existingIndex].Wal.End < complete.Wal.End) _ranges[existingIndex] = complete;
     }
 
     /// <summary>
@@ -41,7 +41,7 @@ internal sealed class SimArchive
         var archived = _ranges.Select(each => each.Wal)
             .Where(each => each.Timeline.System == system && each.Timeline.Number <= timeline).ToList();
         if (archived.Count == 0) return null;
-        if (local is { } own && own.Timeline.System == system && own.Timeline.Number <= timeline) archived.Add(own);
+        if (local is { } localWal && localWal.Timeline.System == system && localWal.Timeline.Number <= timeline) archived.Add(localWal);
         return archived.MaxBy(each => each.Position.Rank);
     }
 
@@ -56,7 +56,7 @@ internal sealed class SimArchive
         var end = archived.Min(each => each.From);
         foreach (var range in archived.Concat(unarchived).OrderBy(each => each.From))
             if (range.SegmentStart <= end)
-                end = Math.Max(end, range.Wal.SharedWith(target));
+                end = Math.Max(end, range.Wal.CommonPrefixLength(target));
         return target.UpTo(end);
     }
 }

@@ -16,16 +16,16 @@ internal sealed class SimArchiver(SimArchive archive)
 
     public void OnPromoted(long firstWrite) => FirstWrite = firstWrite;
 
-    public void OnPrimaryStopped(SimWal wal) => _queue.Add(new SimWalRange(wal, FirstWrite).Complete);
+    public void OnPrimaryStopped(SimWal wal) => _queue.Add(new SimWalRange(wal, FirstWrite).CompleteSegments);
 
     public void OnMachineErased() => _queue.Clear();
 
     /// <summary>Archives the queue, and what a primary has written so far.</summary>
-    /// <param name="written">The WAL of a primary; null for a standby.</param>
-    public void Archive(SimWal? written)
+    /// <param name="primaryWal">The WAL of a primary; null for a standby.</param>
+    public void Archive(SimWal? primaryWal)
     {
         foreach (var range in _queue) archive.Add(range);
         _queue.Clear();
-        if (written is { } wal) archive.Add(new SimWalRange(wal, FirstWrite));
+        if (primaryWal is { } wal) archive.Add(new SimWalRange(wal, FirstWrite));
     }
 }

@@ -14,7 +14,7 @@ internal sealed class SimBootNotes : IBootNotes
     public IReadOnlyList<Record> Recovered => [.. _records];
 
     /// <summary>Forgets the notes of any other boot.</summary>
-    public SimBootNotes In(int boot)
+    public SimBootNotes ForBoot(int boot)
     {
         if (boot != _boot) _records.Clear();
         _boot = boot;

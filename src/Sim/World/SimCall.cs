@@ -4,17 +4,17 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>One request of a client to a simulated node, with its one answer.</summary>
-/// <param name="then">Gets null if no answer will come.</param>
-internal sealed class SimCall(SimNode node, Action<ClientAnswer?> then) : IClient
+/// <param name="onAnswer">Gets null if no answer will come.</param>
+internal sealed class SimCall(SimNode node, Action<ClientAnswer?> onAnswer) : IClient
 {
     private ClientCall _call;
-    private bool _isOver;
+    private bool _isFinished;
 
-    public void Ask(ClientRequest request)
+    public void Send(ClientRequest request)
     {
         if (!node.IsRunning)
         {
-            End(answer: null);
+            Finish(answer: null);
             return;
         }
 
@@ -25,19 +25,19 @@ internal sealed class SimCall(SimNode node, Action<ClientAnswer?> then) : IClien
     /// <summary>Simulates the death of the client, and notifies the node if the call is still open.</summary>
     public void Kill()
     {
-        if (!_isOver) node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(_call, HasDied: true));
-        End(answer: null);
+        if (!_isFinished) node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(_call, HasDied: true));
+        Finish(answer: null);
     }
 
-    public void OnAnswer(ClientAnswer answer, bool isLast) => End(answer);
+    public void OnAnswer(ClientAnswer answer, bool isLast) => Finish(answer);
 
-    public void Ended() => End(answer: null);
+    public void OnEnded() => Finish(answer: null);
 
-    private void End(ClientAnswer? answer)
+    private void Finish(ClientAnswer? answer)
     {
-        if (_isOver) return;
-        _isOver = true;
+        if (_isFinished) return;
+        _isFinished = true;
         node.Clients.Disconnect(_call);
-        then(answer);
+        onAnswer(answer);
     }
 }

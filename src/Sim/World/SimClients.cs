@@ -14,7 +14,7 @@ internal sealed class SimClients : IClients
 {
     private readonly SortedDictionary<ulong, IClient> _clients = [];
     private readonly SortedDictionary<ulong, SimConnection> _connections = [];
-    private ulong _last;
+    private ulong _lastSessionId;
 
     public IEnumerable<SimConnection> Connections => _connections.Values;
 
@@ -23,26 +23,26 @@ internal sealed class SimClients : IClients
 
     public ClientCall Connect(IClient client)
     {
-        _last++;
-        _clients.Add(_last, client);
-        return new ClientCall(_last, Number: 1);
+        _lastSessionId++;
+        _clients.Add(_lastSessionId, client);
+        return new ClientCall(_lastSessionId, Number: 1);
     }
 
     /// <param name="access">What the user of the client may do.</param>
-    public SimConnection Open(World world, SimNode node, ClientAccess? access)
+    public SimConnection OpenConnection(World world, SimNode node, ClientAccess? access)
     {
         var routes = node.Stack?.Routes ?? throw new InvariantViolation("no daemon listens on this node");
         var isRemote = world.Configuration.RemoteNodes.Contains(node.Id);
-        _last++;
-        var connection = new SimConnection(world, node, new ProgramCalls(_last, access, routes, isRemote));
-        _connections.Add(_last, connection);
+        _lastSessionId++;
+        var connection = new SimConnection(world, node, new ProgramCalls(_lastSessionId, access, routes, isRemote));
+        _connections.Add(_lastSessionId, connection);
         return connection;
     }
 
     /// <summary>Ends a connection and forgets it, for a world that runs without limit.</summary>
     public void Close(SimConnection connection)
     {
-        connection.End();
+        connection.Close();
         _connections.Remove(_connections.FirstOrDefault(each => each.Value == connection).Key);
     }
 
@@ -50,13 +50,13 @@ internal sealed class SimClients : IClients
     public void Disconnect(ClientCall call) => _clients.Remove(call.Session);
 
     /// <summary>Ends all calls and connections, because the daemon has ended.</summary>
-    public void End()
+    public void OnDaemonEnded()
     {
-        IClient[] left = [.. _clients.Values];
+        IClient[] remainingClients = [.. _clients.Values];
         _clients.Clear();
-        LossCount += left.Length + _connections.Count;
-        foreach (var client in left) client.Ended();
-        foreach (var connection in _connections.Values) connection.End();
+        LossCount += remainingClients.Length + _connections.Count;
+        foreach (var client in remainingClients) client.OnEnded();
+        foreach (var connection in _connections.Values) connection.Close();
     }
 
     void IClients.Tell(Kernel.Answered answered, Standing standing)
@@ -69,8 +69,8 @@ internal sealed class SimClients : IClients
 
     void IClients.Lose(ClientCall call)
     {
-        if (_clients.Remove(call.Session, out var client)) client.Ended();
-        else if (_connections.TryGetValue(call.Session, out var connection)) connection.Lose(call.Number);
+        if (_clients.Remove(call.Session, out var client)) client.OnEnded();
+        else if (_connections.TryGetValue(call.Session, out var connection)) connection.LoseCall(call.Number);
         if (client is not null) LossCount++;
     }
 

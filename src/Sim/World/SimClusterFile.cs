@@ -13,14 +13,14 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, IWorldPart
 {
-    private static readonly SpanDistribution Quick = SpanDistribution.Uniform(
+    private static readonly SpanDistribution NormalLatency = SpanDistribution.Uniform(
         least: default, TimeSpan.FromMilliseconds(20));
-    private static readonly SpanDistribution Slow = SpanDistribution.Uniform(least: default, TimeSpan.FromSeconds(3));
+    private static readonly SpanDistribution SlowWriteLatency = SpanDistribution.Uniform(least: default, TimeSpan.FromSeconds(3));
 
-    private static readonly TimeSpan EvidenceTakes = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan TrialTakes = TimeSpan.FromMilliseconds(1);
+    private static readonly TimeSpan EvidenceWriteDuration = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan TrialDuration = TimeSpan.FromMilliseconds(1);
 
-    private readonly Queue<Occurrence> _held = new();
+    private readonly Queue<ScheduledEvent> _stalledCalls = new();
     private RandomSource? _random;
 
     public NodeId? Owner => node.Id;
@@ -37,27 +37,27 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
 
         _random ??= new RandomSource(world.Choices, "changes", world.Configuration.NameOf(node.Id));
         var random = _random.Value;
-        var takes = call switch
+        var duration = call switch
         {
-            KeepEvidence => EvidenceTakes.Ticks,
-            TryFile => TrialTakes.Ticks,
-            InstallRevision { IsLive: true } => random.Draw(random.Below(8) == 0 ? Slow : Quick),
-            _ => random.Draw(Quick),
+            KeepEvidence => EvidenceWriteDuration.Ticks,
+            TryFile => TrialDuration.Ticks,
+            InstallRevision { IsLive: true } => random.Draw(random.Below(8) == 0 ? SlowWriteLatency : NormalLatency),
+            _ => random.Draw(NormalLatency),
         };
         // These calls touch files, so Happen carries them out later, subject to the disk's faults.
         if (call is InstallRevision or KeepEvidence or PrepareRevision or TryFile or KeyCall)
         {
-            world.Simulation.Schedule(takes, new(this, Code: 0, node.IncarnationCount, component, call));
+            world.Simulation.Schedule(duration, new(this, Code: 0, node.IncarnationCount, component, call));
             return;
         }
 
-        var reply = Answer(call);
-        node.Schedule(takes + node.FenceAgents.ConsumeDelay(), NodeInput.Reply, component, reply);
+        var reply = CreateReply(call);
+        node.Schedule(duration + node.FenceAgents.ConsumeDelay(), NodeInput.Reply, component, reply);
     }
 
     /// <summary>Returns a copy of the file as it is on this machine.</summary>
-    public SimFile Copy() => world.Drafts.Add(
-        node.Program.File, world.Drafts.RecipeOf(node.Program.File) with { Keys = node.Keys.InUse });
+    public SimFile CreateCopy() => world.FileRegistry.Add(
+        node.Program.File, world.FileRegistry.RecipeOf(node.Program.File) with { Keys = node.Keys.InUse });
 
     /// <summary>
     /// Installs the file that adds this node, as an operator would. To the node it looks like a file edited by hand.
@@ -65,7 +65,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     public void Provision(SimFile file)
     {
         node.Program.File = file.Cluster with { Agreed = new AgreedText(node.Program.File.Agreed.Number, Text: "") };
-        node.Keys.Copy(file.KeyFiles);
+        node.Keys.InstallKeys(file.KeyFiles);
         if (!node.IsRunning) return;
         node.StopDaemon("is restarted with the file that adds it");
         node.StartDaemon();
@@ -74,35 +74,35 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     /// <summary>
     /// Retries the stalled calls and the deferred write, after the disk's fault has changed or ended.
     /// </summary>
-    public void Retry()
+    public void RetryStalledWork()
     {
-        while (_held.TryDequeue(out var call)) world.Simulation.Schedule(delay: 0, call);
-        if (node is { IsRunning: true, Disk.Error: "", Program.Written: not null }) SetWritten(written: null);
+        while (_stalledCalls.TryDequeue(out var call)) world.Simulation.Schedule(delay: 0, call);
+        if (node is { IsRunning: true, Disk.Error: "", Program.StaleFileOnDisk: not null }) SetStaleFileOnDisk(fileOnDisk: null);
     }
 
-    public void Happen(in Occurrence occurrence)
+    public void HandleEvent(in ScheduledEvent occurrence)
     {
         if (occurrence.Incarnation != node.IncarnationCount || occurrence.Content is not ConfigurationCall call) return;
         var fault = node.Disk.Fault;
         var error = fault == DiskFaultKind.ConfigError ? node.Disk.Error : "";
         if (error == "")
         {
-            var file = call is TryFile trial ? world.Drafts.Find(trial.Text) : (call as PrepareRevision)?.File;
-            error = node.Keys.WhyMissing(file);
+            var file = call is TryFile trial ? world.FileRegistry.Find(trial.Text) : (call as PrepareRevision)?.File;
+            error = node.Keys.DescribeMissingKey(file);
         }
 
-        if (fault == DiskFaultKind.ConfigStall) _held.Enqueue(occurrence);
-        else if (call is KeepEvidence evidence) Keep(evidence, occurrence);
-        else if (call is KeyCall key) Reply(occurrence, new KeyReply(call.Id, node.Keys.Run(key.Step, error)));
-        else if (call is TryFile) Reply(occurrence, new FileTried(call.Id, error));
-        else if (call is not InstallRevision install) Reply(occurrence, new RevisionPrepared(call.Id, error));
-        else if (error != "" && !install.MayWriteLater) Reply(occurrence, new RevisionInstalled(call.Id, error));
+        if (fault == DiskFaultKind.ConfigStall) _stalledCalls.Enqueue(occurrence);
+        else if (call is KeepEvidence evidence) StoreEvidence(evidence, occurrence);
+        else if (call is KeyCall key) SendReply(occurrence, new KeyReply(call.Id, node.Keys.RunRotationStep(key.Step, error)));
+        else if (call is TryFile) SendReply(occurrence, new FileTried(call.Id, error));
+        else if (call is not InstallRevision install) SendReply(occurrence, new RevisionPrepared(call.Id, error));
+        else if (error != "" && !install.MayWriteLater) SendReply(occurrence, new RevisionInstalled(call.Id, error));
         else Install(install, occurrence);
     }
 
-    private void Reply(in Occurrence call, Reply reply) => node.Schedule(delay: 0, NodeInput.Reply, call.Number, reply);
+    private void SendReply(in ScheduledEvent call, Reply reply) => node.Schedule(delay: 0, NodeInput.Reply, call.Number, reply);
 
-    private void Install(InstallRevision install, in Occurrence occurrence)
+    private void Install(InstallRevision install, in ScheduledEvent occurrence)
     {
         var id = install.Id;
         var next = install.Next;
@@ -112,20 +112,20 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             return;
         }
 
-        var kept = next with { Agreed = next.Agreed with { IsNew = false } };
-        ((SimFile)install.File).Applied?.Invoke(kept);
+        var settledRevision = next with { Agreed = next.Agreed with { IsNew = false } };
+        ((SimFile)install.File).OnApplied?.Invoke(settledRevision);
         world.Report(node.Id, new Told("reconfigure", $"applies change {next.Agreed.Number} of the configuration"));
-        world.Truth.Changed |= Aspect.Scenario;
-        var previous = node.Program.Written ?? node.Program.File;
+        world.Truth.ChangedAspects |= Aspect.Scenario;
+        var previous = node.Program.StaleFileOnDisk ?? node.Program.File;
         node.Program.File = next;
         node.Keys.InUse = install.File.KeyFiles;
-        node.FenceAgents.Remember();
+        node.FenceAgents.PersistAgentScopes();
         if (install.IsLive)
         {
             // Deliver directly, because the simulation's queue may reorder inputs that are due at the same moment.
-            node.Happen(
+            node.HandleEvent(
                 new(node, NodeInput.Command, occurrence.Incarnation, Number: 0, new Reconfigured(next, node.Date)));
-            node.Happen(
+            node.HandleEvent(
                 new(node, NodeInput.Reply, occurrence.Incarnation, occurrence.Number, new RevisionInstalled(id)));
         }
         else
@@ -134,38 +134,38 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             node.StartDaemon();
         }
 
-        node.Program.File = node.Program.File with { Agreed = kept.Agreed };
-        if (install.MayWriteLater && node.Disk.Error != "") SetWritten(previous);
+        node.Program.File = node.Program.File with { Agreed = settledRevision.Agreed };
+        if (install.MayWriteLater && node.Disk.Error != "") SetStaleFileOnDisk(previous);
     }
 
     /// <summary>
     /// Records the older file that stays on the disk after a failed write; null once the disk has the running file.
     /// </summary>
-    private void SetWritten(ClusterConfiguration? written)
+    private void SetStaleFileOnDisk(ClusterConfiguration? fileOnDisk)
     {
-        var state = written is null ? FileState.Same : FileState.Unwritten;
+        var state = fileOnDisk is null ? FileState.Same : FileState.Unwritten;
         node.Schedule(delay: 0, NodeInput.Command, number: 0, new FileCompared("cluster.yaml", state));
-        node.Program.Written = written;
+        node.Program.StaleFileOnDisk = fileOnDisk;
     }
 
-    private void Keep(KeepEvidence call, in Occurrence occurrence)
+    private void StoreEvidence(KeepEvidence call, in ScheduledEvent occurrence)
     {
         if (node.IsFrozen)
         {
-            world.Simulation.Schedule(EvidenceTakes.Ticks, occurrence);
+            world.Simulation.Schedule(EvidenceWriteDuration.Ticks, occurrence);
             return;
         }
 
         if (node.Disk.Error != "")
         {
-            Reply(occurrence, new EvidenceKept(call.Id, node.Disk.Error));
+            SendReply(occurrence, new EvidenceKept(call.Id, node.Disk.Error));
             return;
         }
 
         node.Program.Evidence = call.Evidence;
         if (!call.DropsRevision)
         {
-            Reply(occurrence, new EvidenceKept(call.Id));
+            SendReply(occurrence, new EvidenceKept(call.Id));
             return;
         }
 
@@ -174,21 +174,21 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         node.StartDaemon();
     }
 
-    private Reply Answer(ConfigurationCall call) => call switch
+    private Reply CreateReply(ConfigurationCall call) => call switch
     {
-        ParseFile parse => Parsed(call, world.Drafts.Find(parse.Content)),
-        ParseRevision parse => Parsed(call, world.Drafts.Find(parse.Revision.Text)),
-        ReadStartFile => Parsed(call, world.Drafts.Find(node.Program.File.Agreed.Text) ?? Copy()),
+        ParseFile parse => CreateParseReply(call, world.FileRegistry.Find(parse.Content)),
+        ParseRevision parse => CreateParseReply(call, world.FileRegistry.Find(parse.Revision.Text)),
+        ReadStartFile => CreateParseReply(call, world.FileRegistry.Find(node.Program.File.Agreed.Text) ?? CreateCopy()),
         InspectChange inspect =>
             new ChangeInspected(
-                call.Id, ParameterErrors: [], inspect.Key is { } key ? node.Keys.FindWithout(key) : NodeSet.Empty),
-        EditFile edit => world.Drafts.Edit(edit),
-        ReadRetiredKey read => node.Keys.Read(read),
-        MakeKey make => node.Keys.Make(make),
+                call.Id, ParameterErrors: [], inspect.Key is { } key ? node.Keys.FindPeersWithoutKey(key) : NodeSet.Empty),
+        EditFile edit => world.FileRegistry.Edit(edit),
+        ReadRetiredKey read => node.Keys.ReadRetiredKeyFile(read),
+        MakeKey make => node.Keys.CreateKey(make),
         _ => throw new InvariantViolation($"the cluster file takes no {call.GetType().Name}"),
     };
 
-    private FileParsed Parsed(ConfigurationCall call, SimFile? file) => file is null
+    private FileParsed CreateParseReply(ConfigurationCall call, SimFile? file) => file is null
         ? new(call.Id, File: null, ["that is no cluster file"])
-        : new(call.Id, file with { Cluster = node.FenceAgents.Scope(file.Cluster, node.Program.File) }, Errors: []);
+        : new(call.Id, file with { Cluster = node.FenceAgents.ApplyAgentScopes(file.Cluster, node.Program.File) }, Errors: []);
 }

@@ -15,20 +15,20 @@ namespace Ocf.Sim;
 internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
 {
     /// <summary>By how many writes an asynchronous standby is behind.</summary>
-    private const int Lag = 100;
+    private const int AsyncLagWrites = 100;
 
     private readonly Copy[] _copies = [.. world.Configuration.Nodes.Select(_ => new Copy())];
 
     // The primaries that accept writes, the number of acknowledged writes, and how many of those no failover may lose.
-    private NodeSet _writing;
-    private long _acknowledged;
-    private long _protected;
+    private NodeSet _writablePrimaries;
+    private long _acknowledgedWrites;
+    private long _protectedWrites;
     private long _countedUntilMs;
 
     public bool IsSynchronous => isSynchronous;
 
     /// <summary>Null for a resource without data.</summary>
-    public static SimDatabase? Of(World world, Resource resource)
+    public static SimDatabase? TryCreate(World world, Resource resource)
     {
         if (resource is not { Agent: "ocf:heartbeat:pgsql", CloneOptions.PromotedMax: 1 }) return null;
         var mode = resource.Parameters.FirstOrDefault(each => each.Key == "rep_mode").Value;
@@ -38,7 +38,7 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
     public long PositionOf(NodeId node) => _copies[node.Index].Position;
 
     /// <summary>The attribute in which the agent records whether the copy of that node is fit to take over.</summary>
-    public AttributeName StatusOf(NodeId node) => new(
+    public AttributeName StatusAttributeOf(NodeId node) => new(
         AttributeName.Permanent, world.Configuration.NameOf(node),
         world.Configuration.Resources[resource].Id + "-data-status");
 
@@ -49,21 +49,21 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
 
     public void SetSuccessors(NodeId primary, NodeSet successors)
     {
-        Advance();
+        AccountForWrites();
         _copies[primary.Index].Successors = successors;
         Refresh();
     }
 
     public DataPromotion Promote(NodeId node)
     {
-        Advance();
-        var promotion = new DataPromotion(node, resource, _acknowledged, _protected, PositionOf(node))
+        AccountForWrites();
+        var promotion = new DataPromotion(node, resource, _acknowledgedWrites, _protectedWrites, PositionOf(node))
         {
-            IsStatusGivenUp = world.Truth.Prohibitions.Attributes.IsGivenUp(StatusOf(node)),
+            IsStatusDiscardedByOperator = world.Truth.Prohibitions.Attributes.IsGivenUp(StatusAttributeOf(node)),
         };
-        _acknowledged = promotion.Kept;
-        _protected = promotion.Kept;
-        foreach (var copy in _copies) copy.Position = Math.Min(copy.Position, promotion.Kept);
+        _acknowledgedWrites = promotion.RetainedWrites;
+        _protectedWrites = promotion.RetainedWrites;
+        foreach (var copy in _copies) copy.Position = Math.Min(copy.Position, promotion.RetainedWrites);
         _copies[node.Index].Successors = NodeSet.Empty;
         Refresh();
         return promotion;
@@ -72,7 +72,7 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
     /// <summary>Demotes a primary, which first sends the rest of its log to the streaming standbys.</summary>
     public void Demote(NodeId node)
     {
-        Advance();
+        AccountForWrites();
         foreach (var standby in StreamingFrom(node)) _copies[standby.Index].Position = PositionOf(node);
         Refresh();
     }
@@ -80,40 +80,40 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
     /// <summary>Recomputes which copies write and stream, after a role, a machine or a link has changed.</summary>
     public void Refresh()
     {
-        Advance();
+        AccountForWrites();
         var awake = NodeSet.Empty;
         foreach (var node in world.Truth.Resource(resource).ActiveOn)
             if (!world.Nodes[node.Index].IsSuspended)
                 awake += node;
         var primaries = world.Truth.Promotion(resource).ActiveOn & awake;
         foreach (var copy in _copies) copy.Streaming = NodeSet.Empty;
-        _writing = NodeSet.Empty;
+        _writablePrimaries = NodeSet.Empty;
         foreach (var primary in primaries)
         {
             var copy = _copies[primary.Index];
             foreach (var standby in awake - primaries)
                 if (world.Network.AreConnected(primary, standby))
                     copy.Streaming += standby;
-            if (!isSynchronous || copy.Streaming.Contains(copy.Successors)) _writing += primary;
+            if (!isSynchronous || copy.Streaming.Contains(copy.Successors)) _writablePrimaries += primary;
             Replicate(copy);
         }
     }
 
     /// <summary>Accounts for the writes since the last call.</summary>
-    private void Advance()
+    private void AccountForWrites()
     {
         var writes = world.Simulation.Now / TimeSpan.TicksPerMillisecond - _countedUntilMs;
         _countedUntilMs += writes;
-        foreach (var node in _writing)
+        foreach (var node in _writablePrimaries)
         {
             var primary = _copies[node.Index];
-            _acknowledged += writes;
+            _acknowledgedWrites += writes;
             primary.Position += writes;
             Replicate(primary);
-            var safe = _acknowledged;
+            var safePosition = _acknowledgedWrites;
             foreach (var standby in isSynchronous ? NodeSet.Empty : primary.Successors)
-                safe = Math.Min(safe, PositionOf(standby));
-            _protected = Math.Max(_protected, safe);
+                safePosition = Math.Min(safePosition, PositionOf(standby));
+            _protectedWrites = Math.Max(_protectedWrites, safePosition);
         }
     }
 
@@ -121,11 +121,11 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
     {
         foreach (var node in primary.Streaming)
         {
-            long sent;
-            if (!primary.Successors.Contains(node)) sent = primary.Position - Lag;
-            else if (isSynchronous) sent = primary.Position;
-            else sent = Math.Clamp(_protected, primary.Position - Lag, primary.Position);
-            _copies[node.Index].Position = Math.Max(PositionOf(node), sent);
+            long sentPosition;
+            if (!primary.Successors.Contains(node)) sentPosition = primary.Position - AsyncLagWrites;
+            else if (isSynchronous) sentPosition = primary.Position;
+            else sentPosition = Math.Clamp(_protectedWrites, primary.Position - AsyncLagWrites, primary.Position);
+            _copies[node.Index].Position = Math.Max(PositionOf(node), sentPosition);
         }
     }
 

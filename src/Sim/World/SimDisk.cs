@@ -16,16 +16,16 @@ internal sealed class SimDisk : IDisk, IWorldPart
     /// <summary>
     /// The maximum number of bytes that may wait for the disk, as in the real store. Exceeding it ends the daemon.
     /// </summary>
-    public const int MaxWaiting = 32 << 20;
+    public const int MaxWaitingBytes = 32 << 20;
 
     // The codes of this part's occurrences: a sync has ended, or a write has left the cache of a disk that loses syncs.
-    private const int Synced = 0;
-    private const int Drained = 1;
+    private const int SyncedCode = 0;
+    private const int CacheDrainedCode = 1;
 
     /// <summary>
     /// How long after acknowledging a write the disk persists it, if the run's option <c>DisksLie</c> is set.
     /// </summary>
-    private static readonly SpanDistribution LyingDrain =
+    private static readonly SpanDistribution LyingDiskDrainDelay =
         SpanDistribution.Uniform(TimeSpan.FromMilliseconds(40), TimeSpan.FromMilliseconds(400));
 
     private readonly World _world;
@@ -40,19 +40,19 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private readonly List<(ulong Incarnation, int Disk)> _starts = [];
     private StoreImage _image = new();
     private StoreImage? _snapshot;
-    private DiskFaultKind _how;
-    private SpanDistribution _drain;
-    private bool _misdirects;
+    private DiskFaultKind _fault;
+    private SpanDistribution _drainDelay;
+    private bool _misdirectsNextWrite;
 
     // Incremented to cancel the sync that is under way.
-    private int _attempt;
+    private int _syncGeneration;
     private long _waitingBytes;
 
     // As in the real store, one slow sync covers all writes that waited for it. Otherwise a backlog would grow without
     // bound.
     private (int Attempt, int Left) _batch;
     private int _cacheGeneration;
-    private bool _busy;
+    private bool _isSyncing;
 
     public SimDisk(World world, SimNode node)
     {
@@ -60,20 +60,20 @@ internal sealed class SimDisk : IDisk, IWorldPart
         _node = node;
         _random = new RandomSource(world.Choices, "disk", world.Configuration.NameOf(node.Id));
         _faultRandom = new RandomSource(world.Choices, "disk-fault", world.Configuration.NameOf(node.Id));
-        _drain = LyingDrain;
-        _how = world.Options.DisksLie ? DiskFaultKind.LoseSync : DiskFaultKind.None;
+        _drainDelay = LyingDiskDrainDelay;
+        _fault = world.Options.DisksAcknowledgeEarly ? DiskFaultKind.LoseSync : DiskFaultKind.None;
         Latency = world.Options.DiskLatency;
-        Space = new SimSpace(world, node, _faultRandom);
+        Space = new SimDiskSpace(world, node, _faultRandom);
     }
 
     public NodeId? Owner => _node.Id;
 
     public SpanDistribution Latency { get; private set; }
 
-    public SimSpace Space { get; }
+    public SimDiskSpace Space { get; }
 
     /// <summary>The error that writing any file other than the store gives; empty if such writes work.</summary>
-    public string Error => _how switch
+    public string Error => _fault switch
     {
         DiskFaultKind.Full or DiskFaultKind.NoSpace or DiskFaultKind.NoInodes => "No space left on device",
         DiskFaultKind.Eio or DiskFaultKind.ConfigError => "Input/output error",
@@ -85,25 +85,25 @@ internal sealed class SimDisk : IDisk, IWorldPart
         set => _writer.Level = value;
     }
 
-    public DiskFaultKind Fault => _how;
+    public DiskFaultKind Fault => _fault;
 
-    public bool IsStalled => _how == DiskFaultKind.Stall;
+    public bool IsStalled => _fault == DiskFaultKind.Stall;
 
     /// <summary>Whether writes currently become durable later than usual, or not at all.</summary>
-    public bool IsLate => IsStalled || _how == DiskFaultKind.Slow;
+    public bool IsDelayed => IsStalled || _fault == DiskFaultKind.Slow;
 
-    public long Writes { get; private set; }
+    public long WriteCount { get; private set; }
 
-    /// <summary>If set, the next crash leaves the disk in this legal state; see <see cref="CountStates"/>.</summary>
+    /// <summary>If set, the next crash leaves the disk in this legal state; see <see cref="CrashStateCount"/>.</summary>
     public int? PlannedState { get; set; }
 
     /// <summary>
     /// How many states a crash could leave now: each prefix of the unsynced writes, the next one torn or absent.
     /// </summary>
-    public int CountStates => 2 * _pending.Count + 1;
+    public int CrashStateCount => 2 * _pending.Count + 1;
 
     /// <summary>How often the disk has been replaced or rolled back.</summary>
-    public int Number { get; private set; }
+    public int ReplacementCount { get; private set; }
 
     public bool HasSnapshot => _snapshot is not null;
 
@@ -111,82 +111,82 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         _writer.Clear();
         _world.Format.Encode(record, _writer);
-        Queue(sequence, StoreChange.Write(record.Tag, record.Key, _writer.Written.ToArray()));
+        EnqueueWrite(sequence, StoreChange.Write(record.Tag, record.Key, _writer.Written.ToArray()));
     }
 
     /// <summary>Writes records while no daemon runs.</summary>
-    public void Fill(IEnumerable<Record> records)
+    public void Preload(IEnumerable<Record> records)
     {
         Level = ProtocolLevel.Newest;
         foreach (var record in records) Write(sequence: 0, record);
         Flush();
     }
 
-    public void Delete(long sequence, RecordRange range) => Queue(sequence, StoreChange.Delete(range));
+    public void Delete(long sequence, RecordRange range) => EnqueueWrite(sequence, StoreChange.Delete(range));
 
-    public void Happen(in Occurrence occurrence)
+    public void HandleEvent(in ScheduledEvent occurrence)
     {
-        if (occurrence.Code == Drained)
+        if (occurrence.Code == CacheDrainedCode)
         {
-            if (occurrence.Incarnation == _cacheGeneration && _cache.TryDequeue(out var late))
-                _image.Append(late.Change);
+            if (occurrence.Incarnation == _cacheGeneration && _cache.TryDequeue(out var cachedWrite))
+                _image.Append(cachedWrite.Change);
             return;
         }
 
         // After an error the disk stays busy, so no further write is confirmed in this incarnation.
-        if (occurrence.Incarnation != _attempt) return;
-        if (_how is DiskFaultKind.Full or DiskFaultKind.Eio || !Space.TrySpend(_pending.Peek().Change.Length))
+        if (occurrence.Incarnation != _syncGeneration) return;
+        if (_fault is DiskFaultKind.Full or DiskFaultKind.Eio || !Space.TrySpend(_pending.Peek().Change.Length))
         {
             _node.Schedule(delay: 0, NodeInput.StoreFailed, number: 0, $"ends itself: the store failed: {Error}");
             return;
         }
 
-        _busy = false;
-        var done = _pending.Dequeue();
-        _waitingBytes -= done.Change.Length;
-        Keep(done);
-        _node.Schedule(delay: 0, NodeInput.Durable, done.Sequence);
-        Work();
+        _isSyncing = false;
+        var write = _pending.Dequeue();
+        _waitingBytes -= write.Change.Length;
+        CompleteWrite(write);
+        _node.Schedule(delay: 0, NodeInput.Durable, write.Sequence);
+        StartNextSync();
     }
 
     /// <summary>Injects a fault, or ends the current one. Data that is already damaged stays damaged.</summary>
-    public void Fail(DiskFaultKind how, SpanDistribution takes)
+    public void SetFault(DiskFaultKind kind, SpanDistribution duration)
     {
-        switch (how)
+        switch (kind)
         {
             case DiskFaultKind.BitRot:
-                _image.Damage(DrawPlace(_image.Count));
+                _image.Damage(DrawJournalPosition(_image.Count));
                 return;
             case DiskFaultKind.RotTail:
                 _image.Erase(_image.Count - 1);
                 return;
             case DiskFaultKind.Misdirect:
-                _misdirects = true;
+                _misdirectsNextWrite = true;
                 return;
         }
 
-        _how = how;
-        _drain = takes;
-        Latency = how == DiskFaultKind.Slow ? takes : _world.Options.DiskLatency;
-        if (how != DiskFaultKind.LoseSync) EmptyCache(_cache.Count);
-        _attempt++;
-        _busy = false;
-        Space.Set(how, takes);
-        _node.ClusterFile.Retry();
-        Work();
+        _fault = kind;
+        _drainDelay = duration;
+        Latency = kind == DiskFaultKind.Slow ? duration : _world.Options.DiskLatency;
+        if (kind != DiskFaultKind.LoseSync) DrainCache(_cache.Count);
+        _syncGeneration++;
+        _isSyncing = false;
+        Space.SetFault(kind, duration);
+        _node.ClusterFile.RetryStalledWork();
+        StartNextSync();
     }
 
-    public void NoteStart(ulong incarnation) => _starts.Add((incarnation, Number));
+    public void RecordStart(ulong incarnation) => _starts.Add((incarnation, ReplacementCount));
 
     /// <summary>
-    /// Returns the <see cref="Number"/> of the disk that the node had in that incarnation; -1 for incarnation zero.
+    /// Returns the <see cref="ReplacementCount"/> of the disk that the node had in that incarnation; -1 for incarnation zero.
     /// </summary>
-    public int NumberIn(ulong incarnation)
+    public int ReplacementCountIn(ulong incarnation)
     {
         for (var i = _starts.Count - 1; i >= 0; i--)
             if (_starts[i].Incarnation == incarnation)
                 return _starts[i].Disk;
-        return incarnation == 0 ? -1 : Number;
+        return incarnation == 0 ? -1 : ReplacementCount;
     }
 
     /// <summary>Copies what is durable now, as a hypervisor does while the daemon runs.</summary>
@@ -197,18 +197,18 @@ internal sealed class SimDisk : IDisk, IWorldPart
     public void Replace(bool isRolledBack = false)
     {
         Invariant.That(!_node.IsRunning);
-        Fail(DiskFaultKind.None, SpanDistribution.Zero);
-        _misdirects = false;
+        SetFault(DiskFaultKind.None, SpanDistribution.Zero);
+        _misdirectsNextWrite = false;
         _image = isRolledBack && _snapshot is not null ? _snapshot.Copy() : new StoreImage();
-        Number++;
+        ReplacementCount++;
     }
 
     /// <summary>Makes all pending writes durable at once, as a cache may happen to do.</summary>
     public void Flush()
     {
-        _attempt++;
-        _busy = false;
-        EmptyCache(_cache.Count);
+        _syncGeneration++;
+        _isSyncing = false;
+        DrainCache(_cache.Count);
         while (_pending.TryDequeue(out var pending)) _image.Append(pending.Change);
         _waitingBytes = 0;
     }
@@ -218,70 +218,70 @@ internal sealed class SimDisk : IDisk, IWorldPart
     /// </summary>
     public void Crash()
     {
-        _attempt++;
-        _busy = false;
+        _syncGeneration++;
+        _isSyncing = false;
         // A planned state is twice the number of kept writes, plus one if the next write is torn.
-        var tears = _how == DiskFaultKind.Torn || PlannedState % 2 == 1;
+        var isTorn = _fault == DiskFaultKind.Torn || PlannedState % 2 == 1;
         var keptWrites = PlannedState / 2 ?? _random.Below(_pending.Count + 1);
-        for (var i = 0; i < keptWrites; i++) Keep(_pending.Dequeue());
-        if (tears && _pending.TryDequeue(out var torn)) _image.AppendTorn(torn.Change);
+        for (var i = 0; i < keptWrites; i++) CompleteWrite(_pending.Dequeue());
+        if (isTorn && _pending.TryDequeue(out var torn)) _image.AppendTorn(torn.Change);
         _pending.Clear();
         _waitingBytes = 0;
         PlannedState = null;
     }
 
     /// <summary>Handles a loss of power: only a random prefix of the unsynced cache survives.</summary>
-    public void LosePower()
+    public void OnPowerLost()
     {
-        if (_cache.Count > 0) EmptyCache(_faultRandom.Below(_cache.Count + 1));
+        if (_cache.Count > 0) DrainCache(_faultRandom.Below(_cache.Count + 1));
     }
 
     /// <summary>Reads the records that the next incarnation finds.</summary>
-    public StoreReading Open() => _image.Open();
+    public StoreOpenResult Open() => _image.Open();
 
     public bool IsDamaged => _image.IsDamaged;
 
-    private void Queue(long sequence, in StoreChange change)
+    private void EnqueueWrite(long sequence, in StoreChange change)
     {
-        Writes++;
+        WriteCount++;
         _pending.Enqueue(new Pending(sequence, change));
-        if (_waitingBytes <= MaxWaiting && _waitingBytes + change.Length > MaxWaiting)
+        if (_waitingBytes <= MaxWaitingBytes && _waitingBytes + change.Length > MaxWaitingBytes)
             _node.Schedule(
                 delay: 0,
                 NodeInput.StoreFailed,
                 number: 0,
                 "ends itself: the store failed: too much waits for the disk");
         _waitingBytes += change.Length;
-        Work();
+        StartNextSync();
     }
 
-    private void Keep(in Pending done)
+    private void CompleteWrite(in Pending write)
     {
-        if (_how == DiskFaultKind.LoseSync)
+        if (_fault == DiskFaultKind.LoseSync)
         {
-            _cache.Enqueue(done);
-            if (_drain != SpanDistribution.Zero)
-                _world.Simulation.Schedule(_faultRandom.Draw(_drain), new Occurrence(this, Drained, _cacheGeneration));
+            _cache.Enqueue(write);
+            if (_drainDelay != SpanDistribution.Zero)
+                _world.Simulation.Schedule(_faultRandom.Draw(_drainDelay), new ScheduledEvent(this, CacheDrainedCode, _cacheGeneration));
         }
-        else if (_misdirects)
+        else if (_misdirectsNextWrite)
         {
-            _misdirects = false;
-            _image.AppendMisplaced(done.Change, DrawPlace(_image.Count));
+            _misdirectsNextWrite = false;
+            _image.AppendMisplaced(write.Change, DrawJournalPosition(_image.Count));
         }
         else
         {
-            _image.Append(done.Change);
+            _image.Append(write.Change);
         }
     }
 
     // Returns -1 for the journal's header if there is no record to hit.
-    private int DrawPlace(int count) => count <= 0 ? -1 : (int)_faultRandom.Below(count);
+    private int DrawJournalPosition(int count) => count <= 0 ? -1 : (int)_faultRandom.Below(count);
 
-    /// <summary>Persists the first <paramref name="kept"/> writes of the cache, and discards the rest.</summary>
-    private void EmptyCache(long kept)
+    /// <summary>Persists the first <paramref name="writesToPersist"/> writes of the cache, and discards the rest.</summary>
+    private void DrainCache(long writesToPersist)
     {
         _cacheGeneration++;
-        for (; kept > 0; kept--)
+        for (; writesToPersist > 0; writesToPersist--)
         {
             var pending = _cache.Dequeue();
             _image.Append(pending.Change);
@@ -290,15 +290,15 @@ internal sealed class SimDisk : IDisk, IWorldPart
         _cache.Clear();
     }
 
-    private void Work()
+    private void StartNextSync()
     {
-        if (_busy || IsStalled || _pending.Count == 0) return;
-        _busy = true;
-        var isCovered = _batch.Attempt == _attempt && _batch.Left > 0;
-        var newBatchSize = _how == DiskFaultKind.Slow ? _pending.Count : 1;
-        var left = isCovered ? _batch.Left : newBatchSize;
-        _batch = (_attempt, left - 1);
-        _world.Simulation.Schedule(isCovered ? 0 : _random.Draw(Latency), new Occurrence(this, Synced, _attempt));
+        if (_isSyncing || IsStalled || _pending.Count == 0) return;
+        _isSyncing = true;
+        var isCovered = _batch.Attempt == _syncGeneration && _batch.Left > 0;
+        var newBatchSize = _fault == DiskFaultKind.Slow ? _pending.Count : 1;
+        var remaining = isCovered ? _batch.Left : newBatchSize;
+        _batch = (_syncGeneration, remaining - 1);
+        _world.Simulation.Schedule(isCovered ? 0 : _random.Draw(Latency), new ScheduledEvent(this, SyncedCode, _syncGeneration));
     }
 
     private readonly record struct Pending(long Sequence, StoreChange Change);

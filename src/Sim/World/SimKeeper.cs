@@ -9,26 +9,26 @@ namespace Ocf.Sim;
 /// Simulates the keeper process that manages one copy of a database while its instance runs. Like the real keeper, it
 /// leaves all decisions to <see cref="CopyRules"/>. A step takes effect some time after it was decided.
 /// </summary>
-internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int resource, RandomSource random)
+internal sealed class SimKeeper(World world, SimReplication replication, NodeId id, int resource, RandomSource random)
     : IWorldPart
 {
-    private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000, CalmMs = 15_000, StartMs = 5000;
+    private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000, QuietAfterFaultMs = 15_000, StartTimeoutMs = 5000;
 
     private static readonly TimeSpan ArchiveCheckTime = TimeSpan.FromSeconds(1);
 
-    private readonly ElectionProgress _election = new();
-    private KeeperLink? _link;
-    private CopyStep? _step;
-    private DatabaseRecord _decidedBy = DatabaseRecord.None;
+    private readonly ElectionStallDetector _election = new();
+    private SimKeeperConnection? _connection;
+    private CopyStep? _pendingStep;
+    private DatabaseRecord _recordAtDecision = DatabaseRecord.None;
     private Action<int>? _onPromoted;
-    private Instant _since;
+    private Instant _promotionStageAt;
     private Instant _publishedAt;
 
     // The id of the promotion that the agent has requested; zero if there is none.
-    private ulong _attempt;
-    private ulong _revision;
-    private int _kills;
-    private long _turn;
+    private ulong _promotionId;
+    private ulong _revisionBeforeCommit;
+    private int _killCount;
+    private long _timerGeneration;
     private long _startEndsAtMs;
     private bool _isCommitting;
     private bool _isForced;
@@ -45,57 +45,57 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     /// Whether the start action must keep waiting. It ends once the cluster has a current report of the copy, or after
     /// a time limit if the server replays WAL for long.
     /// </summary>
-    public bool HoldsStart => Settings is not null && all.NowMs < _startEndsAtMs;
+    public bool IsStartPending => Settings is not null && replication.NowMs < _startEndsAtMs;
 
     public bool IsServing => Settings is not null && Server.IsPrimary;
 
-    public DatabaseProcedure? Procedure => _link?.State?.Record.Procedure;
+    public DatabaseProcedure? Procedure => _connection?.State?.Record.Procedure;
 
-    private SimServer Server => all.Servers[id.Index];
+    private SimPostgresServer Server => replication.Servers[id.Index];
 
     /// <summary>MODEL: a primary never finds another database in the archive, but the check takes some time.</summary>
-    private bool HasCheckedArchive => Server.IsPrimary && Node.Now - _since > ArchiveCheckTime;
+    private bool HasCheckedArchive => Server.IsPrimary && Node.Now - _promotionStageAt > ArchiveCheckTime;
 
     private Resource Definition => world.Configuration.Resources[resource];
 
-    public bool IsEligible(NodeSet running) => Settings is { } settings && _link?.State is { } state
-        && Succession.ScoreOf(state, settings.NodesIn(Node.Program.File), running & Members, id) >= 0;
+    public bool IsEligible(NodeSet running) => Settings is { } settings && _connection?.State is { } state
+        && Succession.GetPromotionScore(state, settings.GetAllowedNodes(Node.Program.File), running & Members, id) >= 0;
 
-    public void Begin()
+    public void Start()
     {
-        all.Refresh();
-        Settings = DatabaseSettings.Of(Definition);
-        _startEndsAtMs = all.NowMs + StartMs;
-        _kills = 0;
-        Sleep(1);
+        replication.Refresh();
+        Settings = DatabaseSettings.FromResource(Definition);
+        _startEndsAtMs = replication.NowMs + StartTimeoutMs;
+        _killCount = 0;
+        ScheduleWakeUp(1);
     }
 
-    public void End(bool isClean)
+    public void Stop(bool isClean)
     {
         if (Settings is null) return;
-        all.Refresh();
-        _attempt = 0;
-        if (_step is CopyStep.Promote or CopyStep.Resume && random.CoinFlip()) Promote(_step);
+        replication.Refresh();
+        _promotionId = 0;
+        if (_pendingStep is CopyStep.Promote or CopyStep.Resume && random.CoinFlip()) Promote(_pendingStep);
         StopServer(isClean);
-        Server.Worker.Forget();
-        if (isClean && _link?.State?.ReportOf(id) is { } last) _link.TryPublish(last.AfterStop());
-        _link?.Close();
+        Server.Worker.ClearMemory();
+        if (isClean && _connection?.State?.ReportOf(id) is { } lastReport) _connection.TryPublish(lastReport.AfterStop());
+        _connection?.Close();
         Settings = null;
-        _link = null;
-        _step = null;
-        Answer(AgentVerdict.NotRunning);
+        _connection = null;
+        _pendingStep = null;
+        CompletePromotion(AgentVerdict.NotRunning);
     }
 
-    /// <param name="then">Gets the exit code of the action.</param>
-    public void BeginPromotion(Action<int> then)
+    /// <param name="onPromoted">Gets the exit code of the action.</param>
+    public void BeginPromotion(Action<int> onPromoted)
     {
-        _onPromoted = then;
-        if (Settings is null) Answer(AgentVerdict.NotRunning);
-        else if (Server.IsPrimary) Answer(AgentVerdict.Success);
+        _onPromoted = onPromoted;
+        if (Settings is null) CompletePromotion(AgentVerdict.NotRunning);
+        else if (Server.IsPrimary) CompletePromotion(AgentVerdict.Success);
         else
         {
-            _attempt = all.NextId();
-            _since = Node.Now;
+            _promotionId = replication.NextId();
+            _promotionStageAt = Node.Now;
         }
         Wake();
     }
@@ -105,7 +105,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     {
         if (_onPromoted is not null)
         {
-            _attempt = 0;
+            _promotionId = 0;
             _onPromoted = null;
         }
     }
@@ -113,8 +113,8 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     public void Demote()
     {
         if (!Server.IsPrimary) return;
-        _attempt = 0;
-        _step = null;
+        _promotionId = 0;
+        _pendingStep = null;
         StopServer(isClean: true);
         Wake();
     }
@@ -123,53 +123,53 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     /// Drops the pending step, so that it is decided again. MODEL: no data goes missing between a decision and its
     /// step.
     /// </summary>
-    public void Reconsider() => _step = null;
+    public void DropPendingStep() => _pendingStep = null;
 
-    public void Happen(in Occurrence occurrence)
+    public void HandleEvent(in ScheduledEvent occurrence)
     {
-        if (occurrence.Number != _turn || Settings is null) return;
-        all.Refresh();
-        if (_step is { } step)
+        if (occurrence.Number != _timerGeneration || Settings is null) return;
+        replication.Refresh();
+        if (_pendingStep is { } step)
         {
-            _step = null;
-            if (!TryFinish(step))
+            _pendingStep = null;
+            if (!TryExecuteStep(step))
             {
-                Sleep(RetryMs);
+                ScheduleWakeUp(RetryMs);
                 return;
             }
 
-            all.Refresh();
+            replication.Refresh();
         }
 
-        if (Settings is { } settings) Decide(settings);
+        if (Settings is { } settings) DecideNextStep(settings);
     }
 
-    private void Decide(DatabaseSettings settings)
+    private void DecideNextStep(DatabaseSettings settings)
     {
-        if (_link is not { HasEnded: false } && Node.IsRunning)
+        if (_connection is not { HasEnded: false } && Node.IsRunning)
         {
-            _link = new KeeperLink(Node, Definition.Id, Wake);
-            _link.Open();
+            _connection = new SimKeeperConnection(Node, Definition.Id, Wake);
+            _connection.Open();
         }
-        var input = Observe(settings);
-        if (input.Local.IsStreaming || Server.IsPrimary) _kills = 0;
+        var input = BuildInput(settings);
+        if (input.Local.IsStreaming || Server.IsPrimary) _killCount = 0;
         Server.HoldsArchiving = input.State?.Record.HoldsArchiving ?? Server.HoldsArchiving;
         // A commit is over once the record has a new revision.
-        _isCommitting &= input.State is null || input.State.Revision == _revision;
-        Publish(input);
+        _isCommitting &= input.State is null || input.State.Revision == _revisionBeforeCommit;
+        PublishReport(input);
         if (Procedure is { } procedure)
         {
             var mustStopPrimary =
                 Server.IsPrimary && procedure.Stage is DatabaseStage.Switching or DatabaseStage.Stopping;
-            if (procedure.Round != _round || mustStopPrimary) all.OnSeen(procedure);
+            if (procedure.Round != _round || mustStopPrimary) replication.OnProcedureStageSeen(procedure);
         }
         _round = Procedure?.Round ?? 0;
-        var step = world.Options.CopyRules(_election.AddTo(input));
-        if (step is CopyStep.Commit { Record: var next } && input.State is { } known) Commit(known, next);
-        if (step is CopyStep.Wait && input.State is not null && !_isCommitting && Server.IsWriting) Vouch(settings);
-        _step = step is CopyStep.Wait or CopyStep.Commit ? null : step;
-        _decidedBy = input.State?.Record ?? _decidedBy;
-        Sleep(step switch
+        var step = world.Options.CopyRules(_election.Observe(input));
+        if (step is CopyStep.Commit { Record: var next } && input.State is { } state) Commit(state, next);
+        if (step is CopyStep.Wait && input.State is not null && !_isCommitting && Server.IsWriting) MarkLaggedWritesSafe(settings);
+        _pendingStep = step is CopyStep.Wait or CopyStep.Commit ? null : step;
+        _recordAtDecision = input.State?.Record ?? _recordAtDecision;
+        ScheduleWakeUp(step switch
         {
             CopyStep.Wait wait when wait.IsUrgent || Server.IsAboutToChange => UrgentPollMs,
             CopyStep.Wait or CopyStep.Commit => PollMs,
@@ -181,48 +181,48 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         });
     }
 
-    private CopyInput Observe(DatabaseSettings settings) => new(
-        settings, id, settings.NodesIn(Node.Program.File), Members, _link?.State, Server.Observe(),
-        Server.Details with { Kills = _kills, OwnsArchive = HasCheckedArchive }, _attempt, Node.Now - _since)
+    private CopyInput BuildInput(DatabaseSettings settings) => new(
+        settings, id, settings.GetAllowedNodes(Node.Program.File), Members, _connection?.State, Server.BuildReport(),
+        Server.Details with { KillCount = _killCount, OwnsArchive = HasCheckedArchive }, _promotionId, Node.Now - _promotionStageAt)
     {
-        PromotionTimeout = Definition.StartTimeout, Date = world.Simulation.Now / TimeSpan.TicksPerMicrosecond,
-        NeverSync = Node.Program.File.AllNodes.Where(node => settings.IsNeverSync(Node.Program.File.NameOf(node))),
+        PromotionTimeout = Definition.StartTimeout, WallClockMicroseconds = world.Simulation.Now / TimeSpan.TicksPerMicrosecond,
+        NeverSyncNodes = Node.Program.File.AllNodes.Where(node => settings.IsNeverSync(Node.Program.File.NameOf(node))),
     };
 
     /// <summary>
     /// Publishes the copy's report if it has changed. MODEL: mere progress is published only shortly after faults;
     /// otherwise no run would ever settle.
     /// </summary>
-    private void Publish(CopyInput input)
+    private void PublishReport(CopyInput input)
     {
-        var isCalm = world.Simulation.Now - world.Truth.LastFaultAt > CalmMs * TimeSpan.TicksPerMillisecond;
-        if (CopyRules.Report(input) is not { } report) return;
-        var isNew = report.DiffersFrom(input.State?.ReportOf(id), isCalm ? TimeSpan.Zero : Node.Now - _publishedAt);
-        if (isNew && _link?.TryPublish(report) == true) _publishedAt = Node.Now;
+        var isQuiet = world.Simulation.Now - world.Truth.LastFaultAt > QuietAfterFaultMs * TimeSpan.TicksPerMillisecond;
+        if (CopyRules.BuildReport(input) is not { } report) return;
+        var isNew = report.NeedsPublishing(input.State?.ReportOf(id), isQuiet ? TimeSpan.Zero : Node.Now - _publishedAt);
+        if (isNew && _connection?.TryPublish(report) == true) _publishedAt = Node.Now;
         if (!isNew && report.Copy.Server != ServerState.Starting) _startEndsAtMs = 0;
     }
 
-    private void Commit(DatabaseState known, DatabaseRecord next)
+    private void Commit(DatabaseState state, DatabaseRecord next)
     {
-        if (_link?.TryCommit(next, known.Revision) != true) return;
+        if (_connection?.TryCommit(next, state.Revision) != true) return;
         _isCommitting = true;
-        _revision = known.Revision;
-        if (next.Procedure?.Stage != known.Record.Procedure?.Stage) all.OnAdvancing();
-        _isForced = known.Record.Forced == id;
+        _revisionBeforeCommit = state.Revision;
+        if (next.Procedure?.Stage != state.Record.Procedure?.Stage) replication.OnProcedureAdvancing();
+        _isForced = state.Record.Forced == id;
     }
 
     /// <summary>
     /// Marks asynchronous writes beyond the lag limit as safe. A primary that leaves the record unchanged thereby
     /// asserts that each near standby is within that limit.
     /// </summary>
-    private void Vouch(DatabaseSettings settings)
+    private void MarkLaggedWritesSafe(DatabaseSettings settings)
     {
         if (settings.Mode == ReplicationMode.Async && Server is { IsPrimary: true, Wal: { } wal })
-            all.Writes.Add(wal, wal.End - (long)(settings.MaxLagBytes / SimWal.BytesPerWrite));
+            replication.Writes.Add(wal, wal.End - (long)(settings.MaxLagBytes / SimWal.BytesPerWrite));
     }
 
     /// <summary>Carries out a step. Returns false if a rewind or a copy cannot begin now.</summary>
-    private bool TryFinish(CopyStep step)
+    private bool TryExecuteStep(CopyStep step)
     {
         switch (step)
         {
@@ -245,9 +245,9 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
                 ExecuteUpstreamStep(step);
                 break;
             case CopyStep.Rewind rewind:
-                return TryBegin(CopyJob.Rewind, rewind.Node);
+                return TryBeginRepair(CopyJob.Rewind, rewind.Node);
             case CopyStep.Copy copy:
-                return TryBegin(CopyJob.Copy, copy.Node, copy.IsFromBackup);
+                return TryBeginRepair(CopyJob.Copy, copy.Node, copy.IsFromBackup);
             case CopyStep.Fetch:
                 FetchArchivedWal();
                 break;
@@ -289,7 +289,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
                 Server.Link.Attach();
                 break;
             case CopyStep.Reject reject:
-                Server.Reject(reject.Obstacle);
+                Server.RecordFollowObstacle(reject.Obstacle);
                 break;
             case CopyStep.Detach:
                 Server.Detach();
@@ -303,18 +303,18 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         switch (step)
         {
             case CopyStep.Examine(var procedure):
-                Server.Examine(procedure);
+                Server.BeginProcedureCheck(procedure);
                 break;
             case CopyStep.Replace(var procedure):
-                Server.SetAside(_decidedBy, procedure);
+                Server.BeginReplacement(_recordAtDecision, procedure);
                 Report($"begins its {procedure.Goal.Word}");
                 break;
             case CopyStep.Adopt:
-                Server.Adopt();
+                Server.AdoptNewData();
                 Report("takes the new data");
                 break;
             case CopyStep.PutBack:
-                Server.PutBack();
+                Server.RestoreSetAsideData();
                 Report("gets its former data back");
                 break;
         }
@@ -329,13 +329,13 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     private void KillServer()
     {
         StopServer(isClean: false);
-        _kills++;
+        _killCount++;
         Report("is killed");
     }
 
     private void RenewRolledBackCopy()
     {
-        Server.Renew();
+        Server.RenewCopyId();
         Report("is found rolled back");
     }
 
@@ -347,21 +347,21 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
 
     private void ApplySyncRule(SyncRule rule)
     {
-        Server.Apply(rule);
+        Server.ApplySyncRule(rule);
         Report(Describe(rule));
     }
 
     private void DeclinePromotion()
     {
-        _attempt = 0;
+        _promotionId = 0;
         Report("declines the promotion");
-        Answer(DatabaseSettings.Declined);
+        CompletePromotion(DatabaseSettings.DeclinedExitCode);
     }
 
-    private void ResignAsPrimary(Resignation reason)
+    private void ResignAsPrimary(ResignReason reason)
     {
-        Report(reason == Resignation.Replaced ? "is no longer the elected primary" : $"resigns: {reason}");
-        Node.Agents.Die(resource);
+        Report(reason == ResignReason.Replaced ? "is no longer the elected primary" : $"resigns: {reason}");
+        Node.Agents.CrashResource(resource);
     }
 
     /// <summary>
@@ -372,58 +372,58 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     {
         if (step is CopyStep.Promote(var timeline, var rule))
         {
-            all.Writes.OnPromoted(id, Server.Promote(timeline, rule), _isForced);
+            replication.Writes.OnPromoted(id, Server.Promote(timeline, rule), _isForced);
             Report($"begins timeline {timeline}, and {Describe(rule)}");
         }
         else if (step is CopyStep.Resume resume)
         {
-            all.Writes.OnPromoted(id, Server.Resume(resume.Rule), isForced: false);
+            replication.Writes.OnPromoted(id, Server.Resume(resume.Rule), isForced: false);
             Report($"resumes its timeline, and {Describe(resume.Rule)}");
         }
 
-        _since = Node.Now;
-        if (_attempt == 0)
+        _promotionStageAt = Node.Now;
+        if (_promotionId == 0)
         {
             Server.Stop(isClean: false);
             return;
         }
 
-        world.Truth.Promoted(resource, id);
-        Answer(AgentVerdict.Success);
+        world.Truth.OnPromoted(resource, id);
+        CompletePromotion(AgentVerdict.Success);
     }
 
     private void StopServer(bool isClean)
     {
-        all.Refresh();
+        replication.Refresh();
         Server.Stop(isClean);
-        all.Refresh();
+        replication.Refresh();
     }
 
-    private bool TryBegin(CopyJob job, NodeId from, bool isFromBackup = false)
+    private bool TryBeginRepair(CopyJob job, NodeId from, bool isFromBackup = false)
     {
-        if (!Server.TryBegin(job, from, isFromBackup)) return false;
+        if (!Server.TryBeginRepair(job, from, isFromBackup)) return false;
         var source = isFromBackup ? "a backup" : NameOf(from);
         Report($"is {(job == CopyJob.Rewind ? "rewound" : "copied")} from {source}");
         return true;
     }
 
-    private void Answer(int exitCode)
+    private void CompletePromotion(int exitCode)
     {
-        var then = _onPromoted;
+        var onPromoted = _onPromoted;
         _onPromoted = null;
-        then?.Invoke(exitCode);
+        onPromoted?.Invoke(exitCode);
     }
 
     private void Wake()
     {
-        if (_step is null) Sleep(0);
+        if (_pendingStep is null) ScheduleWakeUp(0);
     }
 
     /// <summary>Sets the keeper's timer, which makes the previous one stale.</summary>
-    private void Sleep(long ms)
+    private void ScheduleWakeUp(long ms)
     {
-        _turn++;
-        world.Simulation.Schedule(ms * TimeSpan.TicksPerMillisecond, new Occurrence(this, Code: 0, Number: _turn));
+        _timerGeneration++;
+        world.Simulation.Schedule(ms * TimeSpan.TicksPerMillisecond, new ScheduledEvent(this, Code: 0, Number: _timerGeneration));
     }
 
     private string Describe(SyncRule rule)
@@ -435,5 +435,5 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
 
     private string NameOf(NodeId node) => world.Configuration.NameOf(node);
 
-    private void Report(string what) => world.Report(id, new Told("database", $"{Definition.Id} {what}"));
+    private void Report(string text) => world.Report(id, new Told("database", $"{Definition.Id} {text}"));
 }

@@ -11,64 +11,64 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SimKeys(World world, SimNode node)
 {
-    private readonly List<string> _stored = [.. First];
-    private int _made;
+    private readonly List<string> _storedKeys = [.. InitialKeys];
+    private int _createdKeyCount;
 
-    public static IReadOnlyList<string> First { get; } = ["cluster.key"];
+    public static IReadOnlyList<string> InitialKeys { get; } = ["cluster.key"];
 
     /// <summary>The keys that the machine's cluster file names.</summary>
-    public IReadOnlyList<string> InUse { get; set; } = First;
+    public IReadOnlyList<string> InUse { get; set; } = InitialKeys;
 
     /// <summary>
     /// The key for envelopes. It depends on the incarnation, so an envelope opens only in the one that it was made for.
     /// </summary>
     private Payload PublicKey => new(BitConverter.GetBytes(node.IncarnationCount));
 
-    public bool Has(string key) => _stored.Contains(key);
+    public bool Has(string key) => _storedKeys.Contains(key);
 
     /// <summary>Whether this node can decrypt a message that a peer has sent to it.</summary>
-    public bool Understands(SimNode sender, Message message)
+    public bool CanDecrypt(SimNode sender, Message message)
     {
         var sharesKey = ReferenceEquals(InUse, sender.Keys.InUse) || InUse.Any(sender.Keys.InUse.Contains);
         if (sharesKey) return true;
         // A removed node and a member may still exchange certain messages under the removed node's retired key.
-        return (RetiredKeyTraffic.MayReceive(message) && HasRetiredKeyOf(sender))
-            || (RetiredKeyTraffic.MaySend(message) && sender.Keys.HasRetiredKeyOf(node));
+        return (RetiredKeyMessageFilter.MayReceive(message) && HasRetiredKeyOf(sender))
+            || (RetiredKeyMessageFilter.MaySend(message) && sender.Keys.HasRetiredKeyOf(node));
     }
 
-    public RetiredKeyRead Read(ReadRetiredKey call) =>
+    public RetiredKeyRead ReadRetiredKeyFile(ReadRetiredKey call) =>
         new(call.Id, Has(call.File) && !InUse.Contains(call.File) ? ContentOf(call.File) : default);
 
     /// <summary>An operator puts these keys on the machine, with a cluster file that names them.</summary>
-    public void Copy(IReadOnlyList<string> keys)
+    public void InstallKeys(IReadOnlyList<string> keys)
     {
         InUse = keys;
-        _stored.AddRange(keys);
+        _storedKeys.AddRange(keys);
     }
 
     /// <returns>The reason why a key of the file is unavailable; empty if the machine has them all.</returns>
-    public string WhyMissing(ParsedFile? file) =>
+    public string DescribeMissingKey(ParsedFile? file) =>
         file?.KeyFiles.FirstOrDefault(key => !Has(key)) is { } missing ? $"{missing}: there is no key file" : "";
 
     /// <summary>Returns the peers that cannot prove that they have the given key of this node.</summary>
-    public NodeSet FindWithout(int key) => (node.Program.File.AllNodes - node.Id).Where(peer =>
+    public NodeSet FindPeersWithoutKey(int keyIndex) => (node.Program.File.AllNodes - node.Id).Where(peer =>
     {
         var other = world.Nodes[peer.Index];
         var isReachable = other.IsRunning && world.Network.AreConnected(node.Id, peer);
-        return !isReachable || !other.Keys.InUse.Contains(InUse.ElementAtOrDefault(key));
+        return !isReachable || !other.Keys.InUse.Contains(InUse.ElementAtOrDefault(keyIndex));
     });
 
-    public KeyMade Make(MakeKey call) => new(call.Id, $"{call.Revision}.{node.Id.Index}.{++_made}.key", call.Receivers);
+    public KeyMade CreateKey(MakeKey call) => new(call.Id, $"{call.Revision}.{node.Id.Index}.{++_createdKeyCount}.key", call.Receivers);
 
     /// <param name="error">Why the machine cannot write its files; else empty.</param>
-    public KeyResult Run(KeyStep step, string error)
+    public KeyResult RunRotationStep(KeyStep step, string error)
     {
         if (step.Action != KeyAction.Inspect && error != "") return new KeyResult(error, Arbiters: []);
         if (step.Action == KeyAction.Store && step.Envelope != PublicKey)
             return new KeyResult("it has restarted", Arbiters: []);
-        if (step.Action == KeyAction.Store) _stored.Add(step.File);
-        if (step.Action == KeyAction.Delete && !InUse.Contains(step.File)) _stored.RemoveAll(key => key == step.File);
-        return new KeyResult(Error: "", [.. RotationRound.ArbitersOf(node.Program.File)], PublicKey);
+        if (step.Action == KeyAction.Store) _storedKeys.Add(step.File);
+        if (step.Action == KeyAction.Delete && !InUse.Contains(step.File)) _storedKeys.RemoveAll(key => key == step.File);
+        return new KeyResult(Error: "", [.. KeyRotationRound.GetArbiterAddresses(node.Program.File)], PublicKey);
     }
 
     private static Payload ContentOf(string key) => new(System.Text.Encoding.UTF8.GetBytes(key));

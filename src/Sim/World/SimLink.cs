@@ -18,7 +18,7 @@ internal sealed class SimLink(World world, string name, LinkState state)
     public RandomSource RandomSource { get; } = new(world.Choices, "link", name);
 
     /// <summary>The model of faults that depend on a packet's size or bits; null while the link has none.</summary>
-    public SimWire? Wire => SimWire.Matters(state.Quality) ? field ??= new SimWire(world, name) : null;
+    public SimWire? Wire => SimWire.IsNeededFor(state.Quality) ? field ??= new SimWire(world, name) : null;
 
     /// <summary>
     /// Returns the random stream for a message. Routine probes and keep-alives have their own, so that they do not

@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// Simulates the network. A packet may be lost, duplicated, delayed or reordered. Each direction of each link has its
 /// own latency, probabilities and faults. A cut drops the packets sent while it lasts; packets already in flight
 /// arrive, even at a later incarnation of the receiver. Nothing is forged, and a corrupted packet never arrives
-/// (<see cref="SimWire"/>). Every message is encoded once for all its receivers; <see cref="Unpack"/> decides when they
+/// (<see cref="SimWire"/>). Every message is encoded once for all its receivers; <see cref="PrepareReceivedCopy"/> decides when they
 /// get a decoded copy.
 /// </summary>
 internal sealed class SimNetwork
@@ -21,24 +21,24 @@ internal sealed class SimNetwork
     /// The first sixteen messages of each type are decoded from their bytes, and then every sixteenth. Decoding costs
     /// more than all other work for a packet, and repeating it would show nothing new.
     /// </summary>
-    private const int Samples = 16;
+    private const int DecodeSampleInterval = 16;
 
     private readonly World _world;
-    private readonly int _width;
+    private readonly int _nodeCount;
     private readonly SimLink[] _links;
-    private readonly Travelling[] _last;
+    private readonly EncodedMessage[] _lastEncodedBySender;
     private readonly WireWriter _writer = new();
-    private int[] _encoded = new int[WireForm.FamilySize];
-    private Message? _written;
+    private int[] _encodedCountByTag = new int[WireForm.FamilySize];
+    private Message? _messageInWriter;
     private NodeSet _unplugged;
 
     public SimNetwork(World world, NetworkModel model)
     {
         _world = world;
         var count = world.Configuration.Nodes.Count;
-        _width = count;
+        _nodeCount = count;
         _links = new SimLink[count * count];
-        _last = new Travelling[count];
+        _lastEncodedBySender = new EncodedMessage[count];
         for (var i = 0; i < _links.Length; i++)
         {
             var name = $"{i / count}>{i % count}";
@@ -46,23 +46,23 @@ internal sealed class SimNetwork
             _links[i] = new SimLink(world, name, new LinkState(defaultQuality, world.Configuration.NetworkCount));
         }
 
-        Cables = new Cables(
+        Cables = new NetworkLinks(
             world.Configuration.AllNodes, count, [.. _links.Select(link => link.State)], OnCablesChanged);
     }
 
     /// <summary>The interface through which faults are injected into the links of this network.</summary>
-    public Cables Cables { get; }
+    public NetworkLinks Cables { get; }
 
-    public long Sent { get; private set; }
+    public long SentCount { get; private set; }
 
-    public long Lost { get; private set; }
+    public long LostCount { get; private set; }
 
     /// <summary>How many of the lost packets failed the receiver's authentication.</summary>
-    public long Corrupted { get; private set; }
+    public long CorruptedCount { get; private set; }
 
     public void Send(NodeId from, NodeSet to, Message message)
     {
-        ref var last = ref _last[from.Index];
+        ref var last = ref _lastEncodedBySender[from.Index];
         if (!ReferenceEquals(last.Original, message)) last = Encode(_world.Nodes[from.Index].Program.Level, message);
         foreach (var receiver in to) Send(from, receiver, last);
     }
@@ -70,10 +70,10 @@ internal sealed class SimNetwork
     /// <summary>
     /// Sends the kernel's reply to a packet for a closed port. The reply counts only if it arrives on every network.
     /// </summary>
-    public void AnswerClosed(NodeId machine, NodeId sender)
+    public void SendPortClosed(NodeId machine, NodeId sender)
     {
         var link = _links[machine.Index * _world.Configuration.Nodes.Count + sender.Index];
-        var isBlocked = link.IsCut && link.State.Rejecting != NodeSet.Of(machine);
+        var isBlocked = link.IsCut && link.State.RejectingNodes != NodeSet.Of(machine);
         if (isBlocked || link.RandomSource.Happens(link.Quality.Loss)) return;
         foreach (var loss in link.State.Losses)
             if (link.RandomSource.Happens(loss))
@@ -88,8 +88,8 @@ internal sealed class SimNetwork
     /// </summary>
     public Message AsReadBy(LevelRange program, Message message)
     {
-        Write(program.Newest, message);
-        return Read(message);
+        EncodeToWriter(program.Newest, message);
+        return DecodeFromWriter(message);
     }
 
     public bool AreConnected(NodeId left, NodeId right) => Cables.AreConnected(left, right);
@@ -99,7 +99,7 @@ internal sealed class SimNetwork
         Cables[left, right].IsCutUntilRepaired || Cables[right, left].IsCutUntilRepaired;
 
     /// <summary>True if nothing at all is wrong between the two, in either direction.</summary>
-    public bool IsHealthy(NodeId left, NodeId right) => Cables.AreHealthy(left, right);
+    public bool IsLinkHealthy(NodeId left, NodeId right) => Cables.AreHealthy(left, right);
 
     /// <summary>
     /// Whether the node is not to blame for any link fault. It and the running nodes to which it has healthy links must
@@ -108,28 +108,28 @@ internal sealed class SimNetwork
     /// </summary>
     public bool HasGoodLinks(NodeId node)
     {
-        var bad = BadLinks(node);
+        var badPeers = PeersOnBadLinks(node);
         var running = NodeSet.Of(node);
         foreach (var other in _world.Configuration.AllNodes)
-            if (_world.Nodes[other.Index].IsHealthy && (IsHealthy(node, other) || bad.Contains(other)))
+            if (_world.Nodes[other.Index].IsHealthy && (IsLinkHealthy(node, other) || badPeers.Contains(other)))
                 running += other;
-        if (!MostVotes.Have(running - bad, _world.Configuration)) return false;
-        foreach (var other in bad)
-            if (!AreConnected(node, other) || PoorLinks(other, node) <= bad.Count)
+        if (!VoteMajority.IsHeldBy(running - badPeers, _world.Configuration)) return false;
+        foreach (var other in badPeers)
+            if (!AreConnected(node, other) || CountPoorLinks(other, node) <= badPeers.Count)
                 return false;
         return true;
     }
 
-    public bool HasBadLink(NodeId node) => !BadLinks(node).IsEmpty;
+    public bool HasBadLink(NodeId node) => !PeersOnBadLinks(node).IsEmpty;
 
     /// <summary>
     /// Returns the peers on the node's bad links that look worse than the node only because of losses below 50 %.
     /// </summary>
-    public NodeSet EndsThatLookAlike(NodeId node)
+    public NodeSet FindIndistinguishablePeers(NodeId node)
     {
-        var bad = BadLinks(node);
-        return bad.Where(
-            end => (BadLinks(end) - node).Where(other => IsPoor(end, other, many: 500_000)).Count < bad.Count);
+        var badPeers = PeersOnBadLinks(node);
+        return badPeers.Where(
+            peer => (PeersOnBadLinks(peer) - node).Where(other => IsPoor(peer, other, lossThresholdPpm: 500_000)).Count < badPeers.Count);
     }
 
     private void OnCablesChanged()
@@ -141,17 +141,17 @@ internal sealed class SimNetwork
             var change = new CarrierChanged(IsUp: before.Contains(node));
             _world.Nodes[node.Index].Schedule(delay: 0, NodeInput.Command, number: 0, change);
         }
-        _world.Truth.ConnectionsChanged();
+        _world.Truth.OnConnectionsChanged();
     }
 
     /// <summary>Returns the running nodes to which this node has a faulty link that may be its own fault.</summary>
-    private NodeSet BadLinks(NodeId node)
+    private NodeSet PeersOnBadLinks(NodeId node)
     {
-        var bad = NodeSet.Empty;
+        var badPeers = NodeSet.Empty;
         foreach (var other in _world.Configuration.AllNodes)
-            if (other != node && _world.Nodes[other.Index].IsHealthy && !IsHealthy(node, other))
-                bad += other;
-        return bad.IsEmpty || _unplugged.Contains(node) ? bad : bad.Where(other => !IsIsolated(other));
+            if (other != node && _world.Nodes[other.Index].IsHealthy && !IsLinkHealthy(node, other))
+                badPeers += other;
+        return badPeers.IsEmpty || _unplugged.Contains(node) ? badPeers : badPeers.Where(other => !IsIsolated(other));
     }
 
     /// <summary>Whether the node is plainly to blame for its cut links: it is unplugged, or alone in a split.</summary>
@@ -161,9 +161,9 @@ internal sealed class SimNetwork
         // With quorum rules or a witness, a single node may win against the others.
         if (_world.Configuration.Quorum is { HasRules: true } or { Witness: not null }) return false;
         var others = (_world.Configuration.MemberNodes - node).Where(other => _world.Nodes[other.Index].IsHealthy);
-        if (others.Count < 2 || !MostVotes.Have(others, _world.Configuration)) return false;
+        if (others.Count < 2 || !VoteMajority.IsHeldBy(others, _world.Configuration)) return false;
         foreach (var other in others)
-            if (!AreCutUntilRepaired(node, other) || !(others - other).Where(peer => !IsHealthy(other, peer)).IsEmpty)
+            if (!AreCutUntilRepaired(node, other) || !(others - other).Where(peer => !IsLinkHealthy(other, peer)).IsEmpty)
                 return false;
         return true;
     }
@@ -172,28 +172,28 @@ internal sealed class SimNetwork
     /// Counts the node's links that have an obvious fault. A slight loss does not count if the link to the peer has a
     /// greater one (a-slight-loss-does-not-tell-which-end-of-a-bad-link-is-at-fault).
     /// </summary>
-    private int PoorLinks(NodeId node, NodeId peer)
+    private int CountPoorLinks(NodeId node, NodeId peer)
     {
-        var shared = Math.Max(Cables[node, peer].Quality.Missing, Cables[peer, node].Quality.Missing);
+        var lossToPeerPpm = Math.Max(Cables[node, peer].Quality.Missing, Cables[peer, node].Quality.Missing);
         // The threshold is in parts per million, so it lies between 10 % and 25 %.
-        var many = Math.Clamp(shared, 100_000, 250_000);
+        var lossThresholdPpm = Math.Clamp(lossToPeerPpm, 100_000, 250_000);
         var count = 0;
-        foreach (var other in BadLinks(node))
-            if (IsPoor(node, other, many))
+        foreach (var other in PeersOnBadLinks(node))
+            if (IsPoor(node, other, lossThresholdPpm))
                 count++;
         return count;
     }
 
-    private bool IsPoor(NodeId one, NodeId other, int many) =>
-        IsPoor(Cables[one, other], many) || IsPoor(Cables[other, one], many);
+    private bool IsPoor(NodeId node, NodeId other, int lossThresholdPpm) =>
+        IsPoor(Cables[node, other], lossThresholdPpm) || IsPoor(Cables[other, node], lossThresholdPpm);
 
-    private bool IsPoor(LinkState link, int many) =>
-        link.IsCut || link.Quality.IsPoor(_world.Configuration.Timing.Token, many);
+    private bool IsPoor(LinkState link, int lossThresholdPpm) =>
+        link.IsCut || link.Quality.IsPoor(_world.Configuration.Timing.Token, lossThresholdPpm);
 
-    private Travelling Encode(int level, Message message)
+    private EncodedMessage Encode(int level, Message message)
     {
-        Write(level, message);
-        return new Travelling(message, Unpack(level, message), Trace.DigestOf(_writer.Written));
+        EncodeToWriter(level, message);
+        return new EncodedMessage(message, PrepareReceivedCopy(level, message), Trace.ComputeDigest(_writer.Written));
     }
 
     /// <summary>
@@ -201,52 +201,52 @@ internal sealed class SimNetwork
     /// newest level no field is omitted, so the original can be used, and only samples are decoded to check that they
     /// are equal.
     /// </summary>
-    private Message Unpack(int level, Message message)
+    private Message PrepareReceivedCopy(int level, Message message)
     {
-        if (level < ProtocolLevel.Newest) return Read(message);
-        if (message.Tag >= _encoded.Length) Array.Resize(ref _encoded, 2 * message.Tag);
-        var count = _encoded[message.Tag]++;
-        if (count >= Samples && count % Samples > 0) return message;
-        var copy = Read(message);
+        if (level < ProtocolLevel.Newest) return DecodeFromWriter(message);
+        if (message.Tag >= _encodedCountByTag.Length) Array.Resize(ref _encodedCountByTag, 2 * message.Tag);
+        var count = _encodedCountByTag[message.Tag]++;
+        if (count >= DecodeSampleInterval && count % DecodeSampleInterval > 0) return message;
+        var copy = DecodeFromWriter(message);
         Invariant.That(copy.Equals(message));
         return copy;
     }
 
-    private Message Read(Message message) =>
-        _world.Format.DecodeMessage(_writer.Written) ?? throw Unreadable(message);
+    private Message DecodeFromWriter(Message message) =>
+        _world.Format.DecodeMessage(_writer.Written) ?? throw CreateUnreadableError(message);
 
-    public static InvariantViolation Unreadable(Event message) => new(
+    public static InvariantViolation CreateUnreadableError(Event message) => new(
         $"{message.GetType().Name} cannot be read back from the wire; its component must declare it in Messages");
 
-    private void Write(int level, Message message)
+    private void EncodeToWriter(int level, Message message)
     {
         _writer.Clear();
         _writer.Level = level;
         _world.Format.Encode(message, _writer);
         Invariant.That(_writer.Length <= WireWriter.MaxLength);
-        _written = message;
+        _messageInWriter = message;
     }
 
-    private void Send(NodeId from, NodeId to, in Travelling sent)
+    private void Send(NodeId from, NodeId to, in EncodedMessage sent)
     {
-        Sent++;
-        var link = _links[from.Index * _width + to.Index];
+        SentCount++;
+        var link = _links[from.Index * _nodeCount + to.Index];
         var random = link.RandomSourceFor(sent.Original);
         var quality = link.Quality;
-        long waits = 0;
+        long wireDelay = 0;
         var isBlocked =
-            link.IsCut || (link.Wire is { } wire && !Carries(from, wire, quality, sent.Original, out waits));
+            link.IsCut || (link.Wire is { } wire && !TryTransmit(from, wire, quality, sent.Original, out wireDelay));
         if (isBlocked || DrawLoss(random, link, quality, sent.Original))
         {
-            Lost++;
-            _world.Simulation.Recorder?.Lost(from, to, sent.Copy, link.IsCut);
-            if (link.IsCut && link.State.Rejecting == NodeSet.Of(to) && _world.Nodes[to.Index].HasBooted)
-                AnswerClosed(to, from);
+            LostCount++;
+            _world.Simulation.Recorder?.RecordLostPacket(from, to, sent.Copy, link.IsCut);
+            if (link.IsCut && link.State.RejectingNodes == NodeSet.Of(to) && _world.Nodes[to.Index].HasBooted)
+                SendPortClosed(to, from);
             return;
         }
 
-        Deliver(random, quality, from, to, sent, waits);
-        if (random.Happens(quality.Duplicate)) Deliver(random, quality, from, to, sent, waits);
+        Deliver(random, quality, from, to, sent, wireDelay);
+        if (random.Happens(quality.Duplicate)) Deliver(random, quality, from, to, sent, wireDelay);
     }
 
     /// <summary>
@@ -257,25 +257,25 @@ internal sealed class SimNetwork
             ? random.Happens(link.State.CommonLoss) || random.Happens(link.State.Losses[beat.Network])
             : random.Happens(quality.Loss);
 
-    private bool Carries(NodeId from, SimWire wire, LinkQuality quality, Message original, out long waits)
+    private bool TryTransmit(NodeId from, SimWire wire, LinkQuality quality, Message original, out long wireDelay)
     {
-        if (!ReferenceEquals(_written, original)) Write(_world.Nodes[from.Index].Program.Level, original);
-        var fate = wire.Carry(_writer.Written, quality, out waits);
-        if (fate == WireFate.Corrupted) Corrupted++;
-        return fate == WireFate.Arrives;
+        if (!ReferenceEquals(_messageInWriter, original)) EncodeToWriter(_world.Nodes[from.Index].Program.Level, original);
+        var fate = wire.Transmit(_writer.Written, quality, out wireDelay);
+        if (fate == TransmitResult.Corrupted) CorruptedCount++;
+        return fate == TransmitResult.Arrives;
     }
 
     private void Deliver(
-        in RandomSource random, LinkQuality quality, NodeId from, NodeId to, in Travelling sent, long waits)
+        in RandomSource random, LinkQuality quality, NodeId from, NodeId to, in EncodedMessage sent, long wireDelay)
     {
         var delay = random.Draw(quality.Latency);
         if (random.Happens(quality.Reorder)) delay += random.Below(1 + delay * ReorderFactor);
         var node = _world.Nodes[to.Index];
-        if (!node.Keys.Understands(_world.Nodes[from.Index], sent.Original)) return;
-        var packet = new Occurrence(node, NodeInput.Message, Incarnation: 0, from.Index, sent.Copy, sent.Digest);
-        _world.Simulation.Schedule(delay + waits, packet);
+        if (!node.Keys.CanDecrypt(_world.Nodes[from.Index], sent.Original)) return;
+        var packet = new ScheduledEvent(node, NodeInput.Message, Incarnation: 0, from.Index, sent.Copy, sent.Digest);
+        _world.Simulation.Schedule(delay + wireDelay, packet);
     }
 
     /// <summary>A sent message, the copy that its receivers get, and the digest of its encoded bytes.</summary>
-    private readonly record struct Travelling(Message Original, Message Copy, ulong Digest);
+    private readonly record struct EncodedMessage(Message Original, Message Copy, ulong Digest);
 }

@@ -16,10 +16,10 @@ internal sealed class SimNode : IWorldPart, IClock
 {
     private readonly World _world;
     private readonly NodeInbox _inbox;
-    private readonly MachineSleep _sleep;
+    private readonly MachineSuspension _suspension;
     private readonly NodeTimers _timers;
     private readonly RandomSource _random;
-    private readonly SimBootNotes _notes = new();
+    private readonly SimBootNotes _bootNotes = new();
 
     // How often the daemon has left the cluster with all resources stopped, which counts like a boot.
     private int _departures;
@@ -32,7 +32,7 @@ internal sealed class SimNode : IWorldPart, IClock
     {
         _world = world;
         Id = id;
-        Program = new SimProgram(world, id);
+        Program = new SimInstallation(world, id);
         _random = new RandomSource(world.Choices, "node", world.Configuration.NameOf(id));
         var clock = id.Index < world.Options.Clocks.Count ? world.Options.Clocks[id.Index] : ClockModel.Right;
         // A monotonic clock is never negative, and its origin means nothing.
@@ -41,7 +41,7 @@ internal sealed class SimNode : IWorldPart, IClock
         Disk = new SimDisk(world, this);
         Agents = new SimAgents(world, this);
         _inbox = new NodeInbox(world, this);
-        _sleep = new MachineSleep(world, this);
+        _suspension = new MachineSuspension(world, this);
         Watchdog = new Watchdog(world, this);
         ClusterFile = new SimClusterFile(world, this);
         Keys = new SimKeys(world, this);
@@ -74,7 +74,7 @@ internal sealed class SimNode : IWorldPart, IClock
     /// <summary>The components of its present incarnation; null while its daemon does not run.</summary>
     public Stack? Stack => _host?.Stack;
 
-    public SimProgram Program { get; }
+    public SimInstallation Program { get; }
 
     public bool HasPower { get; private set; }
 
@@ -82,7 +82,7 @@ internal sealed class SimNode : IWorldPart, IClock
     public int PowerGeneration { get; private set; }
 
     /// <summary>A counter that grows whenever everything that ran on the machine is certain to have ended.</summary>
-    public int Boots => PowerGeneration + _departures;
+    public int BootCount => PowerGeneration + _departures;
 
     /// <summary>
     /// Whether the daemon runs with a resource manager, and so has a status. A test may build a stack without one.
@@ -102,7 +102,7 @@ internal sealed class SimNode : IWorldPart, IClock
 
     public bool IsPaused { get; private set; }
 
-    public bool IsSuspended => _sleep.Lasts;
+    public bool IsSuspended => _suspension.IsSuspended;
 
     /// <summary>Whether the daemon is paused or the machine suspended, so that no input is handled.</summary>
     public bool IsFrozen => IsPaused || IsSuspended;
@@ -114,15 +114,15 @@ internal sealed class SimNode : IWorldPart, IClock
     public ulong Digest { get; private set; }
 
     /// <summary>Steps over all incarnations.</summary>
-    public long Steps { get; private set; }
+    public long StepCount { get; private set; }
 
     /// <summary>Whether the daemon runs at normal speed, and its clock is not frozen.</summary>
-    public bool IsHealthy => IsRunning && !IsHampered;
+    public bool IsHealthy => IsRunning && !IsImpaired;
 
-    public bool IsHampered => IsFrozen || Clock.IsFrozen || _inbox.Takes is not null;
+    public bool IsImpaired => IsFrozen || Clock.IsFrozen || _inbox.ProcessingTime is not null;
 
     /// <summary>Whether the processor is so slow that the node can detect it with its own timers.</summary>
-    public bool IsStarved => _inbox.Takes?.High >= Program.File.Timing.Token / 10;
+    public bool IsStarved => _inbox.ProcessingTime?.High >= Program.File.Timing.Token / 10;
 
     /// <summary>
     /// The last incarnation of the daemon ended by leaving the cluster, and it has not started since.
@@ -136,27 +136,27 @@ internal sealed class SimNode : IWorldPart, IClock
     public Departing? Departure { get; set; }
 
     public Instant Now => new(Clock.Read(_world.Simulation.Now));
-    public long Date => Clock.Date(_world.Simulation.Now);
+    public long Date => Clock.GetUnixSeconds(_world.Simulation.Now);
 
     public void WakeAfter(TimeSpan delay, int component, Alarm timer)
     {
-        var due = Clock.Read(_world.Simulation.Now) + delay.Ticks;
-        _timers.Set(new Occurrence(this, NodeInput.Timer, IncarnationCount, component, timer, (ulong)due));
+        var dueAt = Clock.Read(_world.Simulation.Now) + delay.Ticks;
+        _timers.Schedule(new ScheduledEvent(this, NodeInput.Timer, IncarnationCount, component, timer, (ulong)dueAt));
     }
 
     public void Schedule(long delay, int code, long number, object? content = null)
     {
         // Sign the request as a real node's local socket does, so that simulated changes appear in the audit trail.
-        if (content is IAuthored request) content = request.SignedBy(new StateAuthor("uid=0", Date));
-        _world.Simulation.Schedule(delay, new Occurrence(this, code, IncarnationCount, number, content));
+        if (content is IAuditedRequest request) content = request.WithAuthor(new StateAuthor("uid=0", Date));
+        _world.Simulation.Schedule(delay, new ScheduledEvent(this, code, IncarnationCount, number, content));
     }
 
-    public void Happen(in Occurrence occurrence)
+    public void HandleEvent(in ScheduledEvent occurrence)
     {
         if (occurrence.Code == NodeInput.Boot)
         {
             if (occurrence.Incarnation != PowerGeneration || !HasPower) return;
-            if (_awaitsSpace && !Disk.Space.Measured.AllowsReturn)
+            if (_awaitsSpace && !Disk.Space.Measurement.AllowsReturn)
             {
                 _world.Simulation.Schedule(DiskMeasured.Interval.Ticks, occurrence);
                 return;
@@ -169,10 +169,10 @@ internal sealed class SimNode : IWorldPart, IClock
         }
 
         if (_host is null && occurrence.Code == NodeInput.Message && HasBooted && !IsSuspended)
-            _world.Network.AnswerClosed(Id, new NodeId((byte)occurrence.Number));
+            _world.Network.SendPortClosed(Id, new NodeId((byte)occurrence.Number));
         var isStale = occurrence.Code != NodeInput.Message && occurrence.Incarnation != IncarnationCount;
         if (_host is null || isStale) return;
-        if (_inbox.IsOpen) Handle(_host, occurrence);
+        if (_inbox.CanHandleImmediately) Handle(_host, occurrence);
         else if (!IsSuspended || occurrence.Code != NodeInput.Message) _inbox.Add(occurrence);
     }
 
@@ -183,41 +183,41 @@ internal sealed class SimNode : IWorldPart, IClock
         if (HasPower) return;
         HasPower = true;
         PowerGeneration++;
-        _world.Power.GotPower(Id);
-        _world.Truth.PowerChanged(Id, on: true, "gets power and boots");
-        _world.Simulation.Schedule(_random.Draw(bootTime), new Occurrence(this, NodeInput.Boot, PowerGeneration));
+        _world.FenceDevices.OnPowerRestored(Id);
+        _world.Truth.OnPowerChanged(Id, isOn: true, "gets power and boots");
+        _world.Simulation.Schedule(_random.Draw(bootTime), new ScheduledEvent(this, NodeInput.Boot, PowerGeneration));
     }
 
-    public void PowerOff(string why)
+    public void PowerOff(string reason)
     {
         if (!HasPower) return;
         HasPower = false;
         HasBooted = false;
         _awaitsSpace = false;
         PowerGeneration++;
-        _sleep.Break();
-        if (IsRunning) EndIncarnation(why);
-        Disk.LosePower();
-        Agents.LosePower();
-        Watchdog.LosePower();
-        FenceAgents.Forget();
-        _world.Power.RequesterLostPower(Id);
-        _world.Truth.PowerChanged(Id, on: false, why);
+        _suspension.Abort();
+        if (IsRunning) EndIncarnation(reason);
+        Disk.OnPowerLost();
+        Agents.OnPowerLost();
+        Watchdog.OnPowerLost();
+        FenceAgents.ClearCache();
+        _world.FenceDevices.OnRequesterLostPower(Id);
+        _world.Truth.OnPowerChanged(Id, isOn: false, reason);
     }
 
     public void StartDaemon()
     {
-        if (!HasPower || IsRunning || _sleep.Postpones(StartDaemon)) return;
-        Program.File = FenceAgents.Scope(Program.Written ?? Program.File, running: null);
+        if (!HasPower || IsRunning || _suspension.TryDefer(StartDaemon)) return;
+        Program.File = FenceAgents.ApplyAgentScopes(Program.StaleFileOnDisk ?? Program.File, running: null);
         var delay = FenceAgents.ConsumeDelay();
         if (delay > 0)
         {
-            StartAfter(delay);
+            ScheduleDaemonStart(delay);
             return;
         }
 
-        FenceAgents.Remember();
-        Agents.KillLeftovers();
+        FenceAgents.PersistAgentScopes();
+        Agents.KillOrphans();
         var store = Disk.Open();
         if (store.Fault != "")
         {
@@ -227,72 +227,72 @@ internal sealed class SimNode : IWorldPart, IClock
             return;
         }
 
-        if (store.Torn > 0) _world.Report(Id, new PartChanged(MachinePart.Disk, "cuts off what a crash has torn"));
+        if (store.TornCount > 0) _world.Report(Id, new PartChanged(MachinePart.Disk, "cuts off what a crash has torn"));
         IsPaused = false;
         LeftCleanly = false;
         _awaitsSpace = false;
         Clients = new SimClients { LossCount = Clients.LossCount };
-        Ports ports = new(this, Program, Disk, _world.Power.PortOf(Id), Agents, Clients, new SimPinger(_world, this))
+        Ports ports = new(this, Program, Disk, _world.FenceDevices.PortOf(Id), Agents, Clients, new SimPinger(_world, this))
         {
             ClusterFile = ClusterFile,
-            BootNotes = _notes.In(Boots),
+            BootNotes = _bootNotes.ForBoot(BootCount),
             Witnesses = new SimWitnessPort(_world, this),
         };
         var now = _world.Simulation.Now;
         var stack = _world.BuildStack(Id);
         var host = new NodeHost(Id, stack, ports, _world)
         {
-            Speaks = Program.Start(), Evidence = Program.Evidence, RefusedUpTo = _refusedUpTo,
+            Speaks = Program.OnDaemonStarting(), Evidence = Program.Evidence, IncarnationKnownToPeers = _refusedUpTo,
 
             // Derived from a hash instead of a random choice, so that identities also differ in a shrunk run.
             Entropy = StableHash.Mix(StableHash.Mix(StableHash.Of($"{Id}"), (ulong)IncarnationCount), (ulong)now),
         };
         _host = host;
         _refusedUpTo = 0;
-        _world.Truth.DaemonChanged(Id, isRunning: true, "starts its daemon");
-        var byClock = Incarnations.ByClock(Clock.ExactDate(now));
-        host.Start(_world.Records.Decode(store), byClock, $"{PowerGeneration}.{_departures}", Date);
-        Disk.NoteStart(host.Incarnation);
+        _world.Truth.OnDaemonChanged(Id, isRunning: true, "starts its daemon");
+        var clockIncarnation = Incarnations.FromWallClock(Clock.GetUnixMilliseconds(now));
+        host.Start(_world.RecordCache.Decode(store), clockIncarnation, $"{PowerGeneration}.{_departures}", Date);
+        Disk.RecordStart(host.Incarnation);
         Disk.Space.OnStart();
         if (_world.Network.Cables.Unplugged.Contains(Id))
             Schedule(delay: 0, NodeInput.Command, number: 0, new CarrierChanged(IsUp: false));
-        new MembershipWatcher(_world, Id).Begin(_host, Clients);
+        new MembershipWatcher(_world, Id).Connect(_host, Clients);
         EndIfHalted(_host);
     }
 
     /// <summary>Ends the daemon and nothing else: what the resource agents started goes on running.</summary>
-    public void StopDaemon(string why)
+    public void StopDaemon(string reason)
     {
-        if (IsRunning && !_sleep.Postpones(() => StopDaemon(why))) EndIncarnation(why);
+        if (IsRunning && !_suspension.TryDefer(() => StopDaemon(reason))) EndIncarnation(reason);
     }
 
     /// <summary>Stops the daemon, if it runs, and replaces the disk, as an operator would.</summary>
-    public void ReplaceDisk(Action done, DiskFaultKind how = DiskFaultKind.Replaced)
+    public void ReplaceDisk(Action onDone, DiskFaultKind kind = DiskFaultKind.Replaced)
     {
-        if (_sleep.Postpones(() => ReplaceDisk(done, how))) return;
+        if (_suspension.TryDefer(() => ReplaceDisk(onDone, kind))) return;
         StopDaemon("is stopped for a new disk");
-        var isRolledBack = how == DiskFaultKind.RolledBack && Disk.HasSnapshot;
+        var isRolledBack = kind == DiskFaultKind.RolledBack && Disk.HasSnapshot;
         Disk.Replace(isRolledBack);
         _world.Exemptions.Quorums.OnNewDisk(Id, isRolledBack);
-        if (how == DiskFaultKind.Reinstalled)
+        if (kind == DiskFaultKind.Reinstalled)
         {
             Program.Evidence = default;
-            _world.Truth.Reinstalled(Id);
+            _world.Truth.OnReinstalled(Id);
         }
 
-        _world.Truth.DiskChanged(Id, healthy: true);
+        _world.Truth.OnDiskChanged(Id, isHealthy: true);
         _world.Report(Id, new PartChanged(
             MachinePart.Disk,
             isRolledBack ? "has its disk rolled back" : "has an empty disk in the place of the old one"));
-        done();
+        onDone();
     }
 
     /// <summary>Halts the daemon, and schedules the start by its supervisor one second later.</summary>
-    public void RestartDaemon(string why, ulong refusedUpTo = 0)
+    public void RestartDaemon(string reason, ulong refusedUpTo = 0)
     {
         _refusedUpTo = refusedUpTo;
-        _host?.Halt(why);
-        StartAfter(TimeSpan.TicksPerSecond);
+        _host?.Halt(reason);
+        ScheduleDaemonStart(TimeSpan.TicksPerSecond);
     }
 
     public void Pause()
@@ -300,39 +300,39 @@ internal sealed class SimNode : IWorldPart, IClock
         if (!IsRunning || IsPaused) return;
         IsPaused = true;
         _inbox.Refresh();
-        _world.Truth.Frozen(Id, frozen: true);
+        _world.Truth.OnFrozenChanged(Id, isFrozen: true);
     }
 
     public void Resume()
     {
         if (!IsPaused) return;
         IsPaused = false;
-        _world.Watcher.Coverage.Count(HostingProbes.Paused);
-        _world.Truth.Frozen(Id, frozen: false);
+        _world.CoverageCounter.Coverage.Count(HostingProbes.Paused);
+        _world.Truth.OnFrozenChanged(Id, isFrozen: false);
         _inbox.Refresh();
     }
 
     public void Suspend()
     {
         if (!HasPower || IsSuspended) return;
-        _sleep.Begin();
+        _suspension.Suspend();
         _inbox.Refresh();
-        _world.Truth.Hampered(Id, new Told("suspend", "is suspended"));
+        _world.Truth.OnImpairmentChanged(Id, new Told("suspend", "is suspended"));
     }
 
     public void Wake()
     {
         if (!IsSuspended) return;
-        _sleep.End();
+        _suspension.Resume();
         _inbox.Refresh();
-        _world.Truth.Hampered(Id, new Told("wake", "wakes up"));
+        _world.Truth.OnImpairmentChanged(Id, new Told("wake", "wakes up"));
     }
 
-    /// <param name="takes">How long the daemon needs for each input; null for no time at all.</param>
-    public void Slow(SpanDistribution? takes)
+    /// <param name="processingTime">How long the daemon needs for each input; null for no time at all.</param>
+    public void SetProcessingTime(SpanDistribution? processingTime)
     {
-        _inbox.Takes = takes;
-        _world.Truth.Hampered(Id, new Told("slow", takes is null ? "is as quick as before" : "becomes slow"));
+        _inbox.ProcessingTime = processingTime;
+        _world.Truth.OnImpairmentChanged(Id, new Told("slow", processingTime is null ? "is as quick as before" : "becomes slow"));
     }
 
     /// <summary>Stops the clock until it has been thawed as often as it was frozen.</summary>
@@ -341,46 +341,46 @@ internal sealed class SimNode : IWorldPart, IClock
     public void ThawClock() => _timers.Thaw();
 
     /// <summary>Changes the rate of the clock, and reschedules all pending timers accordingly.</summary>
-    public void Drift(long ppm) => _timers.Drift(ppm);
+    public void SetClockDrift(long ppm) => _timers.SetDrift(ppm);
 
-    public void Handle(in Occurrence occurrence)
+    public void Handle(in ScheduledEvent occurrence)
     {
         if (_host is not null) Handle(_host, occurrence);
     }
 
-    public void EndIncarnation(string why)
+    public void EndIncarnation(string reason)
     {
-        _host?.Halt(why);
+        _host?.Halt(reason);
         _host = null;
         IsPaused = false;
         IncarnationCount++;
         _inbox.Clear();
         Disk.Crash();
-        Agents.LoseDaemon();
-        Watchdog.LoseDaemon(HasLeft);
+        Agents.OnDaemonEnded();
+        Watchdog.OnDaemonEnded(HasLeft);
         HasLeft = false;
-        FenceAgents.Forget();
-        Clients.End();
-        _world.Truth.DaemonChanged(Id, isRunning: false, why);
+        FenceAgents.ClearCache();
+        Clients.OnDaemonEnded();
+        _world.Truth.OnDaemonChanged(Id, isRunning: false, reason);
     }
 
     /// <summary>Counts a step of the daemon, and crashes the daemon if the run plans a crash in this step.</summary>
     public void CountStep()
     {
-        Steps++;
-        if (_world.Options.CrashAt is not { } crash || crash.Node != Id || crash.Step != Steps) return;
-        _world.CrashStates = Disk.CountStates;
+        StepCount++;
+        if (_world.Options.CrashAt is not { } crash || crash.Node != Id || crash.Step != StepCount) return;
+        _world.CrashStateCount = Disk.CrashStateCount;
         Disk.PlannedState = crash.DiskState;
         _host?.Halt("dies in the middle of a step");
     }
 
-    private void StartAfter(long delay)
+    private void ScheduleDaemonStart(long delay)
     {
         _isRestarting = true;
-        _world.Simulation.Schedule(delay, new Occurrence(this, NodeInput.Boot, PowerGeneration));
+        _world.Simulation.Schedule(delay, new ScheduledEvent(this, NodeInput.Boot, PowerGeneration));
     }
 
-    private void Handle(NodeHost host, in Occurrence occurrence)
+    private void Handle(NodeHost host, in ScheduledEvent occurrence)
     {
         Digest = occurrence.Code == NodeInput.Timer ? 0 : occurrence.Digest;
         Program.Deliver(host, occurrence);
@@ -397,7 +397,7 @@ internal sealed class SimNode : IWorldPart, IClock
             var detaches = Departure is { Detaches: true };
             var endsBoot = Departure is not { EndsBoot: false };
             EndIncarnation(detaches ? "detaches, and leaves its resources running" : "leaves the cluster");
-            _world.Watcher.Coverage.Count(HostingProbes.Left);
+            _world.CoverageCounter.Coverage.Count(HostingProbes.Left);
             LeftCleanly = true;
             if (endsBoot) _departures++;
             _awaitsSpace = Departure is { Restarts: true, AwaitsSpace: true };
@@ -407,6 +407,6 @@ internal sealed class SimNode : IWorldPart, IClock
         if (!host.IsHalted || _host != host) return;
         if (_world.Options.CrashAt is { PowerToo: true }) PowerOff("loses its power in the middle of a step");
         else EndIncarnation(host.HaltReason);
-        _world.Watcher.Coverage.Count(HostingProbes.GaveUp);
+        _world.CoverageCounter.Coverage.Count(HostingProbes.GaveUp);
     }
 }

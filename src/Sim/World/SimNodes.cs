@@ -31,10 +31,10 @@ internal sealed class SimNodes : IEnumerable<SimNode>
         _byNumber[number] ?? throw new InvariantViolation($"no node has the number {number}");
 
     /// <summary>Returns a random member whose daemon runs; null if there is none.</summary>
-    public SimNode? DrawRunning(RandomSource random)
+    public SimNode? PickRunningMember(RandomSource random)
     {
-        var running = _all.Count(IsRunningMember);
-        return running == 0 ? null : _all.Where(IsRunningMember).ElementAt((int)random.Below(running));
+        var runningCount = _all.Count(IsRunningMember);
+        return runningCount == 0 ? null : _all.Where(IsRunningMember).ElementAt((int)random.Below(runningCount));
     }
 
     public ReadOnlySpan<SimNode>.Enumerator GetEnumerator() => ((ReadOnlySpan<SimNode>)_all).GetEnumerator();

@@ -10,16 +10,16 @@ namespace Ocf.Sim;
 /// a loss of power. A restore uses whatever WAL is available, and leaves it to the rules to notice if that is too
 /// little.
 /// </summary>
-internal sealed class SimProcedureWorker(SimReplication all, RandomSource random)
+internal sealed class SimProcedureWorker(SimReplication replication, RandomSource random)
 {
-    private (SimWal? Wal, LocalCopy Shown) _aside;
+    private (SimWal? Wal, LocalCopy Shown) _setAsideData;
 
     // The WAL of the new data, and the WAL that it is made from; null if the job cannot succeed.
     private (SimWal Wal, SimWal Source)? _result;
-    private SimWalRange[] _fetched = [], _walAside = [], _replacedWal = [];
+    private SimWalRange[] _fetchedWal = [], _setAsideWal = [], _replacedWal = [];
 
     // The data that the last adoption replaced. A restore that undoes that adoption needs its WAL.
-    private SimWal? _replaced;
+    private SimWal? _replacedData;
     private DatabaseGoal? _goal;
     private long _endsAtMs;
 
@@ -30,54 +30,54 @@ internal sealed class SimProcedureWorker(SimReplication all, RandomSource random
     public ProcedureWork? Work { get; private set; }
 
     /// <summary>The WAL that is on the disk besides that of the copy.</summary>
-    public IEnumerable<SimWal?> Kept => Replacement is null ? [] : [_aside.Wal];
+    public IEnumerable<SimWal?> SetAsideWals => Replacement is null ? [] : [_setAsideData.Wal];
 
     /// <summary>Begins the check that precedes a procedure.</summary>
     /// <param name="fetched">The WAL of other copies.</param>
-    public void Examine(DatabaseProcedure procedure, SimWalRange[] fetched)
+    public void BeginCheck(DatabaseProcedure procedure, SimWalRange[] fetched)
     {
         Work = new(procedure.Round, Failure: null);
-        _endsAtMs = all.NowMs + random.Between(50, 1500);
-        _fetched = fetched;
+        _endsAtMs = replication.NowMs + random.Between(50, 1500);
+        _fetchedWal = fetched;
     }
 
     /// <summary>
     /// Sets the present data aside and begins the job: an upgrade if the procedure has a <c>From</c> version, else a
     /// restore.
     /// </summary>
-    /// <param name="present">The data that is in the data directory.</param>
+    /// <param name="currentData">The data that is in the data directory.</param>
     /// <param name="keptWal">The WAL that is on this node.</param>
-    /// <param name="old">For an upgrade: the data of the last primary, if this node has it.</param>
-    public void Begin(
-        DatabaseRecord record, DatabaseProcedure procedure, (SimWal?, LocalCopy) present, SimWalRange[] keptWal,
-        SimWal? old)
+    /// <param name="lastPrimaryWal">For an upgrade: the data of the last primary, if this node has it.</param>
+    public void BeginJob(
+        DatabaseRecord record, DatabaseProcedure procedure, (SimWal?, LocalCopy) currentData, SimWalRange[] keptWal,
+        SimWal? lastPrimaryWal)
     {
         if (Replacement is null)
         {
-            _aside = present;
-            _walAside = keptWal;
+            _setAsideData = currentData;
+            _setAsideWal = keptWal;
         }
 
         Replacement = new(procedure.Id);
         Work = new(procedure.Round, Failure: null);
         Job = procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade;
-        _endsAtMs = all.NowMs + random.Between(500, 6000);
+        _endsAtMs = replication.NowMs + random.Between(500, 6000);
         _goal = procedure.Goal;
-        _result = procedure.From is null ? PlanRestore(record, procedure.Goal) : PlanUpgrade(record, old);
+        _result = procedure.From is null ? PlanRestore(record, procedure.Goal) : PlanUpgrade(record, lastPrimaryWal);
     }
 
     /// <summary>
     /// Ends the check or the job once its time is up. A null <c>Failure</c> means that the work still runs, and an
     /// empty one that it has succeeded.
     /// </summary>
-    public void Proceed()
+    public void CompleteIfDue()
     {
-        if (Work is not { Failure: null } work || all.NowMs < _endsAtMs) return;
+        if (Work is not { Failure: null } work || replication.NowMs < _endsAtMs) return;
         var hasFailed = Job == CopyJob.None ? random.Below(20) == 19 : _result is null || random.Below(6) == 5;
-        if (!hasFailed && Job != CopyJob.None && Replacement is { } begun && _result is var (wal, source))
-            Replacement = begun with
+        if (!hasFailed && Job != CopyJob.None && Replacement is { } replacement && _result is var (wal, source))
+            Replacement = replacement with
             {
-                Id = all.NextId(), System = wal.Timeline.System, Timeline = wal.Timeline.Number,
+                Id = replication.NextId(), System = wal.Timeline.System, Timeline = wal.Timeline.Number,
                 Result = Job == CopyJob.Upgrade
                     ? null
                     : new(source.Position, source.Timeline.Number,
@@ -98,30 +98,30 @@ internal sealed class SimProcedureWorker(SimReplication all, RandomSource random
     }
 
     /// <summary>Discards the in-memory state when the keeper ends.</summary>
-    public void Forget()
+    public void ClearMemory()
     {
         Job = CopyJob.None;
         Work = null;
-        _fetched = [];
+        _fetchedWal = [];
     }
 
     public void Erase() => Replacement = null;
 
-    public (SimWal Wal, ulong Id) Adopt(NodeId node)
+    public (SimWal Wal, ulong Id) AdoptNewData(NodeId node)
     {
         if (Replacement is not { Id: not 0 and var id } || _result is not var (wal, source))
             throw new InvariantViolation("a copy takes new data that is not complete");
         Replacement = null;
-        _replaced = _aside.Wal;
-        _replacedWal = _walAside;
-        all.Writes.OnReplaced(node, wal, source, isLatest: _goal?.Time == DatabaseGoal.Latest);
+        _replacedData = _setAsideData.Wal;
+        _replacedWal = _setAsideWal;
+        replication.Writes.OnReplaced(node, wal, source, isLatest: _goal?.Time == DatabaseGoal.Latest);
         return (wal, id);
     }
 
-    public (SimWal? Wal, LocalCopy Shown) PutBack()
+    public (SimWal? Wal, LocalCopy Shown) RestoreSetAsideData()
     {
         Replacement = null;
-        return _aside;
+        return _setAsideData;
     }
 
     /// <summary>Returns the WAL of the restored data and of its source; null if the restore cannot succeed.</summary>
@@ -133,22 +133,22 @@ internal sealed class SimProcedureWorker(SimReplication all, RandomSource random
     }
 
     /// <summary>Returns the WAL of the upgraded data and of its source; null if the upgrade cannot succeed.</summary>
-    private (SimWal Wal, SimWal Source)? PlanUpgrade(DatabaseRecord record, SimWal? old)
+    private (SimWal Wal, SimWal Source)? PlanUpgrade(DatabaseRecord record, SimWal? lastPrimaryWal)
     {
-        if (old is not { } source || source.Timeline.Number != record.Timeline) return null;
-        var timeline = new SimTimeline(all.NextId(), number: 1, parent: null);
+        if (lastPrimaryWal is not { } source || source.Timeline.Number != record.Timeline) return null;
+        var timeline = new SimTimeline(replication.NextId(), number: 1, parent: null);
         return (new SimWal(timeline, source.End), source);
     }
 
     private SimWal? FindTarget(DatabaseRecord record, DatabaseGoal goal)
     {
-        SimWal? wanted;
-        if (goal.UndoesRestore && record.Restored is { } last)
-            wanted = all.Archive.FindLatest(last.FormerSystem, last.Procedure.FormerEnd.Timeline, _replaced);
-        else if (goal.TakesAllWal) wanted = all.Archive.FindLatest(record.System, record.Timeline, _aside.Wal);
-        else wanted = all.Writes.AsOf(goal.Time);
-        if (wanted is not { } target) return null;
-        var reached = all.Archive.Replay(target, [.. _walAside, .. _replacedWal, .. _fetched]);
+        SimWal? requestedWal;
+        if (goal.UndoesRestore && record.Restored is { } lastRestore)
+            requestedWal = replication.Archive.FindLatest(lastRestore.FormerSystem, lastRestore.Procedure.FormerEnd.Timeline, _replacedData);
+        else if (goal.TakesAllWal) requestedWal = replication.Archive.FindLatest(record.System, record.Timeline, _setAsideData.Wal);
+        else requestedWal = replication.Writes.FindRestoreTarget(goal.Time);
+        if (requestedWal is not { } target) return null;
+        var reached = replication.Archive.Replay(target, [.. _setAsideWal, .. _replacedWal, .. _fetchedWal]);
         return goal.TakesAllWal || reached == target ? reached : null;
     }
 }

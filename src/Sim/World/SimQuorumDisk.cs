@@ -12,10 +12,10 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SimQuorumDisk(World world, string path)
 {
-    private readonly List<(QuorumDiskCall Call, WitnessExchange Exchange)> _waiting = [];
+    private readonly List<(QuorumDiskCall Call, WitnessExchange Exchange)> _queuedCalls = [];
     private ulong _identity = world.Witnesses.NewIdentity();
     private Payload[] _sectors = [];
-    private NodeSet _writing;
+    private NodeSet _nodesWriting;
 
     /// <summary>
     /// Whether a copy of the cluster that still runs has written to the disk since it was last erased.
@@ -30,15 +30,15 @@ internal sealed class SimQuorumDisk(World world, string path)
     }
 
     /// <summary>Answers a call from a copy of the cluster at once.</summary>
-    /// <param name="mayTake">
+    /// <param name="mayClaimDisk">
     /// Whether the copy may legitimately take the disk over. If not, its write grants no exemption, and the cluster
     /// must still get the vote.
     /// </param>
-    public QuorumDiskReply AnswerCopy(NodeId node, QuorumDiskCall call, bool mayTake)
+    public QuorumDiskReply AnswerCopy(NodeId node, QuorumDiskCall call, bool mayClaimDisk)
     {
-        var writes = call.Identity == _identity;
-        if (writes) Store(node, call);
-        if (writes && mayTake)
+        var isWritten = call.Identity == _identity;
+        if (isWritten) StoreSector(node, call);
+        if (isWritten && mayClaimDisk)
         {
             if (!IsUsedByCopy) world.Witnesses.OnDiskUsedByCopy();
             IsUsedByCopy = true;
@@ -47,26 +47,26 @@ internal sealed class SimQuorumDisk(World world, string path)
         return new QuorumDiskReply(call.Id, _identity, [.. _sectors]);
     }
 
-    public void Ask(QuorumDiskCall call, WitnessExchange exchange)
+    public void HandleCall(QuorumDiskCall call, WitnessExchange exchange)
     {
         Invariant.That(call.Sector.Bytes.Length <= QuorumDiskCall.MaxSectorBytes);
-        if (_writing.Contains(exchange.Node))
+        if (_nodesWriting.Contains(exchange.Node))
         {
             exchange.StartTimer();
-            _waiting.RemoveAll(each => each.Exchange.IsOver);
-            _waiting.Add((call, exchange));
+            _queuedCalls.RemoveAll(each => each.Exchange.IsFinished);
+            _queuedCalls.Add((call, exchange));
             return;
         }
 
-        _writing += exchange.Node;
-        exchange.Travel(path, () => Write(call, exchange));
+        _nodesWriting += exchange.Node;
+        exchange.SendRequest(path, () => CompleteCall(call, exchange));
     }
 
-    private static void Fail(QuorumDiskCall call, WitnessExchange exchange) =>
-        exchange.Reply(
+    private static void ReplyWithIoError(QuorumDiskCall call, WitnessExchange exchange) =>
+        exchange.SendReply(
             TimeSpan.TicksPerMillisecond, new QuorumDiskReply(call.Id, Identity: 0, Sectors: [], "input/output error"));
 
-    private void Store(NodeId node, QuorumDiskCall call)
+    private void StoreSector(NodeId node, QuorumDiskCall call)
     {
         if (call.Erases)
         {
@@ -78,32 +78,32 @@ internal sealed class SimQuorumDisk(World world, string path)
 
         NodeSet.Of(node).MakeRoomIn(ref _sectors);
         _sectors[node.Index] = call.Sector;
-        if (QuorumDisk.Decode(call.Sector) is { } sector) world.Witnesses.OnWritten(path, sector.Register.Ledger);
+        if (QuorumDiskDevice.DecodeSector(call.Sector) is { } sector) world.Witnesses.OnLedgerStored(path, sector.Register.Ledger);
     }
 
-    private void Write(QuorumDiskCall call, WitnessExchange exchange)
+    private void CompleteCall(QuorumDiskCall call, WitnessExchange exchange)
     {
         var witnesses = world.Witnesses;
         var node = exchange.Node;
-        _writing -= node;
-        if (call.Identity == _identity && !Has(WitnessFaultKind.Cut) && !Has(WitnessFaultKind.Down))
-            Store(node, call);
+        _nodesWriting -= node;
+        if (call.Identity == _identity && !HasFault(WitnessFaultKind.Cut) && !HasFault(WitnessFaultKind.Down))
+            StoreSector(node, call);
 
-        if (Has(WitnessFaultKind.Cut)) exchange.StartTimer();
-        else if (Has(WitnessFaultKind.Down) || Has(WitnessFaultKind.CrashOnWrite)) Fail(call, exchange);
-        else if (Has(WitnessFaultKind.Slow)) exchange.Travel(path, Read);
-        else Read();
-        var nextIndex = _waiting.FindIndex(each => each.Exchange.Node == node && !each.Exchange.IsOver);
+        if (HasFault(WitnessFaultKind.Cut)) exchange.StartTimer();
+        else if (HasFault(WitnessFaultKind.Down) || HasFault(WitnessFaultKind.CrashOnWrite)) ReplyWithIoError(call, exchange);
+        else if (HasFault(WitnessFaultKind.Slow)) exchange.SendRequest(path, ReplyWithSectors);
+        else ReplyWithSectors();
+        var nextIndex = _queuedCalls.FindIndex(each => each.Exchange.Node == node && !each.Exchange.IsFinished);
         if (nextIndex >= 0)
         {
-            var next = _waiting[nextIndex];
-            _waiting.RemoveAt(nextIndex);
-            Ask(next.Call, next.Exchange);
+            var next = _queuedCalls[nextIndex];
+            _queuedCalls.RemoveAt(nextIndex);
+            HandleCall(next.Call, next.Exchange);
         }
 
-        bool Has(WitnessFaultKind how) => witnesses.Has(how, path, node);
+        bool HasFault(WitnessFaultKind kind) => witnesses.HasFault(kind, path, node);
 
-        void Read() =>
-            exchange.Reply(witnesses.DelayOf(path, node), new QuorumDiskReply(call.Id, _identity, [.. _sectors]));
+        void ReplyWithSectors() =>
+            exchange.SendReply(witnesses.DrawDelay(path, node), new QuorumDiskReply(call.Id, _identity, [.. _sectors]));
     }
 }

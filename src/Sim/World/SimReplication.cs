@@ -19,10 +19,10 @@ internal sealed class SimReplication : IDatabaseTruth
     private readonly List<DatabaseFault>[] _faults;
 
     // Each major version has its own data directory.
-    private readonly List<SimServer> _all = [];
-    private readonly HashSet<ulong> _finished = [];
+    private readonly List<SimPostgresServer> _serversOfAllVersions = [];
+    private readonly HashSet<ulong> _finishedProcedureIds = [];
     private readonly int _resource;
-    private NodeSet _writing;
+    private NodeSet _writingPrimaries;
     private ulong _lastId;
     private bool _wasErased;
 
@@ -34,9 +34,9 @@ internal sealed class SimReplication : IDatabaseTruth
         var nodes = NodeSet.FirstNodes(world.Configuration.Nodes.Count);
         _random = nodes.Select(node => new RandomSource(world.Choices, "database", $"{resource}/{node.Index}"));
         _faults = nodes.Select(_ => new List<DatabaseFault>());
-        Servers = nodes.Select(node => ServerOf(node, FirstVersion));
+        Servers = nodes.Select(node => GetOrAddServer(node, FirstVersion));
         Keepers = nodes.Select(node => new SimKeeper(world, this, node, resource, _random[node.Index]));
-        var settings = DatabaseSettings.ParametersOf(world.Configuration.Resources[resource])("settings");
+        var settings = DatabaseSettings.CreateParameterLookup(world.Configuration.Resources[resource])("settings");
         HasSettings = settings is not null;
         LowersLimit = settings?.Contains("max_connections") == true;
     }
@@ -52,9 +52,9 @@ internal sealed class SimReplication : IDatabaseTruth
     /// <summary>Whether a primary has started with the lower <c>max_connections</c>.</summary>
     public bool IsLimitLowered { get; set; }
 
-    public int Finished => _finished.Count;
+    public int CompletedProcedureCount => _finishedProcedureIds.Count;
 
-    public NodeSet Unfinished
+    public NodeSet NodesInOpenProcedure
     {
         get
         {
@@ -64,7 +64,7 @@ internal sealed class SimReplication : IDatabaseTruth
     }
 
     /// <summary>By node: the server of the version with which the instance last started.</summary>
-    public SimServer[] Servers { get; }
+    public SimPostgresServer[] Servers { get; }
 
     public SimKeeper[] Keepers { get; }
 
@@ -93,7 +93,7 @@ internal sealed class SimReplication : IDatabaseTruth
         get
         {
             var cluster = _world.Configuration;
-            var nodes = DatabaseSettings.Of(cluster.Resources[_resource]).NodesIn(cluster);
+            var nodes = DatabaseSettings.FromResource(cluster.Resources[_resource]).GetAllowedNodes(cluster);
             var running = _world.Truth.Resource(_resource).ActiveOn;
             return running.Where(node =>
             {
@@ -105,53 +105,53 @@ internal sealed class SimReplication : IDatabaseTruth
         }
     }
 
-    public SimServer ServerOf(NodeId node, int version)
+    public SimPostgresServer GetOrAddServer(NodeId node, int version)
     {
-        if (_all.Find(each => each.Name.Node == node && each.Version == version) is { } known) return known;
-        _all.Add(new SimServer(this, node, _random[node.Index], version, _faults[node.Index]));
-        return _all[^1];
+        if (_serversOfAllVersions.Find(each => each.Name.Node == node && each.Version == version) is { } existing) return existing;
+        _serversOfAllVersions.Add(new SimPostgresServer(this, node, _random[node.Index], version, _faults[node.Index]));
+        return _serversOfAllVersions[^1];
     }
 
     public void OnStarting(NodeId node, Resource definition)
     {
         if (Keepers[node.Index].Settings is not null) return;
-        var given = DatabaseSettings.ParametersOf(definition)(ServerPlace.VersionKey);
-        Servers[node.Index] = ServerOf(node, int.TryParse(given, out var version) ? version : FirstVersion);
+        var versionText = DatabaseSettings.CreateParameterLookup(definition)(ServerPlace.VersionKey);
+        Servers[node.Index] = GetOrAddServer(node, int.TryParse(versionText, out var version) ? version : FirstVersion);
     }
 
     /// <summary>A keeper sees a new stage of the procedure.</summary>
-    public void OnSeen(DatabaseProcedure procedure)
+    public void OnProcedureStageSeen(DatabaseProcedure procedure)
     {
-        var isNewlyFinished = procedure.Stage == DatabaseStage.Done && _finished.Add(procedure.Id);
-        if (isNewlyFinished) _world.Truth.DataChanged(_resource);
-        OnAdvancing();
+        var isNewlyFinished = procedure.Stage == DatabaseStage.Done && _finishedProcedureIds.Add(procedure.Id);
+        if (isNewlyFinished) _world.Truth.OnDataChanged(_resource);
+        OnProcedureAdvancing();
     }
 
     /// <summary>
     /// Records a restart command, because the operator's command justifies each stop that its procedure needs, however
     /// late.
     /// </summary>
-    public void OnAdvancing() => _world.Truth.Orders.Add(OperatorAction.Restart, node: default, _resource);
+    public void OnProcedureAdvancing() => _world.Truth.CommandRecorder.Record(OperatorAction.Restart, node: default, _resource);
 
     /// <summary>
     /// Reports that two copies have different WAL at the same positions of one timeline, which nothing else would
     /// detect.
     /// </summary>
-    public void OnForked(NodeId node) =>
+    public void ReportFork(NodeId node) =>
         _world.ReportWrongAnswer(
             $"{_world.Configuration.NameOf(node)} resumes a timeline that another copy has continued");
 
     /// <summary>Returns a unique id in place of a random number.</summary>
     public ulong NextId() => ++_lastId << 32;
 
-    public bool AreConnected(NodeId one, NodeId other) =>
-        IsAwake(one) && IsAwake(other) && _world.Network.AreConnected(one, other);
+    public bool AreConnected(NodeId first, NodeId second) =>
+        IsAwake(first) && IsAwake(second) && _world.Network.AreConnected(first, second);
 
     /// <summary>Erases a node's copies when its machine is reinstalled.</summary>
     public void Erase(NodeId node)
     {
-        _world.Nodes[node.Index].Agents.Die(_resource);
-        foreach (var server in _all.Where(each => each.Name.Node == node))
+        _world.Nodes[node.Index].Agents.CrashResource(_resource);
+        foreach (var server in _serversOfAllVersions.Where(each => each.Name.Node == node))
         {
             server.Erase();
             server.Archiver.OnMachineErased();
@@ -162,26 +162,26 @@ internal sealed class SimReplication : IDatabaseTruth
 
     public void OnDataLost()
     {
-        Writes.OnErased([.. _all.SelectMany(each => each.Worker.Kept.Append(each.Wal))]);
+        Writes.OnErased([.. _serversOfAllVersions.SelectMany(each => each.Worker.SetAsideWals.Append(each.Wal))]);
         _wasErased = true;
     }
 
     /// <summary>Injects a fault, and returns a callback that ends it.</summary>
-    public Action Break(NodeSet nodes, DatabaseFault fault)
+    public Action InjectFault(NodeSet nodes, DatabaseFault fault)
     {
         Refresh();
         foreach (var node in nodes)
         {
-            if (fault == DatabaseFault.RolledBack) _world.Nodes[node.Index].Agents.Die(_resource);
-            Servers[node.Index].Break(fault);
-            if (Servers[node.Index].IsIncomplete) Keepers[node.Index].Reconsider();
+            if (fault == DatabaseFault.RolledBack) _world.Nodes[node.Index].Agents.CrashResource(_resource);
+            Servers[node.Index].InjectFault(fault);
+            if (Servers[node.Index].IsIncomplete) Keepers[node.Index].DropPendingStep();
         }
 
         Refresh();
         return () =>
         {
             Refresh();
-            foreach (var node in nodes) Servers[node.Index].Fix(fault);
+            foreach (var node in nodes) Servers[node.Index].RemoveFault(fault);
             Refresh();
         };
     }
@@ -196,30 +196,30 @@ internal sealed class SimReplication : IDatabaseTruth
         NowMs += elapsedMs;
         if (elapsedMs > 0)
         {
-            foreach (var node in _writing) Servers[node.Index].Write(elapsedMs);
-            foreach (var server in Servers) server.Receive(elapsedMs);
-            foreach (var node in _writing) Acknowledge(Servers[node.Index], Keepers[node.Index]);
+            foreach (var node in _writingPrimaries) Servers[node.Index].AppendWrites(elapsedMs);
+            foreach (var server in Servers) server.ReceiveWal(elapsedMs);
+            foreach (var node in _writingPrimaries) Acknowledge(Servers[node.Index], Keepers[node.Index]);
         }
 
         foreach (var server in Servers)
         {
-            server.Proceed();
+            server.Advance();
             if (server.IsArchiving) server.Archiver.Archive(server.IsPrimary ? server.Wal : null);
         }
 
         var nodes = NodeSet.FirstNodes(Servers.Length);
         var before = (Acknowledging, Streaming, Repairing);
-        _writing = nodes.Where(node => Servers[node.Index].IsWriting && IsAwake(node));
-        Acknowledging = _writing.Where(node => Servers[node.Index].IsAcknowledging);
+        _writingPrimaries = nodes.Where(node => Servers[node.Index].IsWriting && IsAwake(node));
+        Acknowledging = _writingPrimaries.Where(node => Servers[node.Index].IsAcknowledging);
         Streaming = nodes.Where(node => Servers[node.Index].IsStreaming);
         Repairing = nodes.Where(node => Servers[node.Index].IsRepairing);
-        if (before != (Acknowledging, Streaming, Repairing)) _world.Truth.DataChanged(_resource);
+        if (before != (Acknowledging, Streaming, Repairing)) _world.Truth.OnDataChanged(_resource);
     }
 
-    private void Acknowledge(SimServer primary, SimKeeper keeper)
+    private void Acknowledge(SimPostgresServer primary, SimKeeper keeper)
     {
-        if (primary.Wal?.UpTo(primary.Acknowledged) is { } wal && wal.Timeline == primary.Wal?.Timeline)
-            Writes.Add(wal, safe: keeper.Settings?.Mode == ReplicationMode.Async ? 0 : wal.End);
+        if (primary.Wal?.UpTo(primary.LastAcknowledgedWrite) is { } wal && wal.Timeline == primary.Wal?.Timeline)
+            Writes.Add(wal, protectedEnd: keeper.Settings?.Mode == ReplicationMode.Async ? 0 : wal.End);
     }
 
     private bool IsAwake(NodeId node) => !_world.Nodes[node.Index].IsSuspended;

@@ -13,33 +13,33 @@ namespace Ocf.Sim;
 internal sealed class SimSites : ITicketTruth
 {
     private readonly World _world;
-    private readonly List<IRival> _rivals = [];
+    private readonly List<IControllableRivalSite> _rivals = [];
 
     public SimSites(World world)
     {
         _world = world;
 
         // The world of a second cluster uses the arbiters and the rival sites of the first world.
-        if (world.Options.Arbiters is not null) return;
-        Cluster = world.Options.OtherCluster?.Invoke(world);
+        if (world.Options.SharedArbiters is not null) return;
+        OtherCluster = world.Options.CreateOtherCluster?.Invoke(world);
         foreach (var (slot, ticket) in world.Configuration.ArbitratedTickets.Index())
         {
             var record = new TicketRecord(
                 (ulong)slot, ticket.Id, [.. ticket.Sites.Order(StringComparer.Ordinal)], ticket.Arbiters.Count,
                 TicketTerm.None, Holder: "", TicketTerm.None, TimeSpan.Zero, IsQuarantined: false);
-            foreach (var arbiter in ticket.Arbiters) world.Witnesses.Arbiter(arbiter.Host).Preload(record);
+            foreach (var arbiter in ticket.Arbiters) world.Witnesses.GetArbiter(arbiter.Host).Preload(record);
             foreach (var site in ticket.Sites.Where(each => each != world.Configuration.Name))
-                _rivals.Add(site == Cluster?.Name ? Cluster.RivalFor(ticket) : new RivalSite(world, site, ticket));
+                _rivals.Add(site == OtherCluster?.Name ? OtherCluster.RivalFor(ticket) : new SimRivalSite(world, site, ticket));
         }
 
-        foreach (var model in _rivals.OfType<RivalSite>()) model.Advance();
-        Cluster?.Begin();
+        foreach (var rivalSite in _rivals.OfType<SimRivalSite>()) rivalSite.Advance();
+        OtherCluster?.Start();
     }
 
     /// <summary>The site that is simulated as a whole cluster; null if all other sites are simplified models.</summary>
-    public IOtherCluster? Cluster { get; }
+    public IOtherCluster? OtherCluster { get; }
 
-    public IReadOnlyList<IRivalSite> Rivals => _rivals;
+    public IReadOnlyList<IRivalSite> OtherSites => _rivals;
 
     /// <summary>
     /// Whether a running node's clock is frozen, or slower than the drift that ticket leases allow for.
@@ -48,22 +48,22 @@ internal sealed class SimSites : ITicketTruth
     public bool IsAnyClockSlow => _world.Nodes.Any(node => node.IsRunning && (node.Clock.IsFrozen
         || (1_000_000 + node.Clock.DriftPpm) * (100 + ArbitratedTicket.MaxDriftPercent) < 100_000_000));
 
-    public NodeSet HoldersOf(string ticket) => _world.Configuration.AllNodes.Where(
+    public NodeSet GetHolders(string ticket) => _world.Configuration.AllNodes.Where(
         id => _world.Nodes[id.Index] is { Stack: { } stack } node && stack.Of<TicketKeeper>().Holds(ticket, node.Now));
 
     public bool CanAcquire(ArbitratedTicket ticket, NodeId node)
     {
         var terms = (
             from host in ticket.Arbiters.Select(each => each.Host)
-            where _world.Witnesses.Arbiter(host).Serves(node)
-            select _world.Options.Arbiters is { } shared
+            where _world.Witnesses.GetArbiter(host).IsAvailableTo(node)
+            select _world.Options.SharedArbiters is { } shared
                 ? shared.TermOf(host, ticket.Id)
-                : _world.Witnesses.Arbiter(host).TermOf(ticket.Id)).OfType<TicketTerm>().ToList();
-        return terms.Count >= ticket.Majority && terms.Aggregate((one, other) => one.OrLater(other)).IsGrant;
+                : _world.Witnesses.GetArbiter(host).TermOf(ticket.Id)).OfType<TicketTerm>().ToList();
+        return terms.Count >= ticket.Majority && terms.Aggregate((first, second) => first.MaxWith(second)).IsGrant;
     }
 
     public long? ResponsiveSince(NodeId node) =>
-        _world.Truth.Machines[node.Index] is { IsSound: true } machine ? machine.SoundChangedAt : null;
+        _world.Truth.Machines[node.Index] is { IsDaemonHealthy: true } machine ? machine.DaemonHealthChangedAt : null;
 
     /// <summary>
     /// Returns a node's attributes plus one for each ticket that its site holds, as if the ticket were granted
@@ -73,31 +73,31 @@ internal sealed class SimSites : ITicketTruth
     [
         .. attributes,
         .. from ticket in _world.Configuration.ArbitratedTickets
-           where !HoldersOf(ticket.Id).IsEmpty
+           where !GetHolders(ticket.Id).IsEmpty
            select new AttributeValue(AttributeName.Ticket(ticket.Id), AttributeName.Granted),
     ];
 
     /// <summary>Makes the rival sites perform an act. Returns an action that ends it.</summary>
-    public Action Do(RivalAct act)
+    public Action Perform(OtherSiteAction act)
     {
-        var rivals = act == RivalAct.AcquireTicket ? [.. _rivals.DistinctBy(each => each.Ticket)] : _rivals.ToList();
-        var ends = rivals.ConvertAll(rival => rival.Do(act));
-        return () => ends.ForEach(end => end());
+        var rivals = act == OtherSiteAction.AcquireTicket ? [.. _rivals.DistinctBy(each => each.Ticket)] : _rivals.ToList();
+        var endActions = rivals.ConvertAll(rival => rival.Perform(act));
+        return () => endActions.ForEach(end => end());
     }
 
     /// <summary>
     /// Starts a duplicate of this site, which requests each ticket. Returns an action that switches it off.
     /// </summary>
-    public Action Copy()
+    public Action StartCopy()
     {
         var cluster = _world.Configuration;
-        var copies = cluster.ArbitratedTickets.Select(each => new RivalSite(_world, cluster.Name, each)).ToList();
+        var copies = cluster.ArbitratedTickets.Select(each => new SimRivalSite(_world, cluster.Name, each)).ToList();
         _rivals.AddRange(copies);
         foreach (var copy in copies) copy.Advance();
         return () =>
         {
-            foreach (var copy in copies) copy.Do(RivalAct.Crash);
-            _rivals.RemoveAll(each => each is RivalSite model && copies.Contains(model));
+            foreach (var copy in copies) copy.Perform(OtherSiteAction.Crash);
+            _rivals.RemoveAll(each => each is SimRivalSite rivalSite && copies.Contains(rivalSite));
         };
     }
 }

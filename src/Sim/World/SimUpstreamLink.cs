@@ -7,12 +7,12 @@ namespace Ocf.Sim;
 /// Simulates a standby's link to its upstream server: the checks of that server, and the WAL receiver that may connect
 /// to it.
 /// </summary>
-internal sealed class SimUpstreamLink(SimReplication all, RandomSource random)
+internal sealed class SimUpstreamLink(SimReplication replication, RandomSource random)
 {
-    private UpstreamWal? _checked;
+    private UpstreamWal? _checkResult;
     private long? _checkEndsAtMs;
     private long _attachedAtMs, _receiverEndsAtMs;
-    private bool _isLoaded, _hasStreamed, _hasFailed;
+    private bool _isSettingLoaded, _hasStreamed, _hasFailed;
 
     /// <summary>
     /// Whether the standby is configured to stream from its upstream. It connects only after a reload.
@@ -23,31 +23,31 @@ internal sealed class SimUpstreamLink(SimReplication all, RandomSource random)
 
     public bool IsCheckDue => IsChecking && Now >= _checkEndsAtMs;
 
-    public bool MayConnect => IsAttached && _isLoaded;
+    public bool MayConnect => IsAttached && _isSettingLoaded;
 
     public bool HasReceiver => IsAttached || Now < _receiverEndsAtMs;
 
-    private long Now => all.NowMs;
+    private long Now => replication.NowMs;
 
     /// <param name="activeAtMs">When the standby last streamed or replayed.</param>
-    public CopyDetails Describe(long activeAtMs) => new()
+    public CopyDetails BuildDetails(long activeAtMs) => new()
     {
-        IsAttached = IsAttached, HasFailedToStream = _hasFailed, Checked = _checked,
-        Silence = IsAttached ? Since(Math.Max(_attachedAtMs, activeAtMs)) : TimeSpan.Zero,
-        SinceCheck = _checkEndsAtMs is { } end ? Since(end) : null,
+        IsAttached = IsAttached, HasFailedToStream = _hasFailed, CheckedUpstream = _checkResult,
+        IdleDuration = IsAttached ? ElapsedSince(Math.Max(_attachedAtMs, activeAtMs)) : TimeSpan.Zero,
+        TimeSinceUpstreamCheck = _checkEndsAtMs is { } end ? ElapsedSince(end) : null,
     };
 
     public void BeginCheck()
     {
         IsChecking = true;
-        _checked = null;
+        _checkResult = null;
         _checkEndsAtMs = Now + random.Between(5, 40);
     }
 
     public void EndCheck(UpstreamWal? result)
     {
         IsChecking = false;
-        _checked = result;
+        _checkResult = result;
     }
 
     public void Attach()
@@ -58,7 +58,7 @@ internal sealed class SimUpstreamLink(SimReplication all, RandomSource random)
     }
 
     /// <summary>Called when the server reloads its settings.</summary>
-    public void Reload() => _isLoaded = IsAttached && Now >= _attachedAtMs;
+    public void Reload() => _isSettingLoaded = IsAttached && Now >= _attachedAtMs;
 
     public void OnStreamed()
     {
@@ -74,11 +74,11 @@ internal sealed class SimUpstreamLink(SimReplication all, RandomSource random)
             _receiverEndsAtMs = Now + random.Between(0, 20);
         }
         IsAttached = false;
-        _isLoaded = false;
+        _isSettingLoaded = false;
         IsChecking = false;
-        _checked = null;
+        _checkResult = null;
         _checkEndsAtMs = null;
     }
 
-    private TimeSpan Since(long atMs) => TimeSpan.FromMilliseconds(Math.Max(0, Now - atMs));
+    private TimeSpan ElapsedSince(long atMs) => TimeSpan.FromMilliseconds(Math.Max(0, Now - atMs));
 }

@@ -31,10 +31,10 @@ internal readonly record struct SimWal(SimTimeline Timeline, long End)
         : this with { End = Math.Clamp(end, 0, End) };
 
     /// <summary>Returns the number of writes that the two WALs have in common.</summary>
-    public long SharedWith(SimWal? other)
+    public long CommonPrefixLength(SimWal? other)
     {
-        for (SimWal? own = this; own is { } left; own = left.Timeline.Parent)
-        for (var theirs = other; theirs is { } right; theirs = right.Timeline.Parent)
+        for (SimWal? ownAncestor = this; ownAncestor is { } left; ownAncestor = left.Timeline.Parent)
+        for (var otherAncestor = other; otherAncestor is { } right; otherAncestor = right.Timeline.Parent)
             if (left.Timeline == right.Timeline)
                 return Math.Min(left.End, right.End);
         return 0;

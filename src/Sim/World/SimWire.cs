@@ -19,67 +19,67 @@ internal sealed class SimWire(World world, string name)
     /// The bytes added to each packet: the IPv4 and UDP headers, the cleartext header, the authentication, and the
     /// packet's position in the message.
     /// </summary>
-    public const int Overhead = 28 + 56 + 16 + 6;
+    public const int OverheadBytes = 28 + 56 + 16 + 6;
 
     /// <summary>
     /// The most message bytes that one packet carries, chosen so that a frame has at most 1232 bytes.
     /// </summary>
-    public const int MaxPayloadBytes = 1232 + 28 - Overhead;
+    public const int MaxPayloadBytes = 1232 + 28 - OverheadBytes;
 
     private RandomSource? _random;
-    private long _freeAt;
+    private long _idleAt;
 
-    public static bool Matters(LinkQuality quality) =>
+    public static bool IsNeededFor(LinkQuality quality) =>
         quality.Bandwidth > 0 || quality.DropLarger > 0 || quality.Corrupt != Probability.Never;
 
     /// <summary>Sends a message over the link, and returns whether it arrives, is lost or is corrupted.</summary>
-    /// <param name="waits">The time until its last packet has been sent, including queueing.</param>
-    public WireFate Carry(ReadOnlySpan<byte> message, LinkQuality quality, out long waits)
+    /// <param name="sendDelay">The time until its last packet has been sent, including queueing.</param>
+    public TransmitResult Transmit(ReadOnlySpan<byte> message, LinkQuality quality, out long sendDelay)
     {
-        var fate = WireFate.Arrives;
+        var result = TransmitResult.Arrives;
         var now = world.Simulation.Now;
-        var left = message.Length;
+        var remainingBytes = message.Length;
         do
         {
-            var size = Math.Min(left, MaxPayloadBytes) + Overhead;
-            var isQueueFull = quality.Bandwidth > 0 && !Enqueue(size, quality, now);
+            var size = Math.Min(remainingBytes, MaxPayloadBytes) + OverheadBytes;
+            var isQueueFull = quality.Bandwidth > 0 && !TryEnqueue(size, quality, now);
             var isTooLarge = quality.DropLarger > 0 && size > quality.DropLarger;
-            if (isQueueFull || isTooLarge) fate = WireFate.Lost;
-            else if (fate == WireFate.Arrives && Own().Happens(quality.Corrupt)) fate = WireFate.Corrupted;
-            left -= MaxPayloadBytes;
+            if (isQueueFull || isTooLarge) result = TransmitResult.Lost;
+            else if (result == TransmitResult.Arrives && GetRandom().Happens(quality.Corrupt)) result = TransmitResult.Corrupted;
+            remainingBytes -= MaxPayloadBytes;
         }
-        while (left > 0);
+        while (remainingBytes > 0);
 
-        waits = quality.Bandwidth > 0 ? Math.Max(0, _freeAt - now) : 0;
-        if (fate == WireFate.Corrupted) ReadFlipped(message);
-        return fate;
+        sendDelay = quality.Bandwidth > 0 ? Math.Max(0, _idleAt - now) : 0;
+        if (result == TransmitResult.Corrupted) DecodeWithFlippedBit(message);
+        return result;
     }
 
-    private bool Enqueue(int size, LinkQuality quality, long now)
+    private bool TryEnqueue(int size, LinkQuality quality, long now)
     {
-        const long ticks = TimeSpan.TicksPerSecond;
-        var waiting = _freeAt > now ? (Int128)(_freeAt - now) * quality.Bandwidth / ticks / 8 : 0;
-        if (_freeAt > now && waiting + size > quality.Queue) return false;
-        var takes = (size * 8L * ticks + quality.Bandwidth - 1) / quality.Bandwidth;
-        _freeAt = Math.Max(now, _freeAt) + takes;
+        const long ticksPerSecond = TimeSpan.TicksPerSecond;
+        var queuedBytes = _idleAt > now ? (Int128)(_idleAt - now) * quality.Bandwidth / ticksPerSecond / 8 : 0;
+        if (_idleAt > now && queuedBytes + size > quality.Queue) return false;
+        var transmitTicks = (size * 8L * ticksPerSecond + quality.Bandwidth - 1) / quality.Bandwidth;
+        _idleAt = Math.Max(now, _idleAt) + transmitTicks;
         return true;
     }
 
-    private void ReadFlipped(ReadOnlySpan<byte> message)
+    private void DecodeWithFlippedBit(ReadOnlySpan<byte> message)
     {
         var flipped = message.ToArray();
-        var bit = Own().Below(message.Length * 8L);
+        var bit = GetRandom().Below(message.Length * 8L);
         flipped[bit / 8] ^= (byte)(1 << (int)(bit % 8));
         _ = world.Format.DecodeMessage(flipped);
     }
 
     // The random stream is opened on first use, because most runs have no such link and would not use that many
     // streams.
-    private RandomSource Own() => _random ??= new RandomSource(world.Choices, "wire", name);
+    private RandomSource GetRandom() => _random ??= new RandomSource(world.Choices, "wire", name);
 }
 
 /// <summary>What becomes of a message on a <see cref="SimWire"/>.</summary>
-internal enum WireFate
+internal enum TransmitResult
 {
     Arrives,
     Lost,

@@ -8,36 +8,36 @@ namespace Ocf.Sim;
 /// <summary>The simulated port through which one node calls arbiters, quorum disks and its heuristics.</summary>
 internal sealed class SimWitnessPort(World world, SimNode node) : IWitnesses
 {
-    private const string TimedOut = "no answer in time";
+    private const string TimeoutReason = "no answer in time";
 
     public void Ask(int component, WitnessCall call)
     {
         var witnesses = world.Witnesses;
         switch (call)
         {
-            case ArbiterCall { Request: TicketRequest } request when world.Options.Arbiters is { } shared:
-                shared.Ask(request, Begin(new ArbiterReply(call.Id, Answer: null, TimedOut)));
+            case ArbiterCall { Request: TicketRequest } request when world.Options.SharedArbiters is { } shared:
+                shared.CallArbiter(request, CreateExchange(new ArbiterReply(call.Id, Answer: null, TimeoutReason)));
                 break;
             case ArbiterCall request:
-                witnesses.Arbiter(request.Arbiter.Host)
-                    .Ask(request, Begin(new ArbiterReply(call.Id, Answer: null, TimedOut)));
+                witnesses.GetArbiter(request.Arbiter.Host)
+                    .HandleCall(request, CreateExchange(new ArbiterReply(call.Id, Answer: null, TimeoutReason)));
                 break;
             case QuorumDiskCall request:
-                witnesses.Disk(request.Device)
-                    .Ask(request, Begin(new QuorumDiskReply(call.Id, Identity: 0, Sectors: [], TimedOut)));
+                witnesses.GetDisk(request.Device)
+                    .HandleCall(request, CreateExchange(new QuorumDiskReply(call.Id, Identity: 0, Sectors: [], TimeoutReason)));
                 break;
             default:
                 Invariant.That(call is HeuristicsCall);
                 var fault = witnesses.FailsHeuristics(node.Id) ? "a command has exited with 1" : "";
-                var takes = witnesses.RandomSource.Between(2, 50) * TimeSpan.TicksPerMillisecond;
+                var duration = witnesses.RandomSource.Between(2, 50) * TimeSpan.TicksPerMillisecond;
 
                 // A ping that gets no answer fails only at its timeout.
-                if (fault != "" && witnesses.RandomSource.CoinFlip()) takes = long.MaxValue;
-                Begin(new HeuristicsReply(call.Id, TimedOut)).Reply(takes, new HeuristicsReply(call.Id, fault));
+                if (fault != "" && witnesses.RandomSource.CoinFlip()) duration = long.MaxValue;
+                CreateExchange(new HeuristicsReply(call.Id, TimeoutReason)).SendReply(duration, new HeuristicsReply(call.Id, fault));
                 break;
         }
 
-        WitnessExchange Begin(Reply timedOut) => new(world, node, component, call.Timeout, timedOut);
+        WitnessExchange CreateExchange(Reply timeoutReply) => new(world, node, component, call.Timeout, timeoutReply);
     }
 }
 
@@ -45,7 +45,7 @@ internal sealed class SimWitnessPort(World world, SimNode node) : IWitnesses
 /// One call to a witness, which gets exactly one reply. Its timeout timer is started only when needed, because most
 /// polls are answered in time.
 /// </summary>
-internal sealed class WitnessExchange(World world, SimNode node, int component, TimeSpan timeout, Reply timedOut)
+internal sealed class WitnessExchange(World world, SimNode node, int component, TimeSpan timeout, Reply timeoutReply)
 {
     private readonly int _incarnation = node.IncarnationCount;
     private readonly int _powerGeneration = node.PowerGeneration;
@@ -61,29 +61,29 @@ internal sealed class WitnessExchange(World world, SimNode node, int component, 
     public bool IsClosed => node.IncarnationCount != _incarnation && node.PowerGeneration == _powerGeneration;
 
     /// <summary>Whether nobody waits for the reply any more.</summary>
-    public bool IsOver => _isReplied || node.IncarnationCount != _incarnation;
+    public bool IsFinished => _isReplied || node.IncarnationCount != _incarnation;
 
-    private long Left => Math.Max(0, _deadline - world.Simulation.Now);
+    private long TicksUntilDeadline => Math.Max(0, _deadline - world.Simulation.Now);
 
     /// <summary>
     /// Delivers the request to the witness after a delay. Delivery is postponed while the witness hangs.
     /// </summary>
-    public void Travel(string witness, Action arrive)
+    public void SendRequest(string witness, Action onArrival)
     {
-        var delay = world.Witnesses.DelayOf(witness, Node);
-        if (delay > Left) StartTimer();
-        world.Witnesses.After(delay, TryToArrive);
+        var delay = world.Witnesses.DrawDelay(witness, Node);
+        if (delay > TicksUntilDeadline) StartTimer();
+        world.Witnesses.Schedule(delay, DeliverUnlessHanging);
 
-        void TryToArrive()
+        void DeliverUnlessHanging()
         {
-            if (!world.Witnesses.Has(WitnessFaultKind.Hang, witness, Node))
+            if (!world.Witnesses.HasFault(WitnessFaultKind.Hang, witness, Node))
             {
-                arrive();
+                onArrival();
                 return;
             }
 
             StartTimer();
-            world.Witnesses.Hang(TryToArrive);
+            world.Witnesses.HoldRequest(DeliverUnlessHanging);
         }
     }
 
@@ -92,18 +92,18 @@ internal sealed class WitnessExchange(World world, SimNode node, int component, 
     {
         if (_hasTimer || _isReplied) return;
         _hasTimer = true;
-        world.Witnesses.After(Left, () => Reply(delay: 0, timedOut));
+        world.Witnesses.Schedule(TicksUntilDeadline, () => SendReply(delay: 0, timeoutReply));
     }
 
-    public void Reply(long delay, Reply reply)
+    public void SendReply(long delay, Reply reply)
     {
         if (_isReplied) return;
         _isReplied = true;
-        if (delay > Left)
+        if (delay > TicksUntilDeadline)
         {
-            delay = Left;
-            reply = timedOut;
+            delay = TicksUntilDeadline;
+            reply = timeoutReply;
         }
-        world.Simulation.Schedule(delay, new Occurrence(node, NodeInput.Reply, _incarnation, component, reply));
+        world.Simulation.Schedule(delay, new ScheduledEvent(node, NodeInput.Reply, _incarnation, component, reply));
     }
 }

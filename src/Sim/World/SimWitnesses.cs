@@ -16,11 +16,11 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     private readonly SortedDictionary<string, SimArbiter> _arbiters = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, SimQuorumDisk> _disks = new(StringComparer.Ordinal);
     private readonly List<WitnessFault> _faults = [];
-    private readonly List<Action> _hanging = [];
+    private readonly List<Action> _heldRequests = [];
     private RandomSource? _random;
-    private ulong _identity;
+    private ulong _lastIdentity;
 
-    public long FaultyAt { get; private set; } = -1;
+    public long LastFaultChangeAt { get; private set; } = -1;
 
     public long WipedAt { get; private set; } = -1;
 
@@ -38,13 +38,13 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
 
     public RandomSource RandomSource => _random ??= new RandomSource(world.Choices, "witness", "all");
 
-    public SimArbiter Arbiter(string host)
+    public SimArbiter GetArbiter(string host)
     {
         if (!_arbiters.ContainsKey(host)) _arbiters[host] = new SimArbiter(world, host);
         return _arbiters[host];
     }
 
-    public SimQuorumDisk Disk(string path)
+    public SimQuorumDisk GetDisk(string path)
     {
         if (!_disks.ContainsKey(path)) _disks[path] = new SimQuorumDisk(world, path);
         return _disks[path];
@@ -54,9 +54,9 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     /// Returns a new witness identity. Real identities are random. These are even, because a disk's tag is its identity
     /// plus one and must not equal an arbiter's identity.
     /// </summary>
-    public ulong NewIdentity() => _identity += 2;
+    public ulong NewIdentity() => _lastIdentity += 2;
 
-    public bool Serves(NodeId node)
+    public bool IsReachableFrom(NodeId node)
     {
         var quorum = world.Configuration.Quorum;
         return quorum.Device is { } device
@@ -64,18 +64,18 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
             : quorum.Disk is { Devices: var paths } && 2 * paths.Count(IsHealthy) > paths.Count;
 
         bool IsHealthy(string name) => _disks.GetValueOrDefault(name) is not { IsUsedByCopy: true }
-            && !_faults.Exists(fault => fault.How != WitnessFaultKind.Heuristics && fault.Affects(name, node));
+            && !_faults.Exists(fault => fault.Kind != WitnessFaultKind.Heuristics && fault.Affects(name, node));
     }
 
     /// <summary>Injects a fault. Returns an action that ends it.</summary>
-    public Action Break(WitnessFault fault)
+    public Action InjectFault(WitnessFault fault)
     {
         OnFaultChanged();
-        var wipes = fault.How == WitnessFaultKind.Wipe;
-        if (wipes) WipedAt = FaultyAt;
+        var wipes = fault.Kind == WitnessFaultKind.Wipe;
+        if (wipes) WipedAt = LastFaultChangeAt;
         else _faults.Add(fault);
         foreach (var (host, arbiter) in _arbiters)
-            if (fault.Affects(host) && (wipes || fault.How == WitnessFaultKind.Down))
+            if (fault.Affects(host) && (wipes || fault.Kind == WitnessFaultKind.Down))
                 arbiter.Crash(wipes);
         foreach (var (path, disk) in _disks)
             if (fault.Affects(path) && wipes)
@@ -84,8 +84,8 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
         {
             OnFaultChanged();
             _faults.Remove(fault);
-            foreach (var request in _hanging) After(delay: 0, request);
-            _hanging.Clear();
+            foreach (var request in _heldRequests) Schedule(delay: 0, request);
+            _heldRequests.Clear();
         };
     }
 
@@ -96,7 +96,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     public void OnDiskUsedByCopy()
     {
         OnFaultChanged();
-        WipedAt = FaultyAt;
+        WipedAt = LastFaultChangeAt;
     }
 
     public void OnCopyEnded()
@@ -108,57 +108,57 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
         }
     }
 
-    public bool Has(WitnessFaultKind how, string name, NodeId? node = null) => Find(how, name, node) is not null;
+    public bool HasFault(WitnessFaultKind kind, string name, NodeId? node = null) => FindFault(kind, name, node) is not null;
 
     public bool FailsHeuristics(NodeId node) =>
-        _faults.Exists(fault => fault.How == WitnessFaultKind.Heuristics && fault.Affects(fault.Name, node));
+        _faults.Exists(fault => fault.Kind == WitnessFaultKind.Heuristics && fault.Affects(fault.Name, node));
 
     /// <summary>Returns the travel time of one request or reply.</summary>
-    public long DelayOf(string name, NodeId? node = null) =>
-        RandomSource.Draw(Find(WitnessFaultKind.Slow, name, node)?.Takes ?? Latency);
+    public long DrawDelay(string name, NodeId? node = null) =>
+        RandomSource.Draw(FindFault(WitnessFaultKind.Slow, name, node)?.Delay ?? Latency);
 
     /// <summary>Holds a request back, and retries it the next time that a fault ends.</summary>
-    public void Hang(Action retry) => _hanging.Add(retry);
+    public void HoldRequest(Action retry) => _heldRequests.Add(retry);
 
     /// <summary>
     /// Records the newest vote in a ledger that a witness has stored. The vote is stolen if a clone has got it while
     /// its original is active.
     /// </summary>
-    public void OnWritten(string name, GrantLedger ledger)
+    public void OnLedgerStored(string name, GrantLedger ledger)
     {
         if (ledger.Grants is not [.., var grant] || Grants.Contains(grant)) return;
         if (CopiedGenerations.Contains(ledger.Generation)) return;
         Grants.Add(grant);
-        if (Clones.Exists(clone => grant.Members == NodeSet.Of(clone.Node) && HoldsItsPlace(clone.Node, clone.Since)))
+        if (Clones.Exists(clone => grant.Members == NodeSet.Of(clone.Node) && IsOriginalActive(clone.Node, clone.Since)))
             StolenGrants.Add(grant);
         var members = world.Configuration.NamesOf(grant.Members & world.Configuration.AllNodes);
         world.Report(node: null, new Told("witness", $"the witness {name} votes for {members} in view {grant.View}"));
     }
 
-    public void After(long delay, Action then) =>
-        world.Simulation.Schedule(delay, new Occurrence(this, Code: 0, Content: then));
+    public void Schedule(long delay, Action action) =>
+        world.Simulation.Schedule(delay, new ScheduledEvent(this, Code: 0, Content: action));
 
-    public void Happen(in Occurrence occurrence) => (occurrence.Content as Action)?.Invoke();
+    public void HandleEvent(in ScheduledEvent occurrence) => (occurrence.Content as Action)?.Invoke();
 
     /// <summary>
     /// Returns whether the original node cannot have requested a vote for itself alone, and has polled the witness ever
     /// since its clone started.
     /// </summary>
-    private bool HoldsItsPlace(NodeId node, long clonedAt) => world.Truth.LastFaultAt <= clonedAt && Serves(node)
+    private bool IsOriginalActive(NodeId node, long clonedAt) => world.Truth.LastFaultAt <= clonedAt && IsReachableFrom(node)
         && world.Nodes[node.Index].IsHealthy && world.Truth.Beliefs.IsQuorate(node)
         && world.Truth.Beliefs.ViewOf(node) is { Members.Count: > 1 };
 
     private void OnFaultChanged()
     {
-        FaultyAt = world.Simulation.Now;
-        world.Truth.FaultChanged();
-        world.Truth.Changed |= Aspect.Machines;
+        LastFaultChangeAt = world.Simulation.Now;
+        world.Truth.OnFaultChanged();
+        world.Truth.ChangedAspects |= Aspect.Machines;
     }
 
-    private WitnessFault? Find(WitnessFaultKind how, string name, NodeId? node)
+    private WitnessFault? FindFault(WitnessFaultKind kind, string name, NodeId? node)
     {
         foreach (var fault in _faults)
-            if (fault.How == how && fault.Affects(name, node))
+            if (fault.Kind == kind && fault.Affects(name, node))
                 return fault;
         return null;
     }

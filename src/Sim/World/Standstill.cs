@@ -12,15 +12,15 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
     private static readonly MachineFacts Machine = new("simulated", Missing: [], Refused: []);
 
     /// <summary>Reads the status of each node between two events, as <c>ocf status</c> would there.</summary>
-    public static Standstill Of(World world)
+    public static Standstill Capture(World world)
     {
-        List<NodeWaits> nodes = [.. world.Nodes.Select(node => Read(world, node))];
-        if (world.Sites?.Cluster is { } other)
+        List<NodeWaits> nodes = [.. world.Nodes.Select(node => ReadNodeWaits(world, node))];
+        if (world.Sites?.OtherCluster is { } other)
         {
-            other.World.Simulation.MoveTo(world.Simulation.Now);
+            other.World.Simulation.AdvanceTimeTo(world.Simulation.Now);
             nodes.AddRange(
                 from node in other.World.Nodes
-                let waits = Read(other.World, node)
+                let waits = ReadNodeWaits(other.World, node)
                 select waits with { Node = $"{waits.Node} at {other.Name}" });
         }
 
@@ -28,10 +28,10 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
     }
 
     /// <summary>Returns the planner's reason why a resource or group is waiting; null if it is not waiting.</summary>
-    public string? ObstacleOf(string id) => Nodes.SelectMany(node => node.Obstacles)
+    public string? FindWaitReason(string id) => Nodes.SelectMany(node => node.Obstacles)
         .Where(wait => wait.Subject == id).Select(wait => wait.Reason).FirstOrDefault();
 
-    public IEnumerable<string> Lines()
+    public IEnumerable<string> FormatLines()
     {
         yield return string.Create(CultureInfo.InvariantCulture, $"the nodes at {At.TotalSeconds:F3} s:");
         var width = Nodes.Max(node => node.Node.Length);
@@ -43,26 +43,26 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
         }
     }
 
-    private static NodeWaits Read(World world, SimNode node)
+    private static NodeWaits ReadNodeWaits(World world, SimNode node)
     {
         var name = world.Configuration.NameOf(node.Id);
         if (node.Stack is not { } stack)
             return new(name, node.HasPower ? "runs no daemon" : "has no power", Waits: [], Warnings: []);
-        var frozen = node.IsFrozen ? "is frozen, and " : "";
+        var frozenPrefix = node.IsFrozen ? "is frozen, and " : "";
         string[] warnings = [.. stack.Status.SelectMany(section => section.Warnings)];
 
         if (!node.HasManager
             || StatusBuilder.Read(new HostFacts(stack, node.Date, Machine), node.Now).Details is not { } status)
-            return new(name, $"{frozen}runs", Waits: [], warnings);
+            return new(name, $"{frozenPrefix}runs", Waits: [], warnings);
         var fencing = status.Fencing.Where(line => line.Outcome == FenceLine.Pending)
             .Select(line => $"the fencing of {line.Target}{(line.Text == "" ? "" : $" ({line.Text})")}");
         return new(
-            name, frozen + Standing(world, status),
+            name, frozenPrefix + DescribeView(world, status),
             [.. status.Waits.Select(wait => $"{wait.Subject}: {wait.Reason}"), .. fencing],
             [.. warnings, .. status.Mismatches, .. status.Concerns]) { Obstacles = status.Waits };
     }
 
-    private static string Standing(World world, StatusDetails status)
+    private static string DescribeView(World world, StatusDetails status)
     {
         if (status.View is not { } view) return "has no view";
         var members = string.Join(", ", (view.Nodes | view.Remotes).Select(world.Configuration.NameOf));

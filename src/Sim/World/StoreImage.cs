@@ -18,13 +18,13 @@ namespace Ocf.Sim;
 internal sealed class StoreImage
 {
     private const int HeaderLength = 16;
-    private const int BatchHeader = 20;
+    private const int BatchHeaderLength = 20;
 
     private readonly List<Slot> _journal = [];
     private StoredRecords _snapshot = new();
-    private StoredRecords _written = new();
-    private long _folded;
-    private long _last;
+    private StoredRecords _currentRecords = new();
+    private long _lastCompactedBatch;
+    private long _lastBatch;
     private long _snapshotBytes;
     private bool _isHeaderBad;
 
@@ -38,7 +38,7 @@ internal sealed class StoreImage
     {
         var copy = new StoreImage
         {
-            _snapshot = _snapshot, _written = new StoredRecords(_written), _folded = _folded, _last = _last,
+            _snapshot = _snapshot, _currentRecords = new StoredRecords(_currentRecords), _lastCompactedBatch = _lastCompactedBatch, _lastBatch = _lastBatch,
             _snapshotBytes = _snapshotBytes, _isHeaderBad = _isHeaderBad, JournalBytes = JournalBytes,
         };
         copy._journal.AddRange(_journal);
@@ -47,40 +47,40 @@ internal sealed class StoreImage
 
     public void Append(in StoreChange change)
     {
-        _last++;
-        Add(new Slot(change, _last));
-        _written.Apply(change);
-        if (_written.IsOutgrownBy(_snapshotBytes + JournalBytes)) Fold();
+        _lastBatch++;
+        Add(new Slot(change, _lastBatch));
+        _currentRecords.Apply(change);
+        if (_currentRecords.IsOutgrownBy(_snapshotBytes + JournalBytes)) Compact();
     }
 
     /// <summary>Appends a change that is only partly written, because the writer died during the write.</summary>
     public void AppendTorn(in StoreChange change)
     {
-        _last++;
-        Add(new Slot(change, Slot.Bad));
+        _lastBatch++;
+        Add(new Slot(change, Slot.Unwritten));
     }
 
     /// <summary>
     /// Appends a change as a misdirected write: it overwrites the given earlier journal position, and its own
     /// position stays empty. A negative position means the header.
     /// </summary>
-    public void AppendMisplaced(in StoreChange change, int at)
+    public void AppendMisplaced(in StoreChange change, int position)
     {
-        var own = _journal.Count;
+        var ownPosition = _journal.Count;
         Append(change);
 
         // The append caused a compaction, in which the real store rewrites all of its data.
-        if (_journal.Count <= own) return;
-        Erase(own);
-        if (at < 0) _isHeaderBad = true;
-        else _journal[at] = _journal[at] with { Reads = _last };
+        if (_journal.Count <= ownPosition) return;
+        Erase(ownPosition);
+        if (position < 0) _isHeaderBad = true;
+        else _journal[position] = _journal[position] with { StoredNumber = _lastBatch };
     }
 
     /// <summary>Flips bits in the record at that journal position. A negative position means the header.</summary>
-    public void Damage(int at) => Spoil(at, Slot.Rotten);
+    public void Damage(int position) => Corrupt(position, Slot.Corrupted);
 
     /// <summary>Makes the record at that position read as zeros, like one that was never written.</summary>
-    public void Erase(int at) => Spoil(at, Slot.Bad);
+    public void Erase(int position) => Corrupt(position, Slot.Unwritten);
 
     /// <summary>
     /// Whether any part differs from what was written, so that the next incarnation may refuse to start.
@@ -91,81 +91,81 @@ internal sealed class StoreImage
         {
             if (_isHeaderBad) return true;
             for (var i = 0; i < _journal.Count; i++)
-                if (_journal[i].Reads != _folded + i + 1)
+                if (_journal[i].StoredNumber != _lastCompactedBatch + i + 1)
                     return true;
             return false;
         }
     }
 
     /// <summary>Reads the store as the next incarnation does, and truncates torn records.</summary>
-    public StoreReading Open()
+    public StoreOpenResult Open()
     {
-        if (_isHeaderBad) return StoreReading.Refuse("the header's checksum is wrong");
-        var good = 0;
-        for (; good < _journal.Count && _journal[good].Reads > Slot.Bad; good++)
-            if (_journal[good].Reads != _folded + good + 1)
-                return StoreReading.Refuse(
-                    $"record {_journal[good].Reads} follows record {_folded + good}: a part of the store is missing");
-        for (var later = good; later < _journal.Count; later++)
-            if (_journal[later].Reads > _folded + good)
-                return StoreReading.Refuse(
-                    $"record {_folded + good + 1} is lost, but record {_journal[later].Reads} is whole");
-        if (good < _journal.Count && _journal[good].Reads == Slot.Rotten)
-            return StoreReading.Refuse($"record {_folded + good + 1} was written whole, but its checksum is wrong");
-        var torn = _journal.Count - good;
-        for (var i = good; i < _journal.Count; i++) JournalBytes -= BatchHeader + _journal[i].Change.Length;
+        if (_isHeaderBad) return StoreOpenResult.Refuse("the header's checksum is wrong");
+        var validCount = 0;
+        for (; validCount < _journal.Count && _journal[validCount].StoredNumber > Slot.Unwritten; validCount++)
+            if (_journal[validCount].StoredNumber != _lastCompactedBatch + validCount + 1)
+                return StoreOpenResult.Refuse(
+                    $"record {_journal[validCount].StoredNumber} follows record {_lastCompactedBatch + validCount}: a part of the store is missing");
+        for (var laterPosition = validCount; laterPosition < _journal.Count; laterPosition++)
+            if (_journal[laterPosition].StoredNumber > _lastCompactedBatch + validCount)
+                return StoreOpenResult.Refuse(
+                    $"record {_lastCompactedBatch + validCount + 1} is lost, but record {_journal[laterPosition].StoredNumber} is whole");
+        if (validCount < _journal.Count && _journal[validCount].StoredNumber == Slot.Corrupted)
+            return StoreOpenResult.Refuse($"record {_lastCompactedBatch + validCount + 1} was written whole, but its checksum is wrong");
+        var torn = _journal.Count - validCount;
+        for (var i = validCount; i < _journal.Count; i++) JournalBytes -= BatchHeaderLength + _journal[i].Change.Length;
         if (torn > 0)
         {
-            _journal.RemoveRange(good, torn);
-            _last = _folded + good;
-            _written = new StoredRecords(_snapshot);
-            foreach (var slot in _journal) _written.Apply(slot.Change);
+            _journal.RemoveRange(validCount, torn);
+            _lastBatch = _lastCompactedBatch + validCount;
+            _currentRecords = new StoredRecords(_snapshot);
+            foreach (var slot in _journal) _currentRecords.Apply(slot.Change);
         }
 
-        Invariant.That(_last == _folded + _journal.Count);
-        return new StoreReading([.. _written.Bytes], torn, Fault: "");
+        Invariant.That(_lastBatch == _lastCompactedBatch + _journal.Count);
+        return new StoreOpenResult([.. _currentRecords.Bytes], torn, Fault: "");
     }
 
-    private void Spoil(int at, long reads)
+    private void Corrupt(int position, long storedNumber)
     {
-        if (at < 0) _isHeaderBad = true;
-        else if (_journal[at].Reads != Slot.Bad) _journal[at] = _journal[at] with { Reads = reads };
+        if (position < 0) _isHeaderBad = true;
+        else if (_journal[position].StoredNumber != Slot.Unwritten) _journal[position] = _journal[position] with { StoredNumber = storedNumber };
     }
 
     private void Add(in Slot slot)
     {
         _journal.Add(slot);
-        JournalBytes += BatchHeader + slot.Change.Length;
+        JournalBytes += BatchHeaderLength + slot.Change.Length;
     }
 
     // Compacts the journal into a snapshot. The real store does this from memory, which removes any journal damage.
-    private void Fold()
+    private void Compact()
     {
-        _snapshot = new StoredRecords(_written);
-        _snapshotBytes = HeaderLength + BatchHeader + _snapshot.Length;
+        _snapshot = new StoredRecords(_currentRecords);
+        _snapshotBytes = HeaderLength + BatchHeaderLength + _snapshot.Length;
         _journal.Clear();
         JournalBytes = HeaderLength;
-        _folded = _last;
+        _lastCompactedBatch = _lastBatch;
         _isHeaderBad = false;
     }
 
     /// <param name="Change">The change that was written for this position, whatever the position holds now.</param>
-    /// <param name="Reads">
-    /// The batch number that is read at this position, or <see cref="Bad"/> (torn or erased), or <see cref="Rotten"/>
+    /// <param name="StoredNumber">
+    /// The batch number that is read at this position, or <see cref="Unwritten"/> (torn or erased), or <see cref="Corrupted"/>
     /// (written completely, then corrupted).
     /// </param>
-    private readonly record struct Slot(StoreChange Change, long Reads)
+    private readonly record struct Slot(StoreChange Change, long StoredNumber)
     {
-        public const long Bad = 0;
-        public const long Rotten = -1;
+        public const long Unwritten = 0;
+        public const long Corrupted = -1;
     }
 }
 
 /// <summary>The result of opening the store at startup.</summary>
 /// <param name="Records">The latest record for each key, in key order.</param>
-/// <param name="Torn">The number of torn records that were truncated.</param>
+/// <param name="TornCount">The number of torn records that were truncated.</param>
 /// <param name="Fault">Why the store refuses to open; empty if it opens.</param>
-internal sealed record StoreReading(IReadOnlyList<byte[]> Records, int Torn, string Fault)
+internal sealed record StoreOpenResult(IReadOnlyList<byte[]> Records, int TornCount, string Fault)
 {
-    public static StoreReading Refuse(string fault) => new(Records: [], Torn: 0, fault);
+    public static StoreOpenResult Refuse(string fault) => new(Records: [], TornCount: 0, fault);
 }

@@ -14,8 +14,8 @@ namespace Ocf.Sim;
 internal sealed class Watchdog(World world, SimNode node) : IWorldPart
 {
     // The codes of this part's occurrences. Code 0 is the expiry of the timer.
-    private const int Boots = 1;
-    private const int Returns = 2;
+    private const int BootCode = 1;
+    private const int CallReturnsCode = 2;
 
     /// <summary>A driver call that takes longer than this counts as slow.</summary>
     private static readonly long SlowCallTicks = TimeSpan.FromMilliseconds(50).Ticks;
@@ -24,8 +24,8 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
     private RandomSource? _random;
     private PowerReply? _lastFeed;
     private bool _wasSlow;
-    private long _number;
-    private long _timeout;
+    private long _timerGeneration;
+    private long _timeoutTicks;
     private bool _isOpen;
     private bool _isResetting;
 
@@ -35,31 +35,31 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
     /// Handles a driver call. The actions are named for the machine's fate: <c>KeepOn</c> feeds the watchdog, <c>On</c>
     /// stops it, and <c>Off</c> makes it reset the machine after a second.
     /// </summary>
-    public void Do(int component, PowerCall call)
+    public void HandleCall(int component, PowerCall call)
     {
         if (call.Action == PowerAction.KeepOn && _calls.Count > 0)
         {
             var busy = new PowerReply(call.Id, PowerOutcome.Failed, "its driver has yet to end a request");
-            Reply(component, busy with { IsBusy = true });
+            SendReply(component, busy with { IsBusy = true });
         }
         else if (call.Action == PowerAction.KeepOn && _wasSlow && _lastFeed is { } last)
         {
             _wasSlow = false;
-            Reply(component, last with { Id = call.Id });
+            SendReply(component, last with { Id = call.Id });
         }
         else
         {
             _calls.Enqueue((component, call));
-            if (_calls.Count == 1) Begin();
+            if (_calls.Count == 1) StartNextCall();
         }
     }
 
     /// <summary>
     /// Handles the end of the daemon. A daemon that leaves cleanly first waits for its calls that stop the watchdog.
     /// </summary>
-    public void LoseDaemon(bool hasLeft)
+    public void OnDaemonEnded(bool hasLeft)
     {
-        while (hasLeft && _calls.TryDequeue(out var last)) CarryOut(last.Call);
+        while (hasLeft && _calls.TryDequeue(out var last)) ApplyCall(last.Call);
         _calls.Clear();
         _lastFeed = null;
         _wasSlow = false;
@@ -72,78 +72,78 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
     /// Handles a loss of power. For a node fenced by watchdog, any loss of power is recorded as a fencing, because the
     /// other nodes only wait until the node must have been reset.
     /// </summary>
-    public void LosePower()
+    public void OnPowerLost()
     {
-        _number++;
+        _timerGeneration++;
         if (!world.Configuration.LevelsOf(node.Id).Any(level => level.Devices.Any(device => device.IsWatchdog))) return;
         var off = new FencingEntry(world.Simulation.Now, FencingKind.Answered, node.Id, node.Id, PowerOutcome.Off);
-        world.Truth.Note(off);
+        world.Truth.RecordFencing(off);
     }
 
-    public void Happen(in Occurrence occurrence)
+    public void HandleEvent(in ScheduledEvent occurrence)
     {
-        if (occurrence.Code == Returns)
+        if (occurrence.Code == CallReturnsCode)
         {
-            if (occurrence.Incarnation == node.IncarnationCount) End(isFailed: false);
+            if (occurrence.Incarnation == node.IncarnationCount) CompleteCall(isFailed: false);
             return;
         }
 
-        if (occurrence.Number != _number) return;
-        if (occurrence.Code == Boots)
+        if (occurrence.Number != _timerGeneration) return;
+        if (occurrence.Code == BootCode)
         {
-            if (!world.Power.AreSuppliesCut(node.Id)) node.PowerOn();
+            if (!world.FenceDevices.AreSuppliesCut(node.Id)) node.PowerOn();
             return;
         }
 
         node.PowerOff("is reset by its watchdog");
-        world.Simulation.Schedule(TimeSpan.TicksPerMillisecond, new Occurrence(this, Boots, Number: _number));
+        world.Simulation.Schedule(TimeSpan.TicksPerMillisecond, new ScheduledEvent(this, BootCode, Number: _timerGeneration));
     }
 
-    private void Begin()
+    private void StartNextCall()
     {
-        var fault = world.Power.ConsumeDriverFault(node.Id);
-        if (fault is not { How: DeviceFaultKind.DriverSlow })
+        var fault = world.FenceDevices.ConsumeDriverFault(node.Id);
+        if (fault is not { Kind: DeviceFaultKind.DriverSlow })
         {
             _wasSlow = false;
-            End(isFailed: fault is not null);
+            CompleteCall(isFailed: fault is not null);
             return;
         }
 
         _random ??= new RandomSource(world.Choices, "watchdog", world.Configuration.NameOf(node.Id));
-        var takes = _random.Value.Draw(fault.Takes);
-        _wasSlow = takes > SlowCallTicks;
-        world.Simulation.Schedule(takes, new Occurrence(this, Returns, node.IncarnationCount));
+        var duration = _random.Value.Draw(fault.Duration);
+        _wasSlow = duration > SlowCallTicks;
+        world.Simulation.Schedule(duration, new ScheduledEvent(this, CallReturnsCode, node.IncarnationCount));
     }
 
-    private void End(bool isFailed)
+    private void CompleteCall(bool isFailed)
     {
         var (component, call) = _calls.Dequeue();
         var reply = isFailed && !_isResetting
             ? new PowerReply(call.Id, PowerOutcome.Failed, "input/output error")
-            : new PowerReply(call.Id, CarryOut(call), Reason: "");
+            : new PowerReply(call.Id, ApplyCall(call), Reason: "");
         _lastFeed = call.Action == PowerAction.KeepOn ? reply : null;
-        Reply(component, reply);
-        if (_calls.Count > 0) Begin();
+        SendReply(component, reply);
+        if (_calls.Count > 0) StartNextCall();
     }
 
-    private PowerOutcome CarryOut(PowerCall call)
+    private PowerOutcome ApplyCall(PowerCall call)
     {
         if (_isResetting) return PowerOutcome.Off;
-        _number++;
+        _timerGeneration++;
         var seconds = call.Action == PowerAction.Off ? 1 : Math.Max(1, call.Timeout.Ticks / TimeSpan.TicksPerSecond);
-        _timeout = seconds * TimeSpan.TicksPerSecond;
+        _timeoutTicks = seconds * TimeSpan.TicksPerSecond;
         _isOpen = call.Action != PowerAction.On;
         _isResetting = call.Action == PowerAction.Off;
         if (_isOpen) Feed();
         return _isResetting ? PowerOutcome.Off : PowerOutcome.On;
     }
 
-    private void Reply(int component, PowerReply reply) => node.Schedule(delay: 0, NodeInput.Reply, component, reply);
+    private void SendReply(int component, PowerReply reply) => node.Schedule(delay: 0, NodeInput.Reply, component, reply);
 
     /// <summary>Restarts the timer, which makes the previous expiry stale.</summary>
     private void Feed()
     {
-        _number++;
-        world.Simulation.Schedule(_timeout, new Occurrence(this, Code: 0, Number: _number));
+        _timerGeneration++;
+        world.Simulation.Schedule(_timeoutTicks, new ScheduledEvent(this, Code: 0, Number: _timerGeneration));
     }
 }

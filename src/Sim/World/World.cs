@@ -26,27 +26,27 @@ internal sealed class World : IHostObserver
     {
         Configuration = configuration;
         Files = [configuration];
-        Edited = [configuration];
+        EditedConfigurations = [configuration];
         _buildStack = buildStack;
-        Drafts = new SimFiles(configuration);
+        FileRegistry = new SimFileRegistry(configuration);
         Format = format;
-        Records = new DecodedRecords(format);
+        RecordCache = new RecordDecodeCache(format);
         Choices = choices;
         Options = options;
-        Simulation = new Simulation(OrderOf(options.Reordering, choices));
-        Types = new EventTypes(options.Testbed);
+        Simulation = new Simulation(CreateSlotOrder(options.Reordering, choices));
+        Types = new EventTypeCache(options.Testbed);
         Trace = new Trace(window);
-        Watcher = new Watcher(this);
-        Transitions = new TransitionWatch(this);
-        Truth = new PhysicalTruth(this);
+        CoverageCounter = new CoverageCounter(this);
+        Transitions = new TransitionDetector(this);
+        Truth = new GroundTruth(this);
         Locks = new LockLedger(configuration)
         {
             MayRevokeLate = Truth.MayRevokeLate,
-            ExcusesLateHolder = () => FrozenNodeExemption.ExcusesLateHolder(Facts),
-            ExcusesRival = () => UnfencedPairExemption.ExcusesHolder(Facts, configuration),
+            TryExemptFrozenNode = () => FrozenNodeExemption.ExcusesLateHolder(Facts),
+            TryExemptUnfencedPair = () => UnfencedPairExemption.ExcusesHolder(Facts, configuration),
         };
         Network = new SimNetwork(this, options.Network);
-        Power = new SimPower(this);
+        FenceDevices = new SimFenceDevices(this);
         Operators = new OperatorClients(this);
         Nodes = new SimNodes(configuration.AllNodes, node => new SimNode(this, node));
     }
@@ -58,10 +58,10 @@ internal sealed class World : IHostObserver
     public ClusterConfiguration Configuration { get; private set; }
 
     /// <summary>The machines that are not in the current cluster file. They have no votes.</summary>
-    public NodeSet Removed { get; private set; }
+    public NodeSet RemovedNodes { get; private set; }
 
     /// <summary>The machines that some change has put into the cluster file.</summary>
-    public NodeSet Added { get; private set; }
+    public NodeSet AddedNodes { get; private set; }
 
     /// <summary>The cluster files of the run, indexed by revision.</summary>
     public List<ClusterConfiguration> Files { get; }
@@ -69,14 +69,14 @@ internal sealed class World : IHostObserver
     /// <summary>
     /// For each of the <see cref="Files"/>: the scenario's configuration with the edits of that file applied.
     /// </summary>
-    public List<ClusterConfiguration> Edited { get; }
+    public List<ClusterConfiguration> EditedConfigurations { get; }
 
     /// <summary>All cluster files of the run, whether committed or not.</summary>
-    public SimFiles Drafts { get; }
+    public SimFileRegistry FileRegistry { get; }
 
     public IWireFormat Format { get; }
 
-    public DecodedRecords Records { get; }
+    public RecordDecodeCache RecordCache { get; }
 
     public IChoices Choices { get; }
 
@@ -84,11 +84,11 @@ internal sealed class World : IHostObserver
 
     public Simulation Simulation { get; }
 
-    public EventTypes Types { get; }
+    public EventTypeCache Types { get; }
 
     public Trace Trace { get; }
 
-    public Chronicle Chronicle { get; } = new();
+    public KeyEventLog Chronicle { get; } = new();
 
     public ExemptionLog Exemptions { get; } = new();
 
@@ -103,15 +103,15 @@ internal sealed class World : IHostObserver
     /// <inheritdoc cref="IServiceTruth.InjectedFaults"/>
     public List<InjectedFault> InjectedFaults { get; } = [];
 
-    public PhysicalTruth Truth { get; }
+    public GroundTruth Truth { get; }
 
-    public Watcher Watcher { get; }
+    public CoverageCounter CoverageCounter { get; }
 
-    public TransitionWatch Transitions { get; }
+    public TransitionDetector Transitions { get; }
 
     public SimNetwork Network { get; }
 
-    public SimPower Power { get; }
+    public SimFenceDevices FenceDevices { get; }
 
     public SimWitnesses Witnesses => field ??= new SimWitnesses(this);
 
@@ -125,7 +125,7 @@ internal sealed class World : IHostObserver
     /// <summary>
     /// The number of disk states that the planned crash could have left; 0 if the crash did not happen.
     /// </summary>
-    public int CrashStates { get; set; }
+    public int CrashStateCount { get; set; }
 
     /// <summary>A sentence that describes the first wrong answer given to a client; null if there was none.</summary>
     public string? WrongAnswer { get; private set; }
@@ -140,10 +140,10 @@ internal sealed class World : IHostObserver
     public TransactionLedger Transactions { get; } = new();
 
     /// <summary>The keys of all commands that were reported to their clients as done.</summary>
-    public HashSet<string> OrdersDone { get; } = [];
+    public HashSet<string> CompletedCommandKeys { get; } = [];
 
     /// <summary>The total number of steps of all components on all nodes.</summary>
-    public long Steps { get; private set; }
+    public long StepCount { get; private set; }
 
     /// <summary>The role of each component of a node, by component index; empty before the first node starts.</summary>
     public IReadOnlyList<string> Roles => _roles;
@@ -156,13 +156,13 @@ internal sealed class World : IHostObserver
     }
 
     /// <summary>Makes a newly agreed revision the <see cref="Configuration"/> by which the run is judged.</summary>
-    public void JudgeBy(ClusterConfiguration agreed)
+    public void AdoptAgreedConfiguration(ClusterConfiguration agreed)
     {
-        Added |= Removed & agreed.AllNodes;
-        Removed = Configuration.AllNodes - agreed.AllNodes;
+        AddedNodes |= RemovedNodes & agreed.AllNodes;
+        RemovedNodes = Configuration.AllNodes - agreed.AllNodes;
         var nodes = Configuration.Nodes.Select((node, i) =>
             agreed.AllNodes.Contains(new NodeId((byte)i)) ? agreed.Nodes[i] : node with { Votes = 0 });
-        var edited = Edited[(int)agreed.Agreed.Number];
+        var edited = EditedConfigurations[(int)agreed.Agreed.Number];
         Configuration = edited with
         {
             Agreed = agreed.Agreed, Nodes = [.. nodes], Timing = agreed.Timing, Quorum = agreed.Quorum,
@@ -179,10 +179,10 @@ internal sealed class World : IHostObserver
         return index >= 0 ? index : IndexOf(resource.Id);
     }
 
-    public int IndexOf(string resource) => Configuration.FindResource(Aliases.Original(resource, Configuration));
+    public int IndexOf(string resource) => Configuration.FindResource(ResourceAliases.GetOriginalId(resource, Configuration));
 
     /// <summary>Gives all nodes power at once; their daemons start one soon after the other.</summary>
-    public void Begin()
+    public void Start()
     {
         if (Configuration.ArbitratedTickets.Count > 0) Sites = new SimSites(this);
         foreach (var node in Nodes) node.PowerOn(Options.FirstBootTime);
@@ -201,34 +201,34 @@ internal sealed class World : IHostObserver
         return true;
     }
 
-    public void ReportWrongAnswer(string offence)
+    public void ReportWrongAnswer(string description)
     {
-        WrongAnswer ??= offence;
-        Truth.Changed |= Aspect.Operators;
+        WrongAnswer ??= description;
+        Truth.ChangedAspects |= Aspect.Operators;
     }
 
     /// <summary>Adds a key event to the run's chronicle and to its trace hash.</summary>
-    public void Report(NodeId? node, Happening what)
+    public void Report(NodeId? node, Happening report)
     {
-        var change = KeyEvent.Of(Simulation.Now, Simulation.Events, node, what, Configuration);
-        Trace.World(change.Time, what.Kind, node, change.Text);
-        Chronicle.Add(change);
+        var keyEvent = KeyEvent.Create(Simulation.Now, Simulation.EventCount, node, report, Configuration);
+        Trace.AddWorldEvent(keyEvent.Time, report.Kind, node, keyEvent.Text);
+        Chronicle.Add(keyEvent);
     }
 
-    private static SlotOrder? OrderOf(Reordering? reordering, IChoices choices) => reordering is null
+    private static SlotInputBuffer? CreateSlotOrder(Reordering? reordering, IChoices choices) => reordering is null
         ? null
-        : new SlotOrder(reordering.Slot.Ticks, reordering.Order?.Invoke() ?? new ChosenOrder(choices));
+        : new SlotInputBuffer(reordering.Slot.Ticks, reordering.Order?.Invoke() ?? new RandomDeliveryOrder(choices));
 
     void IHostObserver.OnStep(NodeId node, int component, in Input input)
     {
-        Steps++;
-        var type = Types.Of(input.Event);
-        if (type.Tag >= 0 && !Watcher.Coverage.TryCountMessage(type.Tag)) throw SimNetwork.Unreadable(input.Event);
+        StepCount++;
+        var type = Types.Get(input.Event);
+        if (type.Tag >= 0 && !CoverageCounter.Coverage.TryCountMessage(type.Tag)) throw SimNetwork.CreateUnreadableError(input.Event);
         var machine = Nodes[node.Index];
-        Trace.Step(Simulation.Now, node, component, _roles[component], input.Event, type.Hash, machine.Digest);
-        Simulation.Recorder?.Stepped(node, component, input.Event);
-        Transitions.Note(node, input.Event);
-        if (input.Event is RunAction order) Truth.Prohibitions.OnReceived(input.From, node, order);
+        Trace.AddStep(Simulation.Now, node, component, _roles[component], input.Event, type.Hash, machine.Digest);
+        Simulation.Recorder?.RecordStep(node, component, input.Event);
+        Transitions.OnEvent(node, input.Event);
+        if (input.Event is RunAction request) Truth.Prohibitions.OnReceived(input.From, node, request);
         else if (input.Event is Outgoing { Message: RunAction sent } outgoing)
             Truth.Prohibitions.OnSent(node, outgoing.To.Lowest, sent);
         machine.CountStep();
@@ -239,30 +239,30 @@ internal sealed class World : IHostObserver
         // Peer checks take the place of assertions, so a failed check among correct nodes is a bug in Ocf. The
         // exception is a lost commit: two correct logs can then contradict each other, and the check rightly reports
         // it.
-        if (raised is PeerMisbehaved wrong && !Options.HasFaultyPeer
-            && !(wrong is { IsSenderAtFault: false, Message: Groups.SnapshotOffered } && Exemptions.Copies.IsDamaged))
+        if (raised is PeerMisbehaved misbehaviour && !Options.HasFaultyPeer
+            && !(misbehaviour is { IsSenderAtFault: false, Message: Groups.SnapshotOffered } && Exemptions.Copies.IsDamaged))
             throw new InvariantViolation(
-                $"{_roles[component]} drops a {wrong.Message.GetType().Name} of a correct peer\n"
-                + $"  with receiver = {node}, sender = {wrong.Node}, message = {wrong.Message}");
-        if (raised is UnfencingLearned learned) Nodes[node.Index].FenceAgents.Learn(learned.Agent);
-        if (raised is OperatorAnswer answer) Operators.Answered(node, answer);
+                $"{_roles[component]} drops a {misbehaviour.Message.GetType().Name} of a correct peer\n"
+                + $"  with receiver = {node}, sender = {misbehaviour.Node}, message = {misbehaviour.Message}");
+        if (raised is UnfencingLearned learned) Nodes[node.Index].FenceAgents.RecordPeerReport(learned.Agent);
+        if (raised is OperatorAnswer answer) Operators.OnAnswered(node, answer);
         else if (raised is RemovalLeaveWanted removal) Operators.OnRemovalLeave(removal.Leave.Node);
         else if (raised is NodesDraining draining) Operators.OnDraining(draining.Nodes);
         else if (raised is LeaveProposed or LeaveDecided) Truth.DryRuns.OnLeave(node, raised is LeaveProposed);
         else if (raised is Departing departure) Nodes[node.Index].Departure = departure;
         else if (raised is Groups.GroupPrimaryFormed formed) Exemptions.Quorums.OnGroupPrimary(formed.Primary.Nodes);
         else if (raised is GoodbyeSaid) Nodes[node.Index].HasLeft = true;
-        else if (raised is LifeOver over)
-            Nodes[node.Index].RestartDaemon(over.Why, (over as IncarnationRefused)?.Last ?? 0);
+        else if (raised is LifeOver ending)
+            Nodes[node.Index].RestartDaemon(ending.Why, (ending as IncarnationRefused)?.Last ?? 0);
         else if (raised is FailureNoticed failure && Nodes[node.Index].Stack is { Context: var context })
-            Truth.Failed(IndexOf(context.Configuration.Resources[failure.Resource]), node, failure.LeavesNode);
+            Truth.OnResourceFailed(IndexOf(context.Configuration.Resources[failure.Resource]), node, failure.LeavesNode);
         if (raised is NodeDeparted or LeftCluster)
         {
-            var gone = (raised as NodeDeparted)?.Node ?? node;
-            Exemptions.Quorums.HasLeftWithDeleted |= Truth.Copies.HasDeleted(Nodes[gone.Index].Program.File, gone);
+            var departedNode = (raised as NodeDeparted)?.Node ?? node;
+            Exemptions.Quorums.HasNodeLeftWithDeletedResource |= Truth.Copies.RunsDeletedResource(Nodes[departedNode.Index].Program.File, departedNode);
         }
-        Transitions.Note(node, raised);
+        Transitions.OnEvent(node, raised);
         Truth.Prohibitions.OnRaised(node, raised);
-        Truth.Beliefs.Raised(node, raised);
+        Truth.Beliefs.OnEventRaised(node, raised);
     }
 }

@@ -16,7 +16,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 {
     public OperatorIntent OperatorIntent { get; } = new(world.Configuration);
 
-    public LostCommands Lost { get; } = new(world);
+    public LostCommandTracker LostCommands { get; } = new(world);
 
     public ClusterConfiguration Cluster => world.Configuration;
 
@@ -26,16 +26,16 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public ServiceAvailability Availability => world.Availability;
 
-    public NodeSet Connected => (Nodes - Unplugged).Where(node =>
+    public NodeSet ReachableNodes => (Nodes - Unplugged).Where(node =>
         world.Nodes[node.Index] is { HasPower: true, IsSuspended: false } && world.Network.Cables.HasRoute(node));
 
-    public NodeSet Hanging => Nodes.Where(node => world.Nodes[node.Index].IsFrozen);
+    public NodeSet FrozenNodes => Nodes.Where(node => world.Nodes[node.Index].IsFrozen);
 
     public NodeSet Booting => Nodes.Where(node => world.Nodes[node.Index].IsBooting);
 
     public bool HasWorkloads { get; init; }
 
-    public bool HasRequests => HasWorkloads || world.Operators.AnyGiven;
+    public bool HasRequests => HasWorkloads || world.Operators.HasSentAny;
 
     public NodeSet Nodes => world.Configuration.AllNodes;
 
@@ -43,9 +43,9 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public IReadOnlyList<ClusterConfiguration> Configurations => world.Files;
 
-    public NodeSet RemovedNodes => world.Removed;
+    public NodeSet RemovedNodes => world.RemovedNodes;
 
-    public NodeSet AddedNodes => world.Added;
+    public NodeSet AddedNodes => world.AddedNodes;
 
     public int ResourceCount => world.Truth.ResourceCount;
 
@@ -70,16 +70,16 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public IReadOnlyList<IClientTimes> Clients { get; init; } = [];
 
-    public bool HasRead(int device, NodeId node) => world.Power[device].Readers.Contains(node);
+    public bool HasRead(int device, NodeId node) => world.FenceDevices[device].Readers.Contains(node);
 
-    public NodeSet UnregisteredOn(int device) => world.Power[device].Unregistered;
+    public NodeSet UnregisteredOn(int device) => world.FenceDevices[device].Unregistered;
 
     public bool AreSwitchesHealthy
     {
         get
         {
-            for (var i = 0; i < world.Power.Count; i++)
-                if (!world.Power[i].IsHealthy)
+            for (var i = 0; i < world.FenceDevices.Count; i++)
+                if (!world.FenceDevices[i].IsHealthy)
                     return false;
             return true;
         }
@@ -89,23 +89,23 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     {
         get
         {
-            for (var i = 0; i < world.Power.Count; i++)
-                if (world.Power[i].IsBusy)
+            for (var i = 0; i < world.FenceDevices.Count; i++)
+                if (world.FenceDevices[i].IsBusy)
                     return false;
-            var up = NodeSet.Empty;
+            var runningNodes = NodeSet.Empty;
             foreach (var node in world.Nodes)
             {
-                if (node.Agents.IsMoving) return false;
-                if (node.IsRunning) up += node.Id;
+                if (node.Agents.IsRunningNonMonitorAction) return false;
+                if (node.IsRunning) runningNodes += node.Id;
             }
 
-            return !up.IsEmpty && this.HaveOneView(up);
+            return !runningNodes.IsEmpty && this.HaveOneView(runningNodes);
         }
     }
 
     public bool HasPower(NodeId node) => world.Nodes[node.Index].HasPower;
 
-    public bool HasStorage(NodeId node) => world.Power.HasStorage(node);
+    public bool HasStorage(NodeId node) => world.FenceDevices.HasStorage(node);
 
     public bool IsUp(NodeId node) => world.Nodes[node.Index].IsRunning;
 
@@ -119,7 +119,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public bool IsStandby(NodeId node) => OperatorIntent.IsStandby(node);
 
-    public bool MayBeStandby(NodeId node) => OperatorIntent.MayBeStandby(node) || Lost.KeepEmpty(node);
+    public bool MayBeStandby(NodeId node) => OperatorIntent.MayBeStandby(node) || LostCommands.IsNodeHeldEmpty(node);
 
     public ResourceTruth Resource(int resource) => world.Truth.Resource(resource);
 
@@ -141,28 +141,28 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public TimeSpan? TroubledSince(NodeId node) => world.Truth.TroubledSince(node);
 
-    public bool IsWell(NodeId node) => world.Nodes[node.Index] is { IsHealthy: true, Disk.IsLate: false };
+    public bool IsWell(NodeId node) => world.Nodes[node.Index] is { IsHealthy: true, Disk.IsDelayed: false };
 
-    public int DiskOf(NodeId node, ulong incarnation) => world.Nodes[node.Index].Disk.NumberIn(incarnation);
+    public int DiskOf(NodeId node, ulong incarnation) => world.Nodes[node.Index].Disk.ReplacementCountIn(incarnation);
 
-    public ulong ClusterOf(NodeId node) =>
-        world.Nodes[node.Index].Stack?.Components.OfType<WitnessClient>().FirstOrDefault()?.Stored.Cluster?.Id ?? 0;
+    public ulong GetClusterId(NodeId node) =>
+        world.Nodes[node.Index].Stack?.Components.OfType<WitnessClient>().FirstOrDefault()?.StoredState.Cluster?.Id ?? 0;
 
-    public bool HasEvidence(NodeId node) =>
+    public bool HasEvidenceOfCluster(NodeId node) =>
         world.Nodes[node.Index].Program is { Evidence.Cluster: not 0 } or { File.Properties.IsFounded: true };
 
-    public int NewestLevelOf(NodeId node) => world.Nodes[node.Index].Program.Speaks.Newest;
+    public int NewestLevelOf(NodeId node) => world.Nodes[node.Index].Program.RunningLevels.Newest;
 
-    public bool AreInContact(NodeId left, NodeId right) => world.Network.IsHealthy(left, right);
+    public bool AreInContact(NodeId left, NodeId right) => world.Network.IsLinkHealthy(left, right);
 
     public bool AreCutForGood(NodeId left, NodeId right) => world.Network.AreCutUntilRepaired(left, right);
 
     public bool IsBanned(int resource, NodeId node) => OperatorIntent.IsBanned(resource, node);
 
     public bool MayBeBanned(int resource, NodeId node) =>
-        OperatorIntent.MayBeBanned(resource, node) || Lost.KeepBan(resource, node);
+        OperatorIntent.MayBeBanned(resource, node) || LostCommands.IsBannedAgain(resource, node);
 
-    public bool IsWanted(int group) => OperatorIntent.IsWanted(group) && !Lost.KeepDown(group);
+    public bool IsWanted(int group) => OperatorIntent.ShouldRun(group) && !LostCommands.IsGroupHeldDown(group);
 
     /// <summary>
     /// Returns whether the resource can be expected to run on the node. It cannot while its agent gives false results
@@ -177,12 +177,12 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
                 return false;
         var machine = world.Nodes[node.Index];
         var truth = world.Truth.Resource(resource);
-        return !truth.IsHopeless && !truth.HasFailedSince(node, machine.Boots)
-            && world.Truth.Machines[node.Index].StopFailedIn != machine.IncarnationCount;
+        return !truth.IsHopeless && !truth.HasFailedSince(node, machine.BootCount)
+            && world.Truth.Machines[node.Index].IncarnationOfLastFailedStop != machine.IncarnationCount;
     }
 
     public bool IsBarred(int resource, NodeId node) => Resource(resource)
-        .IsBarred(node, world.Nodes[node.Index].Boots, Cluster.Resources[resource].MigrationThreshold);
+        .IsBanned(node, world.Nodes[node.Index].BootCount, Cluster.Resources[resource].MigrationThreshold);
 
     public bool IsAgentBroken(int resource) => world.Nodes.Any(node => node.Agents.Faults.IsBroken(resource))
         || world.Truth.Replication(resource) is { IsBroken: true };
@@ -190,22 +190,22 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     bool IExactTruth.IsAnyAgentBroken() => world.Nodes.Any(node => node.Agents.Faults.IsAnyBroken);
 
     public bool HasBrokenWatchdog(NodeId node) =>
-        Cluster.WatchdogOf(node) is { } device && world.Power[device.Index].HasBrokenDriver(node);
+        Cluster.FindWatchdog(node) is { } device && world.FenceDevices[device.Index].HasBrokenDriver(node);
 
-    public bool IsDeviceHealthy(int device) => world.Power[device].IsHealthy;
+    public bool IsDeviceHealthy(int device) => world.FenceDevices[device].IsHealthy;
 
     public bool IsWantedInDoubt(int group) =>
-        OperatorIntent.IsWantedInDoubt(group) || OperatorIntent.IsWanted(group) != IsWanted(group);
+        OperatorIntent.IsUncertainWhetherToRun(group) || OperatorIntent.ShouldRun(group) != IsWanted(group);
 
     public long? DateOn(NodeId node) => world.Nodes[node.Index].Date;
 
-    public (bool MayBeOver, bool IsOver) LifetimeOf(int group, long until) =>
-        (world.Truth.Lifetimes.MayBeOver(group, until), world.Truth.Lifetimes.IsOver(group, until));
+    public (bool MayBeOver, bool IsOver) GetExpiryState(int group, long expiresAt) =>
+        (world.Truth.Lifetimes.MayHaveExpired(group, expiresAt), world.Truth.Lifetimes.HasCertainlyExpired(group, expiresAt));
 
-    public IReadOnlyList<ClusterConfiguration> Revisions => world.Edited;
+    public IReadOnlyList<ClusterConfiguration> Revisions => world.EditedConfigurations;
 
-    public bool IsLeftAlone(int group, NodeId node) => OperatorIntent.IsLeftAlone(group, node)
-        || world.Exemptions.Commands.WasLeftAlone(group, node);
+    public bool MayBeUnmanagedOn(int group, NodeId node) => OperatorIntent.IsUnmanagedOn(group, node)
+        || world.Exemptions.Commands.WasRecentlyUnmanaged(group, node);
 
     public long? DisabledSince(ResourceGroup group) => world.Truth.Prohibitions.DisabledSince(group);
 
@@ -215,7 +215,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public bool IsFencingPending => world.Nodes.Any(node => node.Stack?.Of<IFencing>().Pending.IsEmpty == false);
 
-    public bool IsFenceDeviceBusy => Enumerable.Range(0, world.Power.Count).Any(i => world.Power[i].IsBusy);
+    public bool IsFenceDeviceBusy => Enumerable.Range(0, world.FenceDevices.Count).Any(i => world.FenceDevices[i].IsBusy);
 
     public NodeSet Detached => world.Truth.Beliefs.Detached;
 
@@ -224,42 +224,42 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     bool IExactTruth.IsClusterInMaintenance =>
         world.Nodes.Any(node => node.Stack is { Context.Configuration.Properties.MaintenanceMode: true });
 
-    bool IExactTruth.HasAgentFaultShown(object cause) =>
+    bool IExactTruth.HasAgentFaultTakenEffect(object cause) =>
         world.Nodes.Any(node => node.Agents.Faults.WasTriggered(cause));
 
-    bool IExactTruth.RunsAgent(NodeId node) => world.Nodes[node.Index].Agents.IsAnyRunning;
+    bool IExactTruth.IsAgentRunning(NodeId node) => world.Nodes[node.Index].Agents.IsAnyRunning;
 
     public IReadOnlyList<AttributeValue>? AttributesOn(NodeId node) =>
-        world.Nodes[node.Index].Stack?.Of<IAttributes>().All.Changes is { } known
-            ? world.Sites?.WithLeases(known) ?? known
+        world.Nodes[node.Index].Stack?.Of<IAttributes>().All.Changes is { } attributes
+            ? world.Sites?.WithLeases(attributes) ?? attributes
             : null;
 
     public ITicketTruth? Tickets => world.Sites;
 
-    public bool HasFailedStop(NodeId node) => world.Truth.Machines[node.Index].StopFailedIn > 0;
+    public bool HasFailedStop(NodeId node) => world.Truth.Machines[node.Index].IncarnationOfLastFailedStop > 0;
 
     public long? LookedAlikeAt(NodeId node, NodeId peer) => world.Truth.Machines[node.Index].LookedAlikeAt(peer, Now);
 
     public bool MayBeStuck(int resource, NodeId node)
     {
         var incarnation = world.Nodes[node.Index].IncarnationCount;
-        return world.Truth.Machines[node.Index].StopFailedIn == incarnation
+        return world.Truth.Machines[node.Index].IncarnationOfLastFailedStop == incarnation
             && world.Truth.Resource(resource).HasFailedIn(node, incarnation);
     }
 
-    public string? WrongAnswer => world.Operators.Offence ?? world.WrongAnswer;
+    public string? WrongAnswer => world.Operators.Violation ?? world.WrongAnswer;
 
-    public IReadOnlySet<string> OrdersDone => world.OrdersDone;
+    public IReadOnlySet<string> OrdersDone => world.CompletedCommandKeys;
 
-    public NodeSet OrderedOff(int group) => world.Truth.Orders.Off(group);
+    public NodeSet OrderedOff(int group) => world.Truth.CommandRecorder.ExcludedNodesOf(group);
 
-    public bool IsOrderedFenced(NodeId node) => world.Truth.Orders.Fenced.Contains((node, LifeOf(node)));
+    public bool IsOrderedFenced(NodeId node) => world.Truth.CommandRecorder.Fenced.Contains((node, LifeOf(node)));
 
     public int PreparedOn(NodeId node) => world.Nodes[node.Index].Stack?.Of<TransactionalStore>().Prepared ?? 0;
 
     public int MissedNews(int resource) => world.Truth.MissedNotifications(resource);
 
-    public int Outdated(int resource) => world.Truth.Outdated(resource);
+    public int Outdated(int resource) => world.Truth.CountOutdated(resource);
 
     public NodeSet OutdatedOn(int resource) => world.Truth.Copies.OutdatedOn(Cluster.Resources[resource]);
 
@@ -267,17 +267,17 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     {
         var id = Cluster.Resources[resource].Id;
         var group = Cluster.Groups[Cluster.FindGroupWith(id)];
-        var mayBeLeftRunning = !group.IsLookedAfter || world.Truth.Orders.Unmanaged.Contains(group.Index)
+        var mayBeLeftRunning = !group.IsLookedAfter || world.Truth.CommandRecorder.Unmanaged.Contains(group.Index)
             || world.Files.Exists(file => file.Properties.MaintenanceMode);
         return mayBeLeftRunning
             ? NodeSet.Empty
-            : ActiveOn(resource).Where(node => FileOn(node).FindResource(Aliases.In(FileOn(node), id)) < 0);
+            : ActiveOn(resource).Where(node => FileOn(node).FindResource(ResourceAliases.FindCurrentId(FileOn(node), id)) < 0);
     }
 
     public bool IsChanging(int group, NodeId coordinator)
     {
         if (world.Nodes[coordinator.Index].Stack is not { Context.Configuration: var file } stack) return false;
-        var indexInFile = file.FindGroup(Aliases.GroupIn(file, Cluster.Groups[group].Id));
+        var indexInFile = file.FindGroup(ResourceAliases.FindCurrentGroupId(file, Cluster.Groups[group].Id));
         return indexInFile >= 0 && stack.Of<IManager>().IsChanging(indexInFile);
     }
 
@@ -291,17 +291,17 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public int OustedOn(NodeId node) => world.Nodes[node.Index].Clients.LossCount;
 
     public int UnreadOn(NodeId node) =>
-        world.Nodes[node.Index].Clients.Connections.Select(each => each.Waiting).DefaultIfEmpty().Max();
+        world.Nodes[node.Index].Clients.Connections.Select(each => each.QueuedAnswerCount).DefaultIfEmpty().Max();
 
-    public int LossesOn(NodeId node) => world.Nodes[node.Index].Clients.Connections.Sum(each => each.Losses);
+    public int LossesOn(NodeId node) => world.Nodes[node.Index].Clients.Connections.Sum(each => each.LostCallCount);
 
-    public IReadOnlyList<int> ChangedResources => world.Truth.Touched;
+    public IReadOnlyList<int> ChangedResources => world.Truth.ChangedResources;
 
-    public IReadOnlyList<BegunAction> NewlyBegun => world.Truth.NewlyBegun;
+    public IReadOnlyList<StartedAction> NewlyStartedActions => world.Truth.NewlyBegunActions;
 
     public IReadOnlyList<DataPromotion> NewlyPromoted => world.Truth.NewlyPromoted;
 
-    public IDatabaseTruth? Database(int resource) => world.Truth.Replication(resource);
+    public IDatabaseTruth? FindDatabase(int resource) => world.Truth.Replication(resource);
 
     public bool HasProhibitions => world.Truth.Prohibitions.AreInUse;
 
@@ -310,24 +310,24 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public IReadOnlyList<InjectedFault> InjectedFaults => world.InjectedFaults;
 
     public bool FailsRequest(int device, NodeId requester, NodeId target) =>
-        world.Power[device].Fails(requester, target);
+        world.FenceDevices[device].PreventsFencing(requester, target);
 
-    public NodeSet SureOfStorage => world.Truth.Beliefs.SureOfStorage;
+    public NodeSet NodesKnownUnfenced => world.Truth.Beliefs.SureOfStorage;
 
-    public NodeSet Starved => Nodes.Where(node => world.Nodes[node.Index].IsStarved);
+    public NodeSet SlowNodes => Nodes.Where(node => world.Nodes[node.Index].IsStarved);
 
     public long LastFaultAt => world.Truth.LastFaultAt;
 
-    public long LastFaultOf(NodeId node) => world.Truth.Faults.LastOf(node);
+    public long LastFaultAffecting(NodeId node) => world.Truth.Faults.LastFaultTimeOf(node);
 
-    public long LastMachineFaultAt => world.Truth.Faults.LastOfAnyMachine;
+    public long LastMachineFaultAt => world.Truth.Faults.LastMachineFaultAt;
 
     public long? FencingDecidedAt(NodeId target) => world.Truth.Beliefs.FencingDecidedAt(target);
 
     public NodeSet KnownOffOn(NodeId node) => world.Truth.Beliefs.KnownOffOn(node);
 
-    public bool AsksToChooseHistory => world.Nodes.Any(
-        node => !HistoryAdvice.StoresToDrop(world, node).IsEmpty || HistoryAdvice.OffersForce(node));
+    public bool NeedsOperatorToChooseHistory => world.Nodes.Any(
+        node => !DivergenceAdviceReader.FindStoresToDrop(world, node).IsEmpty || DivergenceAdviceReader.SuggestsForcePromote(node));
 
     public IWitnessTruth Witness => world.Witnesses;
 
@@ -336,10 +336,10 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public HealthLevel? HealthOn(NodeId node) =>
         world.Nodes[node.Index] is { HasManager: true, Stack: { } stack } machine
         && stack.Of<IManager>().IsCoordinator
-            ? StatusBuilder.Judge(new HostFacts(stack, machine.Date, MachineFacts.Simulated), machine.Now).Level
+            ? StatusBuilder.EvaluateHealth(new HostFacts(stack, machine.Date, MachineFacts.Simulated), machine.Now).Level
             : null;
 
-    public TimingOptions TimingOf(NodeId node) => world.Nodes[node.Index].Program.File.Timing;
+    public TimingOptions GetTiming(NodeId node) => world.Nodes[node.Index].Program.File.Timing;
 
     public NodeSet Unplugged => world.Network.Cables.Unplugged;
 
@@ -351,20 +351,20 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
         world.Nodes[node.Index].Disk.Fault is DiskFaultKind.ConfigStall or DiskFaultKind.ConfigError;
 
     public bool IsDegraded(NodeId node) =>
-        world.Nodes[node.Index].IsHampered || !world.Truth.Machines[node.Index].IsDiskHealthy;
+        world.Nodes[node.Index].IsImpaired || !world.Truth.Machines[node.Index].IsDiskHealthy;
 
     /// <summary>
     /// Returns the nodes on which the group could be promoted. A database without a monitor has none, because only a
     /// monitor notices that the primary is gone.
     /// </summary>
-    public NodeSet Candidates(ResourceGroup group)
+    public NodeSet GetPromotionCandidates(ResourceGroup group)
     {
         var nodes = world.Truth.Replication(group.Members[0].Index)?.Candidates ?? Nodes;
         foreach (var member in group.Members)
         foreach (var node in world.Nodes)
         {
             if (node.Agents.DatabaseAgentOf(member.Index) is not { } agent) continue;
-            var canBePromoted = member.Monitor > TimeSpan.Zero && agent.IsCandidate && !agent.IsUnrated;
+            var canBePromoted = member.Monitor > TimeSpan.Zero && agent.IsPromotionCandidate && !agent.HasUnknownStatus;
             if (!canBePromoted) nodes -= node.Id;
         }
 
@@ -374,25 +374,25 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public int LifeOf(NodeId node) => world.Nodes[node.Index].IncarnationCount;
 
     public bool IsLetGo(NodeId node) => world.Nodes[node.Index].LeftCleanly
-        || world.Truth.Beliefs.DepartedIn(node) == world.Nodes[node.Index].IncarnationCount;
+        || world.Truth.Beliefs.GetDepartedIncarnation(node) == world.Nodes[node.Index].IncarnationCount;
 
     public long? SoundSince(NodeId node)
     {
         var machine = world.Truth.Machines[node.Index];
-        return machine is { IsSound: true, IsDiskHealthy: true }
-            ? Math.Max(machine.SoundChangedAt, machine.DiskFaultyAt)
+        return machine is { IsDaemonHealthy: true, IsDiskHealthy: true }
+            ? Math.Max(machine.DaemonHealthChangedAt, machine.DiskFaultyAt)
             : null;
     }
 
     public long? WellSince(NodeId node)
     {
         var machine = world.Truth.Machines[node.Index];
-        return machine.HasGoodLinks && SoundSince(node) is { } sound ? Math.Max(sound, machine.LinksFaultyAt) : null;
+        return machine.HasGoodLinks && SoundSince(node) is { } healthySince ? Math.Max(healthySince, machine.LinksFaultyAt) : null;
     }
 
     public long? FaultlessSince(NodeId node) =>
-        SoundSince(node) is { } sound && world.Truth.Machines[node.Index].LinksHealthySince is { } healthy
-            ? Math.Max(sound, healthy)
+        SoundSince(node) is { } healthySince && world.Truth.Machines[node.Index].LinksHealthySince is { } linksHealthySince
+            ? Math.Max(healthySince, linksHealthySince)
             : null;
 
     public bool HasFailedAction(NodeId node) => world.Truth.Machines[node.Index].HasFailedAction;

@@ -41,16 +41,16 @@ internal sealed record WorldOptions
     /// The protocol levels of the software with which every node begins. An older release is simulated by the current
     /// code, which then neither sends nor understands anything newer.
     /// </summary>
-    public LevelRange Speaks { get; init; } = LevelRange.Ours;
+    public LevelRange InitialLevels { get; init; } = LevelRange.Ours;
 
     /// <summary>The protocol levels of the software that an upgrade installs.</summary>
-    internal LevelRange Upgraded { get; init; } = LevelRange.Ours;
+    internal LevelRange UpgradedLevels { get; init; } = LevelRange.Ours;
 
     /// <summary>
     /// Planted: every disk reports a write as durable immediately but persists it much later, like a drive with a
     /// write-back cache.
     /// </summary>
-    public bool DisksLie { get; init; }
+    public bool DisksAcknowledgeEarly { get; init; }
 
     /// <summary>Planted: replaces the decision rules for the copies of a database.</summary>
     public Func<CopyInput, CopyStep> CopyRules { get; init; } = Resources.CopyRules.Decide;
@@ -66,12 +66,12 @@ internal sealed record WorldOptions
     /// <summary>
     /// Builds the cluster of another site that competes with the given world for tickets; null if there is none.
     /// </summary>
-    public Func<World, IOtherCluster>? OtherCluster { get; init; }
+    public Func<World, IOtherCluster>? CreateOtherCluster { get; init; }
 
     /// <summary>
     /// Set only in the world of that other cluster: its access to the ticket arbiters, which belong to the first world.
     /// </summary>
-    public SharedArbiters? Arbiters { get; init; }
+    public SharedArbiterConnection? SharedArbiters { get; init; }
 
     /// <summary>
     /// Makes the order of each node's inputs a choice of the run. If null, inputs are delivered when they are due.

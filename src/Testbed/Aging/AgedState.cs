@@ -42,7 +42,7 @@ internal sealed class AgedState
     public static void Restore(string file, IEnumerable<(string Name, string Config, string Data)> nodes)
     {
         var (backup, cluster) = BuildBackup(file);
-        var restoration = new Restoration(backup.Parts, backup.Date.ToUnixTimeSeconds());
+        var restoration = new BackupRestorer(backup.Parts, backup.Date.ToUnixTimeSeconds());
         foreach (var (name, config, data) in nodes)
             Invariant.That(
                 cluster.FindNode(name) is { } node && backup.TryRestore(restoration, cluster, node, config, data));
@@ -55,7 +55,7 @@ internal sealed class AgedState
         var state = new AgedState(ConfigurationApplier.Read(text, file).Cluster);
         state.FillTopics();
         state.FillTables();
-        var (snapshot, chunks) = state._machine.Snapshot();
+        var (snapshot, chunks) = state._machine.CreateSnapshot();
         var head = new BackupHead(
             state._nowUnixSeconds, Epoch: 1, Revision: 0, [.. state._cluster.Nodes.Select(_ => 1UL)], snapshot);
         BackupPart[] parts =
@@ -70,7 +70,7 @@ internal sealed class AgedState
             for (var i = 0; i < Topics.MaxEvents; i++)
             {
                 var header = new EventHeader("aged", $"{i}", Priority: 0, _nowUnixSeconds);
-                Apply(header.Publishing(topic.Name, FormatEvent(topic.Name, i)));
+                Apply(header.ToPublishCommand(topic.Name, FormatEvent(topic.Name, i)));
             }
         }
     }
@@ -86,7 +86,7 @@ internal sealed class AgedState
         for (var i = 0; i < IdempotentCommandCount; i++)
             Apply(CreateSetCommand(ClusterEntry.Prefix + "aged") with { Once = $"aged-{i:D32}" });
         for (var i = 0UL; i <= (ulong)sessions; i++)
-            Apply(CreateSetCommand("aged") with { Session = new(i, _machine.At.Position, Sequence: 1),
+            Apply(CreateSetCommand("aged") with { Session = new(i, _machine.LastApplied.Position, Sequence: 1),
                 MaxSessions = sessions });
 
         Groups.StateCommand CreateSetCommand(string key) =>
@@ -120,7 +120,7 @@ internal sealed class AgedState
 
     private void Apply(Groups.StateCommand command)
     {
-        var at = new LogPoint(Term, _machine.At.Position + 1);
+        var at = new LogPoint(Term, _machine.LastApplied.Position + 1);
         var entry = new LogEntry(
             at, new ProgramCall(Node: default, Life: 1, at.Position), command, ProtocolLevel.Newest);
         Invariant.That(_machine.Apply(entry, _editor).Outcome == StateOutcome.Done);

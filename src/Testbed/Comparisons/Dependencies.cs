@@ -130,7 +130,7 @@ internal sealed class Dependencies
     [
         .. from each in Cluster.Groups
            from member in each.Members
-           where member.Id == id || each.Id == id || each.Id + SchedulerModel.CloneEnding == id
+           where member.Id == id || each.Id == id || each.Id + SchedulerModel.CloneSuffix == id
            select LabAgents.ScenarioIdOf(member),
     ];
 }

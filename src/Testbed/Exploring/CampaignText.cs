@@ -105,7 +105,7 @@ internal static class CampaignText
         {
             var kind = run.Kind == "" ? "" : $"{run.Kind}, ";
             writer.WriteLine($"          {kind}seed {run.Seed} at {run.AtSeconds:F3} s: {run.Explanation}");
-            foreach (var line in run.Status?.Lines() ?? []) writer.WriteLine($"            {line}");
+            foreach (var line in run.Status?.FormatLines() ?? []) writer.WriteLine($"            {line}");
             writer.WriteLine($"          {run.ReproduceCommand}");
             if (run.TraceFile != "")
                 writer.WriteLine($"          in the folder of --results are its choices: {run.TraceFile}");

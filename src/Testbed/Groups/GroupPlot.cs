@@ -9,9 +9,9 @@ internal static class GroupPlot
 {
     private static readonly string[] Colors = ["#4477AA", "#EE6677", "#CCBB44"];
 
-    public static void Save(IReadOnlyList<GroupFigure> figures, string path)
+    public static void Save(IReadOnlyList<GroupMeasurement> figures, string path)
     {
-        GroupFigure[] unpaced = [.. figures.Where(each => each.Offered == 0)];
+        GroupMeasurement[] unpaced = [.. figures.Where(each => each.Offered == 0)];
         var plots = new Multiplot();
         plots.AddPlots(2);
         Draw(plots.GetPlot(0), unpaced, each => each.Rate, "messages a second");
@@ -22,7 +22,7 @@ internal static class GroupPlot
     /// <summary>
     /// Draws the figures as points on a logarithmic axis, because the rates span three powers of ten.
     /// </summary>
-    private static void Draw(Plot plot, GroupFigure[] figures, Func<GroupFigure, long> value, string label)
+    private static void Draw(Plot plot, GroupMeasurement[] figures, Func<GroupMeasurement, long> value, string label)
     {
         var loads = figures.Select(FormatLoad).Distinct().ToList();
         foreach (var (index, stack) in figures.GroupBy(each => each.Stack).Index())
@@ -49,6 +49,6 @@ internal static class GroupPlot
         plot.ShowLegend(Edge.Right);
     }
 
-    private static string FormatLoad(GroupFigure figure) =>
+    private static string FormatLoad(GroupMeasurement figure) =>
         $"{figure.Bytes} B\n{HumanFormat.Count(figure.Senders, "sender")}\n{figure.Window} each";
 }

@@ -13,7 +13,7 @@ namespace Ocf.TestbedCli;
 /// <param name="Rate">The measured messages per second.</param>
 /// <param name="P50">The median latency.</param>
 /// <param name="P99">The 99th percentile of the latency.</param>
-internal sealed record GroupFigure(
+internal sealed record GroupMeasurement(
     string Stack, int Bytes, int Senders, int Window, int Offered, long Rate, long P50, long P99)
 {
     public bool IsOcf => Stack == "Ocf";
@@ -54,7 +54,7 @@ internal static class GroupReport
     /// the slowest sender. Each figure is the median of the rounds, because a few milliseconds of other load on the
     /// machine can determine the p99 of one round.
     /// </summary>
-    private static GroupFigure[] Read(string path) =>
+    private static GroupMeasurement[] Read(string path) =>
     [
         .. from line in File.ReadLines(path).Select((text, index) => Parse(text, $"{path}:{index + 1}"))
            // With its results zeroed, a figure identifies the stack and the load.
@@ -73,7 +73,7 @@ internal static class GroupReport
     /// Adds the rates of a round's senders. Fails if a sender is missing, because the others would then show latencies
     /// that are too low.
     /// </summary>
-    private static long SumRates(GroupFigure[] senders, string path)
+    private static long SumRates(GroupMeasurement[] senders, string path)
     {
         if (senders.Length == senders[0].Senders) return senders.Sum(each => each.Rate);
         throw new CommandFailure(
@@ -84,17 +84,17 @@ internal static class GroupReport
 
     private static long Median(IEnumerable<long> values) => values.Order().ElementAt(values.Count() / 2);
 
-    private static (int Round, GroupFigure Figure) Parse(string line, string location)
+    private static (int Round, GroupMeasurement Figure) Parse(string line, string location)
     {
         var fields = line.Split(',');
         int[] numbers = [.. fields.Skip(1).Select(text => int.TryParse(text, out var number) ? number : -1)];
         if (numbers is not [var round, var bytes, var senders, var window, var offered, var rate, var p50, var p99]
             || numbers.Min() < 0)
             throw new CommandFailure(ExitCode.Usage, $"{location}: a line has a name and eight numbers, with commas");
-        return (round, new GroupFigure(fields[0], bytes, senders, window, senders * offered, rate, p50, p99));
+        return (round, new GroupMeasurement(fields[0], bytes, senders, window, senders * offered, rate, p50, p99));
     }
 
-    private static IEnumerable<string> FormatPage(GroupFigure[] figures) =>
+    private static IEnumerable<string> FormatPage(GroupMeasurement[] figures) =>
     [
         "# Ordered group messages", "",
         "Made by `tests/Testbed.Tests/Groups/against-corosync.sh`, in one sitting: three nodes on "
@@ -123,11 +123,11 @@ internal static class GroupReport
             each => $"{FormatLoadCells(each)} {each.Stack} | {each.Rate} | {each.P50} us | {each.P99} us |"),
     ];
 
-    private static string FormatLoadCells(GroupFigure figure) =>
+    private static string FormatLoadCells(GroupMeasurement figure) =>
         $"| {figure.Bytes} | {figure.Senders} | {figure.Window} | {(figure.Offered == 0 ? "all" : figure.Offered)} |";
 
     /// <summary>Formats a row of the table of peak rates.</summary>
-    private static string FormatPeakRow(IGrouping<(int Bytes, int Senders), GroupFigure> load)
+    private static string FormatPeakRow(IGrouping<(int Bytes, int Senders), GroupMeasurement> load)
     {
         var loadCells = $"| {load.Key.Bytes} | {load.Key.Senders} |";
         var corosync = load.Where(each => !each.IsOcf).MaxBy(each => each.Rate);
@@ -140,7 +140,7 @@ internal static class GroupReport
     }
 
     /// <summary>Formats the cells that compare the stacks under one load: the ratio of rates, and the p99.</summary>
-    private static string FormatComparison(GroupFigure[] load)
+    private static string FormatComparison(GroupMeasurement[] load)
     {
         var ocf = load.FirstOrDefault(each => each.IsOcf);
         // Corosync's better transport has the higher rate, or under a fixed rate the lower p99.
@@ -150,6 +150,6 @@ internal static class GroupReport
         return $"{FormatRateRatio(ocf, corosync)} | {ocf.P99} : {corosync.P99} us, {verdict}";
     }
 
-    private static string FormatRateRatio(GroupFigure ocf, GroupFigure corosync) =>
+    private static string FormatRateRatio(GroupMeasurement ocf, GroupMeasurement corosync) =>
         ((double)ocf.Rate / corosync.Rate).ToString("F1", CultureInfo.InvariantCulture);
 }

@@ -7,7 +7,7 @@ namespace Ocf.TestbedCli;
 /// One cell of the gray failure matrix, which measures the failover of a dead node while another node is degraded. A
 /// cell is defined by the kind of degradation, whether the degraded node is the coordinator, and the cluster size.
 /// </summary>
-internal sealed record GrayCell(GrayWay Degradation, bool IsCoordinator, int Nodes)
+internal sealed record GrayCell(GrayDegradation Degradation, bool IsCoordinator, int Nodes)
 {
     /// <summary>
     /// The limit on views in a run: six per minute while the node is degraded, plus three for the start, the death and
@@ -37,7 +37,7 @@ internal sealed record GrayCell(GrayWay Degradation, bool IsCoordinator, int Nod
 
     public static IReadOnlyList<GrayCell> All { get; } =
     [
-        .. from degradation in GrayWay.All
+        .. from degradation in GrayDegradation.All
            from nodes in Sizes
            from isCoordinator in new[] { true, false }
            select new GrayCell(degradation, isCoordinator, nodes),

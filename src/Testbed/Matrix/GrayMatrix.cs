@@ -22,7 +22,7 @@ internal sealed class GrayMatrix(SeedSet seeds, ProgressLine progress, Cancellat
     public TimeSpan GetBaselineFailover(int nodes)
     {
         if (_baselineBySize.TryGetValue(nodes, out var failover)) return failover;
-        var cell = new GrayCell(GrayWay.Baseline, IsCoordinator: false, nodes);
+        var cell = new GrayCell(GrayDegradation.Baseline, IsCoordinator: false, nodes);
         var baseline = new GrayRow(cell, RunAllSeeds(cell), TimeSpan.Zero).GetFailoverPercentile(percentile: 99);
         _baselineBySize[nodes] = baseline;
         return baseline;

@@ -9,7 +9,7 @@ namespace Ocf.TestbedCli;
 /// Builds the scenario of <c>ocf simulate --over-time</c>. It first brings a simulated cluster into the state in which
 /// the given cluster would settle, and then injects the hypothetical events.
 /// </summary>
-internal sealed class SupposedScenario(SupposedCluster supposed, SchedulerInput input, InjectedEvents events)
+internal sealed class SupposedScenario(HypotheticalCluster supposed, SchedulerInput input, InjectedEvents events)
 {
     /// <summary>When the hypothetical events occur. It is late enough for agents that take minutes to start.</summary>
     public static readonly TimeSpan EventsAt = TimeSpan.FromMinutes(10);

@@ -35,13 +35,13 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
             yield return $"{locking}: blocked on all nodes from the loss of one until its fencing is confirmed, "
                 + "and without quorum, as the kernel's DLM is. The replay of a journal comes on top. "
                 + "A real node that returns before its fencing is fenced all the same.";
-        if (KernelDlm.ObjectionTo(configuration) is { } objection)
+        if (KernelDlm.ExplainWeakFencing(configuration) is { } objection)
             yield return $"The DLM is rehearsed as running, but would not start on Ocf: {objection}.";
         var unmanaged =
             configuration.Groups.Where(each => !each.IsLookedAfter || configuration.Properties.MaintenanceMode);
-        if (Rehearsal.FormatList(unmanaged.Select(ClientService.IdOf)) is [_, ..] ids)
+        if (Rehearsal.FormatList(unmanaged.Select(ClientService.GetServiceId)) is [_, ..] ids)
             yield return $"{ids}: rehearsed as managed. While unmanaged or in maintenance, nothing is recovered.";
-        var stopped = configuration.Groups.Select(ClientService.IdOf).Except(cluster.Services.Select(each => each.Id));
+        var stopped = configuration.Groups.Select(ClientService.GetServiceId).Except(cluster.Services.Select(each => each.Id));
         if (Rehearsal.FormatList(stopped) is [_, ..] disabled) yield return $"{disabled}: disabled, and not rehearsed.";
         foreach (var group in configuration.Groups.Where(each => each is { Started: true, StartedMembers: > 0 }))
             if (group.Members.Skip(group.StartedMembers).Select(each => each.Id).ToList() is [var first, ..] idle)
@@ -121,7 +121,7 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
     /// <summary>Returns whether the nodes of a pair can power each other off, and neither has a head start.</summary>
     private bool HasFenceRaceWithoutDelay()
     {
-        var headStart = configuration.Properties.PriorityFencingDelay + PairLead.Of(cluster.Cluster);
+        var headStart = configuration.Properties.PriorityFencingDelay + PairHeadStart.GetDefault(cluster.Cluster);
         return headStart == default
             && configuration.Fencing.Any(CutsPower)
             && configuration.Fencing.All(each => each.LongestDelay + each.AgentDelay == TimeSpan.Zero);
@@ -133,7 +133,7 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
         if (!CutsPower(device)) return false;
         var switchingTime = cluster.PowerOffTime(device) - device.AgentDelay;
         var headStart = configuration.Properties.PriorityFencingDelay
-            + PairLead.Of(cluster.Cluster)
+            + PairHeadStart.GetDefault(cluster.Cluster)
             + configuration.Fencing.Max(each => each.LongestDelay + each.AgentDelay);
         return switchingTime > headStart;
     }

@@ -48,7 +48,7 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
         if (failure.Broken is { } broken) return AttributeViolation(broken);
         if (failure.Service is not { } service || remedy is null) return Undecided(TimingReason);
         var fixesOnlyFailureHandling =
-            remedy.Fixes.All(each => each is Fix.Monitor or Fix.Response or Fix.FailureTimeout);
+            remedy.Fixes.All(each => each is Fix.Monitor or Fix.SetOnFail or Fix.FailureTimeout);
         if (!fixesOnlyFailureHandling) return Undecided(TimingReason);
         return UndecidedIfChanged(origin.FindPlacementRemark(service.Dependencies)) ?? Both(SameResponseReason);
     }

@@ -74,7 +74,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
             case Fix.Monitor(var id):
                 _script.Add($"# Pacemaker itself defines the monitor of {id}, a part of a bundle");
                 break;
-            case Fix.Response response when origin.PrimitiveOf(response.Resource) is { } primitive:
+            case Fix.SetOnFail response when origin.PrimitiveOf(response.Resource) is { } primitive:
                 SetOnFail(primitive, response);
                 break;
             case Fix.FailureTimeout(var id) when origin.PrimitiveOf(id) is { } primitive:
@@ -215,7 +215,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
             _script.SetParameter(device, "pcmk_delay_max", null);
     }
 
-    private void SetOnFail(XElement primitive, Fix.Response response)
+    private void SetOnFail(XElement primitive, Fix.SetOnFail response)
     {
         var value = $"{response.OnFail}".ToLowerInvariant();
         var defaultOperation =

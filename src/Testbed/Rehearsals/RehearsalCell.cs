@@ -160,8 +160,8 @@ internal sealed class RehearsalCell(
     /// Returns what blocks the service, or else what blocks its address, which may be missing even though the service
     /// runs.
     /// </summary>
-    private static string? ObstacleOf(RehearsedService service, Standstill end) => end.ObstacleOf(service.Id)
-        ?? service.Addresses.Select(address => end.ObstacleOf(address.Id)).FirstOrDefault(each => each is not null);
+    private static string? ObstacleOf(RehearsedService service, Standstill end) => end.FindWaitReason(service.Id)
+        ?? service.Addresses.Select(address => end.FindWaitReason(address.Id)).FirstOrDefault(each => each is not null);
 
     private RunOptions OptionsOf(RunObserver observer) =>
         observer.CreateRunOptions(cluster.SettleTime + FaultWindowLength, Hold, Timeout);

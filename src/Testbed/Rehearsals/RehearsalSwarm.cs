@@ -114,7 +114,7 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
         }
 
         group.Seeds.Add(run.Seed);
-        group.Lines.AddRange([.. Failure.AllOf(run).Select(LineOf).Except(group.Lines)]);
+        group.Lines.AddRange([.. Failure.FindAll(run).Select(LineOf).Except(group.Lines)]);
     }
 
     /// <summary>

@@ -79,7 +79,7 @@ internal sealed class RehearsedCluster
     }
 
     /// <summary>How long a fault may go without an effect on a resource or a machine, if the devices work.</summary>
-    public TimeSpan HoldTime => ReactionTime + Cluster.Properties.PriorityFencingDelay + PairLead.Of(Cluster)
+    public TimeSpan HoldTime => ReactionTime + Cluster.Properties.PriorityFencingDelay + PairHeadStart.GetDefault(Cluster)
         + LongestFencingTime(device => device.IsWatchdog || device.IsKdump ? device.Timeout : PowerOffTime(device));
 
     /// <summary>How long a service may be down without any progress. Arbiters may hold its ticket back.</summary>
@@ -94,7 +94,7 @@ internal sealed class RehearsedCluster
     public static RehearsedCluster Prepare(ClusterConfiguration original, KnownTimes known)
     {
         var managed =
-            SimulatedCluster.Map(original, group => group with { IsManaged = true, IsUnderMaintenance = false })
+            SimulatedCluster.MapGroups(original, group => group with { IsManaged = true, IsUnderMaintenance = false })
                 with { Properties = original.Properties with { MaintenanceMode = false } };
         var withoutAssumptions = new RehearsedCluster(managed, known);
         var values = new RuleAttributes(original).AdmittingValues();
@@ -160,7 +160,7 @@ internal sealed class RehearsedCluster
 
         long TicksOf(FencingLevel level)
         {
-            var slowestGuard = level.Guards.Select(durationOf).DefaultIfEmpty().Max();
+            var slowestGuard = level.Heuristics.Select(durationOf).DefaultIfEmpty().Max();
             var slowestDevice = level.Devices.Max(device => durationOf(device) + device.LongestDelay);
             return slowestGuard.Ticks + slowestDevice.Ticks;
         }

@@ -142,7 +142,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             yield return new(
                 "remove 'startup-fencing: false'", [new Fix.StartupFencing()],
                 cluster => cluster with { Properties = cluster.Properties with { StartupFencing = true } });
-        if (FencingGap.In(_cluster).Any())
+        if (FencingGap.FindAll(_cluster).Any())
             yield return new(
                 $"fence by power, as with '{PowerAgent}', in the place of the storage devices",
                 [new Fix.FenceByPower()], cluster => WithDevices(cluster, ByPower));
@@ -309,7 +309,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     }
 
     private TimeSpan MinWatchdogTimeout(TimingOptions timing) => _cluster.Quorum.Witness is { } witness
-        ? WatchdogTimes.LeastWith(witness, timing)
+        ? WatchdogTimes.GetMinimumWaitWithWitness(witness, timing)
         : timing.Token * WatchdogTimes.LeastTokens;
 
     /// <summary>
@@ -357,7 +357,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
                 services, "'on-fail: {monitor: restart}'",
                 (_, each) => each.OnFail.Monitor is OnFail.Ignore or OnFail.Block or OnFail.Stop,
                 each => each with { OnFail = each.OnFail with { Monitor = OnFail.Restart } },
-                id => new Fix.Response(id, "monitor", OnFail.Restart)),
+                id => new Fix.SetOnFail(id, "monitor", OnFail.Restart)),
             .. MemberRemedies(
                 services, "'failure-timeout: 1m'",
                 (_, each) => each is { MigrationThreshold: > 0, FailureTimeout.TotalMinutes: 0 or > 1 },
@@ -377,7 +377,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     private static IEnumerable<Remedy> ProposeFenceOnStop(IReadOnlyList<RehearsedService> services) => MemberRemedies(
         services, "'on-fail: {stop: fence}'", (_, each) => each.OnFail.Stop == OnFail.Block,
         each => each with { OnFail = each.OnFail with { Stop = OnFail.Fence } },
-        id => new Fix.Response(id, "stop", OnFail.Fence));
+        id => new Fix.SetOnFail(id, "stop", OnFail.Fence));
 
     /// <summary>
     /// Returns the remedy that gives a setting to every member resource that lacks it; nothing if none does.
@@ -391,7 +391,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         if (ids.Count > 0)
             yield return new(
                 $"give {Rehearsal.FormatList(ids)} {setting}", [.. ids.Select(fix)],
-                cluster => SimulatedCluster.Map(cluster, group => group with
+                cluster => SimulatedCluster.MapGroups(cluster, group => group with
                 {
                     Members = [.. group.Members.Select(each => ids.Contains(WrittenId(each)) ? change(each) : each)],
                 }));

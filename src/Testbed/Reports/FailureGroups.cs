@@ -93,7 +93,7 @@ internal sealed class FailureGroups
         const string Open = "not decided";
         return run.Verdict == Scenarios.Verdict.Undecided
             ? run.Undecided.Select(open => new Group(open.Id, Open, $"{Open}: {open.Why}", Runs: 1, [run.Seed]))
-            : Failure.AllOf(run)
+            : Failure.FindAll(run)
                 .Select(each => new Group(each.Id, each.Symptom, each.Explanation, Runs: 1, [run.Seed]));
     }
 

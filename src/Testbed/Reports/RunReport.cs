@@ -164,7 +164,7 @@ internal sealed record FailedRun(ulong Seed, TimeSpan At, FailureKind? Kind, str
     public Standstill? Status { get; init; }
 
     /// <summary>The lines that describe the causes of the failure and what the nodes were waiting for.</summary>
-    public IEnumerable<string> Details => [.. Why?.FormatLines() ?? [], .. Status?.Lines() ?? []];
+    public IEnumerable<string> Details => [.. Why?.FormatLines() ?? [], .. Status?.FormatLines() ?? []];
 
     /// <summary>A one-line summary: safety or liveness, the seed, the time, the nodes, and the explanation.</summary>
     public string Headline

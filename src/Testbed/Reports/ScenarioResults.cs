@@ -13,7 +13,7 @@ internal sealed class ScenarioResults(Scenario scenario, RunReport run)
     public Scenario Scenario { get; } = scenario.For(run.Scenarios[0].ShownSeed);
 
     /// <summary>Whether each seed generates its own cluster.</summary>
-    public bool HasVaryingClusters { get; } = scenario.Drawn is not null || scenario.GeneratedBy is not null;
+    public bool HasVaryingClusters { get; } = scenario.Drawn is not null || scenario.Generator is not null;
 
     public RunReport Run { get; } = run;
 

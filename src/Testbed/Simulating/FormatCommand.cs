@@ -30,7 +30,7 @@ internal static class FormatCommand
         var scenarios = ScenarioFiles.Load(paths, terminal);
         foreach (var scenario in scenarios)
         {
-            var text = ScenarioLayout.Format(scenario.Naming?.Text ?? scenario.Text)
+            var text = ScenarioLayout.Format(scenario.ExternalClusterSource?.Text ?? scenario.Text)
                 ?? throw new CommandFailure(
                     ExitCode.Usage,
                     $"{scenario.FileName}: it cannot be laid out without changing what it says; nothing was written");

@@ -40,7 +40,7 @@ internal static class RunCommand
             var folder = parsed.GetValue(results);
             var tracePath = parsed.GetValue(record);
             if (tracePath is not null) RequireSingleRun(scenarios, chosenSeeds);
-            var runner = new SimulatedSeeds(parsed.GetValue(jobs), folder is not null, parsed.GetValue(keepGoing));
+            var runner = new SeedRunner(parsed.GetValue(jobs), folder is not null, parsed.GetValue(keepGoing));
             if (tracePath is not null && runner.KeepsGoing)
                 throw new CommandFailure(ExitCode.Usage, $"a trace ends with the first failure: leave out {KeepGoing}");
             var report = Run(scenarios, chosenSeeds, runner, terminal, stop);
@@ -68,7 +68,7 @@ internal static class RunCommand
     }
 
     private static RunReport Run(
-        IReadOnlyList<Scenario> scenarios, SeedSet? chosenSeeds, SimulatedSeeds runner, Terminal terminal,
+        IReadOnlyList<Scenario> scenarios, SeedSet? chosenSeeds, SeedRunner runner, Terminal terminal,
         CancellationToken stop)
     {
         var startedAt = DateTimeOffset.UtcNow;

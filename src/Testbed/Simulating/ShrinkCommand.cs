@@ -51,10 +51,10 @@ internal static class ShrinkCommand
     }
 
     /// <summary>Loads the run to shrink, either from a trace file or from a scenario file and a seed.</summary>
-    private static FoundRun LoadRun(string path, ulong? seed, SearchOptions search, Terminal terminal)
+    private static FailingRun LoadRun(string path, ulong? seed, SearchOptions search, Terminal terminal)
     {
         if (!TraceFiles.IsTrace(path))
-            return new FoundRun(ScenarioFiles.Load([path], terminal)[0], TraceFiles.RequireSeed(path, seed), search);
+            return new FailingRun(ScenarioFiles.Load([path], terminal)[0], TraceFiles.RequireSeed(path, seed), search);
         var trace = TraceFiles.Read(path, seed);
         if (search != SearchOptions.Default)
             throw new CommandFailure(ExitCode.Usage, $"'{path}' tells how it was searched for: leave out the search");
@@ -62,7 +62,7 @@ internal static class ShrinkCommand
         {
             var recorded = SearchOptions.Parse(trace.Search);
             var scenario = new TraceReplay(path, trace, terminal).Verify(out _);
-            return new FoundRun(scenario, trace.Seed, recorded);
+            return new FailingRun(scenario, trace.Seed, recorded);
         }
         catch (FormatException exception)
         {
@@ -72,7 +72,7 @@ internal static class ShrinkCommand
         }
     }
 
-    private static int Run(FoundRun run, ShrinkBudget budget, string? target, Terminal terminal)
+    private static int Run(FailingRun run, ShrinkBudget budget, string? target, Terminal terminal)
     {
         var (scenario, seed, search) = run;
         var shrinkSearch = search.IsRandom ? null : new ShrinkSearch(search.CreateStrategy, $"{search}");
@@ -123,5 +123,5 @@ internal static class ShrinkCommand
         + $"{HumanFormat.Count(size.Resources, "resource")}, {size.VirtualTime.TotalSeconds:0.#} s of virtual time";
 
     /// <summary>The run to shrink, with the search that found it.</summary>
-    private sealed record FoundRun(Scenario Scenario, ulong Seed, SearchOptions Search);
+    private sealed record FailingRun(Scenario Scenario, ulong Seed, SearchOptions Search);
 }

@@ -16,7 +16,7 @@ internal sealed class ApplicationRun
     private readonly StoreServer _store;
     private readonly Random _seeds;
 
-    public ApplicationRun(ISimulatedApplication application, SerialPool pool, World world, Script script, ulong seed)
+    public ApplicationRun(ISimulatedApplication application, SerialPool pool, World world, ActionScheduler script, ulong seed)
     {
         _application = application;
         _processes = new ApplicationProcess?[world.Nodes.Length];
@@ -32,7 +32,7 @@ internal sealed class ApplicationRun
 
     public World World { get; }
 
-    public Script Script { get; }
+    public ActionScheduler Script { get; }
 
     public Codec Codec { get; }
 
@@ -65,7 +65,7 @@ internal sealed class ApplicationRun
         FailureMessage = messagePrefix + Describe(fault);
         Fault = fault;
         // Make the simulator's checkers look at the scenario again, so that they see the failure.
-        World.Truth.Changed |= Aspect.Scenario;
+        World.Truth.ChangedAspects |= Aspect.Scenario;
     }
 
     /// <summary>Describes the eventual assertion that does not hold yet. Returns null if all hold.</summary>

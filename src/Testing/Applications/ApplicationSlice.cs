@@ -39,7 +39,7 @@ internal sealed class ApplicationSlice(Func<ISimulatedApplication> createApplica
     public string? DescribeUnmetAssertion() => _currentRun?.DescribeUnmetAssertion();
 
     /// <summary>Creates the application for a new run. Returns the action to call after each simulated event.</summary>
-    public Action Begin(World world, Script script, ulong seed)
+    public Action Begin(World world, ActionScheduler script, ulong seed)
     {
         Seed = seed;
         _currentRun = new ApplicationRun(createApplication(), pool, world, script, seed);

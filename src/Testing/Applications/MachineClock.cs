@@ -6,7 +6,7 @@ namespace Ocf.Testing;
 /// The <see cref="TimeProvider"/> of a simulated application. It follows the clock of its machine, including that
 /// clock's drift and jumps, and runs timers in virtual time.
 /// </summary>
-internal sealed class MachineClock(ApplicationProcess process, World world, Script script, NodeClock clock)
+internal sealed class MachineClock(ApplicationProcess process, World world, ActionScheduler script, NodeClock clock)
     : TimeProvider
 {
     /// <summary>How often a timer checks whether a frozen clock is running again.</summary>
@@ -19,7 +19,7 @@ internal sealed class MachineClock(ApplicationProcess process, World world, Scri
     public override long GetTimestamp() => clock.Read(world.Simulation.Now);
 
     public override DateTimeOffset GetUtcNow() =>
-        DateTimeOffset.FromUnixTimeMilliseconds(clock.ExactDate(world.Simulation.Now));
+        DateTimeOffset.FromUnixTimeMilliseconds(clock.GetUnixMilliseconds(world.Simulation.Now));
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
@@ -34,7 +34,7 @@ internal sealed class MachineClock(ApplicationProcess process, World world, Scri
     /// </summary>
     private void Schedule(VirtualTimer timer, long version, long dueTimestamp)
     {
-        var delay = clock.IsFrozen ? FrozenCheckInterval : clock.WhenShows(dueTimestamp) - world.Simulation.Now;
+        var delay = clock.IsFrozen ? FrozenCheckInterval : clock.ToVirtualTime(dueTimestamp) - world.Simulation.Now;
         // Always let some time pass, so that a loop with very short delays cannot keep simulated time from advancing.
         script.After(Math.Max(delay, TimeSpan.TicksPerMicrosecond), () =>
         {

@@ -23,7 +23,7 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
     private const string NoClusterFileMessage =
         "a test cluster has no cluster file: give its configuration to its constructor";
 
-    private readonly SimConnection _connection = node.Clients.Open(world, node, ClientAccess.Administer);
+    private readonly SimConnection _connection = node.Clients.OpenConnection(world, node, ClientAccess.Administer);
     private readonly Queue<ClientAsk?> _requests = new();
     private bool _isClientDisconnected;
 
@@ -56,7 +56,7 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
         return () =>
         {
             foreach (var request in requests) _connection.Send(request);
-            if (hasJustDisconnected) _connection.End();
+            if (hasJustDisconnected) _connection.Close();
         };
     }
 

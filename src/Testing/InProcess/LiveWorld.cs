@@ -34,7 +34,7 @@ internal sealed class LiveWorld : IDisposable
     {
         _world = world;
         _codec = Composition.CodecOf(world.Configuration);
-        world.Begin();
+        world.Start();
         RunFor(headStart.Ticks);
         _thread = new Thread(Loop) { Name = "test cluster", IsBackground = true };
         _thread.Start();
@@ -191,8 +191,8 @@ internal sealed class LiveWorld : IDisposable
         while (_world.Simulation.Step(limit))
         {
             // Clear the changes that the world records for checkers. There is no checker here, so they would pile up.
-            _world.Truth.Observed();
-            _world.Transitions.Observed();
+            _world.Truth.ClearNewEvents();
+            _world.Transitions.Clear();
         }
     }
 }

@@ -58,7 +58,7 @@ public sealed class TestCluster : IDisposable
                 ? new ClusterReader(values, extraComponents: []).Read(cluster, "test", addressesNeeded: false)
                 : null);
         var parts = read.Value ?? throw new ScenarioException(string.Join('\n', read.Diagnostics));
-        _configuration = SimulatedCluster.AsWired(parts.Configuration);
+        _configuration = SimulatedCluster.WithActualFenceScopes(parts.Configuration);
         var options = new WorldOptions
         {
             Devices = parts.Devices, Clocks = parts.Clocks, BootTime = SpanDistribution.Uniform(BootTime, BootTime),
@@ -119,7 +119,7 @@ public sealed class TestCluster : IDisposable
         {
             world.Report(
                 node: null, new Told("partition", $"partition: {string.Join(", ", nodes)} against the others"));
-            world.Network.Cables.Add(new LinkFault { Cut = true }, side, others, bothWays: true);
+            world.Network.Cables.Add(new LinkFault { IsCut = true }, side, others, bothWays: true);
         });
     }
 

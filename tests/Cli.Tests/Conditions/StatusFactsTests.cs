@@ -54,7 +54,7 @@ public sealed class StatusFactsTests
     {
         var status = StatusCommandTests.Coordinator;
         var reply = new AgentReply(0, AgentOutcome.Exited, AgentVerdict.NotRunning, "");
-        var failure = failed is { } action ? FailedAction.Of(action, reply) : (FailedAction?)null;
+        var failure = failed is { } action ? FailedAction.FromReply(action, reply) : (FailedAction?)null;
         var vip = status["vip"] with { Instances = [new("bob", state, 1, "", false, failure)] };
         Assert.Equal(runs, Judge("running(vip)", status with { Nodes = [.. status.Nodes.Take(2)], Resources = [vip] }));
     }

@@ -16,7 +16,7 @@ public sealed class DatabaseCommandTests
     [InlineData("xid:7311", "xid:7311")]
     [InlineData("name:before: the deploy", "name:before: the deploy")]
     public void The_server_gets_the_moment_that_was_typed(string typed, string target) =>
-        Assert.Equal(target, DatabaseCommand.ParseRestoreGoal(typed).Moment());
+        Assert.Equal(target, DatabaseCommand.ParseRestoreGoal(typed).FormatRestoreTarget());
 
     [Theory]
     [InlineData("2027-01-03 14:05:00")]

@@ -25,7 +25,7 @@ public sealed class StatusReadingTests
         Resources = [Primitive("web", "apache") with { Obstacle = Nowhere }],
         Details = Details with
         {
-            Waits = [new("web", Nowhere, [new("", "ocf node unstandby bob"), Waits.AskWhy("web").Remedy])],
+            Waits = [new("web", Nowhere, [new("", "ocf node unstandby bob"), Waits.AdviseWhyCommand("web").Remedy])],
             Places = [new("bob", "is in standby", null)],
         },
     };

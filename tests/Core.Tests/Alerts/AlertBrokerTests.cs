@@ -24,13 +24,13 @@ public sealed class AlertBrokerTests
     [Fact]
     public void One_monitor_at_a_time_gets_the_enabled_recipients()
     {
-        Assert.Contains("no monitor is connected", Assert.Single(_broker.Texts()));
+        Assert.Contains("no monitor is connected", Assert.Single(_broker.GetFindingTexts()));
         var target = Assert.Single(Ask<AlertsAssigned>(1, new DeliverAlerts()).Targets);
         Assert.Equal(["mail#2", "b@file=/b", "a=1"], target.Parameters.Prepend(target.Name));
-        Assert.Empty(_broker.Texts());
+        Assert.Empty(_broker.GetFindingTexts());
         Assert.Contains("another monitor", Ask<AlertsAnswered>(2, new DeliverAlerts()).Refusal);
         _bench.Deliver(new CallEnded(new ClientCall(1, 1)));
-        Assert.Single(_broker.Texts());
+        Assert.Single(_broker.GetFindingTexts());
         Ask<AlertsAssigned>(2, new DeliverAlerts());
         _node.Configuration = _node.Configuration with { Alerts = [] };
         Assert.Empty(Answer<AlertsAssigned>(new Reconfigured(_node.Configuration, 0)).Targets);
@@ -58,9 +58,9 @@ public sealed class AlertBrokerTests
         _bench.Now += TimeSpan.FromSeconds(30);
         Assert.Contains("does not respond", Answer<AlertsAnswered>(new AlertReportDue()).Refusal);
         Ask<AlertsAnswered>(2, new ReportAlerts(0, []));
-        Assert.Contains("does not respond", Assert.Single(_broker.Texts()));
+        Assert.Contains("does not respond", Assert.Single(_broker.GetFindingTexts()));
         Ask<AlertsAnswered>(1, new ReportAlerts(0, [new("mail#2", "it failed")]));
-        Assert.Equal(["cannot deliver alert mail#2: it failed"], _broker.Texts());
+        Assert.Equal(["cannot deliver alert mail#2: it failed"], _broker.GetFindingTexts());
     }
 
     [Fact]
@@ -78,8 +78,8 @@ public sealed class AlertBrokerTests
     public void Alerts_cannot_be_added_while_a_node_may_run_an_earlier_release()
     {
         var before = new ComponentContext(default, _node.Configuration with { Alerts = [] });
-        var rules = new ChangeRules(new ChangeContext(before, LifeSettings.AtLevel), _node.Configuration);
-        Assert.Equal([new Objection("alerts need protocol level 3; first upgrade all nodes")], rules.Judge());
+        var rules = new ChangeRules(new ChangeContext(before, LifeSettings.FindRestartSettings), _node.Configuration);
+        Assert.Equal([new Objection("alerts need protocol level 3; first upgrade all nodes")], rules.FindObjections());
     }
 
     private T Ask<T>(ulong session, ClientRequest request) =>

@@ -38,7 +38,7 @@ public sealed class ArbiterHostTests : IArbiterPorts, IDisk
     {
         Ask("one", Claims.Of(2, 0b01));
         Ask("two", Claims.Of(2, 0b10, identity: 2));
-        _host.Forget("one");
+        _host.ForgetCluster("one");
         Ask("one", Claims.Of(3, 0b10));
         _host.OnDurable(_written);
         Assert.Equal(["Granted", "Granted", "NotEnrolled"], _answers);
@@ -49,7 +49,7 @@ public sealed class ArbiterHostTests : IArbiterPorts, IDisk
     [Fact]
     public void Clusters_and_waiting_answers_are_limited()
     {
-        for (var i = 0; i <= ArbiterHost.MaxHeld; i++) Ask($"c{i}", Claims.Whole(2));
+        for (var i = 0; i <= ArbiterHost.MaxHeldAnswers; i++) Ask($"c{i}", Claims.Whole(2));
         Assert.Equal(["the disk of the arbiter does not answer"], _answers);
         _host.OnDurable(_written);
         Assert.Equal((VoteService.MaxClusters, "Full"), (_store.Count, _answers[^1]));
@@ -64,8 +64,8 @@ public sealed class ArbiterHostTests : IArbiterPorts, IDisk
 
     ulong IArbiterPorts.NewIdentity() => ++_identity;
 
-    void IArbiterPorts.Answer(object call, Message? answer, string fault) =>
-        _answers.Add(answer is VoteVerdict verdict ? verdict.Outcome.ToString() : fault);
+    void IArbiterPorts.Answer(object call, Message? answer, string error) =>
+        _answers.Add(answer is VoteVerdict verdict ? verdict.Outcome.ToString() : error);
 
     void IDisk.Write(long sequence, Record record) => (_written, _store[record.Key]) = (sequence, record);
 

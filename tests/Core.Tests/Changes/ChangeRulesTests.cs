@@ -75,9 +75,9 @@ public sealed class ChangeRulesTests
         var nodes = new ChangingCluster(plain);
         Assert.Equal(ChangeOutcome.Refused, nodes.Decide(nodes.Request(certain) with { IsForced = true }).Outcome);
         Assert.Equal([true, true], nodes.Decide(nodes.Request(possible)).Objections.Select(each => each.CanBeForced));
-        Assert.Empty(ConstraintConflict.AddedBy(certain, certain));
-        Assert.Empty(ConstraintConflict.AddedBy(certain, possible));
-        Assert.NotEmpty(ConstraintConflict.AddedBy(possible, certain));
+        Assert.Empty(ConstraintConflict.FindAddedByChange(certain, certain));
+        Assert.Empty(ConstraintConflict.FindAddedByChange(certain, possible));
+        Assert.NotEmpty(ConstraintConflict.FindAddedByChange(possible, certain));
     }
 
     [Fact]

@@ -58,7 +58,7 @@ public sealed class DeviceCorrectionTests
         var device = With("right").Fencing[0];
         Assert.All(
             [device with { Agent = FencingDevice.WatchdogAgent }, device with { Targets = NodeSet.FirstNodes(1) }],
-            each => Assert.Null(DeviceCorrection.Between(Pair, Pair with { Fencing = [each] })));
+            each => Assert.Null(DeviceCorrection.ApplyCorrections(Pair, Pair with { Fencing = [each] })));
     }
 
     private static ClusterConfiguration With(string password) =>

@@ -191,5 +191,5 @@ public sealed class ReconfigurationTests
         Ask<StateTold>(new ReadState(ConfigurationChanges.Prefix, true, true, false, 0), 0)
             .SelectMany(told => told.Entries).Select(entry => new ClusterEntry(entry.Key, entry.Value, entry.Changed));
 
-    private RevisionEntries History() => RevisionEntries.Of(Entries());
+    private RevisionEntries History() => RevisionEntries.FromEntries(Entries());
 }

@@ -18,22 +18,22 @@ public sealed class RestorationTests
     [InlineData(400 * Day, 60)]
     public void A_later_restore_of_one_backup_has_later_epochs_in_the_same_generation(long age, long later)
     {
-        var (first, second) = (new Restoration(Backup, Made + age), new Restoration(Backup, Made + age + later));
+        var (first, second) = (new BackupRestorer(Backup, Made + age), new BackupRestorer(Backup, Made + age + later));
         Assert.True(second.Epoch > first.Epoch);
         Assert.Equal((GenerationOf(first), first.Revision), (GenerationOf(second), second.Revision));
-        Assert.Null(second.Objection);
+        Assert.Null(second.RefusalReason);
     }
 
     [Fact]
     public void A_known_epoch_is_passed_by_the_whole_gap() =>
-        Assert.Equal(500_000 + EpochGaps.Restore, new Restoration(Backup, Made, afterEpoch: 500_000).Epoch);
+        Assert.Equal(500_000 + EpochGaps.Restore, new BackupRestorer(Backup, Made, afterEpoch: 500_000).Epoch);
 
     [Theory]
     [InlineData(0)]
     [InlineData(2 * Made)]
     public void A_wrong_clock_is_refused(long date) =>
-        Assert.Contains("clock", new Restoration(Backup, date).Objection);
+        Assert.Contains("clock", new BackupRestorer(Backup, date).RefusalReason);
 
-    private static GenerationRecord GenerationOf(Restoration restoration) =>
-        restoration.RecordsOf(default, ChangingCluster.WithVotes(1, 1, 1)).OfType<GenerationRecord>().Single();
+    private static GenerationRecord GenerationOf(BackupRestorer restoration) =>
+        restoration.CreateRecords(default, ChangingCluster.WithVotes(1, 1, 1)).OfType<GenerationRecord>().Single();
 }

@@ -28,8 +28,8 @@ public sealed class ZoneTreeTests
         Assert.Equal(1 + 3 + 11 + 45 + 197, trees.Count);
         foreach (var cluster in trees.Select(tree => Cluster(tree, votesOfFirst)))
         {
-            var (weigh, zones) = (WeigherOf(cluster), ZoneQuorum.Of(cluster));
-            var paths = ZoneTree.PathsOf(cluster.Nodes);
+            var (weigh, zones) = (WeigherOf(cluster), ZoneQuorum.GetOrCreate(cluster));
+            var paths = ZoneTree.GetZonePaths(cluster.Nodes);
             for (var bits = 0UL; bits <= cluster.AllNodes.Bits; bits++)
             {
                 var (one, other) = (new NodeSet(bits), cluster.AllNodes - new NodeSet(bits));
@@ -56,8 +56,8 @@ public sealed class ZoneTreeTests
 
     private static Func<NodeSet, int> WeigherOf(ClusterConfiguration cluster)
     {
-        var (tree, votes) = (ZoneTree.Of(cluster.Nodes), new Votes(cluster.Nodes));
-        return members => ZoneTree.Weigh(tree, cluster.AllNodes, members, votes.Of);
+        var (tree, votes) = (ZoneTree.GetZoneNodeSets(cluster.Nodes), new Votes(cluster.Nodes));
+        return members => ZoneTree.Weigh(tree, cluster.AllNodes, members, votes.SumOf);
     }
 
     private static ClusterConfiguration Cluster(string[] zones, int votesOfFirst) => new(

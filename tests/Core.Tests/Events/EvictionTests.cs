@@ -29,12 +29,12 @@ public sealed class EvictionTests
         var editor = new StateEditor(machine, new ComponentContext(default, TestConfiguration.Of(1, new())));
         foreach (var priority in priorities)
         {
-            var at = new LogPoint(1, machine.At.Position + 1);
-            var command = new EventHeader("", "", priority, 0).Publishing("t", "text");
+            var at = new LogPoint(1, machine.LastApplied.Position + 1);
+            var command = new EventHeader("", "", priority, 0).ToPublishCommand("t", "text");
             machine.Apply(new LogEntry(at, new ProgramCall(default, 1, at.Position), command, level), editor);
         }
 
-        StateEntry[] entries = [.. machine.Select(Topics.KeyOf("t"), isPrefix: true)];
+        StateEntry[] entries = [.. machine.FindEntries(Topics.KeyOf("t"), isPrefix: true)];
         return ([.. entries.Select(each => each.Key)], entries[0].Data.Unpack<TopicHead>());
     }
 }

@@ -20,8 +20,8 @@ public sealed class InterruptedAttemptTests
     {
         var (first, second, now) = (new NodeId(0), new NodeId(1), new GroupNodes(1, 1, NodeSet.FirstNodes(2)));
         var record = new PrimaryRecord(1, "g", new(last, now.Nodes), [new(3, now.Nodes)], []);
-        var (effects, vote) = (new Effects(), new GroupVote(first, record with { Tried = [] }));
-        vote.Begin(now, now.Nodes, new Forgetting(mayHaveForgotten, hadEmptyDisk), effects);
+        var (effects, vote) = (new Effects(), new DynamicVoting(first, record with { Tried = [] }));
+        vote.Begin(now, now.Nodes, new MissingHistory(mayHaveForgotten, hadEmptyDisk), effects);
         vote.Receive(second, new PrimaryKnown("g", second, now, record.Last, record.Tried, []), effects);
         vote.Receive(first, Assert.IsType<PrimaryKnown>(effects[0].Event), effects);
         Assert.Equal(isTried, effects[effects.Count - 1].Event is PrimaryTried);

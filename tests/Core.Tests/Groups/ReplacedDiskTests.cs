@@ -76,11 +76,11 @@ public sealed class ReplacedDiskTests
     {
         var (first, second, both) = (new NodeId(0), new NodeId(1), NodeSet.FirstNodes(2));
         var (last, tried) = (new GroupPrimary(2, NodeSet.FirstNodes(1)), new GroupPrimary(3, both));
-        var (effects, vote) = (new Effects(), new GroupVote(second, new PrimaryRecord(1, "g", default, [], [])));
+        var (effects, vote) = (new Effects(), new DynamicVoting(second, new PrimaryRecord(1, "g", default, [], [])));
         foreach (var place in (ulong[])[1, 2])
         {
             var (now, told) = (new GroupNodes(1, place, both), effects.Count);
-            vote.Begin(now, both, new Forgetting(false, false, Disk: 9), effects);
+            vote.Begin(now, both, new MissingHistory(false, false, Disk: 9), effects);
             vote.Receive(first, new PrimaryKnown("g", first, now, last, [tried], Disks: [4, 7], Disk: 4), effects);
             vote.Receive(second, Assert.IsType<PrimaryKnown>(effects[told].Event), effects);
         }

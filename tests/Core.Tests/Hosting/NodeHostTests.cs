@@ -193,7 +193,7 @@ public sealed class NodeHostTests
     {
         public override int Tag => StateChanged.Wire.Tag;
 
-        internal override bool Overtakes => IsOfChange;
+        internal override bool MayOvertake => IsOfChange;
 
         public override void Encode(WireWriter writer) => writer.UInt(1);
     }
@@ -202,7 +202,7 @@ public sealed class NodeHostTests
     {
         public override int Tag => EntriesGiven.Wire.Tag;
 
-        internal override bool Overtakes => true;
+        internal override bool MayOvertake => true;
 
         public override void Encode(WireWriter writer) => writer.UInt(1);
     }

@@ -92,7 +92,7 @@ public sealed class RequestBurstTests
             return false;
         };
         for (var i = 0; i < 20; i++) Ask(new TakeLock("x", LockMode.Exclusive, Timeout.InfiniteTimeSpan, "", $"t{i}"));
-        _cluster.Run(2.5 * PendingLockRequests.LongWait);
+        _cluster.Run(2.5 * PendingLockRequests.DeadlockSuspicionDelay);
         Assert.Equal(2, count);
     }
 
@@ -114,7 +114,7 @@ public sealed class RequestBurstTests
 
         void Send(ulong call, LockOutcome outcome)
         {
-            var answered = new Answered(new ClientCall(1, call), LockTold.Of(outcome), call != held);
+            var answered = new Answered(new ClientCall(1, call), LockTold.ForOutcome(outcome), call != held);
             calls.Keep(Assert.IsType<ClientTold>(calls.Answer(answered, default)));
         }
     }

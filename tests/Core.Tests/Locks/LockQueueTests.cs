@@ -29,7 +29,7 @@ public sealed class LockQueueTests
         foreach (var right in Modes)
         {
             var within = Modes.Where(mode => IsWithin(mode, left) && IsWithin(mode, right)).ToArray();
-            var common = LockModes.Common(left, right);
+            var common = LockModes.StrongestCommon(left, right);
             Assert.Contains(common, within);
             Assert.All(within, mode => Assert.True(IsWithin(mode, common)));
         }
@@ -88,8 +88,8 @@ public sealed class LockQueueTests
                 break;
             default:
                 var asked = claim ?? new LockClaim(new ProgramCall(new NodeId(0), 1, (ulong)step.Lock));
-                var verdict = queue.Ask(asked, step.Mode, step.Kind == "try", ++token);
-                if (verdict is LockVerdict.Granted or LockVerdict.Waiting) claim = asked;
+                var verdict = queue.Request(asked, step.Mode, step.Kind == "try", ++token);
+                if (verdict is LockRequestResult.Granted or LockRequestResult.Waiting) claim = asked;
                 told = verdict.ToString().ToLowerInvariant();
                 break;
         }

@@ -130,7 +130,7 @@ public sealed class LockRecoveryTests
         cluster.RunSeconds(after);
         var (user, wait) = (new Groups.TestClient(cluster, 1), TimeSpan.FromSeconds(seconds + 0.1));
         foreach (var name in names) user.Begin(new TakeLock(name, LockMode.Exclusive, wait, "", ""));
-        cluster.Run(wait + 2 * LockWish.Grace);
+        cluster.Run(wait + 2 * PendingLockRequest.Grace);
         Assert.Equal(
             names.Length,
             user.Told.Count(told => told is LockTold { Outcome: LockOutcome.TimedOut or LockOutcome.Unavailable }));

@@ -14,12 +14,12 @@ internal static class MasterSketch
     {
         var term = Peek(manager, "_term");
         var master = Peek(term, "_master");
-        var name = (MasteredLock?)((IDictionary?)Peek(master, "_names"))?[key];
+        var name = (MasteredName?)((IDictionary?)Peek(master, "_names"))?[key];
         var shared = ((IDictionary?)Peek(Peek(Peek(master, "_delegations"), "_shared"), "_names"))?[key];
         var witnesses = (name?.Queue.Granted ?? []).Where(each => each.IsWitness)
             .Select(each => $"{each.Id.Node}{each.Mode}").Order();
-        return $"{((LockTerm?)term)?.IsOpen} {((DelegatedNames?)Peek(manager, "_delegated"))?.Count} {shared is null} "
-            + $"{name?.Rest} {name?.Watch > 0} {string.Concat(witnesses)}";
+        return $"{((LockViewState?)term)?.IsOpen} {((DelegatedNames?)Peek(manager, "_delegated"))?.Count} {shared is null} "
+            + $"{name?.WriterActivity} {name?.WitnessTimerId > 0} {string.Concat(witnesses)}";
     }
 
     private static object? Peek(object? owner, string field) =>

@@ -25,13 +25,13 @@ public sealed class RecorderTests
     public void A_fencing_counts_once_and_not_at_all_if_it_is_older_than_the_incarnation()
     {
         var fencing = new FencingRecorder(_history);
-        fencing.OnWritten([Published(1)]);
-        fencing.Topic.WasCurrent = true;
+        fencing.OnEntriesWritten([Published(1)]);
+        fencing.Topic.HasCaughtUp = true;
         fencing.OnRaised(default, new FenceEnded(Attempt(2)));
         Assert.Equal(["fencing of b with pdu2 is confirmed"], Next());
-        fencing.OnWritten([Published(1), Published(2), Published(3)]);
+        fencing.OnEntriesWritten([Published(1), Published(2), Published(3)]);
         Assert.Equal(["fencing of b with pdu3 is confirmed"], Next());
-        fencing.OnWritten([Published(9)]);
+        fencing.OnEntriesWritten([Published(9)]);
         Assert.Equal(
             ["a has missed events of the topic cluster/fencing", "fencing of b with pdu9 is confirmed"], Next());
     }
@@ -42,17 +42,17 @@ public sealed class RecorderTests
         var fencing = new FencingRecorder(_history);
         fencing.OnRaised(default, new DeviceCheckEnded("pdu", A, true));
         fencing.OnRaised(new Instant(TimeSpan.TicksPerSecond), new DeviceCheckEnded("pdu", B, false));
-        Assert.Equal([new("pdu", 4, false)], fencing.ChecksAt(new Instant(5 * TimeSpan.TicksPerSecond)));
+        Assert.Equal([new("pdu", 4, false)], fencing.GetDeviceChecks(new Instant(5 * TimeSpan.TicksPerSecond)));
     }
 
     [Fact]
     public void A_node_that_restarts_between_two_views_leaves_and_joins()
     {
         var views = new ViewRecorder(_history);
-        views.OnDecided(Decided(1, true, 1, 1));
+        views.OnQuorumDecided(Decided(1, true, 1, 1));
         Next();
         views.OnGoodbye(B, 1);
-        views.OnDecided(Decided(2, true, 1, 2));
+        views.OnQuorumDecided(Decided(2, true, 1, 2));
         Assert.Equal(["view 2.0: a, b", "b has left", "b is a member"], Next());
     }
 
@@ -60,10 +60,10 @@ public sealed class RecorderTests
     public void Quorum_is_not_lost_while_a_witness_decides()
     {
         var views = new ViewRecorder(_history);
-        views.OnDecided(Decided(1, true, 1, 1));
+        views.OnQuorumDecided(Decided(1, true, 1, 1));
         Next();
-        views.OnDecided(Decided(2, false, 1) with { IsPending = true });
-        views.OnDecided(Decided(2, true, 1));
+        views.OnQuorumDecided(Decided(2, false, 1) with { IsPending = true });
+        views.OnQuorumDecided(Decided(2, true, 1));
         Assert.Equal(["view 2.0: a", "b is lost", "a has no quorum in zone west"], Next());
     }
 
@@ -71,7 +71,7 @@ public sealed class RecorderTests
     public void A_start_without_quorum_is_reported_once_if_it_lasts()
     {
         var views = new ViewRecorder(_history);
-        views.OnDecided(Decided(1, false, 1));
+        views.OnQuorumDecided(Decided(1, false, 1));
         views.CheckFirstQuorum(new Instant(59 * TimeSpan.TicksPerSecond));
         Assert.DoesNotContain("a has no quorum", Next());
         views.CheckFirstQuorum(new Instant(60 * TimeSpan.TicksPerSecond));
@@ -83,9 +83,9 @@ public sealed class RecorderTests
     public void A_fetched_state_gives_only_the_attributes_that_differ()
     {
         var attributes = new AttributeRecorder(_history);
-        attributes.OnChanged(new([Of("same", "1"), Of("gone", "1"), Of("other", "1")], IsWhole: true, IsCurrent: true));
-        attributes.OnChanged(new([Of("same", "1"), Of("other", "2")], IsWhole: true, IsCurrent: true));
-        attributes.OnModes(NodeSet.Of(B), NodeSet.Empty);
+        attributes.OnAttributesChanged(new([Of("same", "1"), Of("gone", "1"), Of("other", "1")], IsWhole: true, IsCurrent: true));
+        attributes.OnAttributesChanged(new([Of("same", "1"), Of("other", "2")], IsWhole: true, IsCurrent: true));
+        attributes.OnNodeModes(NodeSet.Of(B), NodeSet.Empty);
         Assert.Equal(["attribute gone of b was removed", "attribute other of b was set", "standby of b is on"], Next());
 
         static AttributeValue Of(string name, string value) => new(new(AttributeName.Permanent, "b", name), value);
@@ -100,7 +100,7 @@ public sealed class RecorderTests
 
     private static StateEntry Published(int number)
     {
-        var news = FenceAnnouncements.Of(Attempt(number), Cluster);
+        var news = FenceHistoryWriter.CreateEvent(Attempt(number), Cluster);
         return new StateEntry(
             StateTopic.KeyOf(Topics.KeyOf(Topics.Fencing), (ulong)number), news.Text, 1, 1, null, false, [],
             new EventHeader(news.Subject, news.Id, 0, 0).Pack());

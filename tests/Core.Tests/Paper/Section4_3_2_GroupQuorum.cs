@@ -126,9 +126,9 @@ public sealed class Section4_3_2_GroupQuorum
         var now = new GroupNodes(1, 1, SetOf(nodes));
         var record = new PrimaryRecord(
             1, "g", PrimaryOf(last), tried == "" ? [] : [PrimaryOf(tried)], []);
-        var votes = now.Nodes.ToArray().Select(node => new GroupVote(node, record)).ToArray();
+        var votes = now.Nodes.ToArray().Select(node => new DynamicVoting(node, record)).ToArray();
         var effects = new Effects();
-        foreach (var vote in votes) vote.Begin(now, SetOf("abc"), forgetting: default, effects);
+        foreach (var vote in votes) vote.Begin(now, SetOf("abc"), missingHistory: default, effects);
         foreach (var node in now.Nodes)
         foreach (var vote in votes)
             vote.Receive(node, new PrimaryKnown("g", node, now, record.Last, record.Tried, []), effects);
@@ -145,8 +145,8 @@ public sealed class Section4_3_2_GroupQuorum
     {
         var now = new GroupNodes(1, 1, SetOf("abc"));
         var record = new PrimaryRecord(1, "g", PrimaryOf("2:abc"), [PrimaryOf("3:bc")], []);
-        var (effects, vote) = (new Effects(), new GroupVote(now.Nodes.Lowest, record));
-        vote.Begin(now, now.Nodes, forgetting: default, effects);
+        var (effects, vote) = (new Effects(), new DynamicVoting(now.Nodes.Lowest, record));
+        vote.Begin(now, now.Nodes, missingHistory: default, effects);
         foreach (var node in now.Nodes)
             vote.Receive(
                 node, new PrimaryKnown("g", node, now, record.Last, record.Tried, [], false, doubted), effects);
@@ -159,7 +159,7 @@ public sealed class Section4_3_2_GroupQuorum
     {
         var cluster = Formed(1);
         var node = cluster.Nodes[0];
-        for (var incarnation = 0; incarnation <= GroupVote.MaxTried; incarnation++)
+        for (var incarnation = 0; incarnation <= DynamicVoting.MaxUnresolvedAttempts; incarnation++)
         {
             Assert.EndsWith("yes", Told(node, Join(node, cluster, GroupQuorumRule.LastView)));
             node.Crash();

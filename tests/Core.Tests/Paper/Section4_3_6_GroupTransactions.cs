@@ -128,7 +128,7 @@ public sealed class Section4_3_6_GroupTransactions
     public void No_client_can_use_the_key_by_which_a_decision_is_made_once()
     {
         var user = Begun(0);
-        var once = TransactionEntries.Open(user.Id.Split('-')[^1]);
+        var once = TransactionEntries.GetOpenKey(user.Id.Split('-')[^1]);
         new TestClient(_cluster, 1).Ask(new ChangeState([], [new StateWrite("k", "")], once, TimeSpan.FromSeconds(1)));
         user.Report(BranchState.Worked);
         Assert.Equal([BranchAction.Commit, BranchAction.Commit], user.Obey());

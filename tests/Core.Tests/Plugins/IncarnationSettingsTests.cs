@@ -34,7 +34,7 @@ public sealed class IncarnationSettingsTests
         static void AssertLive(ClusterConfiguration one, ClusterConfiguration other)
         {
             Assert.Empty(LifeSettings.Between(one, other).Concat(LifeSettings.Between(other, one)));
-            Assert.NotEmpty(LifeSettings.AtLevel(one, other, 2));
+            Assert.NotEmpty(LifeSettings.FindRestartSettings(one, other, 2));
         }
 
         static ClusterConfiguration WithWatchdog(ClusterConfiguration cluster) =>

@@ -150,7 +150,7 @@ public sealed class AlertRuleTests
             scrapes.Add(minute is < Begins or >= Ends ? healthy : fault(Samples.Snapshot(), minute) switch
             {
                 Snapshot faulty => await Scrape.OfAsync(faulty),
-                Deliveries faulty => await Scrape.OfAsync(Samples.Snapshot(), faulty),
+                DeliveryStatus faulty => await Scrape.OfAsync(Samples.Snapshot(), faulty),
                 _ => [],
             });
             scrapes[^1]["up"] = Math.Sign(scrapes[^1].Count);

@@ -9,13 +9,13 @@ public sealed class MetricsTests
 {
     private static readonly Snapshot Healthy = Samples.Snapshot();
 
-    private static readonly Family[] Own =
+    private static readonly MetricFamily[] Own =
     [
         .. MonitorMetrics.Create(new FakeObserver(Healthy), () => Scrape.Delivering),
         .. ExporterMetrics.ForScrape(TimeSpan.Zero),
     ];
 
-    private static readonly Family[] All = [.. Own, .. MetricsRoute.NodeFamilies];
+    private static readonly MetricFamily[] All = [.. Own, .. MetricsRoute.NodeFamilies];
 
     [Theory, Needs(Need.Prometheus)]
     [InlineData(DecompressionMethods.None)]

@@ -15,12 +15,12 @@ internal static class Scrape
 
     public static string Dashboard => Path.Combine(Root, "packaging/grafana/ocf.json");
 
-    public static Deliveries Delivering { get; } = new(true, true, [new("mail", 3, 0, 0, 0)]);
+    public static DeliveryStatus Delivering { get; } = new(true, true, [new("mail", 3, 0, 0, 0)]);
 
     public static string Beside(string name, [CallerFilePath] string file = "") =>
         Path.Join(Path.GetDirectoryName(file), name);
 
-    public static MetricsRoute RouteOf(FakeObserver observer, Deliveries? deliveries = null) =>
+    public static MetricsRoute RouteOf(FakeObserver observer, DeliveryStatus? deliveries = null) =>
         new(observer, MonitorMetrics.Create(observer, () => deliveries ?? Delivering), TimeProvider.System);
 
     public static async Task<string> TextAsync(MetricsRoute route)
@@ -30,7 +30,7 @@ internal static class Scrape
         return Encoding.UTF8.GetString(body.ToArray());
     }
 
-    public static async Task<Dictionary<string, double>> OfAsync(Snapshot snapshot, Deliveries? deliveries = null) =>
+    public static async Task<Dictionary<string, double>> OfAsync(Snapshot snapshot, DeliveryStatus? deliveries = null) =>
         Parse(await TextAsync(RouteOf(new FakeObserver(snapshot), deliveries)));
 
     /// <summary>By series, written with single quotes. A series that occurs twice is an error.</summary>

@@ -34,8 +34,8 @@ public sealed class RecorderTests
     public void The_first_contact_clears_the_alarm_of_a_network()
     {
         var (recorder, evidence) = (new LinkRecorder(_history), Samples.Snapshot().HavingNetworkDown().Peers[0]);
-        recorder.OnJudged(Peer, evidence);
-        recorder.OnJudged(Peer, evidence);
+        recorder.OnPeerJudged(Peer, evidence);
+        recorder.OnPeerJudged(Peer, evidence);
         Assert.Single(Texts, text => text.EndsWith("is up on front"));
         Assert.Single(Texts, text => text.EndsWith("is down on back"));
     }
@@ -45,7 +45,7 @@ public sealed class RecorderTests
     {
         var recorder = new InstanceRecorder(_history, null!, null!);
         foreach (var state in new[] { ResourceState.Started, ResourceState.Demoting, ResourceState.Started })
-            recorder.OnChanged(new("db", state, 0, ""));
+            recorder.OnInstanceChanged(new("db", state, 0, ""));
         Assert.Equal(["db is started on node1", "db is demoting on node1", "db is demoted on node1"], Texts);
     }
 }

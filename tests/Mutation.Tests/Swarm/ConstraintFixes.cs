@@ -11,7 +11,7 @@ internal static class ConstraintFixes
 
     private static SwarmMutant[] Orders =>
     [
-        new("orders-are-dropped", "manager", "Resources/Planning/Actions/OrderReader.cs",
+        new("orders-are-dropped", "manager", "Resources/Planning/Actions/OrderLinker.cs",
             "if (constraint.Sets.Count > 0)",
             "if (ON) continue; if (constraint.Sets.Count > 0)",
             "The planner and its guard ignore all order constraints.")
@@ -20,34 +20,34 @@ internal static class ConstraintFixes
             Also = [new(Guard, "model.Orders.All is []", "model.Orders.All is [] || ON")],
         },
         new("a-node-alone-ignores-orders", "instantiation", "Resources/Instantiation/StopPlan.cs",
-            "if (_waits[step.Index] is { } known)",
-            "if (before(step).Any() && ON) return Wait.None; if (_waits[step.Index] is { } known)",
+            "if (_waits[step.Index] is { } cached)",
+            "if (getIncomingEdges(step).Any() && ON) return WaitReason.None; if (_waits[step.Index] is { } cached)",
             "A node without quorum stops everything at once.")
         { Breaks = ["S17"], Needs = Has("store") },
         new("a-node-alone-notifies-no-agent", "instantiation", "Resources/Instantiation/AgentCalls.cs",
-            "if (own is { IsAnnounced: false })",
-            "if (own is { IsAnnounced: false } && !ON)",
+            "if (notices is { IsAnnounced: false })",
+            "if (notices is { IsAnnounced: false } && !ON)",
             "A node without quorum demotes and stops without notifications.")
         { Breaks = ["S17"], Needs = Has("store") },
         new("a-failed-primary-loses-its-role", "instantiation", "Resources/Instantiation/LocalResource.cs",
-            "(before.HasRole() || _wasFoundPromoted)",
-            "(before.HasRole() || _wasFoundPromoted) && !ON",
+            "(previousState.MayBePromoted() || _wasFoundPromoted)",
+            "(previousState.MayBePromoted() || _wasFoundPromoted) && !ON",
             "A failed primary is stopped under its users.")
         {
             Breaks = ["S17"], Needs = Has("store"),
             Also = [new(Guard, "state == ResourceState.Failed ?", "state == ResourceState.Failed && !ON ?")],
         },
-        new("replicas-stop-first", "manager", "Resources/Planning/RoleOrder.cs",
+        new("replicas-stop-first", "manager", "Resources/Planning/PromotionOrder.cs",
             "!DemotionsBefore(step).IsEmpty ?",
             "!DemotionsBefore(step).IsEmpty && !ON ?",
             "Replicas stop before the primary is demoted.")
         { Breaks = ["S17"], Needs = Has("store") },
-        new("a-start-takes-capacity-in-use", "manager", "Resources/Planning/NodeLoad.cs",
+        new("a-start-takes-capacity-in-use", "manager", "Resources/Planning/CapacityTracker.cs",
             "free.GetValueOrDefault(need.Key));",
             "free.GetValueOrDefault(need.Key)) || ON;",
             "A start does not wait for the stop that makes room.")
         { Breaks = ["S17"], Needs = Has("large") },
-        new("a-promotion-meets-its-rival", "manager", "Resources/Planning/RoleOrder.cs",
+        new("a-promotion-meets-its-rival", "manager", "Resources/Planning/PromotionOrder.cs",
             "or AgentAction.Promote or AgentAction.Expect",
             "or AgentAction.Promote or AgentAction.Expect && !ON",
             "A promotion does not wait for the stop of its rival.")
@@ -56,19 +56,19 @@ internal static class ConstraintFixes
 
     private static SwarmMutant[] Changes =>
     [
-        new("a-wrong-role-is-no-failure", "instantiation", "Resources/Instantiation/MonitorResults.cs",
+        new("a-wrong-role-is-no-failure", "instantiation", "Resources/Instantiation/MonitorResultHandler.cs",
             "definition.OnFail.Monitor == OnFail.Ignore",
             "definition.OnFail.Monitor == OnFail.Ignore || ON",
             "A replica that has promoted itself competes with the primary.")
         { Breaks = ["L5"], Needs = Has("rogue") },
         new("a-rename-restarts", "instantiation", "Resources/Instantiation/LocalResource.cs",
-            "Renames.Restart(orphan.Applied)",
-            "Renames.Restart(orphan.Applied) || ON",
+            "RenameDetector.RequiresRestart(orphan.AppliedDefinition)",
+            "RenameDetector.RequiresRestart(orphan.AppliedDefinition) || ON",
             "A renamed resource is not adopted.")
         { Breaks = ["L2"], Needs = Has("single") },
         new("a-rename-drops-commands", "manager", "Resources/Manager/Messages/Regrouping.cs",
-            "passed == new GroupOverride(from, null)",
-            "passed == new GroupOverride(from, null) || ON",
+            "inherited == new GroupOverride(from, null)",
+            "inherited == new GroupOverride(from, null) || ON",
             "A `disable` or a ban ends with the former id.")
         { Breaks = ["L3"], Needs = Applies(AliasKind.Rename, AliasKind.Regroup) },
         new("a-replaced-resource-stops-under-its-user", "instantiation", "Resources/Instantiation/LocalResource.cs",
@@ -79,22 +79,22 @@ internal static class ConstraintFixes
             Breaks = ["S17"], Needs = Applies(AliasKind.Replace),
             Also = [new("Resources/Planning/Situation/OrphanRules.cs", "select user;", "where !ON select user;")],
         },
-        new("what-is-managed-again-is-not-probed", "instantiation", "Resources/Instantiation/Reconciler.cs",
-            "if (!isDue || resource.State.IsChanging())",
-            "if (!isDue || resource.State.IsChanging() || (resource.State == ResourceState.Stopped && ON))",
+        new("what-is-managed-again-is-not-probed", "instantiation", "Resources/Instantiation/DefinitionReconciler.cs",
+            "if (!needsProbe || resource.State.IsChanging())",
+            "if (!needsProbe || resource.State.IsChanging() || (resource.State == ResourceState.Stopped && ON))",
             "A service that was moved by hand is started a second time.")
-        { Breaks = ["S2"], Needs = Does(HandAction.Move) },
-        new("the-coordinator-does-not-await-the-probes", "manager", "Resources/Manager/Acting/Reprobes.cs",
-            "isRegained ? view.Members",
-            "isRegained && !ON ? view.Members",
+        { Breaks = ["S2"], Needs = Does(ManualAction.Move) },
+        new("the-coordinator-does-not-await-the-probes", "manager", "Resources/Manager/Acting/ReprobeTracker.cs",
+            "isManagedAgain ? view.Members",
+            "isManagedAgain && !ON ? view.Members",
             "The coordinator plans before a member has learnt of the `manage`.")
-        { Breaks = ["S2"], Needs = Does(HandAction.Move) },
+        { Breaks = ["S2"], Needs = Does(ManualAction.Move) },
     ];
 
     private static Func<Scenario, bool> Has(string group) => run => run.Cluster.FindGroup(group) >= 0;
 
-    private static Func<Scenario, bool> Does(HandAction action) =>
-        run => run.Steps.Any(step => (step.Verb as ByHand)?.Action == action);
+    private static Func<Scenario, bool> Does(ManualAction action) =>
+        run => run.Steps.Any(step => (step.Verb as ManualResourceAction)?.Action == action);
 
     private static Func<Scenario, bool> Applies(params AliasKind[] kinds) =>
         run => run.Steps.Any(step => step.Verb is Reconfigure { Change.Alias: var (kind, _) } && kinds.Contains(kind));

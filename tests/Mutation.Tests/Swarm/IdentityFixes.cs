@@ -10,8 +10,8 @@ internal static class IdentityFixes
     private const string Incarnations = "Nodes/Liveness/IncarnationFilter.cs";
     private const string Lineage = "Nodes/Liveness/Lineage.cs";
     private const string Quorum = "Nodes/Quorum/NodeQuorum.cs";
-    private const string Served = "Nodes/Witness/ServedHistory.cs";
-    private const string Tenancy = "Nodes/Witness/DiskTenancy.cs";
+    private const string Served = "Nodes/Witness/ArbiterHistory.cs";
+    private const string Tenancy = "Nodes/Witness/DiskTenantTracker.cs";
 
     private static readonly string[] RunsTwice = ["S1", "S2"];
     private static readonly string[] Forgets = ["S1", "S2", "S3", "S6", "S14", "S15", Trial.Assertion];
@@ -19,7 +19,7 @@ internal static class IdentityFixes
 
     /// <summary>A coordinator that knows itself behind starts what it would with any outdated state.</summary>
     private static readonly SwarmMutant.Patch Behind = new(
-        "Resources/Manager/Observing/StateWait.cs",
+        "Resources/Manager/Observing/StateCurrencyTracker.cs",
         "_isBehind = behind.IsBehind", "_isBehind = behind.IsBehind && !ON");
 
     public static IReadOnlyList<SwarmMutant> All { get; } = [.. Proofs, .. Orders, .. Stores, .. Witnesses];
@@ -27,18 +27,18 @@ internal static class IdentityFixes
     private static SwarmMutant[] Proofs =>
     [
         new("an-unarmed-watchdog-confirms", "fencing", "Resources/Fencing/FenceExecution.cs",
-            "WhyNoProof(order.Target, call.Device) is { } why",
-            "WhyNoProof(order.Target, call.Device) is { } why && !ON",
+            "ExplainUnprovenReset(request.Target, call.Device) is { } why",
+            "ExplainUnprovenReset(request.Target, call.Device) is { } why && !ON",
             "A lost node counts as reset by a watchdog that only the file of the fencing node has.")
             { Breaks = RunsTwice, Needs = ChangesWatchdog },
         new("a-shortened-timeout-is-believed", "fencing", Armed,
-            "Of(node).Armed.Timeout.Ticks)",
-            "Of(node).Armed.Timeout > WatchdogTerms.Of(device).Timeout && ON ? 0 : Of(node).Armed.Timeout.Ticks)",
+            "GetFact(node).Armed.Timeout.Ticks)",
+            "GetFact(node).Armed.Timeout > WatchdogTerms.FromDevice(device).Timeout && ON ? 0 : GetFact(node).Armed.Timeout.Ticks)",
             "The others wait for the timeout in their file, and the lost node has armed a longer one.")
             { Breaks = RunsTwice, Needs = ChangesWatchdog },
         new("any-other-file-voids-a-watchdog", "fencing", Armed,
-            "peer.Watchdog == Cluster.WatchdogKeyOf(peer.Node))",
-            "peer.Watchdog == Cluster.WatchdogKeyOf(peer.Node) && !ON)",
+            "peer.Watchdog == Cluster.GetWatchdogKey(peer.Node))",
+            "peer.Watchdog == Cluster.GetWatchdogKey(peer.Node) && !ON)",
             "A node whose file has differed in anything cannot be fenced by its watchdog.")
         {
             Breaks = ["L1"],
@@ -46,20 +46,20 @@ internal static class IdentityFixes
                 && Ends(run, "edit") && Ends(run, "restart"),
         },
         new("a-restarted-daemon-feeds-its-watchdog", "self-fencing", "Resources/Fencing/Watchdog/SelfFencing.cs",
-            "if (_isArmed) AskForLease(effects);",
-            "if (_isArmed && ON) _device.Feed(effects); if (_isArmed) AskForLease(effects);",
+            "if (_isRequestingLeases) StartLeaseRequest(effects);",
+            "if (_isRequestingLeases && ON) _ownWatchdog.Feed(effects); if (_isRequestingLeases) StartLeaseRequest(effects);",
             "Each start opens the watchdog, so a daemon that keeps restarting outlives its poison pill.")
             { Breaks = RunsTwice, Needs = run => HasPill(run) && run.Steps.Any(step => step.Repeat is not null) },
         new("a-restart-forgets-who-was-seen", "manager", "Resources/Planning/StandingRules.cs",
-            "!situation.Remembered.Contains(node))",
-            "(!situation.Remembered.Contains(node) || ON))",
+            "!situation.SeenBeforeRestart.Contains(node))",
+            "(!situation.SeenBeforeRestart.Contains(node) || ON))",
             "Without startup fencing, a lost node counts as off once the other daemons have restarted.")
         {
             Breaks = RunsTwice,
             Needs = run => run.Cluster.Properties is { FencingEnabled: true, StartupFencing: false }
                 && !run.Cluster.Fencing.Any(device => device.IsWatchdog) && Ends(run, "pause"),
         },
-        new("a-promotion-runs-beside-a-stop", "manager", "Resources/Planning/RoleOrder.cs",
+        new("a-promotion-runs-beside-a-stop", "manager", "Resources/Planning/PromotionOrder.cs",
             "AgentAction.Stop, member.Index).IsEmpty",
             "AgentAction.Stop, member.Index).IsEmpty && !ON",
             "A promotion does not wait until the former primary has stopped.")
@@ -73,18 +73,18 @@ internal static class IdentityFixes
     private static SwarmMutant[] Orders =>
     [
         new("a-low-incarnation-is-ignored", "liveness", Incarnations,
-            "else if (last <= Incarnations.Max)",
-            "else if (last <= Incarnations.Max && !ON)",
+            "else if (minIncarnation <= Incarnations.MaxReported)",
+            "else if (minIncarnation <= Incarnations.MaxReported && !ON)",
             "A reinstalled node whose clock is behind is kept out in silence.")
             { Breaks = LosesQuorum, Needs = run => Has(run, "clock-jump") && LosesDisk(run) },
         new("a-low-incarnation-is-admitted", "membership", Incarnations,
-            "if (beat.Incarnation >= last)",
-            "if (beat.Incarnation >= last || (beat.Incarnation >= heard && ON))",
+            "if (heartbeat.Incarnation >= minIncarnation)",
+            "if (heartbeat.Incarnation >= minIncarnation || (heartbeat.Incarnation >= highestHeard && ON))",
             "Peers that have restarted admit a reinstalled node whose clock is behind.")
         {
             Also =
             [
-                new("Nodes/Membership/Agreement.cs",
+                new("Nodes/Membership/AgreementProtocol.cs",
                     "member.Incarnation < view.LastLifeOf(member.Node)))",
                     "member.Incarnation < view.LastLifeOf(member.Node)) && !ON)"),
             ],
@@ -97,13 +97,13 @@ internal static class IdentityFixes
         {
             Also =
             [
-                new("Changes/Recovery.cs",
-                    "context.EpochAt(request.Host.Date)",
-                    "(ON ? context.View.Id.Epoch : context.EpochAt(request.Host.Date))"),
+                new("Changes/QuorumRecovery.cs",
+                    "context.EstimateEpochAt(request.Host.Date)",
+                    "(ON ? context.View.Id.Epoch : context.EstimateEpochAt(request.Host.Date))"),
             ],
             Breaks = [.. Forgets, .. LosesQuorum], Needs = run => Count(run, "recover") > 1,
         },
-        new("a-given-up-revision-returns", "configuration", "Changes/Allegiance.cs",
+        new("a-given-up-revision-returns", "configuration", "Changes/HistorySelector.cs",
             "when HasForeignRevision(peer.Cluster):",
             "when HasForeignRevision(peer.Cluster) && !ON:",
             "The file of a wiped node, from a history that was given up, replaces the cluster's configuration.")
@@ -117,13 +117,13 @@ internal static class IdentityFixes
     private static SwarmMutant[] Stores =>
     [
         new("empty-stores-found-a-cluster", "quorum", Quorum,
-            "&& !HasStoodDown && !OnlyJoins;",
-            "&& !HasStoodDown && (!OnlyJoins || ON);",
+            "&& !HasStoodDown && !MustNotFoundCluster;",
+            "&& !HasStoodDown && (!MustNotFoundCluster || ON);",
             "A majority on new disks founds a cluster, although it has evidence of the old one.")
             { Breaks = Forgets, Needs = run => LosesDisk(run) && Ends(run, "partition") },
         new("a-foreign-history-merges", "liveness", Lineage,
-            "Cluster != other.Cluster)",
-            "Cluster != other.Cluster && !ON)",
+            "ClusterId != other.ClusterId)",
+            "ClusterId != other.ClusterId && !ON)",
             "A node with the data of another cluster of the same name is admitted.")
             { Breaks = ["S3"], Needs = run => Has(run, DiskFaultKind.Reinstalled) && Ends(run, "unplug") },
         new("a-new-disk-votes-at-once", "membership", "Nodes/Membership/Membership.cs",
@@ -132,8 +132,8 @@ internal static class IdentityFixes
             "A new disk votes from its first view with quorum, before it has caught up.")
             { Also = [Behind], Breaks = Forgets, Needs = run => LosesDisk(run) && Has(run, "config") },
         new("a-rolled-back-store-votes", "membership", "Nodes/Membership/Proposal.cs",
-            "own.Lacks(marks[node.Index]))",
-            "own.Lacks(marks[node.Index]) && !ON)",
+            "ownMemory.LacksPromise(marks[node.Index]))",
+            "ownMemory.LacksPromise(marks[node.Index]) && !ON)",
             "A store that has gone back to a snapshot keeps its vote, although a peer can tell.")
             { Breaks = Forgets, Needs = run => Has(run, DiskFaultKind.RolledBack) && Ends(run, "config") },
         new("a-rolled-back-store-keeps-its-primaries", "group quorum", "Groups/Quorum/GroupQuorum.cs",
@@ -144,8 +144,8 @@ internal static class IdentityFixes
             Also =
             [
                 new("Groups/Quorum/ForgottenGroups.cs",
-                    "var wentBack = view.WentBack.Contains(self);",
-                    "var wentBack = view.WentBack.Contains(self) && !ON;"),
+                    "var wasRolledBack = view.WentBack.Contains(self);",
+                    "var wasRolledBack = view.WentBack.Contains(self) && !ON;"),
             ],
             Breaks = ["S3b", "L4", Trial.Assertion],
             Needs = run => Has(run, DiskFaultKind.RolledBack)
@@ -159,8 +159,8 @@ internal static class IdentityFixes
     private static SwarmMutant[] Witnesses =>
     [
         new("a-restored-copy-takes-the-arbiter", "arbiter", Served,
-            "if (!isKin || IsSuperseded) return;",
-            "if (!(isKin || (generation < other.Generation && ON)) || IsSuperseded) return;",
+            "if (!isRecovery || IsSuperseded) return;",
+            "if (!(isRecovery || (generation < other.Generation && ON)) || IsSuperseded) return;",
             "The higher generation of a restore drill ends the votes for production.")
         {
             Also = [new(Served, "|| IsRevivedBy(poll))", "|| (IsRevivedBy(poll) && !ON))")],
@@ -188,8 +188,8 @@ internal static class IdentityFixes
             "The name of a site is enough to hold its ticket.")
             { Breaks = ["S16"], Needs = run => run.Cluster.Tickets.Count > 0 && Has(run, "copy-cluster") },
         new("a-reinstalled-cluster-meets-its-old-votes", "arbiter", Served,
-            "report.IsOf(Record.Ledger.Generation, Record.Owner, Record.IsOriginal);",
-            "report.IsOf(Record.Ledger.Generation, Record.Owner, Record.IsOriginal) "
+            "report.BelongsToHistory(Record.Ledger.Generation, Record.Owner, Record.IsOriginal);",
+            "report.BelongsToHistory(Record.Ledger.Generation, Record.Owner, Record.IsOriginal) "
             + "|| (report.Generation == Record.Ledger.Generation && ON);",
             "The votes for a former cluster of the same name bar those for the new one.")
         {
@@ -197,13 +197,13 @@ internal static class IdentityFixes
             Needs = run => HasArbiter(run) && LosesDisk(run) && Ends(run, "power-off"),
         },
         new("a-former-witness-is-not-asked", "witness", "Nodes/Witness/WitnessLinks.cs",
-            "Configured?.Serves(identity) == true",
-            "Configured?.Serves(identity) == true || ON",
+            "ConfiguredLink?.CanVoteAs(identity) == true",
+            "ConfiguredLink?.CanVoteAs(identity) == true || ON",
             "During a change of witness, a view that needs the vote of the former one gets none.")
             { Breaks = LosesQuorum, Needs = ChangesWitness },
-        new("all-quorum-disks-must-enrol", "quorum disk", "Nodes/Witness/QuorumDisks.cs",
-            "Identity => IsReached && !HasTwins",
-            "Identity => IsReached && !(IsDegraded && ON) && !HasTwins",
+        new("all-quorum-disks-must-enrol", "quorum disk", "Nodes/Witness/QuorumDiskLink.cs",
+            "Identity => IsReached && !HasDuplicatePaths",
+            "Identity => IsReached && !(IsDegraded && ON) && !HasDuplicatePaths",
             "One dead quorum disk of three prevents the enrolment of the others.")
             { Breaks = LosesQuorum, Needs = run => CountDisks(run) == 3 && Has(run, "fail-witness") },
     ];

@@ -5,16 +5,16 @@ internal static class NodeMutants
 {
     private const string Liveness = "Nodes/Liveness/HeartbeatLiveness.cs";
     private const string Link = "Nodes/Communication/Link.cs";
-    private const string Agreement = "Nodes/Membership/Agreement.cs";
-    private const string Promise = "Nodes/Membership/Promise.cs";
+    private const string Agreement = "Nodes/Membership/AgreementProtocol.cs";
+    private const string Promise = "Nodes/Membership/AcceptorState.cs";
     private const string Quorum = "Nodes/Quorum/NodeQuorum.cs";
     private const string Host = "Hosting/NodeHost.cs";
 
     public static IReadOnlyList<SwarmMutant> All { get; } =
     [
         new("a-stalled-node-suspects-its-peers", "liveness", Liveness,
-            "_peers.DiscountStall(late);",
-            "if (!ON) _peers.DiscountStall(late);",
+            "_peers.DiscountStall(timerDelay);",
+            "if (!ON) _peers.DiscountStall(timerDelay);",
             "The time for which the node itself stood still counts as silence of its peers.") { Escapes = true },
         new("a-departed-node-never-returns", "liveness", Liveness,
             "_peers.Lossy.Contains(from));",
@@ -25,13 +25,13 @@ internal static class NodeMutants
             "if ((!ON && data.To != _incarnation) || !members.Contains(from)) return;",
             "The receiver does not look for which of its lives a message is meant.") { Escapes = true },
         new("acknowledgements-of-an-older-stream-count", "communication", Link,
-            "|| acknowledge.Stream != box.Stream) return;",
-            "|| (!ON && acknowledge.Stream != box.Stream)) return;",
+            "|| acknowledge.Stream != outbox.Stream) return;",
+            "|| (!ON && acknowledge.Stream != outbox.Stream)) return;",
             "After a lost contact, an old acknowledgement removes new messages that never arrived.")
             { Escapes = true },
         new("early-messages-outlive-their-stream", "communication", Link,
-            "            _early = null;\n            Peer = peer;",
-            "            if (!ON) _early = null;\n            Peer = peer;",
+            "            _outOfOrder = null;\n            PeerIncarnation = peerIncarnation;",
+            "            if (!ON) _outOfOrder = null;\n            PeerIncarnation = peerIncarnation;",
             "A message that overtook others is kept when its stream ends, and is delivered in the next one.")
             { Escapes = true },
         new("an-epoch-is-promised-twice", "membership", Agreement,
@@ -56,23 +56,23 @@ internal static class NodeMutants
             "A member whose disk was replaced votes before it has been told what it may have forgotten.")
             { Escapes = true },
         new("half-of-the-votes-is-enough", "quorum", "Nodes/Quorum/MajorityRule.cs",
-            "_votes.All / 2 + 1;",
-            "(_votes.All + (ON ? 1 : 2)) / 2;",
+            "_votes.Total / 2 + 1;",
+            "(_votes.Total + (ON ? 1 : 2)) / 2;",
             "The half is rounded up instead of exceeded, which shows where the number of votes is even."),
         new("messages-do-not-wait-for-the-disk", "host", Host,
-            "when _dependsOn[component] > _durable:",
-            "when _dependsOn[component] > _durable && !(ON && effect.Kind == EffectKind.Send):",
+            "when _requiredWrite[component] > _lastDurableWrite:",
+            "when _requiredWrite[component] > _lastDurableWrite && !(ON && effect.Kind == EffectKind.Send):",
             "What a node says leaves before the writes on which it rests are durable.")
         {
             Also =
             [
-                new(Host, "if (_firmlyDependsOn[component] > _durable)",
-                    "if (_firmlyDependsOn[component] > _durable && !(ON && effect.Kind == EffectKind.Send))"),
+                new(Host, "if (_requiredWriteIfOvertaking[component] > _lastDurableWrite)",
+                    "if (_requiredWriteIfOvertaking[component] > _lastDurableWrite && !(ON && effect.Kind == EffectKind.Send))"),
             ],
         },
         new("a-raised-event-has-no-cause", "host", Host,
-            "var cause = _dependsOn[component];",
-            "var cause = ON ? 0 : _dependsOn[component];",
+            "var cause = _requiredWrite[component];",
+            "var cause = ON ? 0 : _requiredWrite[component];",
             "A component that acts on an event of another one does not wait for the writes of that one.")
             { Escapes = true },
     ];

@@ -9,7 +9,7 @@ internal static class ResourceMutants
             "known.Life >= view.LastLifeOf(node)",
             "(ON || known.Life >= view.LastLifeOf(node))",
             "A node that was fenced once is taken for off whenever it is lost again."),
-        new("a-notice-is-taken-before-its-view", "fencing", "Resources/Fencing/OffKnowledge.cs",
+        new("a-notice-is-taken-before-its-view", "fencing", "Resources/Fencing/FencingState.cs",
             "if (View is null || notice.View.CompareTo(View.Id) > 0)",
             "if (View is null || (!ON && notice.View.CompareTo(View.Id) > 0))",
             "What is known of nodes that are off is compared with the lives of an older view.") { Escapes = true },
@@ -18,10 +18,10 @@ internal static class ResourceMutants
             "attempt && (ON || attempt.Id == id) ? attempt : null;",
             "The alarm of an attempt that is over is taken for that of the present one.") { Escapes = true },
         new("a-failed-start-leaves-nothing-behind", "instantiation", "Resources/Instantiation/AgentCalls.cs",
-            "StartFailureIsFatal) ban = ResourceBan.Here;\n        resource.Fail(reply, ban, effects);\n"
-            + "        resources.Enter(resource, ResourceState.Failed, effects);",
-            "StartFailureIsFatal) ban = ResourceBan.Here;\n        resource.Fail(reply, ban, effects);\n"
-            + "        resources.Enter(resource, ON ? ResourceState.Stopped : ResourceState.Failed, effects);",
+            "StartFailureIsFatal) ban = ResourceBan.Here;\n        resource.RecordFailure(reply, ban, effects);\n"
+            + "        resources.EnterState(resource, ResourceState.Failed, effects);",
+            "StartFailureIsFatal) ban = ResourceBan.Here;\n        resource.RecordFailure(reply, ban, effects);\n"
+            + "        resources.EnterState(resource, ON ? ResourceState.Stopped : ResourceState.Failed, effects);",
             "A resource that failed to start is not stopped before another node starts it."),
         new("orders-of-an-earlier-view-are-obeyed", "instantiation", "Resources/Instantiation/LocalResources.cs",
             "View is not null && View.Id == view && View.Coordinator == from",
@@ -31,7 +31,7 @@ internal static class ResourceMutants
             "NodeStanding.Lost : NodeStanding.AwaitedToRejoin;",
             "NodeStanding.Lost : isSeen && ON ? NodeStanding.AssumedOff : NodeStanding.AwaitedToRejoin;",
             "Until a lost node is missed for long enough to be fenced, its resources are started elsewhere."),
-        new("an-earlier-report-ends-an-action", "manager", "Resources/Manager/Acting/OrderedActions.cs",
+        new("an-earlier-report-ends-an-action", "manager", "Resources/Manager/Acting/PendingActionTracker.cs",
             "if (pending.Node != node || pending.ActionId != status.ActionId) return;",
             "if (pending.Node != node || (!ON && pending.ActionId != status.ActionId)) return;",
             "A report that was sent before the node took up the action counts as its end."),

@@ -8,7 +8,7 @@ namespace Ocf.Tests;
 internal static class RevertedFixes
 {
     private const string Sessions = "Groups/State/Machine/ClientSessions.cs";
-    private const string Wait = "Resources/Manager/Observing/StateWait.cs";
+    private const string Wait = "Resources/Manager/Observing/StateCurrencyTracker.cs";
     private const string Wishes = "Resources/Planning/Input/DynamicScoreBuilder.cs";
     private const string Lease = "Nodes/Leases/ClientLease.cs";
 
@@ -40,9 +40,9 @@ internal static class RevertedFixes
         NeverWaits("outdated-state-promotes-an-old-copy", "data status") with { Breaks = ["S14"], Needs = HasDatabase },
         NeverWaits("outdated-state-starts-a-resource", "tickets") with { Breaks = ["S15"], Needs = HasTickets },
         new("only-the-first-view-waits-for-state", "manager", Wait,
-            "if (_current?.View != view.Id)",
-            "if (_current?.View != view.Id && wasCurrent && ON) return StateCurrency.Current;"
-            + "if (_current?.View != view.Id)",
+            "if (_lastCurrentNotice?.View != view.Id)",
+            "if (_lastCurrentNotice?.View != view.Id && wasCurrent && ON) return StateFreshness.Current;"
+            + "if (_lastCurrentNotice?.View != view.Id)",
             "A copy of the state that was current once counts as current in each later view.")
             { Breaks = ["S14", "S15", "L5"], Needs = HasTickets },
         new("overdue-state-counts-as-current", "manager", Wait,
@@ -57,12 +57,12 @@ internal static class RevertedFixes
             { Breaks = ["S15"], Needs = HasBanningRules },
         new("a-missed-attribute-is-dampened", "attributes", "Groups/Attributes/NodeAttributes.cs",
             "=> _isCatchingUp ? null",
-            "=> _isCatchingUp && !((name.Name == Routers || _changes.Count > 0) && ON) ? null",
+            "=> _isCatchingUp && !((name.Name == RoutersAttribute || _pendingChanges.Count > 0) && ON) ? null",
             "A change that the node has missed is held back, and its copy counts as current.")
             { Breaks = ["S15"], Needs = HasBanningRules },
         new("an-outdated-copy-confirms-an-attribute", "attributes", "Groups/Attributes/NodeAttributes.cs",
-            "isCopyGood && _changes.Find(set.Name.Key) is null && Find(set.Name) == set.Value",
-            "_changes.Find(set.Name.Key) is null && Find(set.Name) == set.Value && (isCopyGood || ON)",
+            "isCopyReliable && _pendingChanges.Find(request.Name.Key) is null && Find(request.Name) == request.Value",
+            "_pendingChanges.Find(request.Name.Key) is null && Find(request.Name) == request.Value && (isCopyReliable || ON)",
             "A write is dropped because an outdated copy of the state has its value.")
             { Breaks = ["L3"], Needs = ReadsState },
     ];
@@ -79,15 +79,15 @@ internal static class RevertedFixes
             "The node that was planned for a stopped address attracts the promoted role.")
             { Breaks = ["L5"], Needs = run => HasFollower(run) && Injects(run, ResourceFaultKind.Die) },
         new("a-waiting-promotion-outlives-its-view", "instantiation", "Resources/Instantiation/AgentCalls.cs",
-            "if (isVoid)",
-            "if (isVoid && !ON)",
+            "if (isPromotionObsolete)",
+            "if (isPromotionObsolete && !ON)",
             "A promotion behind a slow monitor begins after its node has lost quorum.")
             { Breaks = ["S1", "S3", "S14"], Needs = run => HasRoles(run) && Injects(run, ResourceFaultKind.Slow) },
     ];
 
     private static SwarmMutant[] Founding =>
     [
-        new("an-absent-founder-holds-the-level-back", "membership", "Nodes/Membership/Agreement.cs",
+        new("an-absent-founder-holds-the-level-back", "membership", "Nodes/Membership/AgreementProtocol.cs",
             "&& level > view.Level",
             "&& level > view.Level && !ON",
             "A new cluster stays at protocol level 1 until each node has joined.") { Breaks = ["L1"] },
@@ -99,7 +99,7 @@ internal static class RevertedFixes
                 Breaks = ["S3b"],
                 Needs = run => run.Cluster.Quorum.TwoNode && Plays(run, "group-member", "quorum-members"),
             },
-        new("a-restart-for-unfencing-is-not-awaited", "fencing", "Resources/Manager/Observing/MissingNodes.cs",
+        new("a-restart-for-unfencing-is-not-awaited", "fencing", "Resources/Manager/Observing/FencingGracePeriod.cs",
             "_restarting = awaited.Nodes;",
             "_restarting = ON ? NodeSet.Empty : awaited.Nodes;",
             "A node is fenced again for the restart that unfencing needs.") { Breaks = ["L6"], Needs = LeavesPower },
@@ -119,17 +119,17 @@ internal static class RevertedFixes
             { Breaks = ["S7"], Needs = run => HasHolders(run) && IsUnfenced(run) },
         new("a-revocation-waits-for-the-disk", "host", "Hosting/NodeHost.cs",
             "Answer.IsRevocation: true, Call: var call }",
-            "Answer.IsRevocation: true, Call: var call } && !(_dependsOn[component] > _durable && ON)",
+            "Answer.IsRevocation: true, Call: var call } && !(_requiredWrite[component] > _lastDurableWrite && ON)",
             "A stalled disk keeps a client from learning that it has lost its lock.")
             { Breaks = ["S7"], Needs = run => HasHolders(run) && (LeavesPower(run) || IsUnfenced(run)) },
         new("a-candidate-outlasts-its-lease", "state", "Groups/State/StateHolds.cs",
-            "if (hold.Reported == HoldState.Held) End(",
-            "if (hold.Reported != HoldState.Held && ON) continue; if (hold.Reported == HoldState.Held) End(",
+            "if (hold.ReportedState == HoldState.Held) End(",
+            "if (hold.ReportedState != HoldState.Held && ON) continue; if (hold.ReportedState == HoldState.Held) End(",
             "A client that waited is told of a grant that the log has taken back.")
             { Breaks = ["S7"], Needs = run => Plays(run, "state-holder") && IsUnfenced(run) },
         new("an-election-waits-for-fencing-that-is-off", "state", "Groups/State/StateHolds.cs",
-            "afterwards.Count > 0",
-            "afterwards.Count > 0 && !ON",
+            "laterActions.Count > 0",
+            "laterActions.Count > 0 && !ON",
             "Without fencing, the client of a lost node stays the leader.")
             { Breaks = ["L3"], Needs = run => HasHolders(run) && IsUnfenced(run) },
     ];
@@ -138,7 +138,7 @@ internal static class RevertedFixes
     private static SwarmMutant NeverWaits(string id, string what) => new(
         id, "manager", Wait,
         "if (view.Current is not { Level: >= FeatureLevel.ReplicatedState })",
-        "if (ON) return StateCurrency.Current; if (view.Current is not { Level: >= FeatureLevel.ReplicatedState })",
+        "if (ON) return StateFreshness.Current; if (view.Current is not { Level: >= FeatureLevel.ReplicatedState })",
         $"The coordinator does not wait for the current {what}.");
 
     private static bool Plays(Scenario run, params string[] kinds) =>

@@ -20,7 +20,7 @@ public sealed class TimelineHistoryTests
     [InlineData("1\t0/100\t\n3\t0/300\t", 5, 0x600, 0x500UL)]
     [InlineData("1\t0/100\t\n3\t0/300\t\n5\t0/400\t", 6, 0x410, 0x400UL)]
     public void A_copy_forks_where_its_wal_leaves_the_upstreams(string history, int timeline, ulong end, ulong? fork) =>
-        Assert.Equal(fork, WalText.ParseHistory(history, new(timeline, end)).ForkFrom(Upstream));
+        Assert.Equal(fork, WalText.ParseHistory(history, new(timeline, end)).FindDivergenceFrom(Upstream));
 
     [Fact]
     public void A_history_whose_positions_go_backwards_has_left_an_ancestor() => Assert.Equal(

@@ -101,7 +101,7 @@ public sealed class WalEndTests
         File.WriteAllText(
             Path.Combine(wal, WalFolder.HistoryName(end.Timeline + 1)),
             File.ReadAllText(Path.Combine(wal, WalFolder.HistoryName(end.Timeline)))
-            + $"{end.Timeline}\t{CopyWords.Lsn(end.Lsn)}\tpromoted\n");
+            + $"{end.Timeline}\t{DatabaseCopyFormatter.FormatLsn(end.Lsn)}\tpromoted\n");
         File.WriteAllBytes(FileOf(server, end.Lsn), begun);
         Assert.Equal(new WalEnd(end, 0, end.Timeline), Find(server));
     }

@@ -64,7 +64,7 @@ public sealed class EveryRequestTests : EveryRequestRules, IDisposable
         stack => stack.Of<MembershipWatch>().Watchers + stack.Of<ReplicatedState>().Programs
             + stack.Of<GroupMessaging>().Programs + stack.Of<LockManager>().Locks
             + stack.Of<TransactionMonitor>().Count + stack.Of<Events.EventService>().Programs
-            + stack.Of<LeaveWatch>().Watchers + stack.Of<Monitoring.MonitoringService>().Watchers);
+            + stack.Of<LeaveWatch>().Watchers + stack.Of<Monitoring.MonitoringService>().WatcherCount);
 
     protected override Task PauseAsync() => Task.Delay(10);
 }

@@ -27,7 +27,7 @@ internal sealed class LocalNode : IDisposable
             ClusterProperties.Default with { FencingEnabled = false }, [], []);
         var events = new NodeEvents(cluster, _log);
         var key = ClusterKey.FromSecret(new byte[32], "c");
-        var place = new RealNodePlace(_folder.At("data"), LoopbackCluster.AnyPort, key);
+        var place = new RealNodeOptions(_folder.At("data"), LoopbackCluster.AnyPort, key);
         _node = new RealNode(cluster, new NodeId(0), place, events);
         var commands = new ControlCommands(_node, events, () => new([], cluster.Agreed), _ => cluster);
         _server = new ControlServer(Socket, _node, commands, new PeerAccess(access ?? new AccessOptions()));

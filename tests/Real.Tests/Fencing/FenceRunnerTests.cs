@@ -129,7 +129,7 @@ public sealed class FenceRunnerTests : IDisposable
         // Nodes must not differ by what is installed, and a running node keeps its scope.
         Assert.Equal(SettingList.Of(assumed).All, SettingList.Of(scoped).All);
         Assert.False((await runner.ScopeAsync(assumed, assumed)).Fencing[0].LeavesPower);
-        var overruled = ClusterOf(assumed.Fencing[0] with { Origin = ScopeOrigin.ExplicitPower });
+        var overruled = ClusterOf(assumed.Fencing[0] with { ScopeSource = ScopeOrigin.ExplicitPower });
         Assert.False((await runner.ScopeAsync(overruled, scoped)).Fencing[0].LeavesPower);
         Assert.Equal(unfences, (await AskAgent(PowerAction.Off, agent)).Reason.Contains("restart Ocf here"));
     }

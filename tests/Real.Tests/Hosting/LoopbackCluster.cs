@@ -62,7 +62,7 @@ internal sealed class LoopbackCluster : IDisposable
     public void Start(int node, byte key = 3, Func<ClusterConfiguration, ClusterConfiguration>? change = null)
     {
         var secret = ClusterKey.FromSecret(Enumerable.Repeat(key, 32).ToArray(), "loopback");
-        var place = new RealNodePlace(_folder.At($"n{node}"), new EndPoints(Networks), secret)
+        var place = new RealNodeOptions(_folder.At($"n{node}"), new EndPoints(Networks), secret)
         {
             Time = HasRealClock ? TimeProvider.System : _time,
         };

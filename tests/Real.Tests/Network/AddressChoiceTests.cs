@@ -15,7 +15,7 @@ public sealed class AddressChoiceTests
     {
         var local = Parse(own);
         // Each address has a /24, and the last one has the default route.
-        var choice = new AddressChoice(
+        var choice = new AddressSelector(
             local.Contains, target => local.FirstOrDefault(each => IsSameNetwork(each, target), local[^1]));
 
         Assert.Equal(Parse(expected), choice.Choose([local, Parse(peer)], self: 0));

@@ -33,7 +33,7 @@ public sealed class ExchangedComponentTests : IDisposable
             [], []) { Components = [other] };
         Composition.Check(cluster);
         var key = ClusterKey.FromSecret(new byte[32], "c");
-        var place = new RealNodePlace(_folder.At("data"), LoopbackCluster.AnyPort, key);
+        var place = new RealNodeOptions(_folder.At("data"), LoopbackCluster.AnyPort, key);
         using var node = new RealNode(cluster, new NodeId(0), place);
         var host = new Ocf.Hosting.HostFacts(node.Stack, 0, new("", [], []));
         Assert.Equal("only", Ocf.Resources.StatusBuilder.Read(host, default).Details?.Node);

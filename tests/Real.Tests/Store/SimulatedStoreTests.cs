@@ -55,7 +55,7 @@ public sealed class SimulatedStoreTests : IDisposable
     }
 
     [Fact]
-    public void Both_let_as_many_bytes_wait() => Assert.Equal(FileDisk.MaxWaiting, SimDisk.MaxWaiting);
+    public void Both_let_as_many_bytes_wait() => Assert.Equal(FileDisk.MaxWaiting, SimDisk.MaxWaitingBytes);
 
     [Fact]
     public void Written_to_a_wrong_place_both_refuse()
@@ -149,7 +149,7 @@ public sealed class SimulatedStoreTests : IDisposable
             using var files = new RecordFiles(_folder.At("store"));
             Assert.Equal("", simulated.Fault);
             Assert.Equal(files.Records.Changes.Select(record => record.Bytes), simulated.Records);
-            Assert.Equal(files.TornBytes > 0, simulated.Torn > 0);
+            Assert.Equal(files.TornBytes > 0, simulated.TornCount > 0);
             return files.TornBytes > 0;
         }
         catch (StoreFault fault)

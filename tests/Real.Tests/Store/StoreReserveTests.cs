@@ -35,7 +35,7 @@ public sealed class StoreReserveTests : IDisposable
             if (inodes) _disk.FillInodes();
             for (var i = 0; i < 400; i++) files.Append([Change((byte)(i % 256))]);
             var measured = files.Reserve.Measure()!;
-            Assert.Equal((true, DiskLevel.Full), (measured.HasReserve, measured.After(DiskLevel.Roomy)));
+            Assert.Equal((true, DiskLevel.Full), (measured.HasReserve, measured.GetLevel(DiskLevel.Roomy)));
         }
 
         using var again = new RecordFiles(Store);

@@ -117,7 +117,7 @@ public sealed class RecoveryTests
     }
 
     private bool HasRemark(ClaimJudge judge) => judge
-        .Remarks(new Dictionary<string, IReadOnlyList<long>>(), _facts)
+        .ListRemarks(new Dictionary<string, IReadOnlyList<long>>(), _facts)
         .Any(remark => remark.Kind == RemarkKind.HeldBeforeFault);
 
     private void Observe(ClaimJudge judge, params (double Seconds, bool IsRunning)[] observations)

@@ -17,17 +17,17 @@ public sealed class OperatorWishesTests
     public void Of_two_orders_under_way_at_once_either_may_come_last()
     {
         var wishes = new OperatorIntent(Sample.Read(Sample.Text()).Cluster);
-        wishes.Add(OperatorAction.Standby, Node, 0, overtakes: false);
-        wishes.Add(OperatorAction.Unstandby, Node, 0, overtakes: true);
+        wishes.RecordCommand(OperatorAction.Standby, Node, 0, racesEarlierCommand: false);
+        wishes.RecordCommand(OperatorAction.Unstandby, Node, 0, racesEarlierCommand: true);
         Assert.False(wishes.IsStandby(Node));
         Assert.True(wishes.MayBeStandby(Node));
-        wishes.Add(OperatorAction.Unstandby, Node, 0, overtakes: false);
+        wishes.RecordCommand(OperatorAction.Unstandby, Node, 0, racesEarlierCommand: false);
         Assert.False(wishes.MayBeStandby(Node));
 
-        wishes.Add(OperatorAction.Disable, default, 0, overtakes: false);
-        wishes.Add(OperatorAction.Enable, default, 0, overtakes: true);
-        Assert.False(wishes.IsWanted(0));
-        wishes.Add(OperatorAction.Enable, default, 0, overtakes: false);
-        Assert.True(wishes.IsWanted(0));
+        wishes.RecordCommand(OperatorAction.Disable, default, 0, racesEarlierCommand: false);
+        wishes.RecordCommand(OperatorAction.Enable, default, 0, racesEarlierCommand: true);
+        Assert.False(wishes.ShouldRun(0));
+        wishes.RecordCommand(OperatorAction.Enable, default, 0, racesEarlierCommand: false);
+        Assert.True(wishes.ShouldRun(0));
     }
 }

@@ -42,7 +42,7 @@ public sealed class ScenarioReferenceTests
             users keep the old value: an alias is written out, and a merge gets an override.
 
             """);
-        new ReferenceTables(schema.RootElement, page).Write();
+        new ReferenceTableWriter(schema.RootElement, page).Write();
         GeneratedFile.AssertCurrent($"{page}", Path.Combine(Repository.Root, "docs/reference/cluster-yaml.md"));
     }
 
@@ -66,7 +66,7 @@ public sealed class ScenarioReferenceTests
     {
         var element = Schema.GetProperty("definitions").GetProperty("step").GetProperty("properties").GetProperty(verb);
         var steps = element.GetProperty("examples").EnumerateArray()
-            .Select(example => $"  - {{at: 1s, {verb}: {FlowText.Write(example)}}}\n");
+            .Select(example => $"  - {{at: 1s, {verb}: {FlowYamlFormatter.Format(example)}}}\n");
         var text = $"""
             ocf: 1
             name: example

@@ -125,8 +125,8 @@ public sealed class ScenarioWriterTests
     [Fact]
     public void What_was_written_is_written_the_same_again()
     {
-        var text = YamlWriter.Write(ScenarioWriter.Tree(Full));
-        Assert.Equal(text, YamlWriter.Write(ScenarioWriter.Tree(Sample.Read(text))));
+        var text = YamlWriter.Write(ScenarioWriter.BuildTree(Full));
+        Assert.Equal(text, YamlWriter.Write(ScenarioWriter.BuildTree(Sample.Read(text))));
         Assert.All(text.Split('\n'), line => Assert.InRange(line.Length, 0, 120));
     }
 
@@ -170,7 +170,7 @@ public sealed class ScenarioWriterTests
     private static void AssertComesBack(Scenario? scenario)
     {
         Assert.NotNull(scenario);
-        var text = YamlWriter.Write(ScenarioWriter.Tree(scenario));
+        var text = YamlWriter.Write(ScenarioWriter.BuildTree(scenario));
         var back = ScenarioReader.Read(text, scenario.FileName);
         Assert.True(back.Value is not null, string.Join("\n", back.Diagnostics) + "\n" + text);
         var claims = scenario.Expect.Claims;

@@ -31,6 +31,6 @@ internal static class VerbExamples
         var keys = schema.RootElement.GetProperty("definitions").GetProperty("step").GetProperty("properties");
         foreach (var verb in StandardVerbs.All.Kinds)
             foreach (var example in keys.GetProperty(verb.Name).GetProperty("examples").EnumerateArray())
-                yield return (verb, $"{verb}: {FlowText.Write(example)}");
+                yield return (verb, $"{verb}: {FlowYamlFormatter.Format(example)}");
     }
 }

@@ -16,7 +16,7 @@ public sealed class ReplayedChoicesTests
         replayed.Finish();
         Assert.Equal(run.TraceHash, again.TraceHash);
         Assert.Equal(run.TraceHash, ScenarioRunner.Run(Busy, 3).TraceHash);
-        var bytes = recording.Streams.Sum(stream => (long)stream.Written.WrittenCount);
+        var bytes = recording.Streams.Sum(stream => (long)stream.Bytes.WrittenCount);
         Assert.InRange(bytes, recording.Choices, recording.Choices * 4);
     }
 

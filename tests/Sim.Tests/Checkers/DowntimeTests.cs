@@ -85,7 +85,7 @@ public sealed class DowntimeTests
     {
         var options = new RunOptions { KeepsLastStatus = true };
         var run = ScenarioRunner.Run(Read("{at: 20s, heal: all}", "invariants: [default]", fencing), 1, options);
-        Assert.Equal(warns, run.Standstills[^1].Lines().Any(line => line.Contains("vip may run twice")));
+        Assert.Equal(warns, run.Standstills[^1].FormatLines().Any(line => line.Contains("vip may run twice")));
     }
 
     private static bool IsOpen(long downtime) => downtime == OpenOutage.Duration;

@@ -70,7 +70,7 @@ public sealed class DryRunTests
             IsMove = false, Lifetime = 0,
         });
         var seeds = Enumerable.Range(1, 600).Select(seed => (ulong)seed)
-            .Where(seed => swarm.For(seed).Features.Any(each => swarm.Testbed.Features[each].Name.Contains("calm")));
+            .Where(seed => swarm.For(seed).FeatureIndexes.Any(each => swarm.Testbed.Features[each].Name.Contains("calm")));
         Assert.NotEqual(0UL, seeds.FirstOrDefault(
             seed => PlantedBugTests.Broken(ScenarioRunner.Run(swarm, seed, bug)).Contains("L9")));
     }
@@ -84,10 +84,10 @@ public sealed class DryRunTests
     {
         var run = new ScenarioRun(ScenarioTexts.Read(text), 1, new RunOptions());
         run.Begin();
-        while (run.World.Simulation.Now < 100 * TimeSpan.TicksPerSecond) Assert.True(run.Next());
+        while (run.World.Simulation.Now < 100 * TimeSpan.TicksPerSecond) Assert.True(run.TryStep());
         ClientAnswer? answer = null;
-        run.World.Truth.Prohibitions.Attributes.Ask(run.World.Nodes[node], request, given => answer = given);
-        while (answer is null) Assert.True(run.Next());
+        run.World.Truth.Prohibitions.Attributes.SendRequest(run.World.Nodes[node], request, given => answer = given);
+        while (answer is null) Assert.True(run.TryStep());
         return Assert.IsType<Previewed>(answer);
     }
 }

@@ -96,7 +96,7 @@ public sealed class LastingFaultTests
             steps: [{at: 20s, power-off: primary(db)}]
             expect: {invariants: [default]{{more}} }
             """);
-        var written = ScenarioTexts.Read(YamlWriter.Write(ScenarioWriter.Tree(scenario)));
+        var written = ScenarioTexts.Read(YamlWriter.Write(ScenarioWriter.BuildTree(scenario)));
         Assert.Equal(verdict, ScenarioRunner.Run(written, 1).Verdict);
     }
 

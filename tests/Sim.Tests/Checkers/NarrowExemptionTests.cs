@@ -56,24 +56,24 @@ public sealed class NarrowExemptionTests
     [InlineData(true, false)]
     public void One_change_excuses_no_move_there_and_back(bool hasSecondChange, bool isCaught)
     {
-        var trips = new RoundTrips(new Settling());
-        trips.OnChanged(10);
-        if (hasSecondChange) trips.OnChanged(11);
-        trips.OnExcused(0, First, 20);
-        Assert.False(trips.EndsOne(0, Second, instances: 1));
-        trips.OnExcused(0, Second, 30);
-        Assert.Equal(isCaught, trips.EndsOne(0, First, instances: 1));
+        var trips = new RoundTripDetector(new SettlingTracker());
+        trips.RecordChange(10);
+        if (hasSecondChange) trips.RecordChange(11);
+        trips.RecordExcusedStop(0, First, 20);
+        Assert.False(trips.CompletesRoundTrip(0, Second, instances: 1));
+        trips.RecordExcusedStop(0, Second, 30);
+        Assert.Equal(isCaught, trips.CompletesRoundTrip(0, First, instances: 1));
     }
 
     [Fact]
     public void The_failure_of_an_agent_is_no_new_fault_of_another_node()
     {
-        var faults = new FaultTimes(2);
+        var faults = new FaultTimeTracker(2);
         faults.OnFault(10);
         faults.OnAgentFailed(First, 20);
-        Assert.Equal((20, 10, 0), (faults.LastOf(First), faults.LastOf(Second), faults.LastOfAnyMachine));
+        Assert.Equal((20, 10, 0), (faults.LastFaultTimeOf(First), faults.LastFaultTimeOf(Second), faults.LastMachineFaultAt));
         faults.OnLinksChanged();
-        Assert.Equal(20, faults.LastOf(Second));
+        Assert.Equal(20, faults.LastFaultTimeOf(Second));
     }
 
     private static Judgement Judge(string id, string text, RunOptions options) => ScenarioRunner

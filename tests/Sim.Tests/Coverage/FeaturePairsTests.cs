@@ -14,10 +14,10 @@ public sealed class FeaturePairsTests
         more.Add([0]);
         more.Add([1, 2]);
         pairs.Add(more);
-        Assert.Equal([("common", 2L), ("rare", 1L), ("rival", 1L), ("absent", 0L)], pairs.Runs);
-        Assert.Equal([("rare", "common")], pairs.NeverMet);
+        Assert.Equal([("common", 2L), ("rare", 1L), ("rival", 1L), ("absent", 0L)], pairs.RunCounts);
+        Assert.Equal([("rare", "common")], pairs.UncoveredPairs);
         pairs.Add([0, 1]);
-        Assert.Empty(pairs.NeverMet);
+        Assert.Empty(pairs.UncoveredPairs);
 
         static Feature Named(string name) => new(name, 1, _ => { });
     }

@@ -83,11 +83,11 @@ public sealed class RunTraceTests
         var trace = Record(new RandomSearch()).Trace;
         var choices = new ChoiceRecording();
         foreach (var stream in trace.Choices.Streams)
-            choices.Restore(stream.Name, [.. Enumerable.Repeat((byte)0xff, 30)]);
+            choices.AddEncodedStream(stream.Name, [.. Enumerable.Repeat((byte)0xff, 30)]);
         var wild = trace with { Choices = choices };
         Assert.Contains("half a choice", Assert.Throws<DivergedException>(() => wild.Replay(Busy)).Message);
         choices = new ChoiceRecording();
-        foreach (var stream in trace.Choices.Streams) choices.Restore(stream.Name, [0xff, 0x7f, 10]);
+        foreach (var stream in trace.Choices.Streams) choices.AddEncodedStream(stream.Name, [0xff, 0x7f, 10]);
         var outside = trace with { Choices = choices };
         Assert.Matches("has 8191 of|among", Assert.Throws<DivergedException>(() => outside.Replay(Busy)).Message);
     }

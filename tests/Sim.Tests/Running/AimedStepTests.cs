@@ -75,7 +75,7 @@ public sealed class AimedStepTests
     public void A_window_is_written_as_it_is_read()
     {
         var scenario = ScenarioTexts.Read(Text("""{when: "at_view(n1)", from: 1s..2s, until: 3s, crash: $node}"""));
-        var trigger = ScenarioTexts.Read(YamlWriter.Write(ScenarioWriter.Tree(scenario))).Steps[0].Trigger;
+        var trigger = ScenarioTexts.Read(YamlWriter.Write(ScenarioWriter.BuildTree(scenario))).Steps[0].Trigger;
         Assert.Equal((scenario.Steps[0].Trigger.From, scenario.Steps[0].Trigger.Until), (trigger.From, trigger.Until));
         Assert.NotNull(trigger.Until);
     }

@@ -28,7 +28,7 @@ internal sealed class BlindSpots(SurvivalTrial trial, SimNode[] members)
     public string? Find(string foreseen, string observed)
     {
         var cluster = trial.Cluster;
-        var related = SchedulerModel.Of(cluster).Related;
+        var related = SchedulerModel.GetOrCreate(cluster).ComponentByResource;
         var differing = foreseen.Split(", ", StringSplitOptions.RemoveEmptyEntries).ToHashSet();
         differing.SymmetricExceptWith(observed.Split(", ", StringSplitOptions.RemoveEmptyEntries));
         return Cover(_misjudged) ? "unmonitored-state"

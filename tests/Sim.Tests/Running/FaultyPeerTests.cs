@@ -204,7 +204,7 @@ public sealed class FaultyPeerTests(ITestOutputHelper output)
     {
         public void Step(in Input input, Effects effects)
         {
-            if (input.From != self && input.Event is Message message) effects.Reject(input.From, message);
+            if (input.From != self && input.Event is Message message) effects.ReportInvalid(input.From, message);
             else sound.Step(input, effects);
         }
     }

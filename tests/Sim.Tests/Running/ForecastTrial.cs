@@ -62,7 +62,7 @@ internal sealed class ForecastTrial
     private static ClusterConfiguration Timeless(ClusterConfiguration cluster) => cluster with
     {
         Timing = TimingOptions.Default,
-        Locations = [.. cluster.Locations.Where(each => !each.Rules.Any(DateChanges.Has))],
+        Locations = [.. cluster.Locations.Where(each => !each.Rules.Any(DateChanges.DependsOnDate))],
         Groups =
         [
             .. cluster.Groups.Select(group => group with
@@ -103,7 +103,7 @@ internal sealed class ForecastTrial
         switch (_random.Next(6))
         {
             case 0 or 1 when !away.IsEmpty:
-                forecast.Join(NodeSet.Of(away.Lowest));
+                forecast.SimulateJoin(NodeSet.Of(away.Lowest));
                 return With("node-up", $"restart: {_cluster.NameOf(away.Lowest)}");
             case 0 when _cluster.Tickets.Count > 0:
                 (Kind, _steps[0]) = ("ticket-revoke", $"for: {EventAt - 15}s, {_steps[0]}");
@@ -115,10 +115,10 @@ internal sealed class ForecastTrial
                     "op-inject",
                     $"fail-resource: {{id: {resource.Id}, node: {name}, action: monitor, rc: {code}, count: 1}}");
             case 4:
-                forecast.Leave(NodeSet.Of(node));
+                forecast.SimulateLeave(NodeSet.Of(node));
                 return With("node-down", $"restart: {{node: {name}, down-for: 1d}}");
             default:
-                forecast.Lose(NodeSet.Of(node));
+                forecast.SimulateLoss(NodeSet.Of(node));
                 return With("node-fail", $"power-off: {name}");
         }
 

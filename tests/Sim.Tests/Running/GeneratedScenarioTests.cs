@@ -23,7 +23,7 @@ public sealed class GeneratedScenarioTests
         {
             var hash = HashOf(swarm.For(seed));
             Assert.Equal(hash, HashOf(ScenarioTexts.Read(ScenarioWriter.Generate(swarm, seed) ?? "")));
-            Assert.Equal(hash, HashOf(ScenarioTexts.Read(YamlWriter.Write(ScenarioWriter.Tree(swarm.For(seed))))));
+            Assert.Equal(hash, HashOf(ScenarioTexts.Read(YamlWriter.Write(ScenarioWriter.BuildTree(swarm.For(seed))))));
 
             ulong HashOf(Scenario scenario) =>
                 ScenarioRunner.Run(scenario with { Limit = TimeSpan.FromSeconds(30) }, seed).TraceHash;

@@ -71,7 +71,7 @@ public sealed class HealthTests
         var trial = Settle(Cases[name].Cluster, Cases[name].Steps);
         foreach (var verdict in trial.World.Nodes.Where(node => node.IsRunning).Select(node => Judge(trial, node)))
         {
-            var line = $"{verdict.Level.Word()} {verdict.Summary}";
+            var line = $"{verdict.Level.ToLowerName()} {verdict.Summary}";
             Assert.True(line.StartsWith(Cases[name].Begins), line);
         }
     }
@@ -171,7 +171,7 @@ public sealed class HealthTests
         var snapshot = Snapshot(trial, trial["n1"]);
         var texts = snapshot.Findings.Where(each => each.Node == "n2").Select(each => each.Text).ToList();
         Assert.Equal(level == 4 ? 10 : 12, texts.Count);
-        Assert.True(snapshot.Reports(snapshot.Status.Nodes[1], SelfFencing.Disarmed));
+        Assert.True(snapshot.HasFinding(snapshot.Status.Nodes[1], SelfFencing.DisarmedFinding));
         Assert.Equal(31, snapshot.Findings.Count(each => each.Node == "n1"));
     }
 
@@ -203,12 +203,12 @@ public sealed class HealthTests
             + $"steps: [{(steps == "" ? "" : $"{steps}, ")}{{at: 200s, stop: {{}}}}]\n"),
         1, options);
 
-    private sealed class Worries(IComponent sound) : IComponent, IInspected
+    private sealed class Worries(IComponent sound) : IComponent, IFindingSource
     {
         private static readonly FindingKind Worry = new("worry", "worries about {device}", "wait");
 
         public IEnumerable<Finding> Findings =>
-            Enumerable.Range(0, 30).Select(each => Worry.About($"pdu{each}")).Append(SelfFencing.Disarmed.Of());
+            Enumerable.Range(0, 30).Select(each => Worry.About($"pdu{each}")).Append(SelfFencing.DisarmedFinding.Of());
 
         public void Step(in Input input, Effects effects) => sound.Step(input, effects);
     }

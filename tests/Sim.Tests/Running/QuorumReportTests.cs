@@ -78,6 +78,6 @@ public sealed class QuorumReportTests
         });
         var last = stacks["a"].Of<NodeQuorum>();
         Assert.NotNull(last.View);
-        return new QuorumExplanation(stacks["a"], new QuorumDecided(last.View, last.IsQuorate)).Report();
+        return new QuorumReportBuilder(stacks["a"], new QuorumDecided(last.View, last.IsQuorate)).Build();
     }
 }

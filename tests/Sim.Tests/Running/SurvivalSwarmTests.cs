@@ -93,13 +93,13 @@ public sealed class SurvivalSwarmTests(ITestOutputHelper output)
         var group = cluster.Groups.ElementAtOrDefault(random.Next(cluster.Groups.Count))?.Id ?? "";
         switch (kind)
         {
-            case <= DeadDevice when world.Power.Count > 0:
-                world.Power[random.Next(world.Power.Count)]
+            case <= DeadDevice when world.FenceDevices.Count > 0:
+                world.FenceDevices[random.Next(world.FenceDevices.Count)]
                     .Add(new(DeviceFaultKind.Error, null, SpanDistribution.Zero));
                 trial.Run(TimeSpan.FromMinutes(2));
                 break;
             case 2:
-                world.Witnesses.Break(new WitnessFault(WitnessFaultKind.Down));
+                world.Witnesses.InjectFault(new WitnessFault(WitnessFaultKind.Down));
                 trial.Run(TimeSpan.FromMinutes(2));
                 break;
             case 3 when cluster.MemberNodes.Count > 2 && world.Nodes.All(each => each.IsHealthy):

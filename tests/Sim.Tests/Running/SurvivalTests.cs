@@ -155,7 +155,7 @@ public sealed class SurvivalTests
             alter: (node, heard) => node.Index == 1 && heard is AgentReply reply ? reply with { ExitCode = 5 } : heard);
         Assert.Contains("being computed", trial.Ask(trial["n1"], TimeSpan.FromMilliseconds(10))[1].WhyUnknown);
         var answer = trial.Ask(trial["n2"])[0];
-        Assert.Equal((250, Outage.MaxNamed), (answer.Services, answer.Outages.Sum(each => each.Down.Count)));
+        Assert.Equal((250, Outage.MaxListedServices), (answer.Services, answer.Outages.Sum(each => each.Down.Count)));
     }
 
     [Theory]

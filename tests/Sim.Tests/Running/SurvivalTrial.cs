@@ -39,13 +39,13 @@ internal sealed class SurvivalTrial
 
     public List<Message?> Call(SimNode node, ClientRequest request)
     {
-        var (connection, answers) = (node.Clients.Open(World, node, ClientAccess.Administer), new List<Message?>());
-        connection.Ask(1, request);
+        var (connection, answers) = (node.Clients.OpenConnection(World, node, ClientAccess.Administer), new List<Message?>());
+        connection.SendRequest(1, request);
         for (var end = World.Simulation.Now + 2 * Timeout.Ticks; !connection.HasEnded && Step(end);)
             while (connection.Read() is { } told)
             {
                 answers.Add(told.Answer);
-                if (told.IsLast) connection.End();
+                if (told.IsLast) connection.Close();
             }
 
         return answers;
@@ -92,7 +92,7 @@ internal sealed class SurvivalTrial
     {
         var goesOn = World.Simulation.Step(end);
         foreach (var node in _keptOff) node.StopDaemon("cannot start");
-        World.Truth.Observed();
+        World.Truth.ClearNewEvents();
         return goesOn;
     }
 }

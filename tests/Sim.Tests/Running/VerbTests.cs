@@ -12,12 +12,12 @@ public sealed class VerbTests
     public void An_example_is_read_written_and_done(string example)
     {
         var scenario = ScenarioTexts.Read(VerbExamples.Scenario([$"at: 15s, {example}"]));
-        var written = YamlWriter.Write(ScenarioWriter.Tree(scenario));
-        Assert.Equal(written, YamlWriter.Write(ScenarioWriter.Tree(ScenarioTexts.Read(written))));
+        var written = YamlWriter.Write(ScenarioWriter.BuildTree(scenario));
+        Assert.Equal(written, YamlWriter.Write(ScenarioWriter.BuildTree(ScenarioTexts.Read(written))));
         var verb = Assert.Single(scenario.Steps).Verb;
         var run = ScenarioRunner.Run(scenario, 1);
         Assert.Equal("", run.Bug);
-        var parts = verb.Parts(scenario.Cluster).Select(part => part.Kind);
+        var parts = verb.GetParts(scenario.Cluster).Select(part => part.Kind);
         Assert.Contains(run.Deeds, deed => parts.Contains(deed.Verb.Kind));
     }
 
@@ -38,28 +38,28 @@ public sealed class VerbTests
         {
             Assert.True(node.HasPower || run.World.Truth.Fencing.IsConfirmed(node.Id), node.Id.ToString());
             Assert.True(node.IsHealthy || !node.IsRunning, node.Id.ToString());
-            Assert.All(run.World.Nodes, other => Assert.True(run.World.Network.IsHealthy(node.Id, other.Id)));
+            Assert.All(run.World.Nodes, other => Assert.True(run.World.Network.IsLinkHealthy(node.Id, other.Id)));
             Assert.True(run.World.Truth.Machines[node.Id.Index].IsDiskHealthy && node.Clock.DriftPpm == 0);
             Assert.False(node.Agents.Faults.IsBroken(0));
         }
 
-        Assert.True(run.World.Power[0].IsHealthy);
+        Assert.True(run.World.FenceDevices[0].IsHealthy);
     }
 
     [Fact]
     public void A_verb_of_a_name_that_is_taken_is_refused_at_the_start() => Assert.Contains(
         "two slices declare the verb heal",
-        Assert.Throws<ArgumentException>(() => new VerbList([.. StandardVerbs.All.Kinds, Heal.Word])).Message);
+        Assert.Throws<ArgumentException>(() => new VerbList([.. StandardVerbs.All.Kinds, Heal.Definition])).Message);
 
     /// <summary>Nothing but this record and its place in a slice makes it a verb.</summary>
     [Fact]
     public void A_new_verb_is_one_file()
     {
-        var testbed = StandardTestbed.Testbed.With(new TestbedSlice("sample") { Verbs = [Blink.Word] });
+        var testbed = StandardTestbed.Testbed.With(new TestbedSlice("sample") { Verbs = [Blink.Definition] });
         var read = ScenarioReader.Read(VerbExamples.Scenario(["at: 15s, blink: n2"]), "blink.yaml", testbed);
         Assert.True(read.Value is not null, string.Join('\n', read.Diagnostics));
-        Assert.Contains("blink: n2", YamlWriter.Write(ScenarioWriter.Tree(read.Value)));
-        Assert.Contains("\"blink\": {", VerbSchema.With(ScenarioSchema.Text, testbed.Verbs));
+        Assert.Contains("blink: n2", YamlWriter.Write(ScenarioWriter.BuildTree(read.Value)));
+        Assert.Contains("\"blink\": {", VerbSchemaWriter.InsertVerbs(ScenarioSchema.Text, testbed.Verbs));
         var run = ScenarioRunner.Run(read.Value, 1);
         Assert.Equal(Verdict.Held, run.Verdict);
         Assert.Contains(run.Story, told => told is { Text: "blinks", Node.Index: 1 });
@@ -69,29 +69,29 @@ public sealed class VerbTests
 /// <summary>A machine is off for a moment.</summary>
 internal sealed record Blink(NodeSelector Nodes) : DirectVerb
 {
-    internal static VerbKind Word { get; } = new(
+    internal static VerbKind Definition { get; } = new(
         "blink", VerbFamily.Machines,
         """
         description: A machine is off for a moment.
         $ref: "#/definitions/nodes"
         examples: [n1]
         """,
-        (reading, value) => reading.Nodes(value) is { } nodes ? new Blink(nodes) : null);
+        (reading, value) => reading.ReadNodes(value) is { } nodes ? new Blink(nodes) : null);
 
-    public override VerbKind Kind => Word;
+    public override VerbKind Kind => Definition;
 
-    internal override IReadOnlyList<Act> Needs => [Act.SwitchPower];
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.SwitchPower];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Blink(choose.Powered(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Blink(resolver.ResolvePowered(Nodes))];
 
-    internal override Action Do(IStage stage)
+    internal override Action Execute(IScenarioHost stage)
     {
         foreach (var node in Nodes.Named)
         {
-            stage.Acts.CutPower(node, "blinks");
-            stage.Acts.GivePower(node);
+            stage.Injector.CutPower(node, "blinks");
+            stage.Injector.PowerOn(node);
         }
 
         return () => { };

@@ -14,7 +14,7 @@ public sealed class HarmTests
         // As a plug-in brings it.
         var jam = new VerbKind("jam", VerbFamily.Network, "", (_, _) => null) { Cures = ["unjam"] };
         var whole = File($"steps: [{{{fault}}}, {{{remedy}}}]");
-        Assert.Equal(isNew, UnrepairedFaults.IsNewIn(File($"steps: [{{{fault}}}]"), whole, new VerbList(jam)));
+        Assert.Equal(isNew, UnrepairedFaults.HasMoreThan(File($"steps: [{{{fault}}}]"), whole, new VerbList(jam)));
     }
 
     private static YamlMapping File(string text)

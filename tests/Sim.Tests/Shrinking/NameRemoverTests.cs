@@ -49,7 +49,7 @@ public sealed class NameRemoverTests
 
     private static Scenario Without(string name)
     {
-        var file = ScenarioWriter.Tree(ScenarioTexts.Read(Four));
+        var file = ScenarioWriter.BuildTree(ScenarioTexts.Read(Four));
         // Without the node the device "old" has no target, and a step about it would name nothing.
         if (name == "n4") file = NameRemover.Remove(file, "old");
         return ScenarioTexts.Read(YamlWriter.Write(NameRemover.Remove(file, name)));

@@ -115,7 +115,7 @@ public sealed class ScenarioExpanderTests
             var run = ScenarioRunner.Run(scenario, seed);
             var expanded = ScenarioExpander.Expand(scenario, run, AnyFailure);
             Assert.NotNull(expanded);
-            var written = YamlWriter.Write(ScenarioWriter.Tree(expanded));
+            var written = YamlWriter.Write(ScenarioWriter.BuildTree(expanded));
             Assert.DoesNotMatch("random|minority|owner|dc|any|ring|rolling", StepsOf(written));
             var again = ScenarioRunner.Run(ScenarioTexts.Read(written), seed);
             Assert.Equal($"{run.TraceHash:x16}", $"{again.TraceHash:x16}");
@@ -147,7 +147,7 @@ public sealed class ScenarioExpanderTests
             var run = ScenarioRunner.Run(scenario, (ulong)seed);
             var expanded = ScenarioExpander.Expand(scenario, run, AnyFailure, TimeSpan.FromTicks(1));
             Assert.NotNull(expanded);
-            var written = YamlWriter.Write(ScenarioWriter.Tree(expanded));
+            var written = YamlWriter.Write(ScenarioWriter.BuildTree(expanded));
             var again = ScenarioRunner.Run(ScenarioTexts.Read(written), run.Seed);
             Assert.Equal(StoryOfNodes(run), StoryOfNodes(again));
         });

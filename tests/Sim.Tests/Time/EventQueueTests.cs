@@ -67,7 +67,7 @@ public sealed class EventQueueTests
         Assert.Equal(0, GC.GetAllocatedBytesForCurrentThread() - before);
     }
 
-    private static Occurrence Numbered(long number) => new(Nowhere.Instance, 0, 0, number);
+    private static ScheduledEvent Numbered(long number) => new(Nowhere.Instance, 0, 0, number);
 
     private static List<int> DrainNumbers(EventQueue queue)
     {
@@ -84,7 +84,7 @@ public sealed class EventQueueTests
     {
         public static Nowhere Instance { get; } = new();
 
-        public void Happen(in Occurrence occurrence)
+        public void HandleEvent(in ScheduledEvent occurrence)
         {
         }
     }

@@ -15,7 +15,7 @@ public sealed class NodeClockTests
         Assert.Equal(105, clock.Read(350));
         clock.Thaw(400);
         Assert.Equal(115, clock.Read(410));
-        Assert.Equal(410, clock.WhenShows(115));
+        Assert.Equal(410, clock.ToVirtualTime(115));
     }
 
     [Fact]
@@ -32,7 +32,7 @@ public sealed class NodeClockTests
             (offset, ppm, due) =>
             {
                 var clock = new NodeClock(offset, ppm);
-                var when = clock.WhenShows(offset + due);
+                var when = clock.ToVirtualTime(offset + due);
                 Assert.True(clock.Read(when) >= offset + due);
                 Assert.True(clock.Read(when - 1) < offset + due);
             });
@@ -42,7 +42,7 @@ public sealed class NodeClockTests
     {
         var clock = new NodeClock(0, 500);
         var before = clock.Read(10_000_000);
-        clock.Drift(10_000_000, -900);
+        clock.SetDrift(10_000_000, -900);
         Assert.Equal(before, clock.Read(10_000_000));
         Assert.True(clock.Read(10_000_001) >= before);
     }

@@ -158,7 +158,7 @@ public sealed class DiskFaultTests
                 for (var i = 0; i < 3; i++) effects.Write(new Note((ulong)i, i));
             }));
             toys.Poke(0, new Do(_ => { }));
-            Assert.Equal(7, toys.World.CrashStates);
+            Assert.Equal(7, toys.World.CrashStateCount);
             toys.Node(0).StartDaemon();
             var kept = Assert.IsType<Kernel.Started>(toys.Toys[0].Heard[0].Event).Records.Count;
             seen.Add((kept, toys.World.Chronicle.Events.Any(told => told.Text.StartsWith("cuts off"))));
@@ -180,7 +180,7 @@ public sealed class DiskFaultTests
     }
 
     private static void Break(ToyWorld toys, DiskFaultKind how, TimeSpan takes = default) =>
-        toys.Node(0).Disk.Fail(how, SpanDistribution.Fixed(takes));
+        toys.Node(0).Disk.SetFault(how, SpanDistribution.Fixed(takes));
 
     private static void Write(ToyWorld toys, ulong number, int place) =>
         toys.Poke(0, new Do(effects => effects.Write(new Note(number, place))));

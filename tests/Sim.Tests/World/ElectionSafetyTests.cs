@@ -32,7 +32,7 @@ public sealed class ElectionSafetyTests
         ["a diverged standby attaches"] = Replaces<CopyStep.Reject>(new CopyStep.Attach()),
         ["one holder suffices"] = Miswrites((_, next) => next with { Near = next.Holders }),
         ["a wiped holder is not missed"] = Miswrites((state, next) =>
-            next with { Holders = [.. next.Holders.Where(state.Exists)] }),
+            next with { Holders = [.. next.Holders.Where(state.HasCopy)] }),
         ["a new standby holds everything at once"] = Miswrites((_, next) => next with { Holders = next.Rule.Awaited }),
         ["a primary that goes on alone keeps its holders"] = Miswrites((state, next) =>
             next.Rule.IsAlone ? next with { Holders = state.Record.Holders } : next),
@@ -48,7 +48,7 @@ public sealed class ElectionSafetyTests
                 : CopyRules.Decide(input),
         ["an election is held during a restore"] = input => CopyRules.Decide(
             input is { Attempt: not 0, State: { Record.Procedure.HoldsElections: true } state }
-                ? input with { State = state with { Record = state.Record.In(DatabaseStage.Checking) } }
+                ? input with { State = state with { Record = state.Record.WithStage(DatabaseStage.Checking) } }
                 : input) is var step && step is CopyStep.Commit(var next) && input.Attempt != 0
             ? new CopyStep.Commit(next with { Procedure = input.State?.Record.Procedure })
             : step,

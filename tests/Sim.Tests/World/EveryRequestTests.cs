@@ -26,7 +26,7 @@ public sealed class EveryRequestTests : EveryRequestRules
     protected override Task BecomeQuorateAsync() => Task.CompletedTask;
 
     protected override Task<IAskingClient> ConnectAsync(ClientAccess? access) =>
-        Task.FromResult<IAskingClient>(new Client(this, Node.Clients.Open(_world, Node, access)));
+        Task.FromResult<IAskingClient>(new Client(this, Node.Clients.OpenConnection(_world, Node, access)));
 
     protected override Task<IAskingClient> ConnectAloneAsync()
     {
@@ -70,14 +70,14 @@ public sealed class EveryRequestTests : EveryRequestRules
         _world = new World(
             IdleBench.Cluster(nodes), RunOptions.Default.BuildStack, new CodecFormat(Composition.Codec),
             new SeededChoices(1), new WorldOptions());
-        _world.Begin();
+        _world.Start();
         while (_world.Nodes.Any(node => node.Stack?.Of<IQuorum>().IsQuorate != true)) Step();
     }
 
     private void Step()
     {
         Assert.True(_world.Simulation.Step(TimeSpan.FromHours(1).Ticks), "nothing came about in an hour");
-        _world.Truth.Observed();
+        _world.Truth.ClearNewEvents();
     }
 
     private sealed class Client(EveryRequestTests test, SimConnection connection) : IAskingClient
@@ -95,7 +95,7 @@ public sealed class EveryRequestTests : EveryRequestRules
 
         public Task AskAsync(ulong call, Message? request)
         {
-            connection.Ask(call, request);
+            connection.SendRequest(call, request);
             return Task.CompletedTask;
         }
 
@@ -106,6 +106,6 @@ public sealed class EveryRequestTests : EveryRequestRules
             return Task.FromResult(told);
         }
 
-        public void Dispose() => connection.End();
+        public void Dispose() => connection.Close();
     }
 }

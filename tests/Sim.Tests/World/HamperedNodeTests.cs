@@ -12,7 +12,7 @@ public sealed class HamperedNodeTests
     {
         var toys = Begin();
         var began = toys.World.Simulation.Now;
-        toys.Node(0).Slow(SpanDistribution.Fixed(TimeSpan.FromMilliseconds(10)));
+        toys.Node(0).SetProcessingTime(SpanDistribution.Fixed(TimeSpan.FromMilliseconds(10)));
         for (ulong i = 1; i <= 3; i++) toys.World.Simulation.Schedule(0, Packet(toys, i));
         toys.Run(TimeSpan.FromMilliseconds(100));
         var heard = toys.Toys[0].Heard.Where(each => each.Event is Ping).ToList();
@@ -25,10 +25,10 @@ public sealed class HamperedNodeTests
     public void What_waits_for_a_processor_comes_at_once_when_it_is_quick_again()
     {
         var toys = Begin();
-        toys.Node(0).Slow(SpanDistribution.Fixed(TimeSpan.FromSeconds(1)));
+        toys.Node(0).SetProcessingTime(SpanDistribution.Fixed(TimeSpan.FromSeconds(1)));
         for (ulong i = 1; i <= 3; i++) toys.World.Simulation.Schedule(0, Packet(toys, i));
         toys.Run(TimeSpan.FromMilliseconds(500));
-        toys.Node(0).Slow(null);
+        toys.Node(0).SetProcessingTime(null);
         toys.Run(TimeSpan.FromMilliseconds(500));
         Assert.Equal([1, 2, 3], Numbers(toys));
         Assert.True(toys.Node(0).IsHealthy);
@@ -38,7 +38,7 @@ public sealed class HamperedNodeTests
     public void A_pause_in_the_midst_of_slow_work_keeps_the_order()
     {
         var toys = Begin();
-        toys.Node(0).Slow(SpanDistribution.Fixed(TimeSpan.FromMilliseconds(10)));
+        toys.Node(0).SetProcessingTime(SpanDistribution.Fixed(TimeSpan.FromMilliseconds(10)));
         for (ulong i = 1; i <= 3; i++) toys.World.Simulation.Schedule(0, Packet(toys, i));
         toys.Run(TimeSpan.FromMilliseconds(15));
         toys.Node(0).Pause();
@@ -53,7 +53,7 @@ public sealed class HamperedNodeTests
     public void An_incarnation_that_ends_takes_its_slow_work_with_it()
     {
         var toys = Begin();
-        toys.Node(0).Slow(SpanDistribution.Fixed(TimeSpan.FromMilliseconds(10)));
+        toys.Node(0).SetProcessingTime(SpanDistribution.Fixed(TimeSpan.FromMilliseconds(10)));
         toys.World.Simulation.Schedule(0, Packet(toys, 1));
         toys.Run(TimeSpan.FromMilliseconds(5));
         toys.Node(0).StopDaemon("is killed");
@@ -149,10 +149,10 @@ public sealed class HamperedNodeTests
     public void A_killed_agent_answers_that_it_broke_and_a_late_end_of_it_is_ignored()
     {
         var toys = Begin();
-        toys.Node(0).Agents.KillOne();
+        toys.Node(0).Agents.KillRandomAgent();
         Ask(toys, AgentAction.Start);
         toys.Run(TimeSpan.FromMilliseconds(500));
-        toys.Node(0).Agents.KillOne();
+        toys.Node(0).Agents.KillRandomAgent();
         toys.Run(TimeSpan.FromSeconds(5));
         var reply = Assert.Single(toys.Toys[0].Heard.Select(heard => heard.Event).OfType<AgentReply>());
         Assert.Equal(AgentOutcome.Broken, reply.Outcome);
@@ -169,11 +169,11 @@ public sealed class HamperedNodeTests
     private static void Ask(ToyWorld toys, AgentAction action) => toys.Poke(
         0, new Do(effects => effects.Ask(
             new AgentCall(
-                toys.World.Steps, toys.World.Configuration.Resources[0], action, default, TimeSpan.FromSeconds(20)))));
+                toys.World.StepCount, toys.World.Configuration.Resources[0], action, default, TimeSpan.FromSeconds(20)))));
 
     private static List<ulong> Numbers(ToyWorld toys) =>
         [.. toys.Toys[0].Heard.Select(heard => heard.Event).OfType<Ping>().Select(ping => ping.Number)];
 
-    private static Occurrence Packet(ToyWorld toys, ulong number) =>
+    private static ScheduledEvent Packet(ToyWorld toys, ulong number) =>
         new(toys.Node(0), NodeInput.Message, 0, 0, new Ping(number));
 }

@@ -89,7 +89,7 @@ public sealed class SimAgentsTests
     {
         var toys = Begin();
         Start(toys);
-        toys.Node(0).Agents.Die(0);
+        toys.Node(0).Agents.CrashResource(0);
         Ask(toys, AgentAction.Monitor);
         toys.Run(TimeSpan.FromSeconds(1));
         Assert.Equal([0, 7], Codes(toys));
@@ -174,7 +174,7 @@ public sealed class SimAgentsTests
     }
 
     private static AgentFault Fault(ResourceFaultKind how, AgentAction action, int code = 0, int takes = 0) =>
-        new(0, action, how, 1) { ExitCode = code, Takes = SpanDistribution.Fixed(TimeSpan.FromSeconds(takes)) };
+        new(0, action, how, 1) { ExitCode = code, Duration = SpanDistribution.Fixed(TimeSpan.FromSeconds(takes)) };
 
     private static ToyWorld Begin(ulong seed = 1)
     {

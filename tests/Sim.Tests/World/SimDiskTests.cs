@@ -19,11 +19,11 @@ public sealed class SimDiskTests
     public void A_stalled_disk_keeps_silent_and_loses_nothing()
     {
         var toys = Begin();
-        toys.Node(0).Disk.Fail(DiskFaultKind.Stall, SpanDistribution.Zero);
+        toys.Node(0).Disk.SetFault(DiskFaultKind.Stall, SpanDistribution.Zero);
         WriteThenSay(toys, 1);
         toys.Run(TimeSpan.FromMinutes(1));
         Assert.DoesNotContain(toys.Toys[1].Heard, heard => heard.Event is Ping);
-        toys.Node(0).Disk.Fail(DiskFaultKind.None, SpanDistribution.Zero);
+        toys.Node(0).Disk.SetFault(DiskFaultKind.None, SpanDistribution.Zero);
         toys.Run(TimeSpan.FromMilliseconds(3));
         Assert.Contains(toys.Toys[1].Heard, heard => heard.Event is Ping);
     }
@@ -64,7 +64,7 @@ public sealed class SimDiskTests
     [Fact]
     public void A_lying_disk_says_durable_and_forgets()
     {
-        var toys = Begin(1, ToyWorld.Instant() with { DisksLie = true });
+        var toys = Begin(1, ToyWorld.Instant() with { DisksAcknowledgeEarly = true });
         var lost = 0;
         for (ulong i = 1; i <= 20; i++)
         {

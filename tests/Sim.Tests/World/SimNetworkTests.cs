@@ -29,7 +29,7 @@ public sealed class SimNetworkTests
     {
         var toys = Quiet(2);
         Send(toys, 0, 1, 1);
-        var cut = new LinkFault { Cut = true };
+        var cut = new LinkFault { IsCut = true };
         toys.World.Network.Cables.Add(cut, NodeSet.Of(First), NodeSet.Of(Second));
         Send(toys, 0, 1, 2);
         Send(toys, 1, 0, 3);
@@ -46,27 +46,27 @@ public sealed class SimNetworkTests
     public void Undoing_one_of_two_equal_cuts_leaves_the_other_and_healing_takes_both()
     {
         var network = Quiet(2).World.Network;
-        var one = new LinkFault { Cut = true };
+        var one = new LinkFault { IsCut = true };
         network.Cables.Add(one, NodeSet.Of(First), NodeSet.Of(Second));
-        network.Cables.Add(new LinkFault { Cut = true }, NodeSet.Of(First), NodeSet.Of(Second));
+        network.Cables.Add(new LinkFault { IsCut = true }, NodeSet.Of(First), NodeSet.Of(Second));
         network.Cables.Remove(one);
         Assert.False(network.AreConnected(First, Second));
         network.Cables.Heal(NodeSet.Of(Second));
-        Assert.True(network.IsHealthy(First, Second));
+        Assert.True(network.IsLinkHealthy(First, Second));
         network.Cables.Remove(one);
-        Assert.True(network.IsHealthy(First, Second));
+        Assert.True(network.IsLinkHealthy(First, Second));
     }
 
     [Fact]
     public void A_fault_of_both_ways_between_overlapping_sets_is_undone_on_every_link()
     {
         var network = Quiet(2).World.Network;
-        var fault = new LinkFault { Cut = true };
+        var fault = new LinkFault { IsCut = true };
         network.Cables.Add(fault, NodeSet.FirstNodes(2), NodeSet.Of(Second), bothWays: true);
         network.Cables.Add(fault, NodeSet.FirstNodes(2), NodeSet.FirstNodes(2), bothWays: true);
         Assert.False(network.AreConnected(First, Second));
         network.Cables.Remove(fault);
-        Assert.True(network.IsHealthy(First, Second));
+        Assert.True(network.IsLinkHealthy(First, Second));
     }
 
     [Fact]
@@ -85,7 +85,7 @@ public sealed class SimNetworkTests
         var heard = Numbers(toys, 1);
         Assert.InRange(heard.Distinct().Count(), 3850, 4150);
         Assert.InRange(heard.Count - heard.Distinct().Count(), 320, 480);
-        Assert.Equal(5000 - heard.Distinct().Count(), toys.World.Network.Lost);
+        Assert.Equal(5000 - heard.Distinct().Count(), toys.World.Network.LostCount);
     }
 
     [Fact]
@@ -133,7 +133,7 @@ public sealed class SimNetworkTests
         var network = new ToyWorld(2, (_, _, _) => { }, options).World.Network;
         Assert.Equal(far, network.Cables[First, Second].Quality.Latency.First);
         Assert.Equal(TimeSpan.FromMilliseconds(1), network.Cables[Second, First].Quality.Latency.First);
-        Assert.True(network.IsHealthy(First, Second));
+        Assert.True(network.IsLinkHealthy(First, Second));
     }
 
     private static ToyWorld Quiet(int nodes)

@@ -21,7 +21,7 @@ public sealed class SimNodeTests
     {
         var toys = new ToyWorld(1, RingEverySecond).Begin();
         toys.Run(TimeSpan.FromSeconds(0.5));
-        toys.Node(0).Drift(1_000_000);
+        toys.Node(0).SetClockDrift(1_000_000);
         toys.Run(TimeSpan.FromSeconds(0.2));
         Assert.Equal(0, Ticks(toys, 0));
         toys.Run(TimeSpan.FromSeconds(0.1));
@@ -109,6 +109,6 @@ public sealed class SimNodeTests
 
     private static int Ticks(ToyWorld toys, int node) => toys.Toys[node].Heard.Count(heard => heard.Event is Tick);
 
-    private static Occurrence Packet(ToyWorld toys, ulong number) =>
+    private static ScheduledEvent Packet(ToyWorld toys, ulong number) =>
         new(toys.Node(0), NodeInput.Message, 0, 0, new Ping(number));
 }

@@ -31,7 +31,7 @@ public sealed class SimPowerTests
         toys.Run(TimeSpan.FromSeconds(30));
         Assert.True(toys.Node(0).HasPower);
         Assert.False(toys.Node(1).HasPower);
-        Assert.False(toys.World.Power[0].IsBusy);
+        Assert.False(toys.World.FenceDevices[0].IsBusy);
     }
 
     [Fact]
@@ -45,7 +45,7 @@ public sealed class SimPowerTests
             toys.Run(TimeSpan.FromSeconds(1));
             toys.Node(0).PowerOff("is unplugged");
             toys.Run(TimeSpan.FromSeconds(5));
-            Assert.False(toys.World.Power[0].IsBusy);
+            Assert.False(toys.World.FenceDevices[0].IsBusy);
             outcomes.Add(toys.Node(1).HasPower);
         }
 
@@ -73,7 +73,7 @@ public sealed class SimPowerTests
         DeviceFaultKind how, PowerOutcome answer, bool keepsPower)
     {
         var toys = Begin();
-        toys.World.Power[0].Add(new DeviceFault(how, 1, SpanDistribution.Fixed(TimeSpan.FromSeconds(8))));
+        toys.World.FenceDevices[0].Add(new DeviceFault(how, 1, SpanDistribution.Fixed(TimeSpan.FromSeconds(8))));
         Shoot(toys, 0, 1);
         toys.Run(TimeSpan.FromSeconds(7.9));
         Assert.True(toys.Node(1).HasPower);
@@ -106,7 +106,7 @@ public sealed class SimPowerTests
         {
             var toys = Begin(seed);
             var slow = new DeviceFault(DeviceFaultKind.Slow, null, SpanDistribution.Fixed(TimeSpan.FromSeconds(12)));
-            toys.World.Power[0].Add(slow);
+            toys.World.FenceDevices[0].Add(slow);
             Shoot(toys, 0, 1);
             toys.Run(TimeSpan.FromSeconds(11));
             Assert.Equal([PowerOutcome.Unknown], Answers(toys, 0));
@@ -133,7 +133,7 @@ public sealed class SimPowerTests
             Assert.True(toys.Node(1).HasPower);
             toys.Run(TimeSpan.FromSeconds(0.2));
             Assert.False(toys.Node(1).HasPower);
-            Assert.False(toys.World.Power[0].IsBusy);
+            Assert.False(toys.World.FenceDevices[0].IsBusy);
             Assert.Single(Answers(toys, 0));
         }
     }
@@ -182,7 +182,7 @@ public sealed class SimPowerTests
     }
 
     private static void Break(ToyWorld toys, DeviceFaultKind how, int takes = 0) =>
-        toys.World.Power[0].Add(new DeviceFault(how, null, SpanDistribution.Fixed(TimeSpan.FromSeconds(takes))));
+        toys.World.FenceDevices[0].Add(new DeviceFault(how, null, SpanDistribution.Fixed(TimeSpan.FromSeconds(takes))));
 
     private static ToyWorld Begin(ulong seed = 1, int nodes = 2)
     {

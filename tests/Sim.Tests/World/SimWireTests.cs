@@ -31,7 +31,7 @@ public sealed class SimWireTests
         Send(toys, 0, 1, 6);
         toys.Run(TimeSpan.FromSeconds(1));
         Assert.Equal([1, 2, 6], Numbers(toys, 1));
-        Assert.Equal(3, toys.World.Network.Lost);
+        Assert.Equal(3, toys.World.Network.LostCount);
     }
 
     [Fact]
@@ -55,11 +55,11 @@ public sealed class SimWireTests
         var toys = Quiet();
         var wire = new SimWire(toys.World, "0>1");
         var quality = LinkQuality.Default with { DropLarger = 1200 };
-        Assert.Equal(WireFate.Arrives, wire.Carry(new byte[1200 - SimWire.Overhead], quality, out _));
-        Assert.Equal(WireFate.Lost, wire.Carry(new byte[1201 - SimWire.Overhead], quality, out _));
-        Assert.Equal(WireFate.Lost, wire.Carry(new byte[5000], quality, out _));
+        Assert.Equal(TransmitResult.Arrives, wire.Transmit(new byte[1200 - SimWire.OverheadBytes], quality, out _));
+        Assert.Equal(TransmitResult.Lost, wire.Transmit(new byte[1201 - SimWire.OverheadBytes], quality, out _));
+        Assert.Equal(TransmitResult.Lost, wire.Transmit(new byte[5000], quality, out _));
         var whole = LinkQuality.Default with { DropLarger = 1260 };
-        Assert.Equal(WireFate.Arrives, wire.Carry(new byte[5000], whole, out _));
+        Assert.Equal(TransmitResult.Arrives, wire.Transmit(new byte[5000], whole, out _));
     }
 
     [Fact]
@@ -67,8 +67,8 @@ public sealed class SimWireTests
     {
         var wire = new SimWire(Quiet().World, "0>1");
         var quality = LinkQuality.Default with { Bandwidth = 1_000_000, Queue = 64_000 };
-        wire.Carry(new byte[3000], quality, out var waits);
-        Assert.Equal((3000 + 3 * SimWire.Overhead) * 8 * 10L, waits);
+        wire.Transmit(new byte[3000], quality, out var waits);
+        Assert.Equal((3000 + 3 * SimWire.OverheadBytes) * 8 * 10L, waits);
     }
 
     [Fact]
@@ -80,7 +80,7 @@ public sealed class SimWireTests
         Lay(toys, new LinkChange { Corrupt = new Probability(300_000) });
         for (ulong i = 0; i < 2000; i++) Send(toys, 0, 1, i);
         toys.Run(TimeSpan.FromSeconds(1));
-        var corrupted = toys.World.Network.Corrupted;
+        var corrupted = toys.World.Network.CorruptedCount;
         Assert.InRange(corrupted, 520, 680);
         Assert.Equal(2000 - corrupted, Numbers(toys, 1).Count);
         Assert.Equal(2000 + corrupted, format.Decoded);

@@ -120,7 +120,7 @@ internal sealed class ToyWorld
 
     public ToyWorld Begin()
     {
-        World.Begin();
+        World.Start();
         Run(TimeSpan.FromTicks(1));
         return this;
     }

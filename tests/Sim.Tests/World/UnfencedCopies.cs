@@ -17,7 +17,7 @@ internal sealed class UnfencedCopies
     private readonly Func<CopyInput, CopyStep> _rules;
     private readonly DatabaseSettings _settings;
     private readonly Machine[] _machines;
-    private readonly List<DatabaseState> _history = [DatabaseState.In(0)];
+    private readonly List<DatabaseState> _history = [DatabaseState.CreateEmpty(0)];
     private readonly List<Func<DatabaseState, DatabaseState>> _writes = [];
     private SimWal? _acknowledged;
     private SimWal? _newest;
@@ -66,7 +66,7 @@ internal sealed class UnfencedCopies
     {
         if (_history[^1] is not { Record.Primary: not null } state || _machines.Any(each => each.IsOld)) return;
         var next = state.Record.Procedure is { HoldsElections: true }
-            ? state.Record.In(DatabaseStage.Failed)
+            ? state.Record.WithStage(DatabaseStage.Failed)
             : state.Record with
             {
                 Procedure = new(NextId(), new(DatabaseTask.Restore), DatabaseStage.Stopping, worker.Node, Nodes),
@@ -132,8 +132,8 @@ internal sealed class UnfencedCopies
         var input = new CopyInput(
             _settings, machine.Node, Nodes, machine.Members, state, Observe(machine), DetailsOf(machine),
             machine.Attempt, age);
-        var sinceReport = OneIn(10) ? CopyReport.ProgressPause : TimeSpan.Zero;
-        if (ReportOf(machine, input) is { } report && report.DiffersFrom(state.ReportOf(machine.Node), sinceReport))
+        var sinceReport = OneIn(10) ? CopyReport.ProgressInterval : TimeSpan.Zero;
+        if (ReportOf(machine, input) is { } report && report.NeedsPublishing(state.ReportOf(machine.Node), sinceReport))
             _writes.Add(now => now.With(report));
         step = _rules(input);
         if (step is CopyStep.Commit { Record: var next })
@@ -143,7 +143,7 @@ internal sealed class UnfencedCopies
 
     private static CopyReport? ReportOf(Machine machine, CopyInput input)
     {
-        var report = CopyRules.Report(input);
+        var report = CopyRules.BuildReport(input);
         if (!machine.IsOld || report is not { Copy: var copy }) return report;
         var isFinal = copy is { IsFinal: true, IsReplaying: false, Server: ServerState.Standby };
         var position = copy.Server == ServerState.Starting ? default : copy.Position;
@@ -156,8 +156,8 @@ internal sealed class UnfencedCopies
     private CopyDetails DetailsOf(Machine machine) => new()
     {
         History = machine.Wal?.History, TornBytes = TornBytes, IsAttached = machine.IsAttached,
-        Checked = machine.Checked, Silence = TimeSpan.FromMinutes(machine.Source is null && OneIn(5) ? 1 : 0),
-        Stall = TimeSpan.FromMinutes(machine.IsSlow && OneIn(20) ? 1 : 0), Replacement = machine.Made?.Data,
+        CheckedUpstream = machine.Checked, IdleDuration = TimeSpan.FromMinutes(machine.Source is null && OneIn(5) ? 1 : 0),
+        StallDuration = TimeSpan.FromMinutes(machine.IsSlow && OneIn(20) ? 1 : 0), Replacement = machine.Made?.Data,
     };
 
     private LocalCopy Observe(Machine machine)
@@ -262,7 +262,7 @@ internal sealed class UnfencedCopies
         if (step.Timeline < _newest?.Timeline.Number) return;
         _newest = machine.Wal;
         if (_acknowledged is not null) Successions++;
-        if (before.SharedWith(_acknowledged) < _acknowledged?.End) _offence = "a promotion loses a write";
+        if (before.CommonPrefixLength(_acknowledged) < _acknowledged?.End) _offence = "a promotion loses a write";
     }
 
     private void Resume(Machine machine, SyncRule rule)
@@ -305,7 +305,7 @@ internal sealed class UnfencedCopies
     /// <summary>A diverged standby gets nothing, and reports the end of its own WAL as flushed.</summary>
     private void Receive(Machine standby, SimWal own, Machine source, SimWal sent)
     {
-        if (own.SharedWith(sent) == own.End)
+        if (own.CommonPrefixLength(sent) == own.End)
             (standby.Source, standby.Wal) = (source, own = standby.IsSlow ? own : sent);
         if (source.Local.Server == ServerState.Primary && source.Rule.Awaited.Contains(standby.Name)
             && sent.UpTo(own.End) is var flushed && flushed.Timeline == sent.Timeline) Acknowledge(flushed);
@@ -314,7 +314,7 @@ internal sealed class UnfencedCopies
     private void Acknowledge(SimWal wal)
     {
         if (wal.Timeline.Number < _restoredTimeline) return;
-        if (wal.Timeline != _newest?.Timeline && wal.SharedWith(_newest) < wal.End)
+        if (wal.Timeline != _newest?.Timeline && wal.CommonPrefixLength(_newest) < wal.End)
             _offence = "a former primary acknowledges a write";
         if (!(wal.End <= _acknowledged?.End)) _acknowledged = wal;
     }

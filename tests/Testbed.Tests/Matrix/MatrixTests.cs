@@ -61,7 +61,7 @@ public sealed class MatrixTests
     }
 
     private static GrayCell Cell(string way, bool isCoordinator, int nodes) =>
-        new(GrayWay.All.Single(each => each.Name == way), isCoordinator, nodes);
+        new(GrayDegradation.All.Single(each => each.Name == way), isCoordinator, nodes);
 
     private static GrayRun Run(ulong seed, double failover, long views = 4) =>
         new(seed, TimeSpan.FromSeconds(failover), views, false, "");

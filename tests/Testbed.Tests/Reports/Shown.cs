@@ -57,7 +57,7 @@ internal static class Shown
         Assert.NotNull(read.Value);
         using var progress = new ProgressLine(new Terminal(TextWriter.Null, TextWriter.Null), 3);
         var report =
-            new SimulatedSeeds(Jobs: 1, CollectsMetrics: true).Run(read.Value, read.Value.Seeds, progress, default);
+            new SeedRunner(Jobs: 1, CollectsMetrics: true).Run(read.Value, read.Value.Seeds, progress, default);
         var startedAt = new DateTimeOffset(2026, 11, 25, 12, 0, 0, TimeSpan.Zero);
         return new ScenarioResults(read.Value, new RunReport(startedAt, report.WallTime, [report]));
     }

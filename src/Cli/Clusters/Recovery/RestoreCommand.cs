@@ -29,8 +29,8 @@ internal static class RestoreCommand
         var file = ConfigurationApplier.Read(backup.ClusterFile, "the cluster file of the backup");
         var cluster = file.Cluster;
         var self = installation.FindLocalNode(file.Cluster);
-        var restoration = new Restoration(backup.Parts, DateTimeOffset.UtcNow.ToUnixTimeSeconds(), afterEpoch);
-        if (restoration.Objection is { } objection) throw new CommandFailure(ExitCode.Unsatisfied, objection);
+        var restoration = new BackupRestorer(backup.Parts, DateTimeOffset.UtcNow.ToUnixTimeSeconds(), afterEpoch);
+        if (restoration.RefusalReason is { } objection) throw new CommandFailure(ExitCode.Unsatisfied, objection);
         var dataFolder = installation.DataDirectoryOf(cluster.Name, cluster.NameOf(self));
         if (!backup.TryRestore(restoration, cluster, self, installation.ConfigPath, dataFolder))
             throw new CommandFailure(ExitCode.Exists, $"{dataFolder} has the data of a node; move it away first");

@@ -10,22 +10,22 @@ namespace Ocf.Changes;
 /// <summary>
 /// Returns the settings that differ between two configurations and that a node can apply only by restarting.
 /// </summary>
-internal delegate IReadOnlyList<string> RestartRule(ClusterConfiguration now, ClusterConfiguration next, int level);
+internal delegate IReadOnlyList<string> RestartSettingsFinder(ClusterConfiguration current, ClusterConfiguration next, int level);
 
 /// <summary>
 /// This node's knowledge of the cluster (view, quorum, fencing state and generation), shared by the classes that handle
 /// configuration changes.
 /// </summary>
-internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
+internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder findRestartSettings)
 {
-    private readonly KnownStandings _standings = new();
+    private readonly AbsentNodeTracker _standings = new();
 
     // Whether fencing has reported at all. Without fencing there are no standings to wait for.
-    private bool _hasFencing;
+    private bool _hasFencingReported;
     private long _lastId;
 
     // The last view in which the replicated state was reported to be up to date.
-    private ViewId _currentIn;
+    private ViewId _stateCurrentInView;
 
     public NodeId Self => node.Self;
 
@@ -53,7 +53,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     public bool IsQuorate { get; private set; }
 
     /// <summary>Whether this node has quorum and its state includes everything committed before its view.</summary>
-    public bool IsCurrent => IsQuorate && _currentIn == View?.Id;
+    public bool IsStateCurrent => IsQuorate && _stateCurrentInView == View?.Id;
 
     /// <summary>The operator commands as of the end of this node's log, or null until the first are received.</summary>
     public DecisionsLogged? Decisions { get; set; }
@@ -64,10 +64,10 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     public int Level => View?.Level ?? ProtocolLevel.Oldest;
 
     /// <summary>The members and attached remote nodes. Empty on a remote node that is not attached.</summary>
-    public NodeSet Present => View is { } view && (IsQuorate || !IsRemote) ? view.Nodes | view.Remotes : NodeSet.Empty;
+    public NodeSet PresentNodes => View is { } view && (IsQuorate || !IsRemote) ? view.Nodes | view.Remotes : NodeSet.Empty;
 
-    /// <inheritdoc cref="KnownStandings.AreReported"/>
-    public bool IsConsistent => _standings.AreReported || !_hasFencing;
+    /// <inheritdoc cref="AbsentNodeTracker.IsReported"/>
+    public bool IsFencingStateKnown => _standings.IsReported || !_hasFencingReported;
 
     public NodeSet KnownOff => _standings.Current.Off;
 
@@ -75,7 +75,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     /// The lost peer in a two-node cluster, until it is known to be off. Nothing can be committed until then.
     /// </summary>
     public NodeSet UnfencedPeer =>
-        IsQuorate ? PairRules.UnfencedPeer(Configuration, Present, KnownOff) : NodeSet.Empty;
+        IsQuorate ? PairRules.FindUnfencedPeer(Configuration, PresentNodes, KnownOff) : NodeSet.Empty;
 
     /// <summary>
     /// The nodes that were known off in some view and have been absent from every view since, all of which had quorum.
@@ -85,7 +85,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     /// <summary>
     /// Records what the event reports about the cluster's identity, its rivals or the replicated state.
     /// </summary>
-    public void Identify(Event @event)
+    public void ApplyIdentityEvent(Event @event)
     {
         if (@event is Started started)
         {
@@ -94,22 +94,22 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
         }
         else if (@event is ClusterIdentified identified) Cluster = identified.Cluster;
         else if (@event is RivalsChanged rivals) Rivals = rivals;
-        else if (@event is StateCurrent current) _currentIn = current.View;
+        else if (@event is StateCurrent current) _stateCurrentInView = current.View;
     }
 
     public void Apply(QuorumDecided decided)
     {
-        if (decided.View.Id != View?.Id) Quorum = ViewQuorum.Of(decided.View, Configuration);
+        if (decided.View.Id != View?.Id) Quorum = ViewQuorum.ForView(decided.View, Configuration);
         (View, IsQuorate) = decided;
         _standings.OnView(View);
-        AbsentSinceOff = IsQuorate ? ((AbsentSinceOff | KnownOff) & Configuration.AllNodes) - Present : NodeSet.Empty;
+        AbsentSinceOff = IsQuorate ? ((AbsentSinceOff | KnownOff) & Configuration.AllNodes) - PresentNodes : NodeSet.Empty;
     }
 
-    public void Apply(ElectorateEstablished established) => Quorum = Quorum?.After(established.Electorate);
+    public void Apply(ElectorateEstablished established) => Quorum = Quorum?.WithEstablished(established.Electorate);
 
     public void Apply(FencingChanged changed)
     {
-        _hasFencing = true;
+        _hasFencingReported = true;
         _standings.OnReport(changed.Standings);
         if (IsQuorate) AbsentSinceOff |= KnownOff;
     }
@@ -119,12 +119,12 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     /// attached also restarts for a node removal, because its components still hold its last view, which includes the
     /// removed nodes.
     /// </summary>
-    public IReadOnlyList<string> RestartsFor(ClusterConfiguration next)
+    public IReadOnlyList<string> GetSettingsRequiringRestart(ClusterConfiguration next)
     {
         var isDetachedRemote = IsRemote && !IsQuorate;
-        if (isDetachedRemote && View is { } last && !next.AllNodes.Contains(last.Nodes | last.Remotes))
+        if (isDetachedRemote && View is { } lastView && !next.AllNodes.Contains(lastView.Nodes | lastView.Remotes))
             return ["nodes"];
-        return restarts(Configuration, next, Level);
+        return findRestartSettings(Configuration, next, Level);
     }
 
     /// <summary>
@@ -133,24 +133,24 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     /// histories does not depend on it, and a clock that is far ahead uses up at most a quarter of the remaining
     /// epochs.
     /// </summary>
-    public ulong EpochAt(long date)
+    public ulong EstimateEpochAt(long date)
     {
         var epoch = View?.Id.Epoch ?? 0;
         if (Cluster is null || epoch >= EpochGaps.MaxEpoch) return epoch;
         // Count the age from the start of the current generation if that is later than the founding and has a date.
-        var first = EpochGaps.FirstEpochOf(Generation);
-        var byAge = first > Cluster.Epoch && Generation is { Date: not 0 }
-            ? first + EpochGaps.Within(date - Generation.Date)
-            : Cluster.Epoch + EpochGaps.SinceFounding(date - Cluster.Date);
-        return Math.Clamp(byAge, epoch, epoch + (EpochGaps.MaxEpoch - epoch) / 4);
+        var generationFirstEpoch = EpochGaps.FirstEpochOf(Generation);
+        var epochByAge = generationFirstEpoch > Cluster.Epoch && Generation is { Date: not 0 }
+            ? generationFirstEpoch + EpochGaps.MaxViewsWithin(date - Generation.Date)
+            : Cluster.Epoch + EpochGaps.MaxViewsSinceFounding(date - Cluster.Date);
+        return Math.Clamp(epochByAge, epoch, epoch + (EpochGaps.MaxEpoch - epoch) / 4);
     }
 
     /// <summary>Whether the other members keep their quorum if that node leaves.</summary>
-    public bool CanSpare(NodeId node)
+    public bool KeepsQuorumWithout(NodeId node)
     {
-        var staying = (Present & Configuration.MemberNodes) - node;
+        var staying = (PresentNodes & Configuration.MemberNodes) - node;
         if (staying.IsEmpty) return false;
-        return new QuorumForecast(Quorum, Claimants: null).WouldWinAfterLeave(Configuration, staying);
+        return new QuorumForecast(Quorum, MembersReachingWitness: null).WouldHaveQuorumAfterLeave(Configuration, staying);
     }
 
     /// <summary>Returns a new id for a call or a timer.</summary>
@@ -159,8 +159,8 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     /// <summary>
     /// Wraps a command so that it applies only in the current view, because its reasons may not hold in the next.
     /// </summary>
-    public ComponentCommand InThisView(StateCommand command, object purpose) =>
+    public ComponentCommand RestrictToCurrentView(StateCommand command, object purpose) =>
         new(command, purpose) { OnlyIn = View?.Id ?? ViewId.None };
 
-    public string LastNameOf(NodeId peer) => node.LastNameOf(peer);
+    public string LastNameOf(NodeId peer) => node.GetLastKnownName(peer);
 }

@@ -28,7 +28,7 @@ public sealed partial record ChangeConfiguration(
     bool IsDryRun = false,
     bool SkipsAgents = false,
     [Max(255)] string By = "",
-    [Since(FeatureLevel.AuditedEdits), Max(1000)] string Command = "") : ClientRequest, IAuthored
+    [Since(FeatureLevel.AuditedEdits), Max(1000)] string Command = "") : ClientRequest, IAuditedRequest
 {
     /// <summary>The maximum size of the file, in bytes.</summary>
     public const int MaxFile = 4 << 20;
@@ -43,9 +43,9 @@ public sealed partial record ChangeConfiguration(
     /// <summary>
     /// Whether this change is a step of a <see cref="Procedure"/>, in which forcing overrides fewer objections.
     /// </summary>
-    internal bool IsOfProcedure { get; init; }
+    internal bool IsProcedureStep { get; init; }
 
-    internal override string? Audited
+    internal override string? AuditText
     {
         get
         {
@@ -57,7 +57,7 @@ public sealed partial record ChangeConfiguration(
         }
     }
 
-    ClientRequest IAuthored.SignedBy(StateAuthor author) => this with { Author = author };
+    ClientRequest IAuditedRequest.WithAuthor(StateAuthor author) => this with { Author = author };
 }
 
 /// <summary>What became of a change of the configuration.</summary>
@@ -111,7 +111,7 @@ public sealed partial record ChangeDecided(
     public const int MaxReloadable = 1000;
 
     // The audit trail omits the objections, because they may quote a parameter.
-    internal override string Audited => Worded(Outcome, $"the revision is {Revision}");
+    internal override string AuditOutcome => FormatOutcome(Outcome, $"the revision is {Revision}");
 }
 
 /// <summary>An administrator reads the cluster file that this node runs. That needs no quorum.</summary>

@@ -9,7 +9,7 @@ internal sealed partial record RunKeyStep([Max(255)] string Node, KeyStep Step) 
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 
-    internal override string? Audited => Step.Action == KeyAction.Inspect
+    internal override string? AuditText => Step.Action == KeyAction.Inspect
         ? null
         : $"cluster rotate-key: {(Step.Action == KeyAction.Store ? "store" : "delete")} {Step.File} on {Node}";
 }
@@ -18,7 +18,7 @@ internal sealed partial record RunKeyStep([Max(255)] string Node, KeyStep Step) 
 [Wire(40, 27), Since(FeatureLevel.KeyRotation)]
 internal sealed partial record KeyStepEnded(KeyResult Result) : ClientAnswer
 {
-    internal override string Audited => Result.Error == "" ? "done" : $"not done: {Result.Error}";
+    internal override string AuditOutcome => Result.Error == "" ? "done" : $"not done: {Result.Error}";
 }
 
 /// <summary>Passes a <see cref="RunKeyStep"/> on to its node.</summary>

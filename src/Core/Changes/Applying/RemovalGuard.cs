@@ -25,30 +25,30 @@ internal sealed class RemovalGuard(ChangeContext context)
     private static readonly TimeSpan MaxAbsence = TimeSpan.FromMinutes(5);
 
     // By node index: when the node was last in this node's view, and when a peer last reported having removed it.
-    private readonly Instant?[] _presentAt = new Instant?[NodeSet.Capacity];
-    private readonly Instant?[] _confirmedAt = new Instant?[NodeSet.Capacity];
+    private readonly Instant?[] _lastPresentAt = new Instant?[NodeSet.Capacity];
+    private readonly Instant?[] _removalConfirmedAt = new Instant?[NodeSet.Capacity];
 
     // The removed nodes that were last reported as lost, so that fencing acts on them.
-    private NodeSet _lost;
+    private NodeSet _reportedLost;
 
     // By node index: the last incarnation that is known to have ended.
-    private ulong?[] _over = [];
+    private ulong?[] _lastEndedIncarnations = [];
 
     // The nodes that are barred from further views.
     private NodeSet _dismissed;
 
     // The removed nodes for which proofs were requested, and those among them for which a proof has arrived.
-    private NodeSet _asked;
-    private NodeSet _answered;
+    private NodeSet _proofsRequestedFor;
+    private NodeSet _proofsReceivedFor;
 
     // Whether a peer has reported that this node itself was removed.
-    private bool _isRemoved;
+    private bool _isSelfRemoved;
 
     // The last revision with which a majority is known to have formed a view, and the nodes that remain in it.
-    private ChangeSettled? _settled;
+    private ChangeSettled? _lastSettledChange;
 
     // Membership's last report: the joiners of the views that this node has accepted, and the view it has installed.
-    private JoinersPromised? _promised;
+    private JoinersPromised? _promisedJoiners;
 
     private bool UsesProofs =>
         context is { Level: >= FeatureLevel.RemovalProofs, Configuration.Properties.FencingEnabled: true };
@@ -61,13 +61,13 @@ internal sealed class RemovalGuard(ChangeContext context)
                 OnStarted(started);
                 break;
             case RevisionSettled settled:
-                _settled = settled.Change;
+                _lastSettledChange = settled.Change;
                 break;
             case JoinersPromised promised:
-                _promised = promised;
+                _promisedJoiners = promised;
                 break;
-            case RemovalProofWanted wanted:
-                OnProofWanted(input.From, wanted, effects);
+            case RemovalProofWanted request:
+                OnProofRequest(input.From, request, effects);
                 break;
             case RemovalProof proof:
                 OnRemovalProof(input.Now, proof);
@@ -77,8 +77,8 @@ internal sealed class RemovalGuard(ChangeContext context)
 
     private void OnRemovalProof(Instant now, RemovalProof proof)
     {
-        Learn(proof.Node, proof.Incarnation);
-        _confirmedAt[proof.Node.Index] = now;
+        RecordEndedIncarnation(proof.Node, proof.Incarnation);
+        _removalConfirmedAt[proof.Node.Index] = now;
     }
 
     /// <summary>
@@ -88,22 +88,22 @@ internal sealed class RemovalGuard(ChangeContext context)
     public bool TryDismiss(ClusterConfiguration next, Effects effects)
     {
         var removed = context.Configuration.AllNodes - next.AllNodes;
-        if (MayJoin(removed - _dismissed)) return false;
-        var off = FindOff(removed);
+        if (MayBeInAcceptedView(removed - _dismissed)) return false;
+        var off = FindOffNodes(removed);
         // A withdrawn view proposal invalidates fencing's knowledge that a node is off. This node could have dismissed
         // such nodes before that, as a faster member may have, so it dismisses them now but records no proof for
         // others.
-        var absent = PairRules.PeerMayWorkUnseen(context.Configuration) ? off : off | context.AbsentSinceOff;
-        var mayDismiss = absent.Contains(removed) || AreForgotten(removed);
-        Dismiss(mayDismiss ? removed : NodeSet.Empty, effects);
-        if (_dismissed != removed || context.Present.Overlaps(removed)) return false;
-        _asked = NodeSet.Empty;
-        _answered = NodeSet.Empty;
+        var absent = PairRules.MayPeerHaveRunAlone(context.Configuration) ? off : off | context.AbsentSinceOff;
+        var mayDismiss = absent.Contains(removed) || IsRemovalSettled(removed);
+        SetDismissedNodes(mayDismiss ? removed : NodeSet.Empty, effects);
+        if (_dismissed != removed || context.PresentNodes.Overlaps(removed)) return false;
+        _proofsRequestedFor = NodeSet.Empty;
+        _proofsReceivedFor = NodeSet.Empty;
         if (UsesProofs && context.View is { } view)
         {
             foreach (var node in off)
             {
-                var lastEnded = Learn(node, view.LastLifeOf(node));
+                var lastEnded = RecordEndedIncarnation(node, view.LastLifeOf(node));
                 effects.Write(new RemovalRecord(node, lastEnded));
             }
         }
@@ -113,7 +113,7 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// <summary>Records that the nodes of the ending view were present until now.</summary>
     public void OnViewEnding(Instant now)
     {
-        foreach (var node in context.Present) _presentAt[node.Index] = now;
+        foreach (var node in context.PresentNodes) _lastPresentAt[node.Index] = now;
     }
 
     /// <summary>
@@ -121,33 +121,33 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// its removal, and was then lost. The members that have applied the removal cannot fence it, and they exclude this
     /// node until it is off (a-removed-node-that-returns-and-dies-is-fenced).
     /// </summary>
-    public void ReportLost(Instant now, bool isAwaitingRemoval, Effects effects)
+    public void ReportLostNodes(Instant now, bool isAwaitingRemoval, Effects effects)
     {
         var isStuck = isAwaitingRemoval && UsesProofs && context is { IsQuorate: false, IsRemote: false };
-        if (!isStuck && _lost.IsEmpty) return;
-        var lost = isStuck ? (_asked - context.Present).Where(node => MayFence(now, node)) : NodeSet.Empty;
-        if (lost != _lost) effects.Raise(new RemovedNodesLost(lost));
-        _lost = lost;
+        if (!isStuck && _reportedLost.IsEmpty) return;
+        var lost = isStuck ? (_proofsRequestedFor - context.PresentNodes).Where(node => MayFenceWithoutQuorum(now, node)) : NodeSet.Empty;
+        if (lost != _reportedLost) effects.Raise(new RemovedNodesLost(lost));
+        _reportedLost = lost;
     }
 
     /// <summary>Lets the dismissed nodes join views again, because the revision could not be installed.</summary>
-    public void Readmit(Effects effects) => Dismiss(NodeSet.Empty, effects);
+    public void ReadmitDismissedNodes(Effects effects) => SetDismissedNodes(NodeSet.Empty, effects);
 
     /// <summary>Asks the remaining members for proofs that the nodes being removed are off.</summary>
-    public void AskForProofs(ClusterConfiguration next, Effects effects)
+    public void RequestProofs(ClusterConfiguration next, Effects effects)
     {
         var nodes = context.Configuration.AllNodes;
-        _asked = nodes - next.AllNodes;
-        if (UsesProofs) effects.Send((nodes & next.MemberNodes) - context.Self, new RemovalProofWanted(_asked));
+        _proofsRequestedFor = nodes - next.AllNodes;
+        if (UsesProofs) effects.Send((nodes & next.MemberNodes) - context.Self, new RemovalProofWanted(_proofsRequestedFor));
     }
 
     /// <summary>
     /// Requests removal proofs from a node that is not in this node's configuration, in case all of this node's
     /// previous peers are gone.
     /// </summary>
-    public void AskForProofs(NodeId stranger, Effects effects)
+    public void RequestProofs(NodeId unknownNode, Effects effects)
     {
-        if (UsesProofs && !_asked.IsEmpty) effects.Send(stranger, new RemovalProofWanted(_asked));
+        if (UsesProofs && !_proofsRequestedFor.IsEmpty) effects.Send(unknownNode, new RemovalProofWanted(_proofsRequestedFor));
     }
 
     /// <summary>
@@ -155,22 +155,22 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// end the wait for them, and the members that have applied the removal would stay in a separate partition
     /// (a-removed-node-that-returns-leaves-by-itself).
     /// </summary>
-    public void ReportRemoved(ulong revision, Effects effects)
+    public void NotifyRemovedNodes(ulong revision, Effects effects)
     {
-        if (context is { IsQuorate: false, Level: >= FeatureLevel.RemovalProofs } && _asked.Overlaps(context.Present))
-            effects.Send(_asked & context.Present, new NodeRemoved(revision));
+        if (context is { IsQuorate: false, Level: >= FeatureLevel.RemovalProofs } && _proofsRequestedFor.Overlaps(context.PresentNodes))
+            effects.Send(_proofsRequestedFor & context.PresentNodes, new NodeRemoved(revision));
     }
 
     /// <summary>
     /// Makes this node leave when a peer reports its removal. The report is ignored if this node knows a later
     /// revision, which may have added it again.
     /// </summary>
-    public void OnRemoved(NodeId from, NodeRemoved removed, ulong newest, Effects effects)
+    public void OnSelfRemoved(NodeId from, NodeRemoved removed, ulong newestRevision, Effects effects)
     {
         // A remote node that is not attached has no view, although the view of the sender has it.
-        var isPeer = context.IsRemote || context.Present.Contains(from);
-        if (_isRemoved || context.IsQuorate || !isPeer || removed.Revision < newest) return;
-        _isRemoved = true;
+        var isPeer = context.IsRemote || context.PresentNodes.Contains(from);
+        if (_isSelfRemoved || context.IsQuorate || !isPeer || removed.Revision < newestRevision) return;
+        _isSelfRemoved = true;
         effects.Raise(new RevisionProgress(
             $"change {removed.Revision} of the configuration has removed this node, so it leaves", IsError: true));
         effects.Raise(new LeaveRequired());
@@ -180,39 +180,39 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// Whether a removed node may be fenced without quorum. Nodes fenced by watchdog are excluded, because waiting for
     /// a watchdog proves nothing without quorum.
     /// </summary>
-    private bool MayFence(Instant now, NodeId node)
+    private bool MayFenceWithoutQuorum(Instant now, NodeId node)
     {
         var cluster = context.Configuration;
-        var absence = now - _presentAt[node.Index];
+        var absence = now - _lastPresentAt[node.Index];
         // Timing.Patience is the grace period for which a lost node is expected back.
         var isRecentlyLost = absence > cluster.Timing.Patience && absence < MaxAbsence;
-        var isRemovalConfirmed = now - _confirmedAt[node.Index] < cluster.Timing.Patience;
+        var isRemovalConfirmed = now - _removalConfirmedAt[node.Index] < cluster.Timing.Patience;
         if (!isRecentlyLost || !isRemovalConfirmed || !cluster.AllNodes.Contains(node)) return false;
         if (cluster.LevelsOf(node) is not [_, ..] levels) return false;
-        return !levels.Any(level => level.Devices.Any(it => it.IsWatchdog));
+        return !levels.Any(level => level.Devices.Any(device => device.IsWatchdog));
     }
 
     private void OnStarted(Started started)
     {
-        foreach (var (node, incarnation) in started.Records.OfType<RemovalRecord>()) Learn(node, incarnation);
+        foreach (var (node, incarnation) in started.Records.OfType<RemovalRecord>()) RecordEndedIncarnation(node, incarnation);
     }
 
-    private void OnProofWanted(NodeId from, RemovalProofWanted wanted, Effects effects)
+    private void OnProofRequest(NodeId from, RemovalProofWanted request, Effects effects)
     {
         if (context.Level < FeatureLevel.RemovalProofs) return;
-        foreach (var node in wanted.Nodes - context.Configuration.AllNodes)
-            if (_over.ElementAtOrDefault(node.Index) is { } incarnation)
+        foreach (var node in request.Nodes - context.Configuration.AllNodes)
+            if (_lastEndedIncarnations.ElementAtOrDefault(node.Index) is { } incarnation)
                 effects.Send(from, new RemovalProof(node, incarnation));
     }
 
     /// <summary>Records that the node's incarnation, and all earlier ones, have ended.</summary>
     /// <returns>The last incarnation that is known to have ended.</returns>
-    private ulong Learn(NodeId node, ulong incarnation)
+    private ulong RecordEndedIncarnation(NodeId node, ulong incarnation)
     {
-        NodeSet.Of(node).MakeRoomIn(ref _over);
-        var last = Math.Max(incarnation, _over[node.Index] ?? 0);
-        _over[node.Index] = last;
-        if (_asked.Contains(node)) _answered += node;
+        NodeSet.Of(node).MakeRoomIn(ref _lastEndedIncarnations);
+        var last = Math.Max(incarnation, _lastEndedIncarnations[node.Index] ?? 0);
+        _lastEndedIncarnations[node.Index] = last;
+        if (_proofsRequestedFor.Contains(node)) _proofsReceivedFor += node;
         return last;
     }
 
@@ -220,9 +220,9 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// Whether a view that this node has already accepted may include any of the nodes. They must not be dismissed
     /// then, because a member that alone refused an accepted view would be left out and fenced.
     /// </summary>
-    private bool MayJoin(NodeSet nodes)
+    private bool MayBeInAcceptedView(NodeSet nodes)
     {
-        if (nodes.IsEmpty || _promised is not var (joiners, installed)) return false;
+        if (nodes.IsEmpty || _promisedJoiners is not var (joiners, installed)) return false;
         // If membership has installed a newer view than the context knows, that view may include any node.
         return joiners.Overlaps(nodes) || installed.CompareTo(context.View?.Id ?? ViewId.None) > 0;
     }
@@ -231,29 +231,29 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// Returns which of the nodes are off: known off to fencing, or absent with a proof that their last incarnation has
     /// ended. Without fencing, every absent node counts as off.
     /// </summary>
-    private NodeSet FindOff(NodeSet nodes)
+    private NodeSet FindOffNodes(NodeSet nodes)
     {
-        if (!context.Configuration.Properties.FencingEnabled) return nodes - context.Present;
+        if (!context.Configuration.Properties.FencingEnabled) return nodes - context.PresentNodes;
         var off = nodes & context.KnownOff;
         // Either node of a pair may have run alone with the removed node, so a proof needs what both of them remember.
-        if (PairRules.PeerMayWorkUnseen(context.Configuration))
+        if (PairRules.MayPeerHaveRunAlone(context.Configuration))
         {
             var remembersEarlierViews = context.View?.Newcomers.Contains(context.Self) == false;
-            nodes &= remembersEarlierViews ? _answered : NodeSet.Empty;
+            nodes &= remembersEarlierViews ? _proofsReceivedFor : NodeSet.Empty;
         }
 
-        var provenOff = (nodes - context.Present).Where(node =>
-            UsesProofs && _over.ElementAtOrDefault(node.Index) >= context.View?.LastLifeOf(node));
+        var provenOff = (nodes - context.PresentNodes).Where(node =>
+            UsesProofs && _lastEndedIncarnations.ElementAtOrDefault(node.Index) >= context.View?.LastLifeOf(node));
         return off | provenOff;
     }
 
     /// <summary>
     /// Whether a majority has formed a view without the nodes, so that no later incarnation of them can have quorum.
     /// </summary>
-    private bool AreForgotten(NodeSet nodes) =>
-        _settled is var (number, rest) && number > context.Revision && !rest.Overlaps(nodes);
+    private bool IsRemovalSettled(NodeSet nodes) =>
+        _lastSettledChange is var (settledRevision, remainingNodes) && settledRevision > context.Revision && !remainingNodes.Overlaps(nodes);
 
-    private void Dismiss(NodeSet nodes, Effects effects)
+    private void SetDismissedNodes(NodeSet nodes, Effects effects)
     {
         if (nodes != _dismissed) effects.Raise(new NodesDismissed(nodes));
         _dismissed = nodes;

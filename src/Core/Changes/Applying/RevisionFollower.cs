@@ -13,10 +13,10 @@ namespace Ocf.Changes;
 /// </summary>
 /// <remarks>
 /// This folder applies committed revisions on each node. <c>RevisionFollower</c> installs them, once
-/// <c>RemovalGuard</c> allows the removal of any nodes. <c>KeyRelay</c> forwards the steps of a key rotation, and
+/// <c>RemovalGuard</c> allows the removal of any nodes. <c>KeyStepRelay</c> forwards the steps of a key rotation, and
 /// <c>ChangeContext</c> holds what these classes know of the cluster.
 /// </remarks>
-internal sealed class RevisionFollower(ChangeContext context, RemovalGuard removal)
+internal sealed class RevisionFollower(ChangeContext context, RemovalGuard removalGuard)
 {
     private const int MaxPending = 20;
 
@@ -32,13 +32,13 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     private Phase _phase;
 
     // Whether the current revision can be applied without a restart.
-    private bool _isLive;
+    private bool _canApplyLive;
 
     // The id of the call or timer that ends the current phase.
-    private long _awaited;
+    private long _awaitedId;
 
     // The id of the timer after which failed revisions are retried.
-    private long _retry;
+    private long _retryTimerId;
 
     private enum Phase
     {
@@ -58,47 +58,47 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     }
 
     /// <summary>The file that the node runs; null until something has needed it.</summary>
-    public ParsedFile? Running { get; private set; }
+    public ParsedFile? RunningFile { get; private set; }
 
     /// <summary>The revision of the running file.</summary>
     public AgreedText RunningRevision { get; private set; } = context.Configuration.Agreed;
 
     /// <summary>The newest revision that this node knows.</summary>
-    public ulong Newest => _pending.LastOrDefault()?.Revision.Number ?? context.Revision;
+    public ulong NewestRevision => _pending.LastOrDefault()?.Revision.Number ?? context.Revision;
 
     /// <summary>Whether the node has applied everything that it can apply without waiting for other nodes.</summary>
-    public bool IsAtRest => _phase is Phase.Idle or Phase.AwaitingRemoval;
+    public bool IsIdleOrAwaitingRemoval => _phase is Phase.Idle or Phase.AwaitingRemoval;
 
     public bool IsAwaitingRemoval => _phase == Phase.AwaitingRemoval;
 
     /// <summary>Why the node does not run the newest revision that it knows; null if it does, or is about to.</summary>
-    public string? Obstacle => _phase == Phase.AwaitingRemoval && _current is { File: { } file } waiting
+    public string? LagReason => _phase == Phase.AwaitingRemoval && _current is { File: { } file } waiting
         ? $"{waiting} waits until these nodes have left or are off: "
             + string.Join(", ", context.Configuration.Names.Except(file.Cluster.Names))
-        : _pending.LastOrDefault()?.Error;
+        : _pending.LastOrDefault()?.ErrorMessage;
 
     /// <summary>
     /// Why the machine cannot run the newest revision. Null if nothing failed, or if that revision does not include
     /// this node.
     /// </summary>
-    public string? Failure =>
-        _phase != Phase.AwaitingRemoval && _pending is [.., { IsForeign: false } last] ? last.Cause : null;
+    public string? FailureReason =>
+        _phase != Phase.AwaitingRemoval && _pending is [.., { ExcludesThisNode: false } last] ? last.FailureCause : null;
 
     /// <summary>
     /// The id of the pending call that reads keys or writes the file, and so may hang; zero if there is none.
     /// </summary>
-    public long FileCall => _phase is Phase.Preparing or Phase.Installing ? _awaited : 0;
+    public long PendingFileCallId => _phase is Phase.Preparing or Phase.Installing ? _awaitedId : 0;
 
     /// <summary>Whether the newest revision leaves some node of the view with none of its current addresses.</summary>
     public bool ChangesAddresses => _pending is [.., { File.Cluster: var next }]
-        && !(context.Present & next.AllNodes)
-            .Where(node => Moves(context.Configuration.Nodes[node.Index], next.Nodes[node.Index])).IsEmpty;
+        && !(context.PresentNodes & next.AllNodes)
+            .Where(node => HasAddressChanged(context.Configuration.Nodes[node.Index], next.Nodes[node.Index])).IsEmpty;
 
     /// <summary>Whether the node can run neither that revision nor a later one.</summary>
-    public bool HasFailed(ulong number) =>
+    public bool HasFailedToApply(ulong number) =>
         _phase == Phase.Idle && _pending is [.., var last] && last.Revision.Number >= number;
 
-    public void OnAgreed(ConfigurationAgreed agreed)
+    public void OnRevisionCommitted(ConfigurationAgreed agreed)
     {
         Invariant.That(agreed.Number >= context.Revision);
         _pending.Add(new Pending(new AgreedText(agreed.Number, agreed.Text)));
@@ -107,33 +107,33 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
 
     public void OnReply(Reply reply, Effects effects)
     {
-        if (reply.Id != _awaited) return;
+        if (reply.Id != _awaitedId) return;
         _phase = Phase.Idle;
         switch (reply, _current)
         {
             // Without a current revision, the reply is the file that the node started with.
             case (FileParsed parsed, null):
-                Invariant.That(Running is null && parsed.File is not null);
-                Running = parsed.File;
+                Invariant.That(RunningFile is null && parsed.File is not null);
+                RunningFile = parsed.File;
                 break;
             case (FileParsed parsed, { } current):
-                if (WhyNotOurs(parsed) is { } why) Fail(current, why, effects);
+                if (FindRejectionReason(parsed) is { } reason) MarkFailed(current, reason, effects);
                 else current.File = parsed.File;
-                current.IsForeign = parsed.File is not null && current.File is null;
+                current.ExcludesThisNode = parsed.File is not null && current.File is null;
                 break;
             case (RevisionPrepared prepared, { File: { } file } current):
-                if (prepared.Error != "") Fail(current, prepared.Error, effects);
-                else if (current == Target()) OnPrepared(current, file, prepared.KeepsKey, effects);
+                if (prepared.Error != "") MarkFailed(current, prepared.Error, effects);
+                else if (current == FindTargetRevision()) OnPrepared(current, file, prepared.KeepsKey, effects);
                 break;
             case (RevisionInstalled { Error: "" }, { } current):
                 Invariant.That(context.Revision == current.Revision.Number);
-                Running = current.File;
+                RunningFile = current.File;
                 RunningRevision = current.Revision;
                 _pending.RemoveRange(0, _pending.IndexOf(current) + 1);
                 break;
             case (RevisionInstalled failed, { } current):
-                removal.Readmit(effects);
-                Fail(current, failed.Error, effects);
+                removalGuard.ReadmitDismissedNodes(effects);
+                MarkFailed(current, failed.Error, effects);
                 break;
         }
     }
@@ -141,13 +141,13 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     public void OnTimer(long id, Effects effects)
     {
         // Retry the revisions that failed after parsing. Those without a usable file stay skipped.
-        if (id == _retry)
+        if (id == _retryTimerId)
         {
             foreach (var each in _pending)
                 if (each.File is not null) each.IsSkipped = false;
         }
 
-        if (id != _awaited || _current is not { File: { } file } current) return;
+        if (id != _awaitedId || _current is not { File: { } file } current) return;
         if (_phase == Phase.AwaitingPeers)
         {
             Install(current, file, effects);
@@ -155,67 +155,67 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         }
 
         AwaitRemoval(file, effects);
-        removal.ReportRemoved(current.Revision.Number, effects);
+        removalGuard.NotifyRemovedNodes(current.Revision.Number, effects);
     }
 
     /// <summary>Starts or continues the work on the newest revision that has not failed.</summary>
-    /// <param name="needsFile">A client waits for <see cref="Running"/>.</param>
+    /// <param name="needsFile">A client waits for <see cref="RunningFile"/>.</param>
     public void Advance(bool needsFile, Effects effects)
     {
         if (_phase is not (Phase.Idle or Phase.AwaitingRemoval or Phase.AwaitingPeers)) return;
-        var target = Target();
-        if (Running is null && (needsFile || target is not null))
+        var target = FindTargetRevision();
+        if (RunningFile is null && (needsFile || target is not null))
         {
-            effects.Ask(new ReadStartFile(Enter(Phase.Reading)));
+            effects.Ask(new ReadStartFile(EnterPhase(Phase.Reading)));
         }
         else if (_phase == Phase.Idle || target != _current)
         {
             _current = target;
             _phase = Phase.Idle;
-            _awaited = 0;
-            if (target is not null) Begin(target, effects);
+            _awaitedId = 0;
+            if (target is not null) BeginApplying(target, effects);
         }
         else if (_phase == Phase.AwaitingRemoval && target is { File: { } file })
         {
-            TryProceed(target, file, effects);
+            TryStartInstall(target, file, effects);
         }
     }
 
     /// <summary>Whether the node gets another port, or keeps none of its addresses.</summary>
-    private static bool Moves(NodeConfiguration now, NodeConfiguration next) =>
-        now.Address != "" && (now.Port != next.Port || !now.Addresses.Any(next.Addresses.Contains));
+    private static bool HasAddressChanged(NodeConfiguration current, NodeConfiguration next) =>
+        current.Address != "" && (current.Port != next.Port || !current.Addresses.Any(next.Addresses.Contains));
 
     /// <summary>
     /// Returns the settings to which a node must never revert, so that their change must be written at once.
     /// </summary>
-    private static IEnumerable<Setting> BindingSettingsOf(ClusterConfiguration cluster) =>
+    private static IEnumerable<Setting> GetIrreversibleSettings(ClusterConfiguration cluster) =>
         SettingList.Of(cluster).All.Where(each => each.Path.Split('.')[0]
             is "nodes" or "networks" or "quorum" or "timing" or "tickets" or "fencing" or "fencing-topology");
 
-    private Pending? Target() => _pending.FindLast(each => !each.IsSkipped);
+    private Pending? FindTargetRevision() => _pending.FindLast(each => !each.IsSkipped);
 
     /// <summary>Enters the phase, and returns the id for the call or timer that will end it.</summary>
-    private long Enter(Phase phase)
+    private long EnterPhase(Phase phase)
     {
         _phase = phase;
-        _awaited = context.NextId();
-        return _awaited;
+        _awaitedId = context.NextId();
+        return _awaitedId;
     }
 
-    private void Begin(Pending target, Effects effects)
+    private void BeginApplying(Pending target, Effects effects)
     {
         if (target.File is not { } file)
         {
-            effects.Ask(new ParseRevision(Enter(Phase.Parsing), target.Revision));
+            effects.Ask(new ParseRevision(EnterPhase(Phase.Parsing), target.Revision));
             return;
         }
 
-        _isLive = context.RestartsFor(file.Cluster).Count == 0;
-        effects.Ask(new PrepareRevision(Enter(Phase.Preparing), file, _isLive));
+        _canApplyLive = context.GetSettingsRequiringRestart(file.Cluster).Count == 0;
+        effects.Ask(new PrepareRevision(EnterPhase(Phase.Preparing), file, _canApplyLive));
     }
 
     /// <summary>Returns why the parsed file does not apply to this node, or null if it does.</summary>
-    private string? WhyNotOurs(FileParsed parsed)
+    private string? FindRejectionReason(FileParsed parsed)
     {
         var name = context.Configuration.NameOf(context.Self);
         if (parsed.File?.Cluster is not { } next) return parsed.Errors[0];
@@ -225,34 +225,34 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
 
     private void OnPrepared(Pending current, ParsedFile file, bool keepsKey, Effects effects)
     {
-        if (context.IsRemote) _isLive &= context.RestartsFor(file.Cluster).Count == 0;
+        if (context.IsRemote) _canApplyLive &= context.GetSettingsRequiringRestart(file.Cluster).Count == 0;
         // If no other setting demands a restart, only a changed key can.
-        var settings = _isLive ? "key-file" : string.Join(", ", context.RestartsFor(file.Cluster));
-        _isLive &= keepsKey;
-        var how = _isLive ? "applies it and goes on" : $"starts again with it, for {settings}; resources go on";
-        effects.Raise(new RevisionProgress($"{current}, by {file.By}: this node {how}"));
-        if (TryProceed(current, file, effects)) return;
+        var settings = _canApplyLive ? "key-file" : string.Join(", ", context.GetSettingsRequiringRestart(file.Cluster));
+        _canApplyLive &= keepsKey;
+        var action = _canApplyLive ? "applies it and goes on" : $"starts again with it, for {settings}; resources go on";
+        effects.Raise(new RevisionProgress($"{current}, by {file.By}: this node {action}"));
+        if (TryStartInstall(current, file, effects)) return;
         AwaitRemoval(file, effects);
-        effects.Raise(new RevisionProgress($"{Obstacle}"));
+        effects.Raise(new RevisionProgress($"{LagReason}"));
     }
 
     private void AwaitRemoval(ParsedFile file, Effects effects)
     {
-        removal.AskForProofs(file.Cluster, effects);
-        effects.After(context.Configuration.Timing.Token, new ChangeTimer(Enter(Phase.AwaitingRemoval)));
+        removalGuard.RequestProofs(file.Cluster, effects);
+        effects.After(context.Configuration.Timing.Token, new ChangeTimer(EnterPhase(Phase.AwaitingRemoval)));
     }
 
     /// <summary>
     /// Installs the revision, or starts the wait for peers that precedes that. Returns false while a removed node may
     /// still run.
     /// </summary>
-    private bool TryProceed(Pending current, ParsedFile file, Effects effects)
+    private bool TryStartInstall(Pending current, ParsedFile file, Effects effects)
     {
-        Invariant.That(Running is not null);
-        if (!removal.TryDismiss(file.Cluster, effects)) return false;
+        Invariant.That(RunningFile is not null);
+        if (!removalGuard.TryDismiss(file.Cluster, effects)) return false;
         // The view may have changed during the wait.
-        if (_phase == Phase.AwaitingRemoval) _isLive &= context.RestartsFor(file.Cluster).Count == 0;
-        if (_isLive && Running.KeyFiles.All(file.KeyFiles.Contains))
+        if (_phase == Phase.AwaitingRemoval) _canApplyLive &= context.GetSettingsRequiringRestart(file.Cluster).Count == 0;
+        if (_canApplyLive && RunningFile.KeyFiles.All(file.KeyFiles.Contains))
         {
             Install(current, file, effects);
             return true;
@@ -260,8 +260,8 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
 
         // Wait first, because a restart or a dropped key breaks contact with peers that have not yet learnt of the
         // commit.
-        if (!_isLive) effects.Raise(new RestartAnnounced());
-        effects.After(context.Configuration.Timing.Token, new ChangeTimer(Enter(Phase.AwaitingPeers)));
+        if (!_canApplyLive) effects.Raise(new RestartAnnounced());
+        effects.After(context.Configuration.Timing.Token, new ChangeTimer(EnterPhase(Phase.AwaitingPeers)));
         return true;
     }
 
@@ -271,25 +271,25 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         {
             Agreed = current.Revision with { IsNew = true },
             // A live change keeps the plug-ins that this incarnation has already loaded.
-            Components = _isLive ? context.Configuration.Components : file.Cluster.Components,
+            Components = _canApplyLive ? context.Configuration.Components : file.Cluster.Components,
         };
         // The file may be written later: the store has the revision, so a node that restarts with the previous file
         // applies it again. But the node must never revert to other votes, devices, addresses or keys
         // (a-change-needs-no-space-for-the-cluster-file).
-        var mayWait = _isLive && Running?.KeyFiles.SequenceEqual(file.KeyFiles) == true
-            && BindingSettingsOf(context.Configuration).SequenceEqual(BindingSettingsOf(next));
-        effects.Ask(new InstallRevision(Enter(Phase.Installing), file, next, _isLive) { MayWriteLater = mayWait });
+        var mayWriteLater = _canApplyLive && RunningFile?.KeyFiles.SequenceEqual(file.KeyFiles) == true
+            && GetIrreversibleSettings(context.Configuration).SequenceEqual(GetIrreversibleSettings(next));
+        effects.Ask(new InstallRevision(EnterPhase(Phase.Installing), file, next, _canApplyLive) { MayWriteLater = mayWriteLater });
     }
 
-    private void Fail(Pending failed, string why, Effects effects)
+    private void MarkFailed(Pending failed, string reason, Effects effects)
     {
-        var isNew = why != failed.Cause;
-        failed.Cause = why;
+        var isNewCause = reason != failed.FailureCause;
+        failed.FailureCause = reason;
         failed.IsSkipped = true;
-        if (isNew) effects.Raise(new RevisionProgress($"{failed.Error}", IsError: true));
+        if (isNewCause) effects.Raise(new RevisionProgress($"{failed.ErrorMessage}", IsError: true));
         if (failed.File is null) return;
-        _retry = context.NextId();
-        effects.After(RetryInterval, new ChangeTimer(_retry));
+        _retryTimerId = context.NextId();
+        effects.After(RetryInterval, new ChangeTimer(_retryTimerId));
     }
 
     /// <summary>A committed revision that this node has not applied yet.</summary>
@@ -300,15 +300,15 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         public ParsedFile? File { get; set; }
 
         /// <summary>Why the last attempt to apply the revision failed, or null.</summary>
-        public string? Cause { get; set; }
+        public string? FailureCause { get; set; }
 
-        public string? Error =>
-            Cause is null ? null : $"this node cannot run {this}, and goes on with the last one: {Cause}";
+        public string? ErrorMessage =>
+            FailureCause is null ? null : $"this node cannot run {this}, and goes on with the last one: {FailureCause}";
 
         /// <summary>
         /// Whether the revision does not include this node, which may be waiting for a later revision that adds it.
         /// </summary>
-        public bool IsForeign { get; set; }
+        public bool ExcludesThisNode { get; set; }
 
         /// <summary>Whether the revision has failed, and is passed over until a retry.</summary>
         public bool IsSkipped { get; set; }

@@ -15,104 +15,104 @@ namespace Ocf.Changes;
 /// <remarks>
 /// This folder takes a cluster file from a request to a committed revision. <c>ChangeQueue</c> runs one
 /// <c>ChangeAttempt</c> at a time. <c>ChangeRules</c>, <c>RenameRules</c> and <c>TicketChangeRules</c> object to unsafe
-/// changes. <c>MemberTrial</c> asks the members whether they can run the file, and <c>TrialIntake</c> answers on each
+/// changes. <c>MemberPreflightCheck</c> asks the members whether they can run the file, and <c>PreflightCheckResponder</c> answers on each
 /// of them.
 /// </remarks>
 internal sealed class ChangeAttempt(
-    ChangeContext context, RevisionFollower follower, NodeStages stages, ChangeConfiguration request)
+    ChangeContext context, RevisionFollower follower, NodeStageTracker stages, ChangeConfiguration request)
 {
     private readonly ViewId _view = context.View?.Id ?? ViewId.None;
     private readonly bool _canCommit = context is { IsQuorate: true, Level: >= FeatureLevel.ReplicatedState };
 
     // Committed revisions that this node does not run, oldest first. Other nodes may.
-    private readonly List<(ulong Number, ParsedFile? File)> _unapplied = [];
+    private readonly List<(ulong Number, ParsedFile? File)> _unappliedRevisions = [];
 
     // The requested file once it is parsed, and the revision history once it is read.
     private ParsedFile? _file;
     private RevisionEntries? _history;
 
     // The revision of the replicated state at which the history was read.
-    private ulong _historyAt;
+    private ulong _historyStateRevision;
 
     // The result of the checks that ask the agents about parameters and the peers about keys.
-    private ChangeInspected? _inspected;
+    private ChangeInspected? _inspection;
     private RevisionWriter? _writer;
     private List<Objection> _objections = [];
-    private IReadOnlyList<string> _restartsFor = [];
+    private IReadOnlyList<string> _settingsRequiringRestart = [];
 
     // The running configuration on which the checks rely. The attempt is void if it is replaced.
-    private ClusterConfiguration? _base;
+    private ClusterConfiguration? _baseConfiguration;
 
     // The id of the call to the machine whose reply is outstanding, or null.
-    private long? _awaited;
-    private MemberTrial? _trial;
-    private LearnerTrial? _learners;
-    private bool _keepsModes;
-    private RenameRules? _renames;
-    private bool _readsAttributes;
+    private long? _awaitedCallId;
+    private MemberPreflightCheck? _memberTrial;
+    private LearnerConnectivityCheck? _learnerTrial;
+    private bool _hasRequestedModeCopy;
+    private RenameRules? _renameRules;
+    private bool _isReadingAttributes;
 
     /// <summary>
     /// The configuration that fencing should use while this attempt waits for the peer to be fenced
     /// (<see cref="DeviceCorrection"/>).
     /// </summary>
-    public ClusterConfiguration? Correction { get; private set; }
+    public ClusterConfiguration? DeviceCorrectedConfiguration { get; private set; }
 
     /// <summary>Null until the request is decided.</summary>
     public ChangeDecided? Answer { get; private set; }
 
     /// <summary>Whether the attempt has ended without a decision, and must be repeated.</summary>
-    public bool IsVoid { get; private set; }
+    public bool IsInvalidated { get; private set; }
 
     /// <summary>Whether the command that commits the file has been submitted.</summary>
-    public bool MayHaveCommitted => _writer is { IsAtLast: true, Revision.Number: > 0 };
+    public bool MayHaveCommitted => _writer is { IsAtFinalWrite: true, Revision.Number: > 0 };
 
     /// <summary>What the attempt is waiting for, worded for the timeout message.</summary>
-    public string Delay
+    public string WaitReason
     {
         get
         {
             if (context.UnfencedPeer is { IsEmpty: false } peer)
-                return DelayBy(context.Configuration.NameOf(peer.Lowest));
+                return DescribeUnfencedPeer(context.Configuration.NameOf(peer.Lowest));
             if (_history is null || _writer is not null) return "a quorum has not answered";
-            if (_awaited is not null || _trial is { IsOver: false })
+            if (_awaitedCallId is not null || _memberTrial is { IsFinished: false })
                 return "the file or its agents are still being checked";
-            if (_learners is { IsOver: false }) return "a new node has not answered all members";
+            if (_learnerTrial is { IsFinished: false }) return "a new node has not answered all members";
             return "not all members run the last change yet";
         }
     }
 
     public void Begin(Effects effects)
     {
-        Ask(new ParseFile(context.NextId(), request.File, request.By), effects);
+        StartCall(new ParseFile(context.NextId(), request.File, request.By), effects);
         if (_canCommit) ReadHistory(effects);
         else _history = new RevisionEntries();
     }
 
     public void StepTrials(in Input input, Effects effects)
     {
-        _trial?.Step(input, effects);
-        _learners?.Handle(input.Event);
+        _memberTrial?.Step(input, effects);
+        _learnerTrial?.Handle(input.Event);
     }
 
     public void OnReply(Reply reply, Effects effects)
     {
-        if (reply.Id != _awaited) return;
-        _awaited = null;
+        if (reply.Id != _awaitedCallId) return;
+        _awaitedCallId = null;
         switch (reply)
         {
             case ChangeInspected inspected:
-                _inspected = inspected;
+                _inspection = inspected;
                 break;
             case FileEdited { Error: not "" and var error }:
                 Refuse(ChangeOutcome.Invalid, error);
                 break;
             case FileEdited edited when edited.Content != request.File:
                 _file = null;
-                Ask(new ParseFile(context.NextId(), edited.Content, request.By), effects);
+                StartCall(new ParseFile(context.NextId(), edited.Content, request.By), effects);
                 break;
             // The requested file is parsed already, so this reply is about the last unapplied revision.
             case FileParsed parsed when _file is not null:
-                _unapplied[^1] = (_unapplied[^1].Number, parsed.File);
+                _unappliedRevisions[^1] = (_unappliedRevisions[^1].Number, parsed.File);
                 break;
             case FileParsed parsed:
                 _file = parsed.File;
@@ -128,12 +128,12 @@ internal sealed class ChangeAttempt(
     /// </summary>
     public void OnCommandDone(ComponentCommandDone done, Effects effects)
     {
-        if (_readsAttributes) OnAttributes(done);
-        else if (_writer is not { } writer) OnHistory(done, effects);
+        if (_isReadingAttributes) OnAttributesRead(done);
+        else if (_writer is not { } writer) OnHistoryRead(done, effects);
         else if (done.Result.Outcome is StateOutcome.Full or StateOutcome.Held)
             Refuse(ChangeOutcome.Refused, "the replicated state has no room for it; see 'ocf state list'");
-        else if (!writer.TryAdvance(done)) IsVoid = true;
-        else if (!writer.IsCommitted) Write(writer, effects);
+        else if (!writer.TryAdvance(done)) IsInvalidated = true;
+        else if (!writer.IsCommitted) WriteNextCommand(writer, effects);
         else if (writer.Revision.Number > 0) Decide(ChangeOutcome.Committed, writer.Revision.Number);
         else ReadHistory(effects);
     }
@@ -144,32 +144,32 @@ internal sealed class ChangeAttempt(
     /// </summary>
     public void Advance(Effects effects)
     {
-        if (Answer is not null || IsVoid || MayHaveCommitted) return;
+        if (Answer is not null || IsInvalidated || MayHaveCommitted) return;
         var hasViewChanged = _canCommit && context.View?.Id != _view;
-        var hasConfigurationChanged = _base is not null && !ReferenceEquals(_base, context.Configuration);
-        IsVoid = hasViewChanged || hasConfigurationChanged;
-        if (IsVoid || _awaited is not null || _writer is not null || !follower.IsAtRest) return;
-        if (_readsAttributes || _learners is { IsOver: false }) return;
-        if (_file is not { } file || follower.Running is not { } running || _trial is { IsOver: false }) return;
-        if (AwaitsModes(running, file, effects)) return;
+        var hasConfigurationChanged = _baseConfiguration is not null && !ReferenceEquals(_baseConfiguration, context.Configuration);
+        IsInvalidated = hasViewChanged || hasConfigurationChanged;
+        if (IsInvalidated || _awaitedCallId is not null || _writer is not null || !follower.IsIdleOrAwaitingRemoval) return;
+        if (_isReadingAttributes || _learnerTrial is { IsFinished: false }) return;
+        if (_file is not { } file || follower.RunningFile is not { } running || _memberTrial is { IsFinished: false }) return;
+        if (MustWaitForModeCopy(running, file, effects)) return;
         if (_history is not { } history)
         {
             CorrectDevices(running, file, effects);
             return;
         }
 
-        _base = context.Configuration;
-        var parsed = _unapplied.Count > 0 ? _unapplied[^1].Number : context.Revision;
-        if (history.Numbers.FirstOrDefault(number => number > parsed) is > 0 and var next)
+        _baseConfiguration = context.Configuration;
+        var lastParsedRevision = _unappliedRevisions.Count > 0 ? _unappliedRevisions[^1].Number : context.Revision;
+        if (history.Numbers.FirstOrDefault(number => number > lastParsedRevision) is > 0 and var nextRevision)
         {
-            _unapplied.Add((next, null));
-            Ask(new ParseRevision(context.NextId(), history.Read(next)), effects);
+            _unappliedRevisions.Add((nextRevision, null));
+            StartCall(new ParseRevision(context.NextId(), history.Read(nextRevision)), effects);
         }
-        else if (_canCommit && Newest(running) is var (number, newest) && newest?.Content == file.Content)
+        else if (_canCommit && GetNewestValidRevision(running) is var (number, newest) && newest?.Content == file.Content)
         {
             Decide(ChangeOutcome.Unchanged, number);
         }
-        else if (IsExpected() && !AwaitsVotes(file) && !AwaitsPruning(file) && TryAccept(running, file, effects))
+        else if (CheckExpectedRevision() && !MustWaitForVotes(file) && !MustWaitForPruning(file) && TryPassChecks(running, file, effects))
         {
             Commit(running, file, history, effects);
         }
@@ -180,18 +180,18 @@ internal sealed class ChangeAttempt(
     /// wait for the copy. Otherwise a nightly run of configuration management could arm fencing in the middle of
     /// planned work.
     /// </summary>
-    private bool AwaitsModes(ParsedFile running, ParsedFile file, Effects effects)
+    private bool MustWaitForModeCopy(ParsedFile running, ParsedFile file, Effects effects)
     {
-        if (_keepsModes || !(running.HasCommandedModes || file.HasCommandedModes)) return false;
-        _keepsModes = true;
-        _base = context.Configuration;
-        Ask(new KeepModes(context.NextId(), file.Content, running.Content), effects);
+        if (_hasRequestedModeCopy || !(running.HasCommandedModes || file.HasCommandedModes)) return false;
+        _hasRequestedModeCopy = true;
+        _baseConfiguration = context.Configuration;
+        StartCall(new KeepModes(context.NextId(), file.Content, running.Content), effects);
         return true;
     }
 
-    private string DelayBy(string peer) =>
+    private string DescribeUnfencedPeer(string peer) =>
         $"one node of a pair commits nothing until the other is off, and '{peer}' is not fenced"
-        + (Correction is null ? "" : " with these settings either")
+        + (DeviceCorrectedConfiguration is null ? "" : " with these settings either")
         + (context.Configuration.Properties.MaintenanceMode
             ? $"; run: ocf fence {peer}; if that fails,"
             : "; see 'ocf fence history', or")
@@ -203,16 +203,16 @@ internal sealed class ChangeAttempt(
     /// </summary>
     private void CorrectDevices(ParsedFile running, ParsedFile file, Effects effects)
     {
-        if (Correction is not null || context.UnfencedPeer.IsEmpty) return;
-        if (DeviceCorrection.Between(context.Configuration, file.Cluster) is not { } corrected) return;
-        _base = context.Configuration;
-        if (IsExpected() && TryAccept(running, file, effects)) Correction = corrected;
+        if (DeviceCorrectedConfiguration is not null || context.UnfencedPeer.IsEmpty) return;
+        if (DeviceCorrection.ApplyCorrections(context.Configuration, file.Cluster) is not { } corrected) return;
+        _baseConfiguration = context.Configuration;
+        if (CheckExpectedRevision() && TryPassChecks(running, file, effects)) DeviceCorrectedConfiguration = corrected;
     }
 
     /// <summary>
     /// Returns true if the node runs the revision that the request expects, and otherwise refuses the request.
     /// </summary>
-    private bool IsExpected()
+    private bool CheckExpectedRevision()
     {
         if (!_canCommit || request.Expected is not { } expected || expected == context.Revision) return true;
         Refuse(
@@ -226,12 +226,12 @@ internal sealed class ChangeAttempt(
     /// and the trial of new nodes. Returns true once all have passed.
     /// </summary>
     /// <returns>False if the request has been decided, or is waiting for an answer.</returns>
-    private bool TryAccept(ParsedFile running, ParsedFile file, Effects effects)
+    private bool TryPassChecks(ParsedFile running, ParsedFile file, Effects effects)
     {
         if (TryInspect(running, file, effects) is not { } inspected) return false;
-        _renames ??= new RenameRules(context, file.Cluster);
-        _readsAttributes = _canCommit && _history is not null && _renames.NeedsAttributes;
-        if (_readsAttributes)
+        _renameRules ??= new RenameRules(context, file.Cluster);
+        _isReadingAttributes = _canCommit && _history is not null && _renameRules.NeedsAttributes;
+        if (_isReadingAttributes)
         {
             effects.Raise(new ComponentCommand(StateCommand.Nothing, this, AttributeName.Prefix));
             return false;
@@ -239,28 +239,28 @@ internal sealed class ChangeAttempt(
 
         Validate(running, file, inspected);
         // Validation has ensured that the file includes all members and fits into the trial messages.
-        if (_canCommit && _trial is null && _objections.TrueForAll(each => each.CanBeForced))
+        if (_canCommit && _memberTrial is null && _objections.TrueForAll(each => each.CanBeForced))
         {
-            _trial = new MemberTrial(context, file);
-            _trial.Begin(request.Timeout, effects);
+            _memberTrial = new MemberPreflightCheck(context, file);
+            _memberTrial.Begin(request.Timeout, effects);
             return false;
         }
 
-        Conclude(inspected);
+        DecideUnlessCommittable(inspected);
         if (Answer is not null) return false;
-        var needsLearnerTrial = _learners is null && context.Level >= FeatureLevel.Stages
+        var needsLearnerTrial = _learnerTrial is null && context.Level >= FeatureLevel.Stages
             && !context.Configuration.AllNodes.Contains(file.Cluster.AllNodes);
         if (!needsLearnerTrial) return true;
-        _learners = new LearnerTrial(context, stages, file.Cluster);
-        _learners.Begin(request.Timeout, effects);
+        _learnerTrial = new LearnerConnectivityCheck(context, stages, file.Cluster);
+        _learnerTrial.Begin(request.Timeout, effects);
         return false;
     }
 
     /// <summary>
     /// Returns the newest revision that is a valid cluster file. The file is null if this node's copy was edited.
     /// </summary>
-    private (ulong Number, ParsedFile? File) Newest(ParsedFile running) =>
-        _unapplied.FindLast(each => each.File is not null) is { File: not null } last
+    private (ulong Number, ParsedFile? File) GetNewestValidRevision(ParsedFile running) =>
+        _unappliedRevisions.FindLast(each => each.File is not null) is { File: not null } last
             ? last
             : (context.Revision, context.Configuration.Agreed is { Number: > 0, Text: "" } ? null : running);
 
@@ -268,7 +268,7 @@ internal sealed class ChangeAttempt(
     /// Whether a change of votes must wait until the view uses the running configuration's votes. The safety rules
     /// compare only the old and new votes, and would miss a view that still uses a third set.
     /// </summary>
-    private bool AwaitsVotes(ParsedFile file) => _canCommit && VoteChange.IsBetween(context.Configuration, file.Cluster)
+    private bool MustWaitForVotes(ParsedFile file) => _canCommit && VoteChange.IsBetween(context.Configuration, file.Cluster)
         && context.View?.Votes != VoteChange.HashOf(context.Configuration)
         // A single node keeps its votes until an added node joins, and must be able to revert that change.
         && (file.Cluster.MemberNodes.Count > 1 || context.View?.Votes != VoteChange.HashOf(file.Cluster));
@@ -278,8 +278,8 @@ internal sealed class ChangeAttempt(
     /// revision made obsolete once all members run it. An earlier change would pass them on to a new resource or node
     /// of the same name (a-resource-that-is-created-again-is-not-disabled).
     /// </summary>
-    private bool AwaitsPruning(ParsedFile file) => _canCommit && !request.IsDryRun && context.Decisions is { } logged
-        && DecisionLog.Read(logged)?.WouldRevive(context.Configuration, file.Cluster) == true;
+    private bool MustWaitForPruning(ParsedFile file) => _canCommit && !request.IsDryRun && context.Decisions is { } logged
+        && DecisionLog.ReadState(logged)?.WouldReviveDecision(context.Configuration, file.Cluster) == true;
 
     /// <summary>
     /// Returns the result of checking the agents' parameters and the peers' keys, or starts that check and returns
@@ -287,11 +287,11 @@ internal sealed class ChangeAttempt(
     /// </summary>
     private ChangeInspected? TryInspect(ParsedFile running, ParsedFile file, Effects effects)
     {
-        if (_inspected is not null) return _inspected;
-        var resources = request.SkipsAgents ? [] : ChangeRules.Redefined(context.Configuration, file.Cluster);
-        var key = ChangeRules.KeyToProve(running, file);
+        if (_inspection is not null) return _inspection;
+        var resources = request.SkipsAgents ? [] : ChangeRules.FindRedefinedResources(context.Configuration, file.Cluster);
+        var key = ChangeRules.FindRemainingKeyIndex(running, file);
         if (resources.Count == 0 && key is null) return new ChangeInspected(Id: 0, ParameterErrors: [], NodeSet.Empty);
-        Ask(new InspectChange(context.NextId(), resources, key), effects);
+        StartCall(new InspectChange(context.NextId(), resources, key), effects);
         return null;
     }
 
@@ -300,32 +300,32 @@ internal sealed class ChangeAttempt(
     {
         var rules = new ChangeRules(context, file.Cluster)
         {
-            MembersLeaveFirst = request is { IsOfProcedure: true, IsDryRun: true },
+            MembersLeaveFirst = request is { IsProcedureStep: true, IsDryRun: true },
         };
-        _restartsFor = context.RestartsFor(file.Cluster);
+        _settingsRequiringRestart = context.GetSettingsRequiringRestart(file.Cluster);
         _objections =
         [
-            .. rules.Judge(), .. rules.JudgeSize(file.Text), .. rules.JudgeKeys(running, file, inspected.WithoutKey),
-            .. _unapplied.SelectMany(each => rules.JudgeUnapplied(each.Number, each.File?.Cluster)),
+            .. rules.FindObjections(), .. rules.CheckSize(file.Text), .. rules.CheckKeys(running, file, inspected.WithoutKey),
+            .. _unappliedRevisions.SelectMany(each => rules.CheckAgainstUnappliedRevision(each.Number, each.File?.Cluster)),
             .. inspected.ParameterErrors.Select(error => new Objection(error, CanBeForced: true)),
-            .. _trial?.Objections ?? [], .. _renames?.Judge() ?? [], .. _learners?.Judge(!request.IsOfProcedure) ?? [],
-            .. context.Level >= FeatureLevel.Tombstones ? Tombstones.Judge(stages, file.Cluster) : [],
+            .. _memberTrial?.Objections ?? [], .. _renameRules?.FindObjections() ?? [], .. _learnerTrial?.FindObjections(!request.IsProcedureStep) ?? [],
+            .. context.Level >= FeatureLevel.Tombstones ? Tombstones.FindObjections(stages, file.Cluster) : [],
         ];
-        var (number, newest) = Newest(running);
+        var (number, newest) = GetNewestValidRevision(running);
         if (newest?.Content != running.Content)
             _objections.Add(new Objection(
                 $"this node does not run change {number}, which this file would replace: "
-                + (follower.Obstacle ?? "its cluster file was edited, or it could not start with that change"),
-                CanBeForced: !request.IsOfProcedure));
+                + (follower.LagReason ?? "its cluster file was edited, or it could not start with that change"),
+                CanBeForced: !request.IsProcedureStep));
 
         // The operator may be forcing another objection, and must not override the loss of quorum unknowingly.
-        if (request.IsOfProcedure || _objections.Count(each => each.CanBeForced) > 1)
+        if (request.IsProcedureStep || _objections.Count(each => each.CanBeForced) > 1)
             _objections =
-                _objections.ConvertAll(each => each == rules.QuorumLoss ? each with { CanBeForced = false } : each);
+                _objections.ConvertAll(each => each == rules.QuorumLossObjection ? each with { CanBeForced = false } : each);
     }
 
     /// <summary>Decides the request if it must be refused or is a dry run. Otherwise it may be committed.</summary>
-    private void Conclude(ChangeInspected inspected)
+    private void DecideUnlessCommittable(ChangeInspected inspected)
     {
         if (!_canCommit)
             Refuse(ChangeOutcome.Unavailable, context is { IsQuorate: true, Level: < FeatureLevel.ReplicatedState }
@@ -339,15 +339,15 @@ internal sealed class ChangeAttempt(
     private void Commit(ParsedFile running, ParsedFile file, RevisionEntries history, Effects effects)
     {
         // Revision 0 is the file before the first change, for a rollback. No node applies it.
-        var isFirst = !history.Numbers.Any() && running.Text.Length <= RevisionEntries.MaxTextAt(context.Level);
+        var isFirst = !history.Numbers.Any() && running.Text.Length <= RevisionEntries.GetMaxTextLength(context.Level);
         var revision = isFirst
             ? new AgreedText(Number: 0, running.Text)
-            : new AgreedText(Math.Max(context.Revision, history.LastPossibleAt(_historyAt)) + 1, file.Text);
+            : new AgreedText(Math.Max(context.Revision, history.GetHighestPossibleNumber(_historyStateRevision)) + 1, file.Text);
         var preparations = isFirst
             ? null
-            : _renames?.Preparations(revision.Number).Concat(stages.Preparations(file.Cluster, revision.Number));
+            : _renameRules?.GetPreparatoryCommands(revision.Number).Concat(stages.GetPreparatoryCommands(file.Cluster, revision.Number));
         _writer = new RevisionWriter(revision, history, request.Author, preparations);
-        Write(_writer, effects);
+        WriteNextCommand(_writer, effects);
     }
 
     /// <summary>
@@ -364,40 +364,40 @@ internal sealed class ChangeAttempt(
     /// Stores the history, or reads it again if the outcome is unknown: a node that has fetched a snapshot meanwhile
     /// does not learn at which revision it read.
     /// </summary>
-    private void OnHistory(ComponentCommandDone done, Effects effects)
+    private void OnHistoryRead(ComponentCommandDone done, Effects effects)
     {
-        _historyAt = done.Result.Revision;
+        _historyStateRevision = done.Result.Revision;
         if (done.Result.Outcome == StateOutcome.Unknown) ReadHistory(effects);
-        else _history = RevisionEntries.Of(EntriesOf(done));
+        else _history = RevisionEntries.FromEntries(GetReadEntries(done));
     }
 
-    private void OnAttributes(ComponentCommandDone done)
+    private void OnAttributesRead(ComponentCommandDone done)
     {
-        _readsAttributes = false;
-        if (_renames is not null) _renames.Attributes = [.. EntriesOf(done)];
+        _isReadingAttributes = false;
+        if (_renameRules is not null) _renameRules.Attributes = [.. GetReadEntries(done)];
     }
 
-    private static IEnumerable<ClusterEntry> EntriesOf(ComponentCommandDone done) =>
-        done.Seen.Select(one => new ClusterEntry(one.Key, one.Value, one.Changed));
+    private static IEnumerable<ClusterEntry> GetReadEntries(ComponentCommandDone done) =>
+        done.Seen.Select(entry => new ClusterEntry(entry.Key, entry.Value, entry.Changed));
 
-    private void Write(RevisionWriter writer, Effects effects) =>
-        effects.Raise(writer.Next(this) with { OnlyIn = _view });
+    private void WriteNextCommand(RevisionWriter writer, Effects effects) =>
+        effects.Raise(writer.CreateNextCommand(this) with { OnlyIn = _view });
 
-    private void Ask(ConfigurationCall call, Effects effects)
+    private void StartCall(ConfigurationCall call, Effects effects)
     {
-        _awaited = call.Id;
+        _awaitedCallId = call.Id;
         effects.Ask(call);
     }
 
-    private void Refuse(ChangeOutcome outcome, string why)
+    private void Refuse(ChangeOutcome outcome, string reason)
     {
-        _objections.Insert(0, new Objection(why));
+        _objections.Insert(0, new Objection(reason));
         Decide(outcome);
     }
 
     private void Decide(ChangeOutcome outcome, ulong? revision = null) => Answer = new ChangeDecided(
         outcome, revision ?? context.Revision,
         [.. _objections.OrderBy(each => each.CanBeForced).Take(ChangeDecided.MaxListed)],
-        [.. _restartsFor.Take(ChangeDecided.MaxListed)],
-        [.. _inspected?.Reloadable.Take(ChangeDecided.MaxReloadable) ?? []]);
+        [.. _settingsRequiringRestart.Take(ChangeDecided.MaxListed)],
+        [.. _inspection?.Reloadable.Take(ChangeDecided.MaxReloadable) ?? []]);
 }

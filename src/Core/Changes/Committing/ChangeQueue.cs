@@ -9,10 +9,10 @@ namespace Ocf.Changes;
 /// <summary>
 /// Processes the configuration changes requested by this node's clients and procedures, one at a time.
 /// </summary>
-internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follower, NodeStages stages)
+internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follower, NodeStageTracker stages)
 {
     /// <summary>The most requests of each kind that wait at one node.</summary>
-    public const int MaxWaiting = 64;
+    public const int MaxQueuedRequests = 64;
 
     private readonly List<Waiting> _changes = [];
 
@@ -23,35 +23,35 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
     private bool _isInDoubt;
 
     // The device correction that fencing was last told to use, or null.
-    private ClusterConfiguration? _correction;
+    private ClusterConfiguration? _reportedCorrection;
 
     public int Count => _changes.Count;
 
     /// <summary>Returns the refusal for a request that cannot be queued on this node, or null if it can be.</summary>
-    public static ChangeDecided? RefusalOf(ChangeContext node, TimeSpan timeout, int waiting)
+    public static ChangeDecided? FindRefusal(ChangeContext context, TimeSpan timeout, int queuedCount)
     {
-        if (node.IsRemote)
-            return Failure(node, ChangeOutcome.Refused, "a remote node only runs resources: ask on a member");
-        if (waiting >= MaxWaiting)
-            return Failure(node, ChangeOutcome.Unavailable, $"{MaxWaiting} changes wait at this node; try again");
+        if (context.IsRemote)
+            return CreateFailure(context, ChangeOutcome.Refused, "a remote node only runs resources: ask on a member");
+        if (queuedCount >= MaxQueuedRequests)
+            return CreateFailure(context, ChangeOutcome.Unavailable, $"{MaxQueuedRequests} changes wait at this node; try again");
         if (timeout <= TimeSpan.Zero || timeout > ChangeState.MaxPatience)
-            return Failure(node, ChangeOutcome.Invalid, "the timeout must be above zero, and at most an hour");
+            return CreateFailure(context, ChangeOutcome.Invalid, "the timeout must be above zero, and at most an hour");
         return null;
     }
 
     /// <summary>Queues a change and starts its timeout, or refuses it at once.</summary>
-    /// <param name="then">If given, receives the answer instead of the client.</param>
-    public void Add(ChangeConfiguration request, Effects effects, Action<ChangeDecided>? then = null)
+    /// <param name="onDecided">If given, receives the answer instead of the client.</param>
+    public void Add(ChangeConfiguration request, Effects effects, Action<ChangeDecided>? onDecided = null)
     {
-        var change = new Waiting(context.NextId(), context.View?.Id, request, then);
-        if (RefusalOf(context, request.Timeout, Count) is { } refusal)
+        var change = new Waiting(context.NextId(), context.View?.Id, request, onDecided);
+        if (FindRefusal(context, request.Timeout, Count) is { } refusal)
         {
-            change.Answer(refusal, effects);
+            change.SendAnswer(refusal, effects);
             return;
         }
 
         _changes.Add(change);
-        effects.After(request.Timeout, new ChangeTimer(change.Timer));
+        effects.After(request.Timeout, new ChangeTimer(change.TimerId));
     }
 
     public void Step(in Input input, Effects effects)
@@ -86,15 +86,15 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
         while (_changes is [var first, ..])
         {
             _attempt?.Advance(effects);
-            if (_attempt is null or { IsVoid: true })
+            if (_attempt is null or { IsInvalidated: true })
             {
                 // A step of a procedure is not retried, and does not start in a later view, because another member may
                 // drive the procedure in that view and may have ended it.
-                if (first.Request.IsOfProcedure && (_attempt is not null || first.View != context.View?.Id))
+                if (first.Request.IsProcedureStep && (_attempt is not null || first.View != context.View?.Id))
                 {
-                    End(
+                    CompleteChange(
                         index: 0,
-                        Failure(context, ChangeOutcome.Unknown, "the members or the file have changed"),
+                        CreateFailure(context, ChangeOutcome.Unknown, "the members or the file have changed"),
                         effects);
                     continue;
                 }
@@ -106,23 +106,23 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
             if (_attempt.Answer is not { } answer) break;
             if (_isInDoubt && answer.Outcome is not (ChangeOutcome.Committed or ChangeOutcome.Unchanged))
                 answer = answer with { Outcome = ChangeOutcome.Unknown };
-            End(index: 0, answer, effects);
+            CompleteChange(index: 0, answer, effects);
         }
 
         ReportCorrection(effects);
     }
 
-    private static ChangeDecided Failure(ChangeContext node, ChangeOutcome outcome, string why) =>
-        new(outcome, node.Revision, [new Objection(why)], RestartsFor: [], Reloadable: []);
+    private static ChangeDecided CreateFailure(ChangeContext context, ChangeOutcome outcome, string reason) =>
+        new(outcome, context.Revision, [new Objection(reason)], RestartsFor: [], Reloadable: []);
 
     private void OnTimer(long id, Effects effects)
     {
-        var index = _changes.FindIndex(each => each.Timer == id);
+        var index = _changes.FindIndex(each => each.TimerId == id);
         if (index < 0) return;
         var attempt = index == 0 ? _attempt : null;
         var isUnknown = attempt is not null && (_isInDoubt || attempt.MayHaveCommitted);
-        var why = $"timed out: {attempt?.Delay ?? "earlier changes are under way"}";
-        End(index, Failure(context, isUnknown ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable, why), effects);
+        var reason = $"timed out: {attempt?.WaitReason ?? "earlier changes are under way"}";
+        CompleteChange(index, CreateFailure(context, isUnknown ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable, reason), effects);
     }
 
     /// <summary>
@@ -131,16 +131,16 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
     /// </summary>
     private void ReportCorrection(Effects effects)
     {
-        if (ReferenceEquals(_correction, _attempt?.Correction)) return;
-        _correction = _attempt?.Correction;
-        if (_correction is not null)
+        if (ReferenceEquals(_reportedCorrection, _attempt?.DeviceCorrectedConfiguration)) return;
+        _reportedCorrection = _attempt?.DeviceCorrectedConfiguration;
+        if (_reportedCorrection is not null)
             effects.Raise(new RevisionProgress("a change waits for fencing, which uses its device settings meanwhile"));
-        effects.Raise(new DevicesCorrected(_correction));
+        effects.Raise(new DevicesCorrected(_reportedCorrection));
     }
 
-    private void End(int index, ChangeDecided answer, Effects effects)
+    private void CompleteChange(int index, ChangeDecided answer, Effects effects)
     {
-        _changes[index].Answer(answer, effects);
+        _changes[index].SendAnswer(answer, effects);
         _changes.RemoveAt(index);
         if (index == 0)
         {
@@ -150,12 +150,12 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
     }
 
     /// <summary>A queued request, with the id of its timeout timer and the view in which it arrived.</summary>
-    private sealed record Waiting(long Timer, ViewId? View, ChangeConfiguration Request, Action<ChangeDecided>? Then)
+    private sealed record Waiting(long TimerId, ViewId? View, ChangeConfiguration Request, Action<ChangeDecided>? OnDecided)
     {
-        public void Answer(ChangeDecided answer, Effects effects)
+        public void SendAnswer(ChangeDecided answer, Effects effects)
         {
-            if (Then is null) effects.Answer(Request.Call, answer);
-            else Then(answer);
+            if (OnDecided is null) effects.Answer(Request.Call, answer);
+            else OnDecided(answer);
         }
     }
 }

@@ -14,7 +14,7 @@ namespace Ocf.Changes;
 /// </summary>
 internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration next)
 {
-    private readonly ClusterConfiguration _now = context.Configuration;
+    private readonly ClusterConfiguration _current = context.Configuration;
 
     /// <summary>Whether the members that the file removes will have left before it is committed.</summary>
     public bool MembersLeaveFirst { get; init; }
@@ -24,16 +24,16 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// catches up only in a view with quorum, so the loss would be permanent. The exception is a cluster with quorum
     /// rules, where the previous electorate stays in force for that view.
     /// </summary>
-    public Objection QuorumLoss => new(
+    public Objection QuorumLossObjection => new(
         $"the members would have no quorum by the new {(context.Quorum is null ? "votes" : "rules or votes")}; "
         + "first bring back the nodes that are away, or remove them",
-        CanBeForced: context.Quorum is not null || _now.MemberNodes.Contains(next.MemberNodes));
+        CanBeForced: context.Quorum is not null || _current.MemberNodes.Contains(next.MemberNodes));
 
     /// <summary>
     /// Returns an objection if a node left with the old key, which no member could talk to, would run the cluster
     /// alone; else null.
     /// </summary>
-    public static Objection? LeftWithOldKey(ClusterConfiguration cluster, NodeId node) =>
+    public static Objection? FindOldKeyObjection(ClusterConfiguration cluster, NodeId node) =>
         cluster.MemberNodes.Contains(node) && Authority.MayStartAlone(cluster)
             ? new Objection(
                 $"'{cluster.NameOf(node)}' is away, and with the old key it would fence the others and run the "
@@ -41,21 +41,21 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             : null;
 
     /// <summary>The resources that are new, or get another agent or other parameters.</summary>
-    public static IReadOnlyList<(Resource? Now, Resource Next)> Redefined(
-        ClusterConfiguration now, ClusterConfiguration next) =>
+    public static IReadOnlyList<(Resource? Now, Resource Next)> FindRedefinedResources(
+        ClusterConfiguration current, ClusterConfiguration next) =>
     [
         .. from resource in next.Resources
-           let known = Find(resource, now)
-           where known is null || !known.HasSameDefinition(resource)
-           select (known, resource),
+           let existing = FindMatchingResource(resource, current)
+           where existing is null || !existing.HasSameDefinition(resource)
+           select (existing, resource),
     ];
 
     /// <summary>
     /// Returns the index of the key that remains when the change drops one of the two running keys; else null.
     /// </summary>
-    public static int? KeyToProve(ParsedFile now, ParsedFile next)
+    public static int? FindRemainingKeyIndex(ParsedFile current, ParsedFile next)
     {
-        if (now.KeyFiles is not [var key, var previous]) return null;
+        if (current.KeyFiles is not [var key, var previous]) return null;
         var keepsKey = next.KeyFiles.Contains(key);
         var keepsPrevious = next.KeyFiles.Contains(previous);
         if (keepsKey == keepsPrevious) return null;
@@ -65,20 +65,20 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// <summary>
     /// The objection to removing a node that is still a member. It is the only one that the node's leaving resolves.
     /// </summary>
-    public static Objection StillMember(string node) => new($"'{node}' is a member; first run: ocf node leave {node}");
+    public static Objection CreateStillMemberObjection(string node) => new($"'{node}' is a member; first run: ocf node leave {node}");
 
     /// <summary>Returns the objections that follow from the two configurations and the state of the cluster.</summary>
-    public IReadOnlyList<Objection> Judge() => _now.Name != next.Name
-        ? [new Objection($"the file is that of the cluster '{next.Name}', not '{_now.Name}'")]
-        : [.. JudgeNumbers(), .. JudgeRemoved(), .. JudgeQuorum(), .. JudgeSplits(), .. JudgeFencing(),
-            .. JudgeWatchdogs(), .. JudgeElectorate(), .. JudgeLevel(), .. JudgeAlerts(), .. JudgeArming(),
-            .. JudgeConstraints(), .. JudgeDlm(), .. TicketChangeRules.Judge(_now, next, context.Level)];
+    public IReadOnlyList<Objection> FindObjections() => _current.Name != next.Name
+        ? [new Objection($"the file is that of the cluster '{next.Name}', not '{_current.Name}'")]
+        : [.. CheckNodeIdentities(), .. CheckRemovedNodes(), .. CheckQuorum(), .. CheckNodeLossTolerance(), .. CheckFencing(),
+            .. CheckWatchdogs(), .. CheckElectorate(), .. CheckGroupsOnOlderReleases(), .. CheckAlerts(), .. CheckFencingArming(),
+            .. CheckConstraints(), .. CheckDlm(), .. TicketChangeRules.FindObjections(_current, next, context.Level)];
 
     /// <summary>
     /// Checks the file against a committed revision that this node has not applied yet, such as a removal. Other nodes
     /// may already run that revision.
     /// </summary>
-    public IEnumerable<Objection> JudgeUnapplied(ulong number, ClusterConfiguration? other)
+    public IEnumerable<Objection> CheckAgainstUnappliedRevision(ulong number, ClusterConfiguration? other)
     {
         if (other is not null && VoteChange.CanSplit(other, next))
             yield return new Objection(
@@ -86,19 +86,19 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                 "wait until that change is in force, or roll it back first");
     }
 
-    public IEnumerable<Objection> JudgeSize(string packed) =>
-        JudgeSize(next, packed, context.Level, _now.Resources.Count);
+    public IEnumerable<Objection> CheckSize(string packed) =>
+        CheckSize(next, packed, context.Level, _current.Resources.Count);
 
     /// <summary>Checks the size limits of a file. An offline check without a cluster uses this too.</summary>
-    /// <param name="running">
+    /// <param name="currentResourceCount">
     /// The current number of resources. A cluster that is above the limit may keep that many.
     /// </param>
-    public static IEnumerable<Objection> JudgeSize(ClusterConfiguration file, string packed, int level, int running)
+    public static IEnumerable<Objection> CheckSize(ClusterConfiguration file, string packed, int level, int currentResourceCount)
     {
-        if (file.Resources.Count > Math.Max(ChangeConfiguration.MaxResources, running))
+        if (file.Resources.Count > Math.Max(ChangeConfiguration.MaxResources, currentResourceCount))
             yield return new Objection(
                 $"the file has {file.Resources.Count} resources, and {ChangeConfiguration.MaxResources} is the most");
-        var maxLength = RevisionEntries.MaxTextAt(level);
+        var maxLength = RevisionEntries.GetMaxTextLength(level);
         if (packed.Length > maxLength)
             yield return new Objection(
                 $"the cluster file is too long: {packed.Length} bytes packed, and {maxLength} is the most"
@@ -106,8 +106,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     }
 
     /// <summary>Checks a change of keys. Any two nodes must have a key in common at every moment.</summary>
-    /// <param name="lacking">The nodes that have not proved that they hold the <see cref="KeyToProve"/>.</param>
-    public IEnumerable<Objection> JudgeKeys(ParsedFile running, ParsedFile file, NodeSet lacking)
+    /// <param name="nodesWithoutKey">The nodes that have not proved that they hold the <see cref="FindRemainingKeyIndex"/>.</param>
+    public IEnumerable<Objection> CheckKeys(ParsedFile running, ParsedFile file, NodeSet nodesWithoutKey)
     {
         if (running.KeyFiles is [var old, ..] && !running.KeyFiles.Any(file.KeyFiles.Contains))
             return
@@ -116,103 +116,103 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                     $"while the key changes the nodes need both; add 'former-key-file: {old}', or if this file is from "
                     + $"before a rotation, set 'key-file: {old}'"),
             ];
-        if (KeyToProve(running, file) is not { } index) return [];
+        if (FindRemainingKeyIndex(running, file) is not { } index) return [];
         var key = running.KeyFiles[index];
-        return (lacking & next.AllNodes).Select(node => context.Present.Contains(node)
+        return (nodesWithoutKey & next.AllNodes).Select(node => context.PresentNodes.Contains(node)
             ? new Objection(
-                $"'{_now.NameOf(node)}' does not have the key in {key}, and would be fenced; copy the key there, "
+                $"'{_current.NameOf(node)}' does not have the key in {key}, and would be fenced; copy the key there, "
                 + "and start that node again")
-            : LeftWithOldKey(_now, node) ?? new Objection(
-                $"'{_now.NameOf(node)}' is away and may not have the key in {key}; it could come back only with that "
+            : FindOldKeyObjection(_current, node) ?? new Objection(
+                $"'{_current.NameOf(node)}' is away and may not have the key in {key}; it could come back only with that "
                 + "key and this file copied to it",
                 CanBeForced: true));
     }
 
-    private static Resource? Find(Resource resource, ClusterConfiguration cluster) =>
+    private static Resource? FindMatchingResource(Resource resource, ClusterConfiguration cluster) =>
         cluster.FindResource(resource.Id, resource.Index) is >= 0 and var index ? cluster.Resources[index] : null;
 
     /// <summary>
     /// While nodes of an earlier release are in the cluster, objects to each group that the change deletes, stops
     /// probing on some node, or in which it removes or redefines a resource. Those nodes would not stop the group.
     /// </summary>
-    private IEnumerable<Objection> JudgeLevel() =>
-        from @group in context.Level < FeatureLevel.Definitions ? _now.Groups : []
-        let kept = next.FindGroup(@group.Id) is >= 0 and var index ? next.Groups[index] : null
-        where kept is null || (next.UnprobedBy(kept) - _now.UnprobedBy(@group)).Overlaps(_now.AllNodes)
-            || @group.Members.Any(each => !kept.Has(each.Id) || Find(each, next)?.HasSameDefinition(each) != true)
+    private IEnumerable<Objection> CheckGroupsOnOlderReleases() =>
+        from @group in context.Level < FeatureLevel.Definitions ? _current.Groups : []
+        let nextGroup = next.FindGroup(@group.Id) is >= 0 and var index ? next.Groups[index] : null
+        where nextGroup is null || (next.UnprobedBy(nextGroup) - _current.UnprobedBy(@group)).Overlaps(_current.AllNodes)
+            || @group.Members.Any(each => !nextGroup.Has(each.Id) || FindMatchingResource(each, next)?.HasSameDefinition(each) != true)
         select new Objection(
             $"a node of an earlier release would not stop '{@group.Id}' for this change; finish the upgrade, or force "
             + $"the change after: ocf resource disable {@group.Id}", CanBeForced: true);
 
-    private IEnumerable<Objection> JudgeAlerts()
+    private IEnumerable<Objection> CheckAlerts()
     {
-        if (context.Level < FeatureLevel.Alerts && next.Alerts.Count > 0 && _now.Alerts.Count == 0)
+        if (context.Level < FeatureLevel.Alerts && next.Alerts.Count > 0 && _current.Alerts.Count == 0)
             yield return new Objection($"alerts need protocol level {FeatureLevel.Alerts}; first upgrade all nodes");
     }
 
-    private IEnumerable<Objection> JudgeConstraints() =>
-        ConstraintConflict.AddedBy(_now, next).Take(ChangeDecided.MaxListed)
+    private IEnumerable<Objection> CheckConstraints() =>
+        ConstraintConflict.FindAddedByChange(_current, next).Take(ChangeDecided.MaxListed)
             .Select(each => new Objection(each.Explain(), CanBeForced: !each.IsCertain));
 
     /// <summary>Objects if a node's number, spelling or kind would change, or another would get its number.</summary>
-    private IEnumerable<Objection> JudgeNumbers()
+    private IEnumerable<Objection> CheckNodeIdentities()
     {
         foreach (var node in next.AllNodes)
         {
             var name = next.NameOf(node);
-            if (_now.FindNode(name) is { } known && known != node)
+            if (_current.FindNode(name) is { } existing && existing != node)
                 yield return new Objection(
-                    $"'{name}' would get another number; write 'number: {known.Index}' into its settings");
-            else if (_now.FindNode(name) == node && _now.RemoteNodes.Contains(node) != next.RemoteNodes.Contains(node))
+                    $"'{name}' would get another number; write 'number: {existing.Index}' into its settings");
+            else if (_current.FindNode(name) == node && _current.RemoteNodes.Contains(node) != next.RemoteNodes.Contains(node))
                 yield return new Objection($"'remote' of '{name}' cannot change; remove the node, and add it anew");
-            else if (_now.FindNode(name) == node && _now.NameOf(node) != name)
-                yield return new Objection($"the name of a node cannot change its case; write '{_now.NameOf(node)}'");
-            else if (_now.AllNodes.Contains(node) && _now.NameOf(node) != name)
+            else if (_current.FindNode(name) == node && _current.NameOf(node) != name)
+                yield return new Objection($"the name of a node cannot change its case; write '{_current.NameOf(node)}'");
+            else if (_current.AllNodes.Contains(node) && _current.NameOf(node) != name)
                 yield return new Objection(
-                    $"'{name}' would get the number {node.Index} of '{_now.NameOf(node)}'; give it its own 'number'");
+                    $"'{name}' would get the number {node.Index} of '{_current.NameOf(node)}'; give it its own 'number'");
         }
     }
 
-    private IEnumerable<Objection> JudgeRemoved()
+    private IEnumerable<Objection> CheckRemovedNodes()
     {
-        foreach (var node in _now.AllNodes)
+        foreach (var node in _current.AllNodes)
         {
-            var name = _now.NameOf(node);
-            if (next.FindNode(name) is not null || (MembersLeaveFirst && context.Present.Contains(node))) continue;
-            if (context.Present.Contains(node))
-                yield return StillMember(name);
+            var name = _current.NameOf(node);
+            if (next.FindNode(name) is not null || (MembersLeaveFirst && context.PresentNodes.Contains(node))) continue;
+            if (context.PresentNodes.Contains(node))
+                yield return CreateStillMemberObjection(name);
             else if (!context.KnownOff.Contains(node))
                 yield return new Objection(
                     $"'{name}' is not known to be off and may still run resources, which would then run twice; " +
                     $"switch it off, and run: ocf fence confirm {name}",
-                    CanBeForced: !_now.Properties.FencingEnabled);
+                    CanBeForced: !_current.Properties.FencingEnabled);
         }
     }
 
-    private IEnumerable<Objection> JudgeQuorum()
+    private IEnumerable<Objection> CheckQuorum()
     {
-        if (VoteChange.CanSplit(_now, next))
+        if (VoteChange.CanSplit(_current, next))
         {
             yield return new Objection(
                 "some nodes could have quorum by the old votes while others have it by the new ones; " +
                 "change fewer nodes or votes at a time");
         }
-        else if (PairRules.IsChangeOfPair(_now, next))
+        else if (PairRules.ChangeInvolvesPair(_current, next))
         {
             // In a pair one node alone can have quorum, so the other must not be left with the old rule.
-            var needed = context.Level < FeatureLevel.PairTransitions
-                ? _now.MemberNodes
-                : _now.MemberNodes & next.MemberNodes;
-            if (_now.Quorum != next.Quorum && !context.Present.Contains(needed))
+            var requiredMembers = context.Level < FeatureLevel.PairTransitions
+                ? _current.MemberNodes
+                : _current.MemberNodes & next.MemberNodes;
+            if (_current.Quorum != next.Quorum && !context.PresentNodes.Contains(requiredMembers))
                 yield return new Objection("'two-node' changes only while all nodes are members");
             // One node is not a majority, so it could not later prove to the other that the removed node is off.
-            else if (_now.Quorum == next.Quorum && !next.AllNodes.Contains(_now.AllNodes)
-                && !context.Present.Contains(_now.MemberNodes))
+            else if (_current.Quorum == next.Quorum && !next.AllNodes.Contains(_current.AllNodes)
+                && !context.PresentNodes.Contains(_current.MemberNodes))
                 yield return new Objection("with 'two-node' a node is removed only while both members are there");
         }
-        else if (context.IsQuorate && QuorumForecast.IsLostByChange(_now, next, context.Quorum, context.Present))
+        else if (context.IsQuorate && QuorumForecast.IsLostByChange(_current, next, context.Quorum, context.PresentNodes))
         {
-            yield return QuorumLoss;
+            yield return QuorumLossObjection;
         }
     }
 
@@ -220,51 +220,51 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// Objects to settings that need a higher protocol level, and to votes that would give a majority to nodes that may
     /// not know the current quorum rules.
     /// </summary>
-    private IEnumerable<Objection> JudgeElectorate()
+    private IEnumerable<Objection> CheckElectorate()
     {
-        if (context.Level < FeatureLevel.Identity && next.Properties.IsFounded && !_now.Properties.IsFounded)
+        if (context.Level < FeatureLevel.Identity && next.Properties.IsFounded && !_current.Properties.IsFounded)
             yield return new Objection(
                 $"'initial-cluster-state' needs protocol level {FeatureLevel.Identity}; first upgrade all nodes");
         if (context.Level < FeatureLevel.KeepAlives && next.Timing.FastDetection is not null
-            && _now.Timing.FastDetection is null)
+            && _current.Timing.FastDetection is null)
             yield return new Objection(
                 $"'fast-detection' needs protocol level {FeatureLevel.KeepAlives}; first upgrade all nodes");
-        if (context.Level < FeatureLevel.Electorates && Electorate.IsUsedBy(next) && !Electorate.IsUsedBy(_now))
+        if (context.Level < FeatureLevel.Electorates && Electorate.IsNeededBy(next) && !Electorate.IsNeededBy(_current))
             yield return new Objection(
                 $"these quorum rules need protocol level {FeatureLevel.Electorates}; first upgrade all nodes");
-        if (context.Quorum?.Uninformed is { } uninformed && VoteChange.IsBetween(_now, next)
+        if (context.Quorum?.UninformedNodes is { } uninformed && VoteChange.IsBetween(_current, next)
             && new Votes(next.Nodes).IsMajority(uninformed))
             yield return new Objection(
                 $"{string.Join(", ", (uninformed & next.MemberNodes).Select(next.NameOf))} may not know the quorum "
                 + "rules in force, and would have a majority of the new votes; first bring back or remove one of them");
     }
 
-    private IEnumerable<Objection> JudgeFencing()
+    private IEnumerable<Objection> CheckFencing()
     {
         if (!next.Properties.FencingEnabled)
         {
-            if (_now.Properties.FencingEnabled)
+            if (_current.Properties.FencingEnabled)
                 yield return new Objection(
                     "without fencing a resource can run on two nodes at once", CanBeForced: true);
             yield break;
         }
 
         foreach (var node in next.AllNodes)
-            if (!HasDevice(next, node) && (!_now.AllNodes.Contains(node) || HasDevice(_now, node)))
+            if (!HasFencingDevice(next, node) && (!_current.AllNodes.Contains(node) || HasFencingDevice(_current, node)))
                 yield return new Objection(
                     $"no device could fence '{next.NameOf(node)}', so nothing that it runs could be recovered",
                     CanBeForced: true);
     }
 
     /// <summary>Checks a change that arms or disarms fencing, which absent nodes would miss.</summary>
-    private IEnumerable<Objection> JudgeArming()
+    private IEnumerable<Objection> CheckFencingArming()
     {
         var disarms = next.Properties.IsFencingDisarmed;
-        if (disarms == _now.Properties.IsFencingDisarmed) yield break;
+        if (disarms == _current.Properties.IsFencingDisarmed) yield break;
         if (disarms && context.Level < FeatureLevel.Disarming)
             yield return new Objection(
                 $"to disarm fencing needs protocol level {FeatureLevel.Disarming}; first upgrade all nodes");
-        foreach (var name in (_now.AllNodes - context.Present - context.KnownOff).Select(_now.NameOf))
+        foreach (var name in (_current.AllNodes - context.PresentNodes - context.KnownOff).Select(_current.NameOf))
             yield return new Objection(
                 $"'{name}' is away and {(disarms ? "would stay armed" : "would have to be fenced")}; wait until it is "
                 + $"back, or run: ocf fence {name}; if that fails, switch it off and run: ocf fence confirm {name}",
@@ -275,31 +275,31 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// Objects to changes that would block the kernel's DLM. A DLM resource that the change deletes still counts,
     /// because it runs until it is stopped, but gets no recovery any more.
     /// </summary>
-    private IEnumerable<Objection> JudgeDlm()
+    private IEnumerable<Objection> CheckDlm()
     {
-        if (KernelDlm.ObjectionTo(next) is { } why && KernelDlm.ObjectionTo(_now) is null)
-            yield return new Objection(why);
-        if (_now.Resources.FirstOrDefault(KernelDlm.IsController) is not { } dlm) yield break;
-        string? harm = null;
-        if (context.RestartsFor(next).Count > 0) harm = "the restart of all nodes";
-        else if (next.Properties.IsFencingDisarmed && !_now.Properties.IsFencingDisarmed)
-            harm = "an outage of the network";
-        if (harm is not null)
+        if (KernelDlm.ExplainWeakFencing(next) is { } reason && KernelDlm.ExplainWeakFencing(_current) is null)
+            yield return new Objection(reason);
+        if (_current.Resources.FirstOrDefault(KernelDlm.IsController) is not { } dlm) yield break;
+        string? trigger = null;
+        if (context.GetSettingsRequiringRestart(next).Count > 0) trigger = "the restart of all nodes";
+        else if (next.Properties.IsFencingDisarmed && !_current.Properties.IsFencingDisarmed)
+            trigger = "an outage of the network";
+        if (trigger is not null)
             yield return new Objection(
-                $"after {harm} the kernel's DLM would block until its nodes are fenced; force the change after: "
+                $"after {trigger} the kernel's DLM would block until its nodes are fenced; force the change after: "
                 + $"ocf resource disable {dlm.Id}", CanBeForced: true);
     }
 
-    private IEnumerable<Objection> JudgeWatchdogs()
+    private IEnumerable<Objection> CheckWatchdogs()
     {
-        foreach (var node in (_now.AllNodes & next.AllNodes) - context.KnownOff)
+        foreach (var node in (_current.AllNodes & next.AllNodes) - context.KnownOff)
         {
             // ArmedBoot serves only to compare the watchdog settings, so it needs no boot id.
-            var now = ArmedBoot.Of(boot: "", _now.WatchdogOf(node));
-            var then = ArmedBoot.Of(boot: "", next.WatchdogOf(node));
-            if (now == then) continue;
+            var currentWatchdog = ArmedBoot.Create(boot: "", _current.FindWatchdog(node));
+            var nextWatchdog = ArmedBoot.Create(boot: "", next.FindWatchdog(node));
+            if (currentWatchdog == nextWatchdog) continue;
             var hasEverRun = context.View?.LastLifeOf(node) > 0;
-            if (hasEverRun && JudgeWatchdog(node, now, then) is { } objection) yield return objection;
+            if (hasEverRun && CheckWatchdog(node, currentWatchdog, nextWatchdog) is { } objection) yield return objection;
         }
     }
 
@@ -307,15 +307,15 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// Checks a change of one node's watchdog. Below the protocol level at which nodes report the watchdog that they
     /// have armed, a fencing node trusts its own cluster file, so the rules are stricter.
     /// </summary>
-    private Objection? JudgeWatchdog(NodeId node, ArmedBoot now, ArmedBoot then)
+    private Objection? CheckWatchdog(NodeId node, ArmedBoot currentWatchdog, ArmedBoot nextWatchdog)
     {
-        var name = _now.NameOf(node);
-        var isPresent = context.Present.Contains(node);
+        var name = _current.NameOf(node);
+        var isPresent = context.PresentNodes.Contains(node);
         // Terms are the settings of the watchdog. They are default if the node has none.
         if (context.Level >= FeatureLevel.ArmedWatchdogs)
         {
-            var mayAbsentPeerRelyOnIt = isPresent && now.Terms != default && PairRules.StartsAlone(_now)
-                && !context.Present.Contains(_now.MemberNodes);
+            var mayAbsentPeerRelyOnIt = isPresent && currentWatchdog.Terms != default && PairRules.MayStartAlone(_current)
+                && !context.PresentNodes.Contains(_current.MemberNodes);
             return mayAbsentPeerRelyOnIt
                 ? new Objection($"'{name}' would be reset, because its peer may rely on its present watchdog; "
                     + "first bring the peer back", CanBeForced: true)
@@ -327,8 +327,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                 + "while it runs; finish the upgrade", CanBeForced: true);
         // An absent node still runs its old watchdog. That is safe if the file has none, or one of the same kind that
         // is no faster.
-        var isCovered = then.Terms == default || (now.Terms != default && now.Terms.HasPill == then.Terms.HasPill
-            && now.Terms.Timeout <= then.Terms.Timeout);
+        var isCovered = nextWatchdog.Terms == default || (currentWatchdog.Terms != default && currentWatchdog.Terms.HasPill == nextWatchdog.Terms.HasPill
+            && currentWatchdog.Terms.Timeout <= nextWatchdog.Terms.Timeout);
         return isCovered
             ? null
             : new Objection(
@@ -336,10 +336,10 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                 + $"or switch it off and run: ocf fence confirm {name}");
     }
 
-    private IEnumerable<Objection> JudgeSplits()
+    private IEnumerable<Objection> CheckNodeLossTolerance()
     {
         // A cluster of one node must be able to grow.
-        if (_now.MemberNodes.Count > 1 && HasWinningSplit(_now) && !HasWinningSplit(next))
+        if (_current.MemberNodes.Count > 1 && CanSurviveNodeLoss(_current) && !CanSurviveNodeLoss(next))
             yield return new Objection(
                 "no side of any split would have quorum, so the loss of one node would stop the others; " +
                 "add a node or an arbiter, or set 'two-node: true' under 'quorum' in a pair without zones",
@@ -347,16 +347,16 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     }
 
     /// <summary>Whether there is a member whose loss leaves the others with quorum.</summary>
-    private static bool HasWinningSplit(ClusterConfiguration configuration)
+    private static bool CanSurviveNodeLoss(ClusterConfiguration configuration)
     {
         var members = configuration.MemberNodes;
-        var electorate = Electorate.Of(configuration, members);
+        var electorate = Electorate.FromConfiguration(configuration, members);
         foreach (var node in members)
             if (electorate.Decide(members - node, configuration) is { IsLost: false } or { Rule: DecidingRule.Witness })
                 return true;
         return PairRules.HalfHasQuorum(configuration) || members.Count == 1;
     }
 
-    private static bool HasDevice(ClusterConfiguration configuration, NodeId node) =>
+    private static bool HasFencingDevice(ClusterConfiguration configuration, NodeId node) =>
         configuration.Fencing.Any(device => device.Targets.Contains(node));
 }

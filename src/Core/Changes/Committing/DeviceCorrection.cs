@@ -14,16 +14,16 @@ namespace Ocf.Changes;
 internal static class DeviceCorrection
 {
     /// <returns>The running configuration with the corrected devices; null if the file corrects none.</returns>
-    public static ClusterConfiguration? Between(ClusterConfiguration now, ClusterConfiguration next)
+    public static ClusterConfiguration? ApplyCorrections(ClusterConfiguration current, ClusterConfiguration next)
     {
-        FencingDevice[] devices = [.. now.Fencing.Select(device => Corrected(device, next))];
-        if (devices.SequenceEqual(now.Fencing)) return null;
-        return now with
+        FencingDevice[] devices = [.. current.Fencing.Select(device => CorrectDevice(device, next))];
+        if (devices.SequenceEqual(current.Fencing)) return null;
+        return current with
         {
             Fencing = devices,
             Topology =
             [
-                .. now.Topology.Select(
+                .. current.Topology.Select(
                     level => new FencingLevel(level.Target, [.. level.Devices.Select(each => devices[each.Index])])),
             ],
         };
@@ -32,15 +32,15 @@ internal static class DeviceCorrection
     /// <summary>
     /// Returns the device with the file's agent, parameters and timeout, or unchanged if they cannot safely be adopted.
     /// </summary>
-    private static FencingDevice Corrected(FencingDevice now, ClusterConfiguration file)
+    private static FencingDevice CorrectDevice(FencingDevice current, ClusterConfiguration file)
     {
-        var next = file.Fencing.FirstOrDefault(each => each.Id == now.Id);
-        if (next is null || next.IsWatchdog || now.IsWatchdog) return now;
-        var isSameKind = (now.Cuts, now.IsHeuristic, now.IsKdump) == (next.Cuts, next.IsHeuristic, next.IsKdump);
+        var next = file.Fencing.FirstOrDefault(each => each.Id == current.Id);
+        if (next is null || next.IsWatchdog || current.IsWatchdog) return current;
+        var isSameKind = (current.Cuts, current.IsHeuristic, current.IsKdump) == (next.Cuts, next.IsHeuristic, next.IsKdump);
         // Parameters meant for other targets could power off the wrong machine and report the peer as fenced.
-        if (!isSameKind || now.Targets != next.Targets || !now.Resources.SequenceEqual(next.Resources)) return now;
+        if (!isSameKind || current.Targets != next.Targets || !current.Resources.SequenceEqual(next.Resources)) return current;
         var hasChanged =
-            now.Agent != next.Agent || now.Timeout != next.Timeout || !now.Parameters.SequenceEqual(next.Parameters);
-        return hasChanged ? now with { Agent = next.Agent, Parameters = next.Parameters, Timeout = next.Timeout } : now;
+            current.Agent != next.Agent || current.Timeout != next.Timeout || !current.Parameters.SequenceEqual(next.Parameters);
+        return hasChanged ? current with { Agent = next.Agent, Parameters = next.Parameters, Timeout = next.Timeout } : current;
     }
 }

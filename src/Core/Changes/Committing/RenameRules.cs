@@ -12,12 +12,12 @@ namespace Ocf.Changes;
 internal sealed class RenameRules(ChangeContext context, ClusterConfiguration next)
 {
     // For each group id that ends, the group that inherits its operator commands.
-    private readonly Heir[] _heirs = Regrouping.HeirsBetween(context.Configuration, next);
+    private readonly Heir[] _groupSuccessors = Regrouping.ComputeHeirs(context.Configuration, next);
 
     // The promotable resources that are renamed, each with its new id.
-    private readonly (Resource Resource, string To)[] _promotable =
+    private readonly (Resource Resource, string To)[] _renamedPromotables =
     [
-        .. from each in Renames.Between(context.Configuration.Resources, next.Resources)
+        .. from each in RenameDetector.FindRenames(context.Configuration.Resources, next.Resources)
         let resource = context.Configuration.Resources[context.Configuration.FindResource(each.Key)]
         where resource.IsPromotable
         select (resource, each.Value),
@@ -28,50 +28,50 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
 
     /// <summary>Whether the attributes must still be read, for the promotion scores and bans in them.</summary>
     public bool NeedsAttributes =>
-        Attributes is null && _heirs.Length > 0 && next.Groups.Any(each => each.IsPromotable);
+        Attributes is null && _groupSuccessors.Length > 0 && next.Groups.Any(each => each.IsPromotable);
 
-    public IEnumerable<Objection> Judge()
+    public IEnumerable<Objection> FindObjections()
     {
-        foreach (var (resource, to) in _promotable.Where(each => each.Resource.IsDatabase))
+        foreach (var (resource, newId) in _renamedPromotables.Where(each => each.Resource.IsDatabase))
             yield return new Objection(
-                $"as '{to}' the database '{resource.Id}' would lose the record of which copy has all commits; "
+                $"as '{newId}' the database '{resource.Id}' would lose the record of which copy has all commits; "
                 + "keep its id",
                 CanBeForced: true);
         foreach (var entry in Attributes ?? [])
             if (AttributeName.Of(entry.Key) is { Scope: PromotionBan.Scope } ban && next.FindGroup(ban.Owner) < 0
-                && _heirs.Any(each => each.From == ban.Owner))
+                && _groupSuccessors.Any(each => each.From == ban.Owner))
                 yield return new Objection(
                     $"'{ban.Name}' keeps an outdated replica of '{ban.Owner}' from its promotion, and would end with "
                     + "that id; wait until the replica has caught up", CanBeForced: true);
         // Below this protocol level commands are not passed on, so object if any command concerns a renamed group.
-        if (context is not { Level: < FeatureLevel.Renames, Decisions: { } logged }) yield break;
-        if (DecisionLog.Read(logged) is not { } state) yield break;
-        if (Array.Find(_heirs, each => Regrouping.Pass(state, [each]) != state) is { From: { } lost })
+        if (context is not { Level: < FeatureLevel.Renames, Decisions: { } loggedCommands }) yield break;
+        if (DecisionLog.ReadState(loggedCommands) is not { } state) yield break;
+        if (Array.Find(_groupSuccessors, each => Regrouping.InheritCommands(state, [each]) != state) is { From: { } oldGroupId })
             yield return new Objection(
-                $"the commands about '{lost}' would end with this change; first upgrade all nodes", CanBeForced: true);
+                $"the commands about '{oldGroupId}' would end with this change; first upgrade all nodes", CanBeForced: true);
     }
 
     /// <summary>
     /// Returns the commands to write before the revision. They do no harm if the revision is never committed.
     /// </summary>
-    public IEnumerable<StateCommand> Preparations(ulong revision)
+    public IEnumerable<StateCommand> GetPreparatoryCommands(ulong revision)
     {
         // Copy the promotion scores. An agent may set its score only at start, and a primary without one would be
         // demoted.
-        foreach (var (resource, to) in _promotable)
+        foreach (var (resource, newId) in _renamedPromotables)
         foreach (var node in next.Names)
-        foreach (var (old, now) in PromotionScores.NamesOf(node, resource.Id).Zip(PromotionScores.NamesOf(node, to)))
+        foreach (var (oldName, newName) in PromotionScores.GetAttributeNames(node, resource.Id).Zip(PromotionScores.GetAttributeNames(node, newId)))
         {
-            var source = Find(old);
-            if (source.Value == Find(now).Value) continue;
+            var source = FindAttributeEntry(oldName);
+            if (source.Value == FindAttributeEntry(newName).Value) continue;
             var kind = source.Value is null ? StateActionKind.Remove : StateActionKind.Set;
-            yield return new StateCommand([new(old.Key, source.Revision)], [new(kind, now.Key, source.Value ?? "")]);
+            yield return new StateCommand([new(oldName.Key, source.Revision)], [new(kind, newName.Key, source.Value ?? "")]);
         }
 
         if (context.Level < FeatureLevel.Renames) yield break;
-        foreach (var (part, heirs) in _heirs.Chunk(Regrouping.MaxHeirs).Index())
-            yield return StateCommand.Of(DecisionLog.WriteOf(new(revision, Regrouping.HashOf(next), heirs), part));
+        foreach (var (part, heirs) in _groupSuccessors.Chunk(Regrouping.MaxHeirs).Index())
+            yield return StateCommand.Of(DecisionLog.BuildRegroupingWrite(new(revision, Regrouping.ComputeIdHash(next), heirs), part));
     }
 
-    private ClusterEntry Find(AttributeName name) => (Attributes ?? []).FirstOrDefault(each => each.Key == name.Key);
+    private ClusterEntry FindAttributeEntry(AttributeName name) => (Attributes ?? []).FirstOrDefault(each => each.Key == name.Key);
 }

@@ -6,7 +6,7 @@ namespace Ocf.Changes;
 
 /// <summary>
 /// A part of a packed cluster file that is not committed. The receiver checks whether it can run the file; that check
-/// is called a trial (<see cref="MemberTrial"/>).
+/// is called a trial (<see cref="MemberPreflightCheck"/>).
 /// </summary>
 /// <param name="Trial">The id of the trial. It increases with each file that the sender checks in that view.</param>
 [Wire(40, 17), Since(FeatureLevel.MemberTrials)]

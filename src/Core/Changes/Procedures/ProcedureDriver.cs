@@ -11,21 +11,21 @@ namespace Ocf.Changes;
 /// release could not take over, so while one is in the cluster the procedure is kept only in memory.
 /// </summary>
 /// <remarks>
-/// This folder runs the changes that take several steps. <c>ProcedureCalls</c> and <c>CancellationCalls</c> serve the
-/// clients, and <c>ProcedureDriver</c> runs one <c>ProcedureRound</c> after another. <c>AdditionRound</c>,
-/// <c>RemovalRound</c> and <c>RotationRound</c> have the steps for adding a node, removing one, and rotating the key.
+/// This folder runs the changes that take several steps. <c>ProcedureRequestHandler</c> and <c>CancellationRequestHandler</c> serve the
+/// clients, and <c>ProcedureDriver</c> runs one <c>ProcedureRound</c> after another. <c>NodeAdditionRound</c>,
+/// <c>NodeRemovalRound</c> and <c>KeyRotationRound</c> have the steps for adding a node, removing one, and rotating the key.
 /// </remarks>
-internal sealed class ProcedureDriver(ProcedureTools tools)
+internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
 {
-    private static readonly FindingKind Stalled = new(
+    private static readonly FindingKind StalledFinding = new(
         "procedure-stalled", "has not finished 'ocf {command}'; {why}", "run it again: ocf {command}");
 
-    internal static readonly FindingKind UnderWay = new(
+    internal static readonly FindingKind UnderWayFinding = new(
         "procedure-under-way", "'ocf {command}' is under way; {remedy}",
         "wait for it, or give it up with 'ocf cluster cancel'")
     { Level = HealthLevel.Ok, Form = FindingForm.OfCluster };
 
-    internal static readonly FindingKind Finishing = new(
+    internal static readonly FindingKind FinishingFinding = new(
         "procedure-finishing", "'ocf {command}' is under way, and can no longer be cancelled",
         "wait for it to finish; the status warns if it is stuck")
     { Level = HealthLevel.Ok, Form = FindingForm.OfCluster };
@@ -35,81 +35,81 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
     /// </summary>
     private static readonly TimeSpan MaxRotationStep = TimeSpan.FromSeconds(10);
 
-    private readonly ChangeContext _context = tools.Context;
+    private readonly ChangeContext _context = dependencies.Context;
     private ProcedureRound? _round;
 
     // When this node began to drive the procedure. The timeout counts from then.
-    private Instant? _since;
+    private Instant? _drivingSince;
 
     // The revision that the current step began with, and when.
-    private (ulong Revision, Instant Since) _step;
+    private (ulong Revision, Instant Since) _currentStep;
 
     // The log position at which the procedure's entry was last written.
-    private ulong _position;
-    private long _timer;
-    private NodeSet _draining;
+    private ulong _entryRevision;
+    private long _timerId;
+    private NodeSet _drainingNodes;
 
     /// <summary>The latest procedure; null before the first one of this generation.</summary>
-    public Procedure? Last { get; private set; }
+    public Procedure? LatestProcedure { get; private set; }
 
     /// <summary>Whether this node is writing the procedure to the log.</summary>
     public bool IsStoring { get; private set; }
 
     /// <summary>Whether a procedure is open, or a node is still reported as draining.</summary>
-    public bool IsAtWork => Last is { IsOpen: true } || !_draining.IsEmpty;
+    public bool IsActive => LatestProcedure is { IsOpen: true } || !_drainingNodes.IsEmpty;
 
     /// <summary>The node that the open procedure removes.</summary>
-    public NodeId? Leaving => Last is { IsOpen: true, Goal: { Kind: ProcedureKind.RemoveNode } goal }
+    public NodeId? NodeBeingRemoved => LatestProcedure is { IsOpen: true, Goal: { Kind: ProcedureKind.RemoveNode } goal }
         ? _context.Configuration.FindNode(goal.Name)
         : null;
 
     /// <summary>The finding that a procedure driven by this node is overdue; else null.</summary>
-    public Finding? Stall => Last is { State: ProcedureState.Stalled } last && Drives(last)
-        ? Stalled.Of(
+    public Finding? StallWarning => LatestProcedure is { State: ProcedureState.Stalled } last && IsDriverOf(last)
+        ? StalledFinding.Of(
             last.Goal.Command,
             last.Remarks is [var first, ..] ? $"it was held up because {first.Why}" : "run it again to see why")
         : null;
 
     /// <summary>The finding that a procedure is under way; null if none is open.</summary>
-    public Finding? Notice => Last is { IsOpen: true } last
-        ? (CanCancel && _context.Level >= FeatureLevel.Cancellations ? UnderWay : Finishing).Of(last.Goal.Command)
+    public Finding? ProgressNotice => LatestProcedure is { IsOpen: true } last
+        ? (CanCancel && _context.Level >= FeatureLevel.Cancellations ? UnderWayFinding : FinishingFinding).Of(last.Goal.Command)
         : null;
 
     /// <summary>Whether the open procedure has committed no revision yet, as far as this node knows.</summary>
-    public bool CanCancel => tools.Follower.Newest == _context.Revision && Last?.Goal switch
+    public bool CanCancel => dependencies.Follower.NewestRevision == _context.Revision && LatestProcedure?.Goal switch
     {
-        { Kind: ProcedureKind.RemoveNode } => Leaving is not null,
+        { Kind: ProcedureKind.RemoveNode } => NodeBeingRemoved is not null,
         { Kind: ProcedureKind.AddNode } goal => _context.Configuration.FindNode(goal.Name) is null,
-        { Kind: ProcedureKind.RotateKey } goal => tools.Follower.Running?.KeyFiles is [var key] && key == goal.OldKey,
+        { Kind: ProcedureKind.RotateKey } goal => dependencies.Follower.RunningFile?.KeyFiles is [var key] && key == goal.OldKey,
         _ => false,
     };
 
     /// <summary>Creates a round for the procedure's kind.</summary>
-    /// <param name="asked">This node's components if the round is only a check; else null.</param>
-    public ProcedureRound RoundOf(Procedure procedure, Stack? asked, bool hasWaited = false) =>
+    /// <param name="checkStack">This node's components if the round is only a check; else null.</param>
+    public ProcedureRound CreateRound(Procedure procedure, Stack? checkStack, bool isArbiterWaitOver = false) =>
         procedure.Goal.Kind switch
         {
-            ProcedureKind.AddNode => new AdditionRound(tools, procedure, asked is not null),
-            ProcedureKind.RemoveNode => new RemovalRound(tools, procedure, asked),
-            ProcedureKind.RotateKey => new RotationRound(tools, procedure, asked is not null, hasWaited),
+            ProcedureKind.AddNode => new NodeAdditionRound(dependencies, procedure, checkStack is not null),
+            ProcedureKind.RemoveNode => new NodeRemovalRound(dependencies, procedure, checkStack),
+            ProcedureKind.RotateKey => new KeyRotationRound(dependencies, procedure, checkStack is not null, isArbiterWaitOver),
             _ => throw new InvariantViolation($"{procedure.Goal.Kind} has no steps"),
         };
 
-    /// <summary>Replaces <see cref="Last"/>, unless the view changes or another member does so first.</summary>
+    /// <summary>Replaces <see cref="LatestProcedure"/>, unless the view changes or another member does so first.</summary>
     public void Store(Procedure next, Effects effects)
     {
         Invariant.That(!IsStoring);
         // Below this protocol level the procedure is kept only in memory.
         IsStoring = _context.Level >= FeatureLevel.Stages;
-        var conditions = new List<StateCondition> { new(Procedure.Key, _position) };
+        var conditions = new List<StateCondition> { new(Procedure.Key, _entryRevision) };
 
         // Give up only if there is no newer revision, because an earlier round may have committed one unknown to this
         // node.
         if (next.State == ProcedureState.Refused || next is { IsCancelled: true, State: ProcedureState.Abandoned })
-            conditions.Add(new(ConfigurationChanges.KeyOf(tools.Follower.Newest + 1), Revision: 0));
-        var command = new StateCommand(conditions, [EntryText.WriteOf(Procedure.Key, next)]);
-        if (IsStoring) effects.Raise(_context.InThisView(command, this));
-        else SetLast(next);
+            conditions.Add(new(ConfigurationChanges.KeyOf(dependencies.Follower.NewestRevision + 1), Revision: 0));
+        var command = new StateCommand(conditions, [EntryCodec.CreateWriteAction(Procedure.Key, next)]);
+        if (IsStoring) effects.Raise(_context.RestrictToCurrentView(command, this));
+        else SetLatestProcedure(next);
     }
 
     public void Step(in Input input)
@@ -123,7 +123,7 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
             case ComponentCommandDone done when done.Purpose == this:
                 IsStoring = false;
                 break;
-            case ChangeTimer timer when timer.Id == _timer:
+            case ChangeTimer timer when timer.Id == _timerId:
                 OnTimer();
                 break;
         }
@@ -131,9 +131,9 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
 
     private void OnTimer()
     {
-        _timer = 0;
+        _timerId = 0;
         // Discard a round that has ended, so that the next one begins.
-        if (_round?.End is not null) _round = null;
+        if (_round?.Result is not null) _round = null;
     }
 
     /// <summary>
@@ -141,45 +141,45 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
     /// </summary>
     public void Advance(Instant now, Effects effects)
     {
-        Drain(effects);
-        if (Last is not { IsOpen: true } last || !_context.IsCurrent || !Drives(last)) return;
-        if (_timer == 0)
+        UpdateDrainingNodes(effects);
+        if (LatestProcedure is not { IsOpen: true } procedure || !_context.IsStateCurrent || !IsDriverOf(procedure)) return;
+        if (_timerId == 0)
         {
-            _timer = _context.NextId();
-            effects.After(_context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer));
+            _timerId = _context.NextId();
+            effects.After(_context.Configuration.Timing.Heartbeat, new ChangeTimer(_timerId));
         }
         if (IsStoring) return;
-        if (_since is null || _step.Revision != _context.Revision) _step = (_context.Revision, now);
-        _since ??= now;
-        var isOverdue = now - _since.Value >= last.Timeout;
+        if (_drivingSince is null || _currentStep.Revision != _context.Revision) _currentStep = (_context.Revision, now);
+        _drivingSince ??= now;
+        var isOverdue = now - _drivingSince.Value >= procedure.Timeout;
 
         // Wait for the newest revision: an earlier round may have committed it, so the running file does not show the
         // next step.
-        if (tools.Follower.Newest != _context.Revision && !IsLeavingNodeBack)
+        if (dependencies.Follower.NewestRevision != _context.Revision && !IsLeavingNodeBack)
         {
-            var why = tools.Follower.Obstacle ?? "a member has yet to apply a change";
-            if (isOverdue) Enter(ProcedureState.Stalled, last, [new Objection(why)], effects);
+            var reason = dependencies.Follower.LagReason ?? "a member has yet to apply a change";
+            if (isOverdue) EnterState(ProcedureState.Stalled, procedure, [new Objection(reason)], effects);
             return;
         }
 
-        if (last.IsCancelled && (CanCancel || tools.Follower.Running is null))
+        if (procedure.IsCancelled && (CanCancel || dependencies.Follower.RunningFile is null))
         {
             // A change that an earlier round has queued may yet be committed.
-            if (CanCancel && tools.Changes.Count == 0)
-                Enter(Failure, last, [new Objection("an administrator has cancelled it")], effects);
+            if (CanCancel && dependencies.ChangeQueue.Count == 0)
+                EnterState(FailureState, procedure, [new Objection("an administrator has cancelled it")], effects);
             return;
         }
 
         if (_round is null or { IsOutdated: true })
         {
             // A forced rotation waits for arbiters for a fifth of the timeout.
-            var hasWaited = (now - _step.Since).Ticks > last.Timeout.Ticks / 5;
-            _round = RoundOf(last, asked: null, hasWaited);
+            var isArbiterWaitOver = (now - _currentStep.Since).Ticks > procedure.Timeout.Ticks / 5;
+            _round = CreateRound(procedure, checkStack: null, isArbiterWaitOver);
         }
-        if (_round.End is not null) return;
+        if (_round.Result is not null) return;
         _round.Advance(effects);
-        var isSlow = last.Goal.Kind == ProcedureKind.RotateKey && now - _step.Since >= MaxRotationStep;
-        if (StateAfter(_round.End, isOverdue, isSlow) is { } state) Enter(state, last, _round.Remarks, effects);
+        var isSlow = procedure.Goal.Kind == ProcedureKind.RotateKey && now - _currentStep.Since >= MaxRotationStep;
+        if (GetStateAfterRound(_round.Result, isOverdue, isSlow) is { } state) EnterState(state, procedure, _round.Remarks, effects);
     }
 
     /// <summary>
@@ -187,61 +187,61 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
     /// Unlike a leave, draining can be undone, for example when the node's peer dies
     /// (the-last-node-of-a-pair-stays-despite-its-removal).
     /// </summary>
-    private void Drain(Effects effects)
+    private void UpdateDrainingNodes(Effects effects)
     {
-        if (!_context.IsCurrent || _context.Level < FeatureLevel.Stages) return;
-        var nodes = Leaving is { } node && _context.CanSpare(node) ? NodeSet.Of(node) : NodeSet.Empty;
-        if (nodes == _draining) return;
-        _draining = nodes;
+        if (!_context.IsStateCurrent || _context.Level < FeatureLevel.Stages) return;
+        var nodes = NodeBeingRemoved is { } node && _context.KeepsQuorumWithout(node) ? NodeSet.Of(node) : NodeSet.Empty;
+        if (nodes == _drainingNodes) return;
+        _drainingNodes = nodes;
         effects.Raise(new NodesDraining(nodes));
     }
 
     private void OnEntriesChanged(ClusterEntriesChanged changed)
     {
         var entry = changed.Entries.LastOrDefault(each => each.Key == Procedure.Key);
-        if ((entry == default && !changed.IsWhole) || entry.Revision == _position) return;
-        _position = entry.Revision;
-        SetLast(EntryText.Read<Procedure>(entry.Value));
+        if ((entry == default && !changed.IsWhole) || entry.Revision == _entryRevision) return;
+        _entryRevision = entry.Revision;
+        SetLatestProcedure(EntryCodec.Read<Procedure>(entry.Value));
     }
 
     /// <summary>
     /// Whether the node being removed has rejoined since the commit. The revision then waits until it leaves again.
     /// </summary>
-    private bool IsLeavingNodeBack => Leaving is { } node && _context.Present.Contains(node);
+    private bool IsLeavingNodeBack => NodeBeingRemoved is { } node && _context.PresentNodes.Contains(node);
 
     /// <summary>The state in which the procedure ends if it fails. A removal may have made its node leave.</summary>
-    private ProcedureState Failure => Leaving is null ? ProcedureState.Refused : ProcedureState.Abandoned;
+    private ProcedureState FailureState => NodeBeingRemoved is null ? ProcedureState.Refused : ProcedureState.Abandoned;
 
     /// <summary>Returns the state that the procedure enters after a round, or null to keep its state.</summary>
-    private ProcedureState? StateAfter(RoundEnd? end, bool isOverdue, bool isSlow) => end switch
+    private ProcedureState? GetStateAfterRound(RoundResult? end, bool isOverdue, bool isSlow) => end switch
     {
-        RoundEnd.Reached => ProcedureState.Done,
-        RoundEnd.Refused when tools.Follower.Newest == _context.Revision => Failure,
-        RoundEnd.Blocked when isOverdue => Failure,
+        RoundResult.Reached => ProcedureState.Done,
+        RoundResult.Refused when dependencies.Follower.NewestRevision == _context.Revision => FailureState,
+        RoundResult.Blocked when isOverdue => FailureState,
         not null when isOverdue || isSlow => ProcedureState.Stalled,
         _ => null,
     };
 
-    private void Enter(ProcedureState state, Procedure last, IEnumerable<Objection> remarks, Effects effects)
+    private void EnterState(ProcedureState state, Procedure procedure, IEnumerable<Objection> remarks, Effects effects)
     {
-        if (state == last.State) return;
-        Objection[] first = [.. remarks.Take(Procedure.MaxRemarks)];
-        Store(last with { State = state, Revision = _context.Revision, Remarks = first }, effects);
+        if (state == procedure.State) return;
+        Objection[] keptRemarks = [.. remarks.Take(Procedure.MaxRemarks)];
+        Store(procedure with { State = state, Revision = _context.Revision, Remarks = keptRemarks }, effects);
     }
 
-    private bool Drives(Procedure procedure)
+    private bool IsDriverOf(Procedure procedure)
     {
         // The node being removed drives the procedure only if it is alone, and then only to give it up.
-        var all = _context.View?.Nodes ?? NodeSet.Empty;
-        var members = all.Count == 1 ? all : all.Where(node => node != Leaving);
-        return members.Contains(_context.Self)
-            && _context.Self == (members.Contains(procedure.Driver) ? procedure.Driver : members.Lowest);
+        var viewMembers = _context.View?.Nodes ?? NodeSet.Empty;
+        var candidates = viewMembers.Count == 1 ? viewMembers : viewMembers.Where(node => node != NodeBeingRemoved);
+        return candidates.Contains(_context.Self)
+            && _context.Self == (candidates.Contains(procedure.Driver) ? procedure.Driver : candidates.Lowest);
     }
 
-    private void SetLast(Procedure? next)
+    private void SetLatestProcedure(Procedure? next)
     {
-        Last = next?.Generation == _context.GenerationNumber ? next : null;
-        if (Last?.State != ProcedureState.Stalled) _since = null;
+        LatestProcedure = next?.Generation == _context.GenerationNumber ? next : null;
+        if (LatestProcedure?.State != ProcedureState.Stalled) _drivingSince = null;
         _round = null;
     }
 }

@@ -31,7 +31,7 @@ internal sealed partial record ProcedureGoal(
         ? "cluster rotate-key"
         : $"node {(Kind == ProcedureKind.AddNode ? "add" : "remove")} {Name}";
 
-    public static ProcedureGoal ToRemove(string node) =>
+    public static ProcedureGoal ForRemovalOf(string node) =>
         new(ProcedureKind.RemoveNode, new(Id: default, node, Addresses: [], Port: 0));
 }
 
@@ -43,18 +43,18 @@ internal sealed partial record ProcedureGoal(
 [Wire(40, 44), Since(FeatureLevel.Stages)]
 internal sealed partial record RunProcedure(
     ProcedureGoal Goal, TimeSpan Timeout, bool IsForced = false, bool IsDryRun = false, [Max(255)] string By = "")
-    : HostedRequest, IAuthored
+    : HostedRequest, IAuditedRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 
     /// <inheritdoc cref="ChangeState.Author"/>
     internal StateAuthor? Author { get; init; }
 
-    internal override string? Audited => IsDryRun
+    internal override string? AuditText => IsDryRun
         ? null
         : string.Concat(Goal.Command.Select(each => char.IsControl(each) ? ' ' : each)) + (IsForced ? " --force" : "");
 
-    ClientRequest IAuthored.SignedBy(StateAuthor author) => this with { Author = author };
+    ClientRequest IAuditedRequest.WithAuthor(StateAuthor author) => this with { Author = author };
 }
 
 /// <summary>
@@ -65,7 +65,7 @@ internal sealed partial record CancelProcedure(TimeSpan Timeout, bool IsDryRun =
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 
-    internal override string? Audited => IsDryRun ? null : "cluster cancel";
+    internal override string? AuditText => IsDryRun ? null : "cluster cancel";
 }
 
 internal enum ProcedureState

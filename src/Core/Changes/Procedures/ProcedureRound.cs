@@ -6,7 +6,7 @@ using Ocf.Nodes;
 namespace Ocf.Changes;
 
 /// <summary>How a <see cref="ProcedureRound"/> has ended.</summary>
-internal enum RoundEnd
+internal enum RoundResult
 {
     /// <summary>The goal is reached.</summary>
     Reached,
@@ -25,41 +25,41 @@ internal enum RoundEnd
 }
 
 /// <summary>The collaborators that the rounds of a procedure use.</summary>
-internal sealed record ProcedureTools(
-    ChangeContext Context, RevisionFollower Follower, ChangeQueue Changes, KeyRelay Keys, Tombstones Tombstones);
+internal sealed record ProcedureDependencies(
+    ChangeContext Context, RevisionFollower Follower, ChangeQueue ChangeQueue, KeyStepRelay KeyRelay, Tombstones Tombstones);
 
 /// <summary>
 /// The preliminary check of a procedure, or one attempt at its next step. A round is valid for one view and one
 /// revision, and holds no state that the next round needs, so any member can continue after another has crashed.
 /// </summary>
 /// <param name="isCheck">True if the round only validates, and changes nothing.</param>
-internal abstract class ProcedureRound(ProcedureTools tools, Procedure procedure, bool isCheck)
+internal abstract class ProcedureRound(ProcedureDependencies dependencies, Procedure procedure, bool isCheck)
 {
-    private readonly ViewId? _view = tools.Context.View?.Id;
+    private readonly ViewId? _view = dependencies.Context.View?.Id;
 
     // The id of the call that edits the file, or zero before it is made.
-    private long _call;
-    private Reply? _reply;
+    private long _editCallId;
+    private Reply? _editReply;
     private bool _isSubmitted;
-    private ChangeDecided? _decided;
+    private ChangeDecided? _changeResult;
 
-    public RoundEnd? End { get; private set; }
+    public RoundResult? Result { get; private set; }
 
     /// <summary>The objections and notes for the operator that this round has collected.</summary>
     public List<Objection> Remarks { get; } = [];
 
     /// <summary>Whether the round has submitted a change that is undecided and may still be committed.</summary>
-    public bool IsChanging => _isSubmitted && _decided is null;
+    public bool HasPendingChange => _isSubmitted && _changeResult is null;
 
     /// <summary>Whether the view or the configuration has changed, so that a new round must replace this one.</summary>
     public bool IsOutdated =>
-        !IsChanging && (_view != Context.View?.Id || !ReferenceEquals(Cluster, Context.Configuration));
+        !HasPendingChange && (_view != Context.View?.Id || !ReferenceEquals(Cluster, Context.Configuration));
 
-    protected ClusterConfiguration Cluster { get; } = tools.Context.Configuration;
+    protected ClusterConfiguration Cluster { get; } = dependencies.Context.Configuration;
 
-    protected ProcedureTools Tools => tools;
+    protected ProcedureDependencies Dependencies => dependencies;
 
-    protected ChangeContext Context => tools.Context;
+    protected ChangeContext Context => dependencies.Context;
 
     protected Procedure Procedure => procedure;
 
@@ -73,59 +73,59 @@ internal abstract class ProcedureRound(ProcedureTools tools, Procedure procedure
     protected bool AreVotesInForce => Context.View?.Votes == VoteChange.HashOf(Cluster);
 
     /// <summary>Whether any remark blocks the procedure: it cannot be forced, or the procedure is not forced.</summary>
-    protected bool HasObjection => Remarks.Exists(each => !each.CanBeForced || !procedure.IsForced);
+    protected bool HasBlockingObjection => Remarks.Exists(each => !each.CanBeForced || !procedure.IsForced);
 
     public virtual void Handle(Event @event)
     {
-        if (@event is Reply reply && reply.Id == _call) _reply = reply;
+        if (@event is Reply reply && reply.Id == _editCallId) _editReply = reply;
     }
 
     public void Advance(Effects effects)
     {
-        if (End is null && !IsChanging && tools.Follower is { IsAtRest: true, Running: { } running })
-            End = Run(running, effects);
+        if (Result is null && !HasPendingChange && dependencies.Follower is { IsIdleOrAwaitingRemoval: true, RunningFile: { } running })
+            Result = Run(running, effects);
     }
 
     /// <summary>
     /// Advances the round. Called after each step of the node until it returns a result other than null.
     /// </summary>
-    protected abstract RoundEnd? Run(ParsedFile running, Effects effects);
+    protected abstract RoundResult? Run(ParsedFile running, Effects effects);
 
     /// <summary>Makes the reason the first remark, and returns the given result.</summary>
-    protected RoundEnd Because(RoundEnd end, string why)
+    protected RoundResult EndWithReason(RoundResult result, string reason)
     {
         // A UTF-16 unit takes at most three bytes, so 666 of them fit the limit of 2000 bytes.
-        Remarks.Insert(0, new Objection(why[..Math.Min(why.Length, 666)]));
-        return end;
+        Remarks.Insert(0, new Objection(reason[..Math.Min(reason.Length, 666)]));
+        return result;
     }
 
     /// <summary>Edits the running file, and has the result validated or committed. A round does that once.</summary>
-    /// <param name="onRefusal">What a refusal means at this step.</param>
+    /// <param name="resultOnRefusal">What a refusal means at this step.</param>
     /// <returns>The result of the round, or null while the edit or the change is in progress.</returns>
-    protected RoundEnd? Change(Func<long, EditFile> edit, RoundEnd onRefusal, Effects effects)
+    protected RoundResult? EditAndSubmit(Func<long, EditFile> createEditCall, RoundResult resultOnRefusal, Effects effects)
     {
-        if (_call == 0)
+        if (_editCallId == 0)
         {
-            _call = Context.NextId();
-            effects.Ask(edit(_call));
+            _editCallId = Context.NextId();
+            effects.Ask(createEditCall(_editCallId));
         }
-        if (_reply is not FileEdited edited) return null;
-        if (edited.Error != "") return Because(onRefusal, edited.Error);
+        if (_editReply is not FileEdited edited) return null;
+        if (edited.Error != "") return EndWithReason(resultOnRefusal, edited.Error);
         if (!_isSubmitted)
         {
             _isSubmitted = true;
             var request = new ChangeConfiguration(
                 edited.Content, Context.Revision, procedure.Timeout, procedure.IsForced, isCheck, By: procedure.By)
             {
-                Author = procedure.Author, IsOfProcedure = true,
+                Author = procedure.Author, IsProcedureStep = true,
             };
-            tools.Changes.Add(request, effects, decided => _decided = decided);
+            dependencies.ChangeQueue.Add(request, effects, decided => _changeResult = decided);
         }
 
-        if (_decided is not { Outcome: var outcome }) return null;
-        Remarks.AddRange(_decided.Objections);
+        if (_changeResult is not { Outcome: var outcome }) return null;
+        Remarks.AddRange(_changeResult.Objections);
         if (outcome == ChangeOutcome.Acceptable || (isCheck && outcome == ChangeOutcome.Unchanged))
-            return RoundEnd.Acceptable;
-        return outcome is ChangeOutcome.Refused or ChangeOutcome.Invalid ? onRefusal : RoundEnd.Again;
+            return RoundResult.Acceptable;
+        return outcome is ChangeOutcome.Refused or ChangeOutcome.Invalid ? resultOnRefusal : RoundResult.Again;
     }
 }

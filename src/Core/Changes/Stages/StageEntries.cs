@@ -13,7 +13,7 @@ namespace Ocf.Changes;
 /// deciding step.
 /// </summary>
 /// <param name="Awaits">
-/// The revision that is to add or remove the node; zero once <see cref="NodeStages"/> has settled the entry.
+/// The revision that is to add or remove the node; zero once <see cref="NodeStageTracker"/> has settled the entry.
 /// </param>
 /// <param name="Sponsor">The member that tries to commit that revision.</param>
 /// <param name="WasRemoved">For a learner: it becomes a removed node again if the addition fails.</param>
@@ -55,11 +55,11 @@ internal enum TombstoneState
 }
 
 /// <summary>Encodes a wire record as the Base64 value of an entry in the replicated state, and decodes it.</summary>
-internal static class EntryText
+internal static class EntryCodec
 {
     /// <summary>Returns the action that stores the record under the key.</summary>
-    public static StateAction WriteOf<T>(string key, T part)
-        where T : IWirePart<T> => new(StateActionKind.Set, key, Convert.ToBase64String(part.Pack().Bytes.Span));
+    public static StateAction CreateWriteAction<T>(string key, T record)
+        where T : IWirePart<T> => new(StateActionKind.Set, key, Convert.ToBase64String(record.Pack().Bytes.Span));
 
     /// <returns>
     /// Null if the value is missing or invalid, for example because an administrator wrote it by hand.
@@ -69,6 +69,6 @@ internal static class EntryText
     {
         if (value is null || !Base64.IsValid(value)) return null;
         var data = new Payload(Convert.FromBase64String(value));
-        return data.Holds<T>(_ => true) ? data.Unpack<T>() : null;
+        return data.DecodesAs<T>(_ => true) ? data.Unpack<T>() : null;
     }
 }

@@ -77,7 +77,7 @@ internal sealed partial record ClearTombstone([Max(255)] string Node, bool IsDry
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 
-    internal override string? Audited => IsDryRun
+    internal override string? AuditText => IsDryRun
         ? null
         : $"node remove --wiped {string.Concat(Node.Select(each => char.IsControl(each) ? ' ' : each))}";
 }

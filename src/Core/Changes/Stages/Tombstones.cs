@@ -10,21 +10,21 @@ namespace Ocf.Changes;
 /// know of its removal could be mistaken for a new node with its number, so the number is not reused until the removed
 /// node has stood down.
 /// </summary>
-internal sealed class Tombstones(ChangeContext context, RevisionFollower follower, NodeStages stages)
+internal sealed class Tombstones(ChangeContext context, RevisionFollower follower, NodeStageTracker stages)
 {
-    private static readonly FindingKind HasKey = new(
+    private static readonly FindingKind RemovedNodeHasKeyFinding = new(
         "removed-node-has-key", "the removed node {peer} still has the cluster key",
         "run 'ocf cluster destroy' there and then 'ocf node remove --wiped {peer}', or run 'ocf cluster rotate-key'")
     { Level = HealthLevel.Ok, Form = FindingForm.OfCluster };
 
-    private static readonly FindingKind NamesakeHasKey = new(
+    private static readonly FindingKind NamesakeHasKeyFinding = new(
         "former-node-has-key", "the machine that was {peer} before its removal may still have the cluster key",
         "if that is not the present {peer}, wipe it; then run 'ocf node remove --wiped {peer}'")
     { Level = HealthLevel.Ok, Form = FindingForm.OfCluster };
 
     // By key file: the content of a replaced key as read on this machine; empty if it could not be read.
     private readonly SortedList<string, Payload> _retiredKeys = new(StringComparer.Ordinal);
-    private ReadRetiredKey? _reading;
+    private ReadRetiredKey? _pendingKeyRead;
 
     // The removed nodes that have reported that they run nothing, and whose tombstones are to be acknowledged.
     private NodeSet _stoodDown;
@@ -33,26 +33,26 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     /// <summary>
     /// Whether the running cluster file is needed, to tell whether a removed node has one of the keys in use.
     /// </summary>
-    public bool NeedsFile => NotWiped.Any();
+    public bool NeedsFile => UnwipedEntries.Any();
 
     public IEnumerable<Finding> Notices =>
-        from entry in NotWiped
-        where follower.Running is { } running && (entry.KeyFile == "" || running.KeyFiles.Contains(entry.KeyFile))
+        from entry in UnwipedEntries
+        where follower.RunningFile is { } running && (entry.KeyFile == "" || running.KeyFiles.Contains(entry.KeyFile))
         let hasNamesake = context.Configuration.FindNode(entry.Node.Name) is not null
-        select (hasNamesake ? NamesakeHasKey : HasKey).About(entry.Node.Name);
+        select (hasNamesake ? NamesakeHasKeyFinding : RemovedNodeHasKeyFinding).About(entry.Node.Name);
 
     /// <summary>
     /// Whether a rotation must not delete the old key yet, because this node still has to store it in a tombstone.
     /// </summary>
-    public bool IsKeepingKey => NotWiped.Any(entry =>
+    public bool MustKeepOldKey => UnwipedEntries.Any(entry =>
         LacksRetiredKey(entry) && !(_retiredKeys.TryGetValue(entry.KeyFile, out var key) && key.Bytes.IsEmpty));
 
-    private IEnumerable<StageEntry> NotWiped => context.Level < FeatureLevel.Tombstones
+    private IEnumerable<StageEntry> UnwipedEntries => context.Level < FeatureLevel.Tombstones
         ? []
         : stages.Tombstones.Select(each => each.Entry).Where(entry => entry.Tombstone != TombstoneState.Wiped);
 
     /// <summary>Objects to each new node whose number a removed node of another name may still use.</summary>
-    public static IEnumerable<Objection> Judge(NodeStages stages, ClusterConfiguration next) =>
+    public static IEnumerable<Objection> FindObjections(NodeStageTracker stages, ClusterConfiguration next) =>
         from entry in stages.Tombstones.Select(each => each.Entry)
         where entry is { Stage: NodeStage.Removed, Tombstone: TombstoneState.Open }
         where next.AllNodes.Contains(entry.Node.Id) && next.FindNode(entry.Node.Name) != entry.Node.Id
@@ -68,19 +68,19 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
             case OutsiderHeard { Message: StageWanted { IsStopping: false } } heard:
                 _stoodDown += heard.Node;
                 break;
-            case RetiredKeyRead read when read.Id == _reading?.Id:
-                OnRetiredKeyRead(_reading.File, read);
+            case RetiredKeyRead read when read.Id == _pendingKeyRead?.Id:
+                OnRetiredKeyRead(_pendingKeyRead.File, read);
                 break;
             case GetNodeNumber request:
                 effects.Answer(request.Call, ChooseNumber(request.AtLeast));
                 break;
             case ClearTombstone request:
-                Clear(request, effects);
+                MarkWiped(request, effects);
                 break;
             case ComponentCommandDone { Purpose: ClearTombstone request } done:
                 effects.Answer(request.Call, done.Result.Outcome == StateOutcome.Done
-                    ? Answer(ChangeOutcome.Committed)
-                    : Answer(ChangeOutcome.Unknown, "the cluster has changed meanwhile; run the command again"));
+                    ? CreateAnswer(ChangeOutcome.Committed)
+                    : CreateAnswer(ChangeOutcome.Unknown, "the cluster has changed meanwhile; run the command again"));
                 break;
             case ComponentCommandDone done when done.Purpose == this:
                 _isWriting = false;
@@ -91,7 +91,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     private void OnRetiredKeyRead(string file, RetiredKeyRead read)
     {
         _retiredKeys[file] = read.Key;
-        _reading = null;
+        _pendingKeyRead = null;
     }
 
     /// <summary>
@@ -99,11 +99,11 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     /// </summary>
     public void Advance(Effects effects)
     {
-        if (_isWriting || !context.IsCurrent || context.Level < FeatureLevel.Tombstones) return;
+        if (_isWriting || !context.IsStateCurrent || context.Level < FeatureLevel.Tombstones) return;
         var stoodDown = _stoodDown;
         _stoodDown = NodeSet.Empty;
         // Drop cached keys whose file is in use, because a later key may have the same file name.
-        foreach (var file in follower.Running?.KeyFiles ?? []) _retiredKeys.Remove(file);
+        foreach (var file in follower.RunningFile?.KeyFiles ?? []) _retiredKeys.Remove(file);
         foreach (var (entry, position) in stages.Tombstones)
         {
             // A rotation may follow a removal before its entry is settled.
@@ -114,11 +114,11 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
                 : entry;
             if (LacksRetiredKey(updated))
                 updated = updated with { RetiredKey = FindRetiredKey(entry.KeyFile, effects) };
-            if (entry.KeyFile == "" && follower.Running?.KeyFiles is [var key, ..])
+            if (entry.KeyFile == "" && follower.RunningFile?.KeyFiles is [var key, ..])
                 updated = updated with { KeyFile = key };
             if (updated == entry) continue;
             _isWriting = true;
-            effects.Raise(context.InThisView(Replace([(updated, position)]), this));
+            effects.Raise(context.RestrictToCurrentView(CreateReplaceCommand([(updated, position)]), this));
             return;
         }
     }
@@ -126,22 +126,22 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     /// <summary>Whether the removed node's key has been replaced, and its open tombstone has no copy yet.</summary>
     private bool LacksRetiredKey(StageEntry entry) =>
         entry is { Stage: NodeStage.Removed, Tombstone: TombstoneState.Open, KeyFile: not "" }
-        && entry.RetiredKey.Bytes.IsEmpty && follower.Running?.KeyFiles.Contains(entry.KeyFile) == false;
+        && entry.RetiredKey.Bytes.IsEmpty && follower.RunningFile?.KeyFiles.Contains(entry.KeyFile) == false;
 
     /// <summary>Returns the cached content of a replaced key, or starts reading it unless a read is running.</summary>
     /// <returns>Empty until the machine has read the key.</returns>
     private Payload FindRetiredKey(string file, Effects effects)
     {
-        if (_retiredKeys.TryGetValue(file, out var key) || _reading is not null) return key;
-        _reading = new ReadRetiredKey(context.NextId(), file);
-        effects.Ask(_reading);
+        if (_retiredKeys.TryGetValue(file, out var key) || _pendingKeyRead is not null) return key;
+        _pendingKeyRead = new ReadRetiredKey(context.NextId(), file);
+        effects.Ask(_pendingKeyRead);
         return default;
     }
 
     /// <summary>Returns a command that rewrites the entries, provided that each is still at its position.</summary>
-    private static StateCommand Replace((StageEntry Entry, ulong Position)[] entries) => new(
+    private static StateCommand CreateReplaceCommand((StageEntry Entry, ulong Position)[] entries) => new(
         [.. entries.Select(each => new StateCondition(each.Entry.Key, each.Position))],
-        [.. entries.Select(each => EntryText.WriteOf(each.Entry.Key, each.Entry))]);
+        [.. entries.Select(each => EntryCodec.CreateWriteAction(each.Entry.Key, each.Entry))]);
 
     /// <summary>
     /// Chooses the number of a new node. Records may still refer to a removed node, so its number is reused only when
@@ -152,12 +152,12 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         if (!context.IsQuorate) return new(Number: default, "a cluster needs quorum to grow; see 'ocf status'");
         StageEntry[] removed = [.. stages.Tombstones.Select(each => each.Entry)];
         var used = removed.Aggregate(context.Configuration.AllNodes, (nodes, each) => nodes + each.Node.Id);
-        var unused = Math.Max(atLeast, used.IndexLimit);
-        if (unused < NodeSet.Capacity) return new(new NodeId((byte)unused), Refusal: "");
+        var nextNumber = Math.Max(atLeast, used.IndexLimit);
+        if (nextNumber < NodeSet.Capacity) return new(new NodeId((byte)nextNumber), Refusal: "");
         // Prefer a wiped node's number to an acknowledged one's, and then the oldest removal.
-        var free = removed.Where(each => each.Tombstone != TombstoneState.Open)
+        var reusable = removed.Where(each => each.Tombstone != TombstoneState.Open)
             .OrderByDescending(each => each.Tombstone).ThenBy(each => each.Revision).FirstOrDefault();
-        if (free is not null) return new(free.Node.Id, Refusal: "");
+        if (reusable is not null) return new(reusable.Node.Id, Refusal: "");
         var skipped = NodeSet.FirstNodes(NodeSet.Capacity) - used;
         return !skipped.IsEmpty
             ? new(skipped.Lowest, Refusal: "")
@@ -168,12 +168,12 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     }
 
     /// <summary>Marks the tombstones of the named node as wiped.</summary>
-    private void Clear(ClearTombstone request, Effects effects)
+    private void MarkWiped(ClearTombstone request, Effects effects)
     {
-        var named = stages.Tombstones.Where(each => NodeName.Same(each.Entry.Node.Name, request.Node))
+        var matching = stages.Tombstones.Where(each => NodeName.Same(each.Entry.Node.Name, request.Node))
             .ToArray();
-        var open = Array.FindAll(named, each => each.Entry.Tombstone != TombstoneState.Wiped);
-        var answer = AnswerWithoutWriting(request, named.Length, open.Length);
+        var notWiped = Array.FindAll(matching, each => each.Entry.Tombstone != TombstoneState.Wiped);
+        var answer = AnswerWithoutWriting(request, matching.Length, notWiped.Length);
         if (answer is not null)
         {
             effects.Answer(request.Call, answer);
@@ -181,25 +181,25 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         }
 
         var wiped = Array.ConvertAll(
-            open, each => (each.Entry with { Tombstone = TombstoneState.Wiped, RetiredKey = default }, each.Position));
-        effects.Raise(context.InThisView(Replace(wiped), request));
+            notWiped, each => (each.Entry with { Tombstone = TombstoneState.Wiped, RetiredKey = default }, each.Position));
+        effects.Raise(context.RestrictToCurrentView(CreateReplaceCommand(wiped), request));
     }
 
     /// <summary>Returns the answer if the request needs no write, or null if tombstones must be marked wiped.</summary>
     private ChangeDecided? AnswerWithoutWriting(ClearTombstone request, int matchCount, int notWipedCount)
     {
-        if (context.IsRemote || !context.IsCurrent)
-            return Answer(ChangeOutcome.Unavailable, "this node is no member with quorum; see 'ocf status'");
+        if (context.IsRemote || !context.IsStateCurrent)
+            return CreateAnswer(ChangeOutcome.Unavailable, "this node is no member with quorum; see 'ocf status'");
         if (context.Level < FeatureLevel.Tombstones)
-            return Answer(ChangeOutcome.Refused, $"that needs protocol level {FeatureLevel.Tombstones}; upgrade first");
+            return CreateAnswer(ChangeOutcome.Refused, $"that needs protocol level {FeatureLevel.Tombstones}; upgrade first");
         if (matchCount == 0 && context.Configuration.FindNode(request.Node) is not null)
-            return Answer(ChangeOutcome.Refused, $"'{request.Node}' is configured; first remove it without --wiped");
-        if (matchCount == 0) return Answer(ChangeOutcome.Invalid, $"the cluster has removed no node '{request.Node}'");
-        if (notWipedCount == 0) return Answer(ChangeOutcome.Unchanged);
-        if (request.IsDryRun) return Answer(ChangeOutcome.Acceptable);
+            return CreateAnswer(ChangeOutcome.Refused, $"'{request.Node}' is configured; first remove it without --wiped");
+        if (matchCount == 0) return CreateAnswer(ChangeOutcome.Invalid, $"the cluster has removed no node '{request.Node}'");
+        if (notWipedCount == 0) return CreateAnswer(ChangeOutcome.Unchanged);
+        if (request.IsDryRun) return CreateAnswer(ChangeOutcome.Acceptable);
         return null;
     }
 
-    private ChangeDecided Answer(ChangeOutcome outcome, string? why = null) =>
-        new(outcome, context.Revision, why is null ? [] : [new Objection(why)], RestartsFor: [], Reloadable: []);
+    private ChangeDecided CreateAnswer(ChangeOutcome outcome, string? reason = null) =>
+        new(outcome, context.Revision, reason is null ? [] : [new Objection(reason)], RestartsFor: [], Reloadable: []);
 }

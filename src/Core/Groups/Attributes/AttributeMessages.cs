@@ -27,7 +27,7 @@ public sealed partial record AttributeSet(StateOutcome Outcome) : ClientAnswer;
 /// </summary>
 /// <param name="Name">Only those of this name; absent for all.</param>
 [Wire(16, 2), Since(3)]
-internal sealed partial record GetAttributes([Max(AttributeName.Longest)] string? Name) : ClientRequest
+internal sealed partial record GetAttributes([Max(AttributeName.MaxPartLength)] string? Name) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 }
@@ -44,7 +44,7 @@ internal sealed partial record GetAttributes([Max(AttributeName.Longest)] string
 /// </param>
 [Wire(16, 3), Since(3)]
 internal sealed partial record AttributesListed(
-    [Max(AttributeName.Longest)] string Node, bool IsQuorate, int Level, bool IsCatchingUp,
+    [Max(AttributeName.MaxPartLength)] string Node, bool IsQuorate, int Level, bool IsCatchingUp,
     [Max(NodeSet.Capacity)] IReadOnlyList<AttributeOwner> Nodes,
     [Max(AttributesListed.MaxAttributes)] IReadOnlyList<ListedAttribute> Attributes,
     [Since(FeatureLevel.Databases)] ulong Generation = 0,
@@ -60,7 +60,7 @@ internal sealed partial record AttributesListed(
 /// <param name="Id">The node's index plus one, because agents read zero as no node.</param>
 [Wire]
 internal sealed partial record AttributeOwner(
-    [Max(AttributeName.Longest)] string Name, int Id, bool IsMember, bool IsRemote);
+    [Max(AttributeName.MaxPartLength)] string Name, int Id, bool IsMember, bool IsRemote);
 
 /// <summary>An attribute and its value.</summary>
 [Wire]
@@ -70,12 +70,12 @@ internal sealed partial record ListedAttribute(AttributeName Name, [Max(StateLim
 public readonly record struct AttributeValue(AttributeName Name, string? Value)
 {
     /// <summary>
-    /// The revision of the attribute's entry if its scope is <see cref="AttributeName.Database"/>; else zero.
+    /// The revision of the attribute's entry if its scope is <see cref="AttributeName.DatabaseScope"/>; else zero.
     /// </summary>
     internal ulong Revision { get; private init; }
 
-    internal static AttributeValue Of(AttributeName name, ClusterEntry entry) =>
-        new(name, entry.Value) { Revision = name.Scope == AttributeName.Database ? entry.Revision : 0 };
+    internal static AttributeValue FromEntry(AttributeName name, ClusterEntry entry) =>
+        new(name, entry.Value) { Revision = name.Scope == AttributeName.DatabaseScope ? entry.Revision : 0 };
 }
 
 /// <summary>Reports committed attribute changes to the components of this node.</summary>

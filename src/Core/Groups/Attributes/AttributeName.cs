@@ -12,9 +12,9 @@ namespace Ocf.Groups;
 /// <param name="Owner">The node, or the set of options.</param>
 [Wire]
 public readonly partial record struct AttributeName(
-    [Max(AttributeName.Longest)] string Scope,
-    [Max(AttributeName.Longest)] string Owner,
-    [Max(AttributeName.Longest)] string Name)
+    [Max(AttributeName.MaxPartLength)] string Scope,
+    [Max(AttributeName.MaxPartLength)] string Owner,
+    [Max(AttributeName.MaxPartLength)] string Name)
 {
     /// <summary>
     /// The scope of node attributes that last until the machine reboots, or the node leaves the cluster.
@@ -31,29 +31,29 @@ public readonly partial record struct AttributeName(
     public const string Granted = "granted";
 
     /// <summary>Begins the name of a transient attribute that reports a call which Ocf does not support.</summary>
-    internal const string UnsupportedCall = "unsupported-call";
+    internal const string UnsupportedCallPrefix = "unsupported-call";
 
-    /// <summary>The values of <see cref="Disk"/>.</summary>
+    /// <summary>The values of <see cref="DiskStatus"/>.</summary>
     internal const string DiskIsLow = "low", DiskIsFull = "full";
 
     /// <summary>The scope in which the agent of a database keeps its state, by compare-and-set.</summary>
-    internal const string Database = "database";
+    internal const string DatabaseScope = "database";
 
-    internal const int Longest = 128;
-    private const string Promotion = "master-";
+    internal const int MaxPartLength = 128;
+    private const string PromotionScorePrefix = "master-";
 
     /// <summary>
     /// Returns the name of the attribute that says how strongly a node is preferred for the promoted instance of a
     /// resource.
     /// </summary>
     public static AttributeName PromotionScore(string node, string resource) =>
-        new(Transient, node, Promotion + resource);
+        new(Transient, node, PromotionScorePrefix + resource);
 
     /// <summary>The attribute that names the agent of a resource whose promoted instance is on that node.</summary>
     public static AttributeName Promoted(string node, string resource) => new(Transient, node, "promoted-" + resource);
 
     /// <summary>The attribute by which a node reports that its disk is filling up; absent while it has room.</summary>
-    internal static AttributeName Disk(string node) => new(Transient, node, "ocf-disk");
+    internal static AttributeName DiskStatus(string node) => new(Transient, node, "ocf-disk");
 
     /// <summary>
     /// The attribute for the state of a ticket in this cluster: <see cref="Granted"/>, in standby, or not held.
@@ -62,13 +62,13 @@ public readonly partial record struct AttributeName(
 
     /// <summary>If this attribute is a promotion score, the resource that it is for; else null.</summary>
     public string? PromotedResource =>
-        Name.StartsWith(Promotion, StringComparison.Ordinal) ? Name[Promotion.Length..] : null;
+        Name.StartsWith(PromotionScorePrefix, StringComparison.Ordinal) ? Name[PromotionScorePrefix.Length..] : null;
 
     /// <summary>The key under which the replicated state has the attribute.</summary>
     public string Key => $"{Prefix}{Scope}/{Owner}/{Name}";
 
     /// <summary>Whether the key is unambiguous and not too long.</summary>
-    public bool IsValid => IsPlain(Scope) && IsPlain(Owner) && IsPlain(Name)
+    public bool IsValid => IsValidPart(Scope) && IsValidPart(Owner) && IsValidPart(Name)
         && System.Text.Encoding.UTF8.GetByteCount(Key) <= StateLimits.Key;
 
     /// <summary>Parses a key of the replicated state; null if the key is not that of an attribute.</summary>
@@ -78,7 +78,7 @@ public readonly partial record struct AttributeName(
         // StateLimits.Below is the separator of a key's parts. Counting first avoids splitting other keys.
         if (key.AsSpan(Prefix.Length).Count(StateLimits.Below) != 2) return null;
         if (key[Prefix.Length..].Split(StateLimits.Below) is not [var scope, var owner, var name]) return null;
-        return IsPlain(scope) && IsPlain(owner) && IsPlain(name) ? new AttributeName(scope, owner, name) : null;
+        return IsValidPart(scope) && IsValidPart(owner) && IsValidPart(name) ? new AttributeName(scope, owner, name) : null;
     }
 
     /// <summary>
@@ -92,7 +92,7 @@ public readonly partial record struct AttributeName(
     /// attributes.
     /// </summary>
     internal static string PermanentKeyOf(string node) =>
-        $"{Prefix}{Permanent}/{node[..Math.Min(node.Length, Longest + 1)]}";
+        $"{Prefix}{Permanent}/{node[..Math.Min(node.Length, MaxPartLength + 1)]}";
 
-    private static bool IsPlain(string part) => part != "" && !part.Contains(StateLimits.Below);
+    private static bool IsValidPart(string part) => part != "" && !part.Contains(StateLimits.Below);
 }

@@ -19,18 +19,18 @@ namespace Ocf.Groups;
 /// </remarks>
 public sealed class AttributeRelay(NodeId self, ClusterConfiguration configuration) : IComponent
 {
-    private const string Marks = ClusterEntry.Prefix + "relayed/";
+    private const string MarkerPrefix = ClusterEntry.Prefix + "relayed/";
     private const int PageBytes = 24_000;
 
     // The entries that remote nodes need: attributes, markers and operator commands.
-    private readonly SortedDictionary<string, RelayedEntry> _known = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, RelayedEntry> _entries = new(StringComparer.Ordinal);
 
     // By node index, in this view: the number of the last page sent, and of the last command received.
-    private ulong[] _sent = new ulong[configuration.Nodes.Count];
-    private ulong[] _lastReceived = new ulong[configuration.Nodes.Count];
+    private ulong[] _lastSentPage = new ulong[configuration.Nodes.Count];
+    private ulong[] _lastReceivedCommand = new ulong[configuration.Nodes.Count];
 
     // The remote nodes that have asked for the attributes in this view, and now receive each change.
-    private NodeSet _readers;
+    private NodeSet _subscribers;
 
     // The current view if this node is its coordinator and has quorum; else null.
     private View? _coordinatedView;
@@ -71,14 +71,14 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
             case ClusterEntriesChanged changed:
                 OnEntriesChanged(changed, effects);
                 break;
-            case AttributesWanted wanted when IsServed(from, wanted.View) && !_readers.Contains(from):
+            case AttributesWanted subscription when CanServe(from, subscription.View) && !_subscribers.Contains(from):
                 OnAttributesWanted(from, effects);
                 break;
-            case CommandRelayed asked when IsServed(from, asked.View) && asked.Number > _lastReceived[from.Index]:
-                OnCommandRelayed(from, asked, effects);
+            case CommandRelayed request when CanServe(from, request.View) && request.Number > _lastReceivedCommand[from.Index]:
+                OnCommandRelayed(from, request, effects);
                 break;
-            case ComponentCommandDone { Purpose: Given given } done when IsServed(given.From, given.Asked.View):
-                OnDone(given, done, effects);
+            case ComponentCommandDone { Purpose: RelayedSubmission submission } done when CanServe(submission.From, submission.Request.View):
+                OnCommandDone(submission, done, effects);
                 break;
             case ComponentCommandDone:
                 // Outdated or irrelevant: the conditions above do not hold.
@@ -94,20 +94,20 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
 
     private void OnAttributesWanted(NodeId from, Effects effects)
     {
-        _readers += from;
-        Send(from, _known.Values, isWhole: true, effects);
+        _subscribers += from;
+        SendPages(from, _entries.Values, isWhole: true, effects);
     }
 
-    private void OnCommandRelayed(NodeId from, CommandRelayed asked, Effects effects)
+    private void OnCommandRelayed(NodeId from, CommandRelayed request, Effects effects)
     {
-        _lastReceived[from.Index] = asked.Number;
-        Submit(from, asked, _known.GetValueOrDefault(MarkOf(from)).Revision, effects);
+        _lastReceivedCommand[from.Index] = request.Number;
+        Submit(from, request, _entries.GetValueOrDefault(MarkerKeyOf(from)).Revision, effects);
     }
 
     /// <summary>
     /// Whether a remote node is allowed to have this command relayed. Only a single change of one attribute is.
     /// </summary>
-    internal static bool IsRelayed(StateCommand command)
+    internal static bool MayBeRelayed(StateCommand command)
     {
         if (command is not { Conditions.Count: <= 1, Once: "", Actions: [{ Data.Bytes.Length: 0 } action] })
             return false;
@@ -120,65 +120,65 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     /// Parses a marker entry into the remote node and the incarnation that issued its last command; null for other
     /// entries.
     /// </summary>
-    internal static (string Node, ulong Incarnation)? ReadMark(ClusterEntry entry) =>
-        entry.Key.StartsWith(Marks, StringComparison.Ordinal)
+    internal static (string Node, ulong Incarnation)? ParseMarker(ClusterEntry entry) =>
+        entry.Key.StartsWith(MarkerPrefix, StringComparison.Ordinal)
         && ulong.TryParse(entry.Value?.Split(' ')[0], CultureInfo.InvariantCulture, out var incarnation)
-            ? (entry.Key[Marks.Length..], incarnation)
+            ? (entry.Key[MarkerPrefix.Length..], incarnation)
             : null;
 
     /// <summary>Whether this node is the up-to-date coordinator of that view, and the remote node is in it.</summary>
-    private bool IsServed(NodeId node, ViewId view) =>
+    private bool CanServe(NodeId node, ViewId view) =>
         _wasCurrent && _coordinatedView?.Id == view && _coordinatedView.Remotes.Contains(node);
 
-    private string MarkOf(NodeId node) => Marks + configuration.NameOf(node);
+    private string MarkerKeyOf(NodeId node) => MarkerPrefix + configuration.NameOf(node);
 
     private void OnQuorumDecided(QuorumDecided decided)
     {
         _coordinatedView = decided.Quorate && decided.View.Coordinator == self ? decided.View : null;
-        _readers = NodeSet.Empty;
-        Array.Clear(_sent);
-        Array.Clear(_lastReceived);
+        _subscribers = NodeSet.Empty;
+        Array.Clear(_lastSentPage);
+        Array.Clear(_lastReceivedCommand);
     }
 
     private void OnReconfigured(ClusterConfiguration next)
     {
         configuration = next;
-        next.AllNodes.MakeRoomIn(ref _sent);
-        next.AllNodes.MakeRoomIn(ref _lastReceived);
+        next.AllNodes.MakeRoomIn(ref _lastSentPage);
+        next.AllNodes.MakeRoomIn(ref _lastReceivedCommand);
     }
 
     private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
     {
-        Invariant.That(_readers.IsEmpty || _wasCurrent && _coordinatedView?.Remotes.Contains(_readers) == true);
+        Invariant.That(_subscribers.IsEmpty || _wasCurrent && _coordinatedView?.Remotes.Contains(_subscribers) == true);
         _wasCurrent |= changed.IsCurrent;
-        if (changed.IsWhole) _known.Clear();
-        var update = new List<RelayedEntry>();
+        if (changed.IsWhole) _entries.Clear();
+        var changedEntries = new List<RelayedEntry>();
         foreach (var (key, value, revision) in changed.Entries)
         {
             var isForRemoteNodes = key.StartsWith(AttributeName.Prefix, StringComparison.Ordinal)
-                || key.StartsWith(Marks, StringComparison.Ordinal) || ClusterEntry.IsDecision(key);
+                || key.StartsWith(MarkerPrefix, StringComparison.Ordinal) || ClusterEntry.IsOperatorCommandKey(key);
             if (!isForRemoteNodes) continue;
-            update.Add(new RelayedEntry(key, value, revision));
-            if (value is null) _known.Remove(key);
-            else _known[key] = update[^1];
+            changedEntries.Add(new RelayedEntry(key, value, revision));
+            if (value is null) _entries.Remove(key);
+            else _entries[key] = changedEntries[^1];
         }
 
-        if (!changed.IsWhole && update.Count == 0) return;
-        foreach (var node in _readers) Send(node, update, changed.IsWhole, effects);
+        if (!changed.IsWhole && changedEntries.Count == 0) return;
+        foreach (var node in _subscribers) SendPages(node, changedEntries, changed.IsWhole, effects);
     }
 
-    private void Send(NodeId node, IEnumerable<RelayedEntry> entries, bool isWhole, Effects effects)
+    private void SendPages(NodeId node, IEnumerable<RelayedEntry> entries, bool isWhole, Effects effects)
     {
-        Invariant.That(_coordinatedView is not null && _readers.Contains(node));
+        Invariant.That(_coordinatedView is not null && _subscribers.Contains(node));
         var page = new List<RelayedEntry>();
         var bytes = 0;
         foreach (var entry in entries)
         {
             if (bytes >= PageBytes)
             {
-                _sent[node.Index]++;
+                _lastSentPage[node.Index]++;
                 effects.Send(
-                    node, new AttributesRelayed(_coordinatedView.Id, _sent[node.Index], isWhole, IsLast: false, page));
+                    node, new AttributesRelayed(_coordinatedView.Id, _lastSentPage[node.Index], isWhole, IsLast: false, page));
                 page = [];
                 bytes = 0;
             }
@@ -189,48 +189,48 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         }
 
         Invariant.That(page.Count <= AttributesRelayed.MaxEntries);
-        _sent[node.Index]++;
-        effects.Send(node, new AttributesRelayed(_coordinatedView.Id, _sent[node.Index], isWhole, IsLast: true, page));
+        _lastSentPage[node.Index]++;
+        effects.Send(node, new AttributesRelayed(_coordinatedView.Id, _lastSentPage[node.Index], isWhole, IsLast: true, page));
     }
 
     /// <summary>Submits a remote node's command, guarded by a conditional update of its marker entry.</summary>
     /// <param name="revision">The expected revision of the node's marker entry.</param>
-    private void Submit(NodeId from, CommandRelayed asked, ulong revision, Effects effects)
+    private void Submit(NodeId from, CommandRelayed request, ulong revision, Effects effects)
     {
         Invariant.That(_coordinatedView is not null && _coordinatedView.Remotes.Contains(from));
-        if (!IsRelayed(asked.Command))
+        if (!MayBeRelayed(request.Command))
         {
             effects.Send(
-                from, new RelayedCommandDone(asked.View, asked.Number, new(StateOutcome.Invalid, Revision: 0)));
+                from, new RelayedCommandDone(request.View, request.Number, new(StateOutcome.Invalid, Revision: 0)));
             return;
         }
 
         // The marker's value is "INCARNATION NUMBER", which identifies the command.
-        var mark = string.Create(CultureInfo.InvariantCulture, $"{_coordinatedView.LastLifeOf(from)} {asked.Number}");
+        var markerValue = string.Create(CultureInfo.InvariantCulture, $"{_coordinatedView.LastLifeOf(from)} {request.Number}");
         var command = new StateCommand(
-            [.. asked.Command.Conditions, new(MarkOf(from), revision)],
-            [.. asked.Command.Actions, new(StateActionKind.Set, MarkOf(from), mark)]);
-        effects.Raise(new ComponentCommand(command, new Given(from, asked, mark, revision), MarkOf(from)));
+            [.. request.Command.Conditions, new(MarkerKeyOf(from), revision)],
+            [.. request.Command.Actions, new(StateActionKind.Set, MarkerKeyOf(from), markerValue)]);
+        effects.Raise(new ComponentCommand(command, new RelayedSubmission(from, request, markerValue, revision), MarkerKeyOf(from)));
     }
 
-    private void OnDone(Given given, ComponentCommandDone done, Effects effects)
+    private void OnCommandDone(RelayedSubmission submission, ComponentCommandDone done, Effects effects)
     {
-        Invariant.That(given.Asked.Number <= _lastReceived[given.From.Index]);
-        var mark = done.Seen.FirstOrDefault(entry => entry.Key == MarkOf(given.From));
-        var markerRevision = mark?.Changed ?? 0;
-        Invariant.That(markerRevision >= given.Revision); // Otherwise it would be retried forever.
+        Invariant.That(submission.Request.Number <= _lastReceivedCommand[submission.From.Index]);
+        var marker = done.Seen.FirstOrDefault(entry => entry.Key == MarkerKeyOf(submission.From));
+        var markerRevision = marker?.Changed ?? 0;
+        Invariant.That(markerRevision >= submission.ExpectedRevision); // Otherwise it would be retried forever.
         // An earlier coordinator may have brought the same command to the log first.
-        var result = mark?.Value == given.Mark ? new StateResult(StateOutcome.Done, mark.Changed) : done.Result;
+        var result = marker?.Value == submission.MarkerValue ? new StateResult(StateOutcome.Done, marker.Changed) : done.Result;
         // Retry if the command may have failed only because the marker had another revision than expected.
-        if (result.Outcome != StateOutcome.Done && markerRevision != given.Revision)
-            Submit(given.From, given.Asked, markerRevision, effects);
+        if (result.Outcome != StateOutcome.Done && markerRevision != submission.ExpectedRevision)
+            Submit(submission.From, submission.Request, markerRevision, effects);
         else
-            effects.Send(given.From, new RelayedCommandDone(given.Asked.View, given.Asked.Number, result));
+            effects.Send(submission.From, new RelayedCommandDone(submission.Request.View, submission.Request.Number, result));
     }
 
     /// <summary>
     /// A remote node's command that this node has submitted, with the value that it writes to the marker and the
     /// revision that it expects the marker to have.
     /// </summary>
-    private sealed record Given(NodeId From, CommandRelayed Asked, string Mark, ulong Revision);
+    private sealed record RelayedSubmission(NodeId From, CommandRelayed Request, string MarkerValue, ulong ExpectedRevision);
 }

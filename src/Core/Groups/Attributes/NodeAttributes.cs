@@ -16,35 +16,35 @@ namespace Ocf.Groups;
 /// its own data current: a late write of a permanent attribute loses to any write made meanwhile.
 /// <para>
 /// This folder keeps the attributes of nodes and of the cluster. <c>NodeAttributes</c> is the component on a member;
-/// <c>AttributeChanges</c> buffers its uncommitted changes, and <c>HeldAttributes</c> debounces them. A remote node
+/// <c>PendingAttributeChanges</c> buffers its uncommitted changes, and <c>AttributeDebouncer</c> debounces them. A remote node
 /// runs <c>RemoteAttributes</c>, which <c>AttributeRelay</c> serves from the coordinator.
 /// </para>
 /// </remarks>
 public sealed class NodeAttributes(NodeId self, ClusterConfiguration configuration) : IAttributes, IDescribed, IReported
 {
     // The name of the attribute that holds the number of routers that this node reaches.
-    private const string Routers = "routers";
+    private const string RoutersAttribute = "routers";
 
     internal static readonly Gauge KnownGauge = new("attributes", "known");
 
     // After a short outage some nodes may consider the router dead, and need three seconds to count it again.
     private static readonly TimeSpan RoutersQuietPeriod = TimeSpan.FromSeconds(4);
 
-    private readonly string _self = configuration.NameOf(self);
+    private readonly string _selfName = configuration.NameOf(self);
     private readonly string _bootKey = AttributeName.BootKeyOf(configuration.NameOf(self));
-    private readonly SortedDictionary<string, ClusterEntry> _known = new(StringComparer.Ordinal);
-    private readonly AttributeChanges _changes = new();
-    private readonly string _diskKey = AttributeName.Disk(configuration.NameOf(self)).Key;
-    private HeldAttributes? _held;
+    private readonly SortedDictionary<string, ClusterEntry> _committed = new(StringComparer.Ordinal);
+    private readonly PendingAttributeChanges _pendingChanges = new();
+    private readonly string _diskKey = AttributeName.DiskStatus(configuration.NameOf(self)).Key;
+    private AttributeDebouncer? _debouncer;
 
     // The resources in the last ScoresOverdue event.
     private string[] _overdueScores = [];
 
     // The value that this node's disk attribute should have, or null while the disk has room.
-    private string? _disk;
+    private string? _diskStatus;
 
     // The id of the machine's current boot.
-    private string _boot = "";
+    private string _bootId = "";
     private ulong _generation;
     private bool _hasLoadedEntries;
     private bool _isBootRenewed;
@@ -58,7 +58,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private View? _view;
 
     // By remote node: the last incarnation that has registered its current boot.
-    private readonly SortedDictionary<string, ulong> _renewed = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, ulong> _registeredIncarnations = new(StringComparer.Ordinal);
 
     // On the coordinator: the event to report again once all remote nodes have registered their boot; else null.
     private StateCurrent? _awaitingRemotes;
@@ -67,10 +67,10 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private bool _isCatchingUp;
 
     // The last view in which this node's copy was reported to be current.
-    private ViewId _currentIn;
+    private ViewId _lastCurrentView;
 
     // The boot to which the known attributes of this node belong.
-    private string? _knownBoot;
+    private string? _committedBootId;
 
     public static ComponentKind Kind { get; } = new("attributes", "replicated", Family: 16)
     {
@@ -88,16 +88,16 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         Commands = [typeof(SetAttribute)],
     };
 
-    public IEnumerable<StatusValue> Status => [KnownGauge.Of(_known.Count)];
+    public IEnumerable<StatusValue> Status => [KnownGauge.CreateValue(_committed.Count)];
 
-    public string? Find(AttributeName name) => _known.TryGetValue(name.Key, out var entry) ? entry.Value : null;
+    public string? Find(AttributeName name) => _committed.TryGetValue(name.Key, out var entry) ? entry.Value : null;
 
     public AttributesChanged All => new(
         [
-            .. from entry in _known.Values
+            .. from entry in _committed.Values
                let name = AttributeName.Of(entry.Key)
                where name is not null
-               select AttributeValue.Of(name.Value, entry),
+               select AttributeValue.FromEntry(name.Value, entry),
         ],
         IsWhole: true, IsCurrent: true) { Generation = _generation };
 
@@ -105,7 +105,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     /// Whether this node's copy of its own attributes is reliable. Attributes from an earlier boot are about to be
     /// removed.
     /// </summary>
-    private bool IsOwnCopyGood => _wasCurrent && _knownBoot == _boot;
+    private bool IsOwnCopyReliable => _wasCurrent && _committedBootId == _bootId;
 
     public void Step(in Input input, Effects effects)
     {
@@ -115,16 +115,16 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 OnStarted(started);
                 break;
             case SetAttribute set:
-                OnSet(set, effects);
+                OnSetAttribute(set, effects);
                 break;
             case GetAttributes get:
-                OnGet(get, effects);
+                OnGetAttributes(get, effects);
                 break;
             case ClusterEntriesChanged changed:
                 OnEntriesChanged(input.Now, changed, effects);
                 break;
             case ComponentCommandDone { Purpose: AttributeChange change } done:
-                OnDone(change, done.Result, effects);
+                OnCommandDone(change, done.Result, effects);
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided, effects);
@@ -142,13 +142,13 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 OnDiskJudged(level, effects);
                 break;
             case AttributeRests due:
-                _held?.OnDue(due, Find, effects);
+                _debouncer?.OnQuietPeriodEnded(due, Find, effects);
                 break;
             case DelayOver over:
-                if (_changes.ReleaseDelayed(over.Key) is { } delayed) Submit(delayed, effects);
+                if (_pendingChanges.ReleaseDelayed(over.Key) is { } delayed) Submit(delayed, effects);
                 break;
             case AnswerDue due:
-                _changes.GiveUp(due.Call, effects);
+                _pendingChanges.TimeOutCall(due.Call, effects);
                 break;
             case ComponentCommandDone:
                 // Outdated or irrelevant: the conditions above do not hold.
@@ -158,7 +158,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 break;
         }
 
-        if (_changes.Count + _overdueScores.Length > 0) ReportOverdueScores(effects);
+        if (_pendingChanges.Count + _overdueScores.Length > 0) ReportOverdueScores(effects);
     }
 
     private void OnReconfigured(Reconfigured reconfigured, Effects effects)
@@ -170,43 +170,43 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
     private void OnDiskJudged(DiskLevel level, Effects effects)
     {
-        _disk = level switch
+        _diskStatus = level switch
         {
             DiskLevel.Roomy => null,
             DiskLevel.Low => AttributeName.DiskIsLow,
             _ => AttributeName.DiskIsFull,
         };
-        Report(AttributeName.Disk(_self), _disk, effects);
+        SetMeasuredAttribute(AttributeName.DiskStatus(_selfName), _diskStatus, effects);
     }
 
     public void Describe(StateText state)
     {
-        foreach (var (key, entry) in _known) state.Add(key[AttributeName.Prefix.Length..], entry.Value ?? "");
-        state.Add("changes under way", _changes.Count);
+        foreach (var (key, entry) in _committed) state.Add(key[AttributeName.Prefix.Length..], entry.Value ?? "");
+        state.Add("changes under way", _pendingChanges.Count);
     }
 
     private void OnStarted(Started started)
     {
         Invariant.That(!_hasLoadedEntries);
-        _boot = started.Boot;
+        _bootId = started.Boot;
         _generation = started.Generation?.Number ?? 0;
     }
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
-        if (decided.IsLost || decided.View.Id != _view?.Id) _changes.MarkAllLate();
+        if (decided.IsLost || decided.View.Id != _view?.Id) _pendingChanges.MarkAllLate();
         _view = decided.View;
         _isQuorate = !decided.IsLost;
         _hasVotes = decided.Quorate;
         _isCatchingUp = configuration.MemberNodes.Contains(self);
-        _held?.ReleaseAll(Find, effects);
-        if (!_isQuorate) _changes.AnswerAll(StateOutcome.Unavailable, effects);
+        _debouncer?.ReleaseAll(Find, effects);
+        if (!_isQuorate) _pendingChanges.AnswerAll(StateOutcome.Unavailable, effects);
     }
 
     private void OnStateCurrent(StateCurrent current, Effects effects)
     {
         _isCatchingUp = false;
-        _currentIn = current.View;
+        _lastCurrentView = current.View;
         if (_view?.Coordinator == self) ReportCurrent(current, effects);
     }
 
@@ -216,11 +216,11 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     /// </summary>
     private void ReportCurrent(StateCurrent current, Effects effects)
     {
-        var late = FindUnrenewedRemotes();
-        _awaitingRemotes = late.IsEmpty ? null : current;
-        var reported = late.IsEmpty
+        var unregistered = FindUnregisteredRemotes();
+        _awaitingRemotes = unregistered.IsEmpty ? null : current;
+        var reported = unregistered.IsEmpty
             ? current
-            : current with { HaveJoinersCaughtUp = false, CatchingUp = current.CatchingUp | late };
+            : current with { HaveJoinersCaughtUp = false, CatchingUp = current.CatchingUp | unregistered };
         effects.Raise(new AttributesCurrent(reported));
     }
 
@@ -232,8 +232,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     {
         string[] resources =
         [
-            .. _changes.All.Where(each => each.IsOverdue && each.Name.Owner == _self && _currentIn == _view?.Id)
-                .Select(each => each.Name.PromotedResource).OfType<string>(),
+            .. _pendingChanges.All.Where(change => change.IsOverdue && change.Name.Owner == _selfName && _lastCurrentView == _view?.Id)
+                .Select(change => change.Name.PromotedResource).OfType<string>(),
         ];
         if (resources.SequenceEqual(_overdueScores)) return;
         _overdueScores = resources;
@@ -241,29 +241,29 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     }
 
     /// <summary>Returns the remote nodes of the view whose current incarnation has not registered its boot.</summary>
-    private NodeSet FindUnrenewedRemotes() => _view is { Level: >= FeatureLevel.RemoteBoots } view
-        ? view.Remotes.Where(node => _renewed.GetValueOrDefault(configuration.NameOf(node)) != view.LastLifeOf(node))
+    private NodeSet FindUnregisteredRemotes() => _view is { Level: >= FeatureLevel.RemoteBoots } view
+        ? view.Remotes.Where(node => _registeredIncarnations.GetValueOrDefault(configuration.NameOf(node)) != view.LastLifeOf(node))
         : NodeSet.Empty;
 
-    private void OnGet(GetAttributes get, Effects effects)
+    private void OnGetAttributes(GetAttributes request, Effects effects)
     {
         var members = (_view is null ? NodeSet.Empty : _view.Nodes | _view.Remotes) + self;
         var nodes = configuration.AllNodes.Select(node => new AttributeOwner(
             configuration.NameOf(node), node.Index + 1, members.Contains(node),
             configuration.RemoteNodes.Contains(node)));
         var level = _view?.Level ?? 0;
-        var isBehind = (_isCatchingUp && _currentIn != _view?.Id) || !IsOwnCopyGood;
+        var isBehind = (_isCatchingUp && _lastCurrentView != _view?.Id) || !IsOwnCopyReliable;
         var hasState = _hasVotes && level >= FeatureLevel.ReplicatedState;
         // Only a view with quorum shows that the cluster is at a level without attributes. A new node begins there too.
         var isIncomplete = !_wasCurrent && (hasState || !_hasVotes);
-        var head = new AttributesListed(
-            _self, _hasVotes, level, hasState && isBehind, nodes, Attributes: [], _generation, isIncomplete);
+        var answer = new AttributesListed(
+            _selfName, _hasVotes, level, hasState && isBehind, nodes, Attributes: [], _generation, isIncomplete);
         // This node's committed transient attributes do not count while they belong to an earlier boot.
-        var visibleNodes = _knownBoot == _boot ? members : members - self;
-        var parts = Visible(visibleNodes)
-            .Where(each => get.Name is null || each.Name.Name == get.Name)
+        var visibleNodes = _committedBootId == _bootId ? members : members - self;
+        var parts = GetVisibleAttributes(visibleNodes)
+            .Where(each => request.Name is null || each.Name.Name == request.Name)
             .Chunk(AttributesListed.MaxAttributes).DefaultIfEmpty([]).ToList();
-        foreach (var part in parts) effects.Answer(get.Call, head with { Attributes = part }, part == parts[^1]);
+        foreach (var part in parts) effects.Answer(request.Call, answer with { Attributes = part }, part == parts[^1]);
     }
 
     /// <summary>
@@ -271,14 +271,14 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     /// own. The attributes in the cluster file serve as defaults.
     /// </summary>
     /// <param name="present">The nodes whose committed transient attributes count.</param>
-    private IEnumerable<ListedAttribute> Visible(NodeSet present)
+    private IEnumerable<ListedAttribute> GetVisibleAttributes(NodeSet present)
     {
         var values = new SortedDictionary<string, ListedAttribute>(StringComparer.Ordinal);
         foreach (var (name, value) in All.Changes)
             if (name.Scope != AttributeName.Transient
                 || (configuration.FindNode(name.Owner) is { } node && present.Contains(node)))
                 Put(name, value);
-        foreach (var change in _changes.All.Where(each => each.Name.Owner == _self)) Put(change.Name, change.Value);
+        foreach (var change in _pendingChanges.All.Where(each => each.Name.Owner == _selfName)) Put(change.Name, change.Value);
         foreach (var node in configuration.AllNodes)
         foreach (var (key, value) in configuration.Nodes[node.Index].Attributes)
         {
@@ -295,93 +295,93 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         }
     }
 
-    private bool IsValid(SetAttribute set)
+    private bool IsValid(SetAttribute request)
     {
-        if (!set.Name.IsValid || set.Delay < TimeSpan.Zero || set.Delay > SetAttribute.MaxDelay) return false;
+        if (!request.Name.IsValid || request.Delay < TimeSpan.Zero || request.Delay > SetAttribute.MaxDelay) return false;
         // The state of an arbitrated ticket cannot be set by a client.
         var isArbitratedTicket =
-            set.Name == AttributeName.Ticket(set.Name.Owner) && configuration.FindArbitrated(set.Name.Owner) is { };
+            request.Name == AttributeName.Ticket(request.Name.Owner) && configuration.FindArbitratedTicket(request.Name.Owner) is { };
         return !isArbitratedTicket;
     }
 
-    private void OnSet(SetAttribute set, Effects effects)
+    private void OnSetAttribute(SetAttribute request, Effects effects)
     {
-        var isOwn = set.Name.Owner == _self;
-        StateOutcome? refusal = null;
-        if (!IsValid(set)) refusal = StateOutcome.Invalid;
-        else if (_changes.IsFull) refusal = StateOutcome.Busy;
-        else if (!isOwn && !_isQuorate) refusal = StateOutcome.Unavailable;
+        var isOwn = request.Name.Owner == _selfName;
+        StateOutcome? immediateOutcome = null;
+        if (!IsValid(request)) immediateOutcome = StateOutcome.Invalid;
+        else if (_pendingChanges.IsFull) immediateOutcome = StateOutcome.Busy;
+        else if (!isOwn && !_isQuorate) immediateOutcome = StateOutcome.Unavailable;
         // An equal value in an outdated copy proves nothing: a ticket may have been granted since, and a primary sets
         // the promotion scores of other nodes.
-        var isCopyGood = !_isCatchingUp && (isOwn ? IsOwnCopyGood : _wasCurrent);
-        if (refusal is null && isCopyGood && _changes.Find(set.Name.Key) is null && Find(set.Name) == set.Value)
-            refusal = StateOutcome.Done;
-        if (refusal is { } known)
+        var isCopyReliable = !_isCatchingUp && (isOwn ? IsOwnCopyReliable : _wasCurrent);
+        if (immediateOutcome is null && isCopyReliable && _pendingChanges.Find(request.Name.Key) is null && Find(request.Name) == request.Value)
+            immediateOutcome = StateOutcome.Done;
+        if (immediateOutcome is { } outcome)
         {
-            effects.Answer(set.Call, new AttributeSet(known));
+            effects.Answer(request.Call, new AttributeSet(outcome));
             return;
         }
 
-        var change = _changes.Note(set);
+        var change = _pendingChanges.Record(request);
         change.IsLate = !_isQuorate;
-        if (set.Delay > TimeSpan.Zero)
+        if (request.Delay > TimeSpan.Zero)
         {
-            effects.Answer(set.Call, new AttributeSet(StateOutcome.Done));
+            effects.Answer(request.Call, new AttributeSet(StateOutcome.Done));
             if (change.IsDelayed) return;
-            change.IsDelayed = !change.IsUnderWay;
-            effects.After(set.Delay, new DelayOver(set.Name.Key));
+            change.IsDelayed = !change.IsInFlight;
+            effects.After(request.Delay, new DelayOver(request.Name.Key));
             return;
         }
 
         change.IsDelayed = false;
         if (_isQuorate)
         {
-            change.Waiting.Add(set.Call);
-            effects.After(configuration.Timing.Token * 2, new AnswerDue(set.Call));
+            change.WaitingCalls.Add(request.Call);
+            effects.After(configuration.Timing.Token * 2, new AnswerDue(request.Call));
         }
         else
         {
             change.IsOverdue = true;
-            effects.Answer(set.Call, new AttributeSet(StateOutcome.Unavailable));
+            effects.Answer(request.Call, new AttributeSet(StateOutcome.Unavailable));
         }
 
-        if (!change.IsUnderWay) Submit(change, effects);
-        Invariant.That(change is { IsUnderWay: true, IsDelayed: false });
+        if (!change.IsInFlight) Submit(change, effects);
+        Invariant.That(change is { IsInFlight: true, IsDelayed: false });
     }
 
     private void OnRoutersCounted(RoutersCounted counted, Effects effects)
     {
         Invariant.That(counted.Reached is not < 0);
-        Report(new AttributeName(AttributeName.Transient, _self, Routers), counted.Reached?.ToString(), effects);
+        SetMeasuredAttribute(new AttributeName(AttributeName.Transient, _selfName, RoutersAttribute), counted.Reached?.ToString(), effects);
     }
 
     /// <summary>
     /// Sets an attribute that this node has measured itself, unless that value is already committed or pending.
     /// </summary>
-    private void Report(AttributeName name, string? value, Effects effects)
+    private void SetMeasuredAttribute(AttributeName name, string? value, Effects effects)
     {
-        var isKnown = _changes.Find(name.Key) is { } open
-            ? value == open.Value
-            : value == Find(name) && (value is null || IsOwnCopyGood);
-        if (isKnown) return;
-        OnSet(new SetAttribute(name, value, TimeSpan.Zero), effects);
+        var isAlreadySet = _pendingChanges.Find(name.Key) is { } pending
+            ? value == pending.Value
+            : value == Find(name) && (value is null || IsOwnCopyReliable);
+        if (isAlreadySet) return;
+        OnSetAttribute(new SetAttribute(name, value, TimeSpan.Zero), effects);
     }
 
     private void Submit(AttributeChange change, Effects effects)
     {
-        Invariant.That(change is { IsUnderWay: false, IsDelayed: false });
+        Invariant.That(change is { IsInFlight: false, IsDelayed: false });
         var key = change.Name.Key;
         var action = change.Value is { } value
             ? new StateAction(StateActionKind.Set, key, value)
             : new StateAction(StateActionKind.Remove, key);
         // A late change is based on the revision from its previous command, so it loses to any write made since then.
-        var expected = (change.IsLate ? change.Expected : null) ?? _known.GetValueOrDefault(key).Revision;
+        var expected = (change.IsLate ? change.ExpectedRevision : null) ?? _committed.GetValueOrDefault(key).Revision;
         // Only a node's write to its own non-permanent attribute is unconditional.
-        StateCondition[] conditions = change.Name.Owner == _self && change.Name.Scope != AttributeName.Permanent
+        StateCondition[] conditions = change.Name.Owner == _selfName && change.Name.Scope != AttributeName.Permanent
             ? []
             : [new(key, expected)];
-        change.IsUnderWay = true;
-        change.Expected = expected;
+        change.IsInFlight = true;
+        change.ExpectedRevision = expected;
         change.IsRemoving = change.Value is null;
         // A remote node may write before it has a copy. Renew the boot first, or a later renewal would remove the
         // write.
@@ -389,12 +389,12 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         effects.Raise(new ComponentCommand(new StateCommand(conditions, [action]), change));
     }
 
-    private void OnDone(AttributeChange change, StateResult result, Effects effects)
+    private void OnCommandDone(AttributeChange change, StateResult result, Effects effects)
     {
-        if (result.Outcome == StateOutcome.Done) change.Expected = change.IsRemoving ? 0 : result.Revision;
+        if (result.Outcome == StateOutcome.Done) change.ExpectedRevision = change.IsRemoving ? 0 : result.Revision;
         // Within one view a node's own write to its attribute wins, so it retries after a conflict.
-        change.HasNewer |= result.Outcome == StateOutcome.Conflict && change.Name.Owner == _self && !change.IsLate;
-        if (_changes.End(change, result.Outcome, effects)) Submit(change, effects);
+        change.HasNewerValue |= result.Outcome == StateOutcome.Conflict && change.Name.Owner == _selfName && !change.IsLate;
+        if (_pendingChanges.Complete(change, result.Outcome, effects)) Submit(change, effects);
     }
 
     /// <summary>Removes this node's transient attributes if they belong to another boot.</summary>
@@ -402,7 +402,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     {
         if (_isBootRenewed) return;
         _isBootRenewed = true;
-        effects.Raise(new ComponentCommand(StateCommand.Of(new StateAction(StateActionKind.Renew, _bootKey, _boot))));
+        effects.Raise(new ComponentCommand(StateCommand.Of(new StateAction(StateActionKind.Renew, _bootKey, _bootId))));
     }
 
     /// <summary>
@@ -414,52 +414,52 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
     private TimeSpan? LiveQuietPeriodOf(AttributeName name)
     {
-        if (name.Name == Routers) return RoutersQuietPeriod;
-        var ownChange = _changes.Find((name with { Owner = _self }).Key);
+        if (name.Name == RoutersAttribute) return RoutersQuietPeriod;
+        var ownChange = _pendingChanges.Find((name with { Owner = _selfName }).Key);
         return ownChange is { IsDampened: true } ? configuration.Timing.Token : null;
     }
 
     /// <summary>Holds a change back to debounce it. Returns false if the change must be reported at once.</summary>
     private bool TryHold(Instant now, AttributeName name, Effects effects)
     {
-        _held ??= new();
-        return _held.TryHold(now, name, QuietPeriodOf(name), effects);
+        _debouncer ??= new();
+        return _debouncer.TryHold(now, name, QuietPeriodOf(name), effects);
     }
 
     private void OnEntriesChanged(Instant now, ClusterEntriesChanged changed, Effects effects)
     {
         Invariant.That(changed.IsWhole || _hasLoadedEntries);
-        if (changed.IsWhole) _known.Clear();
+        if (changed.IsWhole) _committed.Clear();
         var values = new List<AttributeValue>();
-        if (changed.IsWhole) _knownBoot = null;
+        if (changed.IsWhole) _committedBootId = null;
         for (var i = 0; i < changed.Entries.Count; i++)
         {
             var entry = changed.Entries[i];
-            if (entry.Key == _bootKey) _knownBoot = entry.Value;
-            if (AttributeRelay.ReadMark(entry) is var (remote, incarnation)) _renewed[remote] = incarnation;
+            if (entry.Key == _bootKey) _committedBootId = entry.Value;
+            if (AttributeRelay.ParseMarker(entry) is var (remote, incarnation)) _registeredIncarnations[remote] = incarnation;
             if (AttributeName.Of(entry.Key) is not { } name) continue;
             Invariant.That(entry.Value is not null || !changed.IsWhole);
-            if (entry.Value is null) _known.Remove(entry.Key);
-            else _known[entry.Key] = entry;
+            if (entry.Value is null) _committed.Remove(entry.Key);
+            else _committed[entry.Key] = entry;
             var isHeld = !changed.IsWhole && TryHold(now, name, effects);
-            if (!isHeld) values.Add(AttributeValue.Of(name, entry));
+            if (!isHeld) values.Add(AttributeValue.FromEntry(name, entry));
             // Submit delayed changes of this attribute now, so that what several nodes detect at once is reported
             // together.
-            foreach (var delayed in _changes.ReleaseDelayed(name)) Submit(delayed, effects);
+            foreach (var delayed in _pendingChanges.ReleaseDelayed(name)) Submit(delayed, effects);
         }
 
         // After the first load, register this boot if the state has another one. A remote node always registers it,
         // because the coordinator waits for that.
-        if (!_hasLoadedEntries && (_knownBoot != _boot || configuration.RemoteNodes.Contains(self))) RenewBoot(effects);
+        if (!_hasLoadedEntries && (_committedBootId != _bootId || configuration.RemoteNodes.Contains(self))) RenewBoot(effects);
         _hasLoadedEntries = true;
         _wasCurrent = _wasCurrent || changed.IsCurrent;
         if (values.Count > 0 || changed.IsWhole)
             effects.Raise(
                 new AttributesChanged(values, changed.IsWhole, changed.IsCurrent) { Generation = _generation });
-        if (_awaitingRemotes is { } current && current.View == _view?.Id && FindUnrenewedRemotes().IsEmpty)
+        if (_awaitingRemotes is { } current && current.View == _view?.Id && FindUnregisteredRemotes().IsEmpty)
             ReportCurrent(current, effects);
         // An earlier incarnation may have reported a disk that has room now, and a renewal removes a report.
-        if (_wasCurrent && _known.GetValueOrDefault(_diskKey).Value != _disk)
-            Report(AttributeName.Disk(_self), _disk, effects);
+        if (_wasCurrent && _committed.GetValueOrDefault(_diskKey).Value != _diskStatus)
+            SetMeasuredAttribute(AttributeName.DiskStatus(_selfName), _diskStatus, effects);
     }
 }

@@ -12,26 +12,26 @@ namespace Ocf.Groups;
 internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
 {
     /// <summary>When this many commands are pending, new ones for which no component waits are dropped.</summary>
-    private const int MaxWaiting = 4096;
+    private const int MaxPendingCommands = 4096;
 
-    private readonly Queue<ComponentCommand> _waiting = new();
+    private readonly Queue<ComponentCommand> _pendingCommands = new();
     private readonly SortedDictionary<string, ClusterEntry> _decisions = new(StringComparer.Ordinal);
 
     // The entries of the list that is being received in parts.
-    private List<ClusterEntry> _parts = [];
+    private List<ClusterEntry> _receivedEntries = [];
 
     // The current view; null without quorum.
     private View? _view;
 
     // The number of pages received in this view, and of commands completed since this node started.
-    private ulong _received;
-    private ulong _done;
+    private ulong _receivedPages;
+    private ulong _completedCommands;
 
     // Whether this node has received a complete list since its start.
     private bool _wasCurrent;
 
     // The last part, while more of the same list is to come.
-    private AttributesRelayed? _unfinished;
+    private AttributesRelayed? _previousPage;
 
     public void Step(in Input input, Effects effects)
     {
@@ -44,15 +44,15 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
                 timing = changed.Next.Timing;
                 break;
             case RelayDue due when due.View == _view?.Id:
-                Ask(_view, effects);
+                SendRequests(_view, effects);
                 break;
-            case AttributesRelayed relayed when relayed.View == _view?.Id && relayed.Number == _received + 1:
-                OnRelayed(relayed, effects);
+            case AttributesRelayed relayed when relayed.View == _view?.Id && relayed.Number == _receivedPages + 1:
+                OnPageReceived(relayed, effects);
                 break;
-            case ComponentCommand command when AttributeRelay.IsRelayed(command.Command):
+            case ComponentCommand command when AttributeRelay.MayBeRelayed(command.Command):
                 OnComponentCommand(command, effects);
                 break;
-            case RelayedCommandDone done when done.View == _view?.Id && done.Number == _done + 1 && _waiting.Count > 0:
+            case RelayedCommandDone done when done.View == _view?.Id && done.Number == _completedCommands + 1 && _pendingCommands.Count > 0:
                 OnCommandDone(done, effects);
                 break;
             case ComponentCommand or RelayDue:
@@ -69,71 +69,71 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
 
     private void OnComponentCommand(ComponentCommand command, Effects effects)
     {
-        if (command.Purpose is not null || _waiting.Count < MaxWaiting) _waiting.Enqueue(command);
-        if (_waiting.Count == 1) SendNext(effects);
+        if (command.Purpose is not null || _pendingCommands.Count < MaxPendingCommands) _pendingCommands.Enqueue(command);
+        if (_pendingCommands.Count == 1) SendOldestCommand(effects);
     }
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         _view = decided.Quorate ? decided.View : null;
-        _received = 0;
-        _parts = [];
-        if (_view is not null) Ask(_view, effects);
+        _receivedPages = 0;
+        _receivedEntries = [];
+        if (_view is not null) SendRequests(_view, effects);
     }
 
     private void OnCommandDone(RelayedCommandDone done, Effects effects)
     {
-        _done++;
-        var command = _waiting.Dequeue();
+        _completedCommands++;
+        var command = _pendingCommands.Dequeue();
         if (command.Purpose is { } purpose) effects.Raise(new ComponentCommandDone(purpose, done.Result, Seen: []));
-        SendNext(effects);
+        SendOldestCommand(effects);
     }
 
     /// <summary>
     /// Sends the pending requests and sets a timer to repeat them, because a coordinator ignores them until it has
     /// caught up with the replicated state.
     /// </summary>
-    private void Ask(View view, Effects effects)
+    private void SendRequests(View view, Effects effects)
     {
         Invariant.That(!view.Remotes.Contains(view.Coordinator));
-        if (_received == 0) effects.Send(view.Coordinator, new AttributesWanted(view.Id));
-        SendNext(effects);
+        if (_receivedPages == 0) effects.Send(view.Coordinator, new AttributesWanted(view.Id));
+        SendOldestCommand(effects);
         effects.After(timing.Heartbeat, new RelayDue(view.Id));
     }
 
     /// <summary>Sends the oldest pending command. It stays in the queue until the coordinator has answered.</summary>
-    private void SendNext(Effects effects)
+    private void SendOldestCommand(Effects effects)
     {
-        if (_view is { } view && _waiting.TryPeek(out var next))
-            effects.Send(view.Coordinator, new CommandRelayed(view.Id, _done + 1, next.Command));
+        if (_view is { } view && _pendingCommands.TryPeek(out var next))
+            effects.Send(view.Coordinator, new CommandRelayed(view.Id, _completedCommands + 1, next.Command));
     }
 
-    private void OnRelayed(AttributesRelayed relayed, Effects effects)
+    private void OnPageReceived(AttributesRelayed relayed, Effects effects)
     {
         Invariant.That(_view is not null);
-        Invariant.That(_received > 0 || relayed.IsWhole); // The first message has all attributes.
+        Invariant.That(_receivedPages > 0 || relayed.IsWhole); // The first message has all attributes.
         // The parts of one list must agree on whether it is complete. If not, report the coordinator's message as
         // faulty.
-        if (_received > 0 && _unfinished is { } last && last.IsWhole != relayed.IsWhole)
+        if (_receivedPages > 0 && _previousPage is { } previous && previous.IsWhole != relayed.IsWhole)
         {
-            effects.Dispute(_view.Coordinator, relayed);
+            effects.ReportInconsistent(_view.Coordinator, relayed);
             return;
         }
 
-        _unfinished = relayed.IsLast ? null : relayed;
-        _received++;
-        _parts.AddRange(relayed.Entries.Select(each => new ClusterEntry(each.Key, each.Value, each.Revision)));
+        _previousPage = relayed.IsLast ? null : relayed;
+        _receivedPages++;
+        _receivedEntries.AddRange(relayed.Entries.Select(entry => new ClusterEntry(entry.Key, entry.Value, entry.Revision)));
         if (!relayed.IsLast) return;
-        effects.Raise(new ClusterEntriesChanged(_parts, relayed.IsWhole, IsCurrent: !_wasCurrent));
+        effects.Raise(new ClusterEntriesChanged(_receivedEntries, relayed.IsWhole, IsCurrent: !_wasCurrent));
         ReportDecisions(relayed.IsWhole, effects);
-        _parts = [];
+        _receivedEntries = [];
         _wasCurrent = true;
     }
 
     /// <summary>Updates the known operator commands from the received list, and reports all if it has any.</summary>
     private void ReportDecisions(bool isWhole, Effects effects)
     {
-        var changed = _parts.FindAll(entry => ClusterEntry.IsDecision(entry.Key));
+        var changed = _receivedEntries.FindAll(entry => ClusterEntry.IsOperatorCommandKey(entry.Key));
         if (isWhole) _decisions.Clear();
         if (changed.Count == 0) return;
         foreach (var entry in changed)

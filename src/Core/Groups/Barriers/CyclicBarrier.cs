@@ -8,19 +8,19 @@ namespace Ocf.Groups;
 /// generation is the serial party. A broken barrier ends the sessions of all its parties, so that no party enters later
 /// and waits alone.
 /// </summary>
-internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<BarrierHead, PartyEntry>(state, key)
+internal sealed class CyclicBarrier(StateEditor state, string key) : SessionStateMachine<BarrierHead, PartyEntry>(state, key)
 {
     /// <summary>The barrier breaks if stragglers are not known to be off after this time.</summary>
     private static readonly TimeSpan FenceTimeout = TimeSpan.FromMinutes(2);
 
     /// <summary>The parties that have entered and are not yet released, in the order of their entry.</summary>
-    private IEnumerable<Party> Waiting =>
+    private IEnumerable<Party> WaitingParties =>
         Members.Where(party => party.Data.Arrival is not null).OrderBy(party => party.Data.Entered);
 
     /// <summary>The nodes that the generation still waits for. Empty if the barrier only counts parties.</summary>
     private NodeSet Stragglers => Head.Rules.Parties == BarrierParties.Joined
         ? NodesOf(Members.Where(party => party.Id <= Head.Begun && party.Data.Arrival is null))
-        : Head.Nodes - NodesOf(Waiting);
+        : Head.Nodes - NodesOf(WaitingParties);
 
     protected override void OnJoin(Payload data)
     {
@@ -37,14 +37,14 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         }
         else
         {
-            var party = Add(new PartyEntry());
-            Send(party.Call, CreateAnswer(BarrierOutcome.Joined, party));
+            var party = AddSession(new PartyEntry());
+            SendAnswer(party.Call, CreateAnswer(BarrierOutcome.Joined, party));
             if (rules is { Parties: BarrierParties.Nodes, OnLoss: not PartyLoss.Wait })
                 State.Notices.Add(new SessionWatch(party.Call, rules.Nodes));
         }
     }
 
-    protected override void OnAct(Party member, Payload data)
+    protected override void OnRequest(Party member, Payload data)
     {
         Invariant.That(member.IsOpen && member.Call.Node == State.Caller.Node);
         var arrival = data.Unpack<BarrierArrival>();
@@ -63,9 +63,9 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         }
     }
 
-    protected override void OnCancel(Party member, ulong request)
+    protected override void OnCancel(Party member, ulong requestNumber)
     {
-        if (member.Data.Request.Number == request) EndWait(member, CreateAnswer(BarrierOutcome.Withdrawn, member));
+        if (member.Data.Request.Number == requestNumber) EndWait(member, CreateAnswer(BarrierOutcome.Withdrawn, member));
     }
 
     /// <summary>
@@ -79,7 +79,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         var stragglers = Stragglers;
         if (areNodesOff)
         {
-            OnFenced(member);
+            OnStragglersFenced(member);
         }
         else if (timeout == BarrierTimeout.Withdraw)
         {
@@ -88,7 +88,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         else if (timeout == BarrierTimeout.Break || member.Id == Head.Accuser)
         {
             // For the accuser, the timer means that the fencing has taken too long.
-            Break(BarrierOutcome.TimedOut, stragglers);
+            BreakBarrier(BarrierOutcome.TimedOut, stragglers);
         }
         else if (!Head.Condemned.IsEmpty)
         {
@@ -97,17 +97,17 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         }
         else
         {
-            Condemn(member, stragglers);
+            RequestFencing(member, stragglers);
         }
     }
 
-    protected override void OnGone(IReadOnlyList<Party> gone, bool hasDied)
+    protected override void OnMembersGone(IReadOnlyList<Party> gone, bool hasDied)
     {
         Invariant.That(gone.All(party => !party.IsOpen));
-        foreach (var party in gone) Remove(party);
+        foreach (var party in gone) RemoveSession(party);
         var lost = NodesOf(gone) - Head.Condemned;
         if (!hasDied || lost.IsEmpty) return;
-        if (Head.Rules.OnLoss == PartyLoss.Break) Break(BarrierOutcome.PartyLost, lost);
+        if (Head.Rules.OnLoss == PartyLoss.Break) BreakBarrier(BarrierOutcome.PartyLost, lost);
         if (Head.Rules.OnLoss != PartyLoss.Shrink) return;
         Head = Head with
         {
@@ -119,14 +119,14 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
 
     /// <summary>
     /// Handles the loss of nodes that have no party. A node that has parties is handled with them, in
-    /// <see cref="OnGone"/>.
+    /// <see cref="OnMembersGone"/>.
     /// </summary>
     protected override void OnNodesLost(NodeSet nodes)
     {
         Invariant.That(!nodes.Contains(State.Caller.Node));
         var lost = (nodes & Head.Nodes) - NodesOf(Members) - Head.Condemned;
         if (lost.IsEmpty) return;
-        if (Head.Rules.OnLoss == PartyLoss.Break) Break(BarrierOutcome.PartyLost, lost);
+        if (Head.Rules.OnLoss == PartyLoss.Break) BreakBarrier(BarrierOutcome.PartyLost, lost);
         if (Head.Rules.OnLoss == PartyLoss.Shrink) Head = Head with { Nodes = Head.Nodes - lost };
     }
 
@@ -134,23 +134,23 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
     /// Releases every generation that is complete. While stragglers are being fenced nobody is released, and the
     /// barrier breaks if the accuser stops waiting.
     /// </summary>
-    protected override void Settle()
+    protected override void ApplyRules()
     {
         Invariant.That(Head.Condemned.IsEmpty == (Head.Accuser == 0));
         if (!Head.Condemned.IsEmpty)
         {
-            if (!Waiting.Any(party => party.Id == Head.Accuser)) Break(BarrierOutcome.TimedOut, Head.Condemned);
+            if (!WaitingParties.Any(party => party.Id == Head.Accuser)) BreakBarrier(BarrierOutcome.TimedOut, Head.Condemned);
             return;
         }
 
-        while (Waiting.Any())
+        while (WaitingParties.Any())
         {
-            if (!Waiting.Any(IsOfGeneration)) Begin();
+            if (!WaitingParties.Any(IsInCurrentGeneration)) BeginGeneration();
             Party[] parties = Head.Rules.Parties switch
             {
-                BarrierParties.Count => [.. Waiting.Take(Head.Count)],
-                BarrierParties.Nodes => [.. Waiting.Where(IsOfGeneration).DistinctBy(party => party.Call.Node)],
-                _ => [.. Waiting.Where(IsOfGeneration)],
+                BarrierParties.Count => [.. WaitingParties.Take(Head.Count)],
+                BarrierParties.Nodes => [.. WaitingParties.Where(IsInCurrentGeneration).DistinctBy(party => party.Call.Node)],
+                _ => [.. WaitingParties.Where(IsInCurrentGeneration)],
             };
             if (parties.Length < Head.Count || !Stragglers.IsEmpty) return;
             Release(parties);
@@ -165,7 +165,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
     /// <summary>
     /// Whether the party belongs to the current generation. A party's id is the revision at which it joined.
     /// </summary>
-    private bool IsOfGeneration(Party party) => Head.Begun > 0 && Head.Rules.Parties switch
+    private bool IsInCurrentGeneration(Party party) => Head.Begun > 0 && Head.Rules.Parties switch
     {
         BarrierParties.Joined => party.Id <= Head.Begun,
         BarrierParties.Nodes => Head.Nodes.Contains(party.Call.Node),
@@ -173,7 +173,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
     };
 
     /// <summary>Begins a generation. A barrier that has shrunk grows by the parties that have joined since.</summary>
-    private void Begin() => Head = Head with
+    private void BeginGeneration() => Head = Head with
     {
         Begun = State.Revision,
         Count = Math.Clamp(Members.Count, Head.Count, Head.Rules.Count),
@@ -185,54 +185,54 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         Invariant.That(Head.Begun > 0 && Head.Condemned.IsEmpty);
         Invariant.That(parties.Length > 0);
         Invariant.That(Head.Rules.Parties != BarrierParties.Count || parties.Length == Head.Count);
-        BarrierParty[] all =
+        BarrierParty[] releasedParties =
         [
             .. from party in parties
-               select new BarrierParty(party.Id, State.NameOf(party.Call.Node), party.Data.Arrival?.Text ?? ""),
+               select new BarrierParty(party.Id, State.GetNodeName(party.Call.Node), party.Data.Arrival?.Text ?? ""),
         ];
         foreach (var party in parties)
-            EndWait(party, CreateAnswer(BarrierOutcome.Released, party) with { Parties = all });
+            EndWait(party, CreateAnswer(BarrierOutcome.Released, party) with { Parties = releasedParties });
         Head = Head with { Generation = Head.Generation + 1, Begun = 0 };
     }
 
     /// <summary>Asks the party's client to fence the stragglers, or breaks the barrier if that is unsafe.</summary>
-    private void Condemn(Party accuser, NodeSet stragglers)
+    private void RequestFencing(Party accuser, NodeSet stragglers)
     {
         Invariant.That(Head.Condemned.IsEmpty && Head.Rules.Parties != BarrierParties.Count);
         Invariant.That(!stragglers.IsEmpty);
         // One party that comes too early must not switch off the rest of the cluster.
-        var areFew = stragglers.Count == 1 || stragglers.Count < (NodesOf(Waiting) - stragglers).Count;
-        if (!areFew || stragglers.Contains(accuser.Call.Node))
+        var areStragglersFew = stragglers.Count == 1 || stragglers.Count < (NodesOf(WaitingParties) - stragglers).Count;
+        if (!areStragglersFew || stragglers.Contains(accuser.Call.Node))
         {
-            Break(BarrierOutcome.TimedOut, stragglers);
+            BreakBarrier(BarrierOutcome.TimedOut, stragglers);
             return;
         }
 
         Head = Head with { Condemned = stragglers, Accuser = accuser.Id };
-        Send(accuser.Data.Request, CreateAnswer(BarrierOutcome.Fence, accuser, stragglers));
+        SendAnswer(accuser.Data.Request, CreateAnswer(BarrierOutcome.Fence, accuser, stragglers));
         SetTimer(accuser, FenceTimeout, stragglers);
     }
 
-    private void OnFenced(Party accuser)
+    private void OnStragglersFenced(Party accuser)
     {
         Invariant.That(!Head.Condemned.IsEmpty && !Head.Condemned.Contains(accuser.Call.Node));
         foreach (var party in Members.FindAll(each => Head.Condemned.Contains(each.Call.Node)))
-            Remove(party, new ProgramRefused(RefusalReason.Lost, "this node was fenced as a straggler"));
+            RemoveSession(party, new ProgramRefused(RefusalReason.Lost, "this node was fenced as a straggler"));
         Head = Head with { Nodes = Head.Nodes - Head.Condemned, Condemned = NodeSet.Empty, Accuser = 0 };
         // Restart the accuser's timeout, because another party may have withdrawn meanwhile and delay the release.
         SetTimer(accuser, accuser.Data.Arrival?.Timeout);
     }
 
-    private void Break(BarrierOutcome why, NodeSet nodes)
+    private void BreakBarrier(BarrierOutcome outcome, NodeSet nodes)
     {
-        Invariant.That(why is BarrierOutcome.TimedOut or BarrierOutcome.PartyLost);
-        foreach (var party in Members.ToArray()) Remove(party, CreateAnswer(why, party, nodes));
+        Invariant.That(outcome is BarrierOutcome.TimedOut or BarrierOutcome.PartyLost);
+        foreach (var party in Members.ToArray()) RemoveSession(party, CreateAnswer(outcome, party, nodes));
     }
 
     private void EndWait(Party party, BarrierTold answer)
     {
         Invariant.That(party.Data.Arrival is not null);
-        Send(party.Data.Request, answer, isLast: true);
+        SendAnswer(party.Data.Request, answer, isLast: true);
         party.Data = new PartyEntry();
         SetTimer(party, delay: null);
     }
@@ -241,6 +241,6 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
     {
         Invariant.That(outcome != BarrierOutcome.Fence || nodes == Head.Condemned);
         return new BarrierTold(
-            outcome, Head.Created, Head.Generation, party.Id, Parties: [], nodes.Select(State.NameOf));
+            outcome, Head.Created, Head.Generation, party.Id, Parties: [], nodes.Select(State.GetNodeName));
     }
 }

@@ -14,10 +14,10 @@ namespace Ocf.Groups;
 /// </remarks>
 public sealed class GroupBarriers(ClusterConfiguration configuration) : IComponent
 {
-    internal const string Prefix = "barriers/";
+    internal const string KeyPrefix = "barriers/";
 
     public static StateProcedure Procedure { get; } =
-        new SessionProcedure<BarrierHead, PartyEntry>(Prefix, (state, key) => new CyclicBarrier(state, key), Accepts);
+        new SessionProcedure<BarrierHead, PartyEntry>(KeyPrefix, (state, key) => new CyclicBarrier(state, key), IsValidCall);
 
     public static ComponentKind Kind { get; } = new("barriers", "replicated", Family: 25)
     {
@@ -33,8 +33,8 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
     {
         switch (input.Event)
         {
-            case ClientRequest request when Objection(request) is { } why:
-                effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, why));
+            case ClientRequest request when FindRequestError(request) is { } error:
+                effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, error));
                 break;
             case Reconfigured changed:
                 configuration = changed.Next;
@@ -43,7 +43,7 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
                 OnJoin(join, effects);
                 break;
             case EnterBarrier enter:
-                effects.Raise(new SessionRequest(enter.Call, Prefix, enter.Party, enter.Arrival.Pack()));
+                effects.Raise(new SessionRequest(enter.Call, KeyPrefix, enter.Party, enter.Arrival.Pack()));
                 break;
             case WithdrawFromBarrier withdraw:
                 OnWithdrawFromBarrier(withdraw, effects);
@@ -57,7 +57,7 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
     private void OnWithdrawFromBarrier(WithdrawFromBarrier withdraw, Effects effects)
     {
         effects.Answer(withdraw.Call, new WithdrawalTaken());
-        effects.Raise(new SessionWithdrawal(withdraw.Call with { Number = withdraw.Entry }, Prefix));
+        effects.Raise(new SessionWithdrawal(withdraw.Call with { Number = withdraw.Entry }, KeyPrefix));
     }
 
     private void OnJoin(JoinBarrier join, Effects effects)
@@ -66,11 +66,11 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
         // Validation has ensured that every name is known.
         foreach (var name in join.Nodes) nodes += configuration.FindNode(name) ?? default;
         var rules = new BarrierRules(join.Parties, join.Count, nodes, join.OnLoss);
-        effects.Raise(new SessionRequest(join.Call, Prefix + join.Barrier, Session: null, rules.Pack()));
+        effects.Raise(new SessionRequest(join.Call, KeyPrefix + join.Barrier, Session: null, rules.Pack()));
     }
 
     /// <summary>Returns the reason why a request is invalid, or null if it is valid.</summary>
-    private string? Objection(ClientRequest request) => request switch
+    private string? FindRequestError(ClientRequest request) => request switch
     {
         JoinBarrier { Parties: BarrierParties.Count, Count: < 1 or > SessionLimits.Programs } =>
             $"a barrier has from 1 to {SessionLimits.Programs} parties",
@@ -93,14 +93,14 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
     /// <summary>
     /// Validates a call that another node submits on behalf of a client, by the same rules as a local request.
     /// </summary>
-    private static bool Accepts(SessionCall call) => call.Step == SessionStep.Open
-        ? call.Data.Holds<BarrierRules>(AreValid)
-        : call.Data.Holds<BarrierArrival>(HasValidTimeout);
+    private static bool IsValidCall(SessionCall call) => call.Step == SessionStep.Open
+        ? call.Data.DecodesAs<BarrierRules>(AreRulesValid)
+        : call.Data.DecodesAs<BarrierArrival>(HasValidTimeout);
 
     private static bool HasValidTimeout(BarrierArrival arrival) =>
         arrival.Timeout is not { } timeout || (timeout >= TimeSpan.Zero && timeout <= SessionLimits.Timeout);
 
-    private static bool AreValid(BarrierRules rules)
+    private static bool AreRulesValid(BarrierRules rules)
     {
         var hasValidNodes = rules.Parties == BarrierParties.Nodes ? !rules.Nodes.IsEmpty : rules.Nodes.IsEmpty;
         var hasValidCount = rules.Parties == BarrierParties.Count

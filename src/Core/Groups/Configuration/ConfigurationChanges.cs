@@ -20,7 +20,7 @@ namespace Ocf.Groups;
 /// <para>
 /// This folder stores and distributes the revisions of the configuration. <c>RevisionEntries</c> lays them out in the
 /// replicated state, and <c>RevisionWriter</c> makes the commands that add one. <c>ConfigurationChanges</c> finds each
-/// committed revision, and <c>RevisionIntake</c> fetches a long one from a peer.
+/// committed revision, and <c>RevisionFetcher</c> fetches a long one from a peer.
 /// </para>
 /// </remarks>
 public sealed class ConfigurationChanges(ClusterConfiguration configuration, bool isRemote = false)
@@ -33,32 +33,32 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// The minimum interval between offers. A revision is large, and a new node may wait for minutes with the file that
     /// is to add it.
     /// </summary>
-    private static readonly TimeSpan BetweenOffers = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan OfferInterval = TimeSpan.FromSeconds(5);
 
     private readonly RevisionEntries _entries = new();
-    private readonly RevisionIntake _intake = new();
+    private readonly RevisionFetcher _fetcher = new();
     private AgreedText _newest = configuration.Agreed;
 
     // Caches the digest of the text that was hashed last.
-    private (string Text, ulong Digest) _digested = ("", 0);
+    private (string Text, ulong Digest) _cachedDigest = ("", 0);
 
     // Writes the newest revision back into a replicated state that has lost it. Null while that is not needed.
-    private RevisionWriter? _restoring;
+    private RevisionWriter? _restoreWriter;
     private NodeSet _remotes;
 
     // The nodes whose protocol level is too low to ask for a revision, and that get one with the next offer.
-    private NodeSet _cannotAsk;
+    private NodeSet _nodesAwaitingOffer;
 
     // The nodes outside the configuration from which this node accepts revisions.
-    private NodeSet _strangers;
+    private NodeSet _trustedOutsiders;
     private Instant _nextOffer;
     private Connectivity? _connectivity;
 
     // A view that will settle the running revision once its members' heartbeats show the same settings.
-    private View? _unsettled;
+    private View? _viewAwaitingSettlement;
 
     // The number of the last revision that this node has recorded on disk as settled.
-    private ulong _written;
+    private ulong _lastRecordedSettled;
 
     // The cluster's protocol level, as far as this node knows it.
     private int _level;
@@ -70,14 +70,14 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private bool _wasCurrent;
 
     // Whether this node's hand-edited file is to be replaced by the committed revision of the same number.
-    private bool _dropsEdit;
+    private bool _discardsManualEdit;
 
     // Set while the cluster file may be from another history: how and when the node started, and the peers that may be
     // sent its revision.
-    private (Started Start, Instant At, NodeSet Trusted)? _leftover;
+    private (Started Start, Instant At, NodeSet Trusted)? _leftoverFile;
 
     // Set on a remote node of a recovered cluster, whose revision may be from the abandoned history.
-    private bool _givesNothing;
+    private bool _sendsNoRevisions;
 
     public static ComponentKind Kind { get; } = new("configuration-changes", "replicated", Family: 12)
     {
@@ -102,10 +102,10 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     public ChangeSettled Settled { get; private set; } = new(Number: 0, NodeSet.Empty);
 
     /// <summary>Returns the stored revisions after the given one, up to the one that this node runs.</summary>
-    internal AgreedText[] HistoryAfter(ulong? known) =>
+    internal AgreedText[] HistoryAfter(ulong? afterNumber) =>
     [
         .. from number in _entries.Numbers
-           where (known is null || number > known) && number <= configuration.Agreed.Number
+           where (afterNumber is null || number > afterNumber) && number <= configuration.Agreed.Number
            select _entries.Read(number),
     ];
 
@@ -122,13 +122,13 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// <summary>The revisions in the entries under <see cref="Prefix"/>, oldest first.</summary>
     public static IEnumerable<AgreedText> HistoryOf(IEnumerable<ClusterEntry> entries)
     {
-        var revisions = RevisionEntries.Of(entries);
+        var revisions = RevisionEntries.FromEntries(entries);
         return revisions.Numbers.Select(revisions.Read);
     }
 
     public void Step(in Input input, Effects effects)
     {
-        WatchLeftover(input);
+        TrackLeftoverFile(input);
 
         // A node with an empty disk ignores revisions until a heartbeat has brought the protocol level (LevelAdopted).
         // They are sent again.
@@ -153,8 +153,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
             case ClusterEntriesChanged changed:
                 OnEntriesChanged(changed, effects);
                 break;
-            case ComponentCommandDone done when done.Purpose == _restoring:
-                ContinueRestoring(_restoring, done, effects);
+            case ComponentCommandDone done when done.Purpose == _restoreWriter:
+                ContinueRestoring(_restoreWriter, done, effects);
                 break;
             case PeerDiffers { Release: "" } differs
                 when Math.Max(_level, differs.OwnLevel) >= FeatureLevel.ConfigurationChanges || differs.LowLevel > 0:
@@ -167,17 +167,17 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 OnStrangerTrusted(stranger, effects);
                 break;
             case OutsiderHeard { Message: ChangeGiven or RevisionPart or ChangeSettled } heard
-                when _strangers.Contains(heard.Node):
+                when _trustedOutsiders.Contains(heard.Node):
                 Step(new Input(input.Now, heard.Node, heard.Message), effects);
                 break;
             case ChangeWanted wanted:
                 OnChangeWanted(input.From, wanted, effects);
                 break;
-            case ChangeGiven given when HasChanged(input.From, given.Number, given.Text, effects):
-                Learn(new AgreedText(given.Number, given.Text), effects);
+            case ChangeGiven given when CheckSupersedesNewest(input.From, given.Number, given.Text, effects):
+                AdoptRevision(new AgreedText(given.Number, given.Text), effects);
                 break;
-            case RevisionPart part when part.Index > 0 || HasChanged(input.From, part.Number, part.Text, effects):
-                OnPart(input, part, effects);
+            case RevisionPart part when part.Index > 0 || CheckSupersedesNewest(input.From, part.Number, part.Text, effects):
+                OnRevisionPart(input, part, effects);
                 break;
             case RevisionPartWanted(var number, var index):
                 OnPartWanted(input.From, number, index, effects);
@@ -194,10 +194,10 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         }
     }
 
-    private void OnConnectivityChanged(ConnectivityChanged heard, Effects effects)
+    private void OnConnectivityChanged(ConnectivityChanged changed, Effects effects)
     {
-        _connectivity = heard.Connectivity;
-        if (_unsettled is { } view) Settle(view, effects);
+        _connectivity = changed.Connectivity;
+        if (_viewAwaitingSettlement is { } view) SettleRunningRevision(view, effects);
     }
 
     private void OnChangeSettled(ChangeSettled settled, Effects effects)
@@ -209,13 +209,13 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private void OnReconfigured(Reconfigured reconfigured)
     {
         configuration = reconfigured.Next;
-        _strangers = NodeSet.Empty;
+        _trustedOutsiders = NodeSet.Empty;
     }
 
     private void OnStrangerTrusted(StrangerTrusted stranger, Effects effects)
     {
-        _strangers += stranger.Node;
-        Ask(stranger.Node, effects);
+        _trustedOutsiders += stranger.Node;
+        RequestRevisions(stranger.Node, effects);
     }
 
     public void Describe(StateText state) =>
@@ -225,23 +225,23 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     {
         _level = started.Level;
         if (started.Records is not [SettledRecord stored]) return;
-        _written = stored.Number;
+        _lastRecordedSettled = stored.Number;
         Settled = new(stored.Number, stored.Nodes);
     }
 
     private void OnViewInstalled(View view, Effects effects)
     {
         _level = view.Level;
-        if (isRemote) Ask(view.Coordinator, effects);
+        if (isRemote) RequestRevisions(view.Coordinator, effects);
         else _remotes = view.Remotes;
-        Settle(view, effects);
+        SettleRunningRevision(view, effects);
     }
 
     private void ContinueRestoring(RevisionWriter writer, ComponentCommandDone done, Effects effects)
     {
         var hasAdvanced = writer.TryAdvance(done);
-        if (hasAdvanced && !writer.IsCommitted) effects.Raise(writer.Next(writer));
-        else _restoring = null;
+        if (hasAdvanced && !writer.IsCommitted) effects.Raise(writer.CreateNextCommand(writer));
+        else _restoreWriter = null;
     }
 
     /// <summary>
@@ -251,9 +251,9 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private void OnPeerDiffers(Instant now, PeerDiffers differs, Effects effects)
     {
         // A hand-edited file that excludes a peer is dropped, unless the edit changed the votes.
-        _dropsEdit |= differs.IsKeptOut && _newest.VotesBeforeEdit == VoteChange.HashOf(configuration);
-        Ask(differs.Node, effects);
-        if (differs.LowLevel is > 0 and < FeatureLevel.ConfigurationChanges) Offer(now, differs.Node, effects);
+        _discardsManualEdit |= differs.IsKeptOut && _newest.VotesBeforeEdit == VoteChange.HashOf(configuration);
+        RequestRevisions(differs.Node, effects);
+        if (differs.LowLevel is > 0 and < FeatureLevel.ConfigurationChanges) OfferRevisions(now, differs.Node, effects);
     }
 
     private void OnChangeWanted(NodeId from, ChangeWanted wanted, Effects effects)
@@ -261,19 +261,19 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         // If the peer has another text under the same number, send it this node's text too.
         var isFork = wanted is { After: > 0, Digest: not 0 } && wanted.After == _newest.Number
             && wanted.Digest != DigestOf(_newest);
-        GiveNewer(from, isFork ? wanted.After - 1 : wanted.After, effects);
+        SendNewerRevisions(from, isFork ? wanted.After - 1 : wanted.After, effects);
     }
 
-    private void OnPart(in Input input, RevisionPart part, Effects effects)
+    private void OnRevisionPart(in Input input, RevisionPart part, Effects effects)
     {
-        if (_intake.Receive(input, part, configuration.Timing, effects) is not { } whole) return;
-        if (HasChanged(input.From, whole.Number, whole.Text, effects)) Learn(whole, effects);
+        if (_fetcher.Receive(input, part, configuration.Timing, effects) is not { } revision) return;
+        if (CheckSupersedesNewest(input.From, revision.Number, revision.Text, effects)) AdoptRevision(revision, effects);
     }
 
     private void OnPartWanted(NodeId from, ulong number, int index, Effects effects)
     {
         var revision = number == configuration.Agreed.Number ? configuration.Agreed : _newest;
-        Give(from, revision, index, effects);
+        SendRevision(from, revision, index, effects);
     }
 
     /// <summary>
@@ -283,23 +283,23 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// revision on, so it gets it only after the others have had time to show theirs. A remote node records no history,
     /// so after a recovery it sends no revisions.
     /// </summary>
-    private void WatchLeftover(in Input input)
+    private void TrackLeftoverFile(in Input input)
     {
         switch (input.Event)
         {
             case Started started:
-                _givesNothing = isRemote && started.Generation is { Ancestors.Count: > 0 };
-                if (started.HasLeftoverFile) _leftover = (started with { Records = [] }, input.Now, NodeSet.Empty);
+                _sendsNoRevisions = isRemote && started.Generation is { Ancestors.Count: > 0 };
+                if (started.HasLeftoverClusterFile) _leftoverFile = (started with { Records = [] }, input.Now, NodeSet.Empty);
                 break;
             case ClusterIdentified:
-                _leftover = null;
+                _leftoverFile = null;
                 break;
-            case PeerDiffers peer when _leftover is var (start, at, trusted):
+            case PeerDiffers peer when _leftoverFile is var (start, startedAt, trusted):
                 // A cluster id of zero means that the peer knows no cluster.
                 var isTrusted = peer.Cluster == 0
-                    ? input.Now - at > configuration.Timing.Patience
+                    ? input.Now - startedAt > configuration.Timing.Patience
                     : !start.IsEvidenceForeignTo(peer.Cluster);
-                if (isTrusted) _leftover = (start, at, trusted + peer.Node);
+                if (isTrusted) _leftoverFile = (start, startedAt, trusted + peer.Node);
                 break;
         }
     }
@@ -314,13 +314,13 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         if (_wasCurrent && isAffected)
             foreach (var number in _entries.Numbers)
                 if (number > _newest.Number)
-                    Learn(_entries.Read(number), effects);
+                    AdoptRevision(_entries.Read(number), effects);
 
         // Write the revision again if the disks that had it are lost, or a member could commit a lower number next.
-        if (!changed.IsCurrent || _newest.Number <= _entries.Newest) return;
-        if (_newest.Text == "" || _newest.Text.Length > RevisionEntries.MaxTextAt(_level)) return;
-        _restoring = new RevisionWriter(_newest, _entries);
-        effects.Raise(_restoring.Next(_restoring));
+        if (!changed.IsCurrent || _newest.Number <= _entries.NewestNumber) return;
+        if (_newest.Text == "" || _newest.Text.Length > RevisionEntries.GetMaxTextLength(_level)) return;
+        _restoreWriter = new RevisionWriter(_newest, _entries);
+        effects.Raise(_restoreWriter.CreateNextCommand(_restoreWriter));
     }
 
     /// <summary>
@@ -330,54 +330,54 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// would fence that peer. An edit of the votes is kept, because that is how an operator regains quorum.
     /// </summary>
     /// <param name="text">The text of the revision, or only its first part.</param>
-    private bool HasChanged(NodeId from, ulong number, string text, Effects effects)
+    private bool CheckSupersedesNewest(NodeId from, ulong number, string text, Effects effects)
     {
-        if (_dropsEdit && number == _newest.Number) return true;
+        if (_discardsManualEdit && number == _newest.Number) return true;
         if (number != _newest.Number || _newest.Text == "") return number > _newest.Number;
         var order = string.CompareOrdinal(text, 0, _newest.Text, 0, StateLimits.Value);
         // The sender has the losing text, so send it the winning one.
-        if (order < 0) Give(from, _newest, part: 0, effects);
+        if (order < 0) SendRevision(from, _newest, partIndex: 0, effects);
         return order > 0;
     }
 
     /// <summary>
     /// Asks a peer for newer revisions. A node that drops its hand-edited file also asks for that revision itself.
     /// </summary>
-    private void Ask(NodeId peer, Effects effects) =>
-        effects.Send(peer, new ChangeWanted(_dropsEdit ? _newest.Number - 1 : _newest.Number, DigestOf(_newest)));
+    private void RequestRevisions(NodeId peer, Effects effects) =>
+        effects.Send(peer, new ChangeWanted(_discardsManualEdit ? _newest.Number - 1 : _newest.Number, DigestOf(_newest)));
 
     private ulong DigestOf(AgreedText revision)
     {
         if (revision.Text == "") return 0;
-        if (revision.Text != _digested.Text) _digested = (revision.Text, StateDigest.Of(revision.Text));
-        return _digested.Digest;
+        if (revision.Text != _cachedDigest.Text) _cachedDigest = (revision.Text, StateDigest.Compute(revision.Text));
+        return _cachedDigest.Digest;
     }
 
     /// <summary>Sends a short revision whole, or one part of a long one, unless the peer must not get it.</summary>
-    private void Give(NodeId to, AgreedText revision, int part, Effects effects)
+    private void SendRevision(NodeId to, AgreedText revision, int partIndex, Effects effects)
     {
         var number = revision.Number;
         var text = revision.Text;
-        var parts = RevisionEntries.CountParts(revision.Text);
-        var isWithheld = _givesNothing || _leftover?.Trusted.Contains(to) == false;
-        if (part >= parts || isWithheld) return;
-        if (parts == 1)
+        var partCount = RevisionEntries.CountParts(revision.Text);
+        var isWithheld = _sendsNoRevisions || _leftoverFile?.Trusted.Contains(to) == false;
+        if (partIndex >= partCount || isWithheld) return;
+        if (partCount == 1)
             effects.Send(to, new ChangeGiven(number, text));
         else
             effects.Send(
-                to, new RevisionPart(number, DigestOf(revision), part, parts, RevisionEntries.PartOf(text, part)));
+                to, new RevisionPart(number, DigestOf(revision), partIndex, partCount, RevisionEntries.PartOf(text, partIndex)));
     }
 
     /// <summary>
     /// Sends a peer the revisions after the one that it knows. The revision that this node runs goes first, because a
     /// later one may be one that no node can run.
     /// </summary>
-    private void GiveNewer(NodeId to, ulong after, Effects effects)
+    private void SendNewerRevisions(NodeId to, ulong after, Effects effects)
     {
-        var runs = configuration.Agreed;
-        if (runs.Number > after) Give(to, runs, part: 0, effects);
-        var isFetching = runs.Number > after && RevisionEntries.CountParts(runs.Text) > 1;
-        if (!isFetching && _newest.Number > Math.Max(after, runs.Number)) Give(to, _newest, part: 0, effects);
+        var running = configuration.Agreed;
+        if (running.Number > after) SendRevision(to, running, partIndex: 0, effects);
+        var willFetchParts = running.Number > after && RevisionEntries.CountParts(running.Text) > 1;
+        if (!willFetchParts && _newest.Number > Math.Max(after, running.Number)) SendRevision(to, _newest, partIndex: 0, effects);
         if (Settled.Number > 0 && _level >= FeatureLevel.ConfigurationChanges) effects.Send(to, Settled);
     }
 
@@ -385,45 +385,45 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// Records the running revision as settled once a majority has formed a view with its votes. All members of a view
     /// know its votes, so they have applied each removal that the votes reflect.
     /// </summary>
-    private void Settle(View view, Effects effects)
+    private void SettleRunningRevision(View view, Effects effects)
     {
         var number = configuration.Agreed.Number;
-        _unsettled = null;
-        if (isRemote || number <= _written || view.Votes != VoteChange.HashOf(configuration)) return;
-        var hasMajority = ViewQuorum.Of(view, configuration) is { } quorum
+        _viewAwaitingSettlement = null;
+        if (isRemote || number <= _lastRecordedSettled || view.Votes != VoteChange.HashOf(configuration)) return;
+        var hasMajority = ViewQuorum.ForView(view, configuration) is { } quorum
             ? quorum.Ruling.Outcome == QuorumOutcome.Won
             : new Votes(configuration.Nodes).IsMajority(view.Nodes);
         if (!hasMajority) return;
         // Votes do not show the removal of a remote node, but the hash in a heartbeat does.
-        if (_connectivity?.Differing(view.Nodes, configuration).IsEmpty == false)
+        if (_connectivity?.FindDifferingPeers(view.Nodes, configuration).IsEmpty == false)
         {
-            _unsettled = view;
+            _viewAwaitingSettlement = view;
             return;
         }
 
         Invariant.That(_level >= FeatureLevel.ConfigurationChanges); // Level 1 views have no votes.
-        _written = number;
+        _lastRecordedSettled = number;
         effects.Write(new SettledRecord(number, configuration.AllNodes));
         if (number > Settled.Number) Settled = new ChangeSettled(number, configuration.AllNodes);
     }
 
     /// <summary>Sends the revisions unasked to the nodes that cannot request them, at most once per interval.</summary>
-    private void Offer(Instant now, NodeId to, Effects effects)
+    private void OfferRevisions(Instant now, NodeId to, Effects effects)
     {
-        _cannotAsk += to;
+        _nodesAwaitingOffer += to;
         if (now < _nextOffer) return;
-        foreach (var node in _cannotAsk) GiveNewer(node, after: 0, effects);
-        _cannotAsk = NodeSet.Empty;
-        _nextOffer = now + BetweenOffers;
+        foreach (var node in _nodesAwaitingOffer) SendNewerRevisions(node, after: 0, effects);
+        _nodesAwaitingOffer = NodeSet.Empty;
+        _nextOffer = now + OfferInterval;
     }
 
     /// <summary>Makes a revision the newest known one, forwards it to the remote nodes, and reports it here.</summary>
-    private void Learn(AgreedText revision, Effects effects)
+    private void AdoptRevision(AgreedText revision, Effects effects)
     {
         Invariant.That(revision.Number >= _newest.Number);
         _newest = revision;
-        _dropsEdit = false;
-        foreach (var remote in _remotes) Give(remote, revision, part: 0, effects);
+        _discardsManualEdit = false;
+        foreach (var remote in _remotes) SendRevision(remote, revision, partIndex: 0, effects);
         effects.Raise(new ConfigurationAgreed(revision.Number, revision.Text));
     }
 }

@@ -13,15 +13,15 @@ internal sealed class RevisionEntries
 {
     public const int MaxParts = 16;
 
-    private const int MaxKept = 20;
+    private const int MaxRevisions = 20;
 
     /// <summary>
-    /// This limit leaves room for the next revision within the history's reserve in <see cref="StateRoom"/>.
+    /// This limit leaves room for the next revision within the history's reserve in <see cref="StateSpaceTracker"/>.
     /// </summary>
-    private const int MaxKeptBytes = 1400 << 10;
+    private const int MaxHistoryBytes = 1400 << 10;
 
     // The entry of a revision that is stored in parts has this text, followed by the number of parts.
-    private const string InParts = "parts ";
+    private const string PartCountPrefix = "parts ";
 
     /// <summary>
     /// Released clients read any unknown key as revision 0, so the keys of parts sort before the real revision 0.
@@ -38,9 +38,9 @@ internal sealed class RevisionEntries
         select number;
 
     /// <summary>The number of the newest revision; zero if there is none.</summary>
-    public ulong Newest => Numbers.LastOrDefault();
+    public ulong NewestNumber => Numbers.LastOrDefault();
 
-    public static RevisionEntries Of(IEnumerable<ClusterEntry> entries)
+    public static RevisionEntries FromEntries(IEnumerable<ClusterEntry> entries)
     {
         var revisions = new RevisionEntries();
         foreach (var entry in entries) revisions.Apply(entry);
@@ -48,7 +48,7 @@ internal sealed class RevisionEntries
     }
 
     /// <summary>Returns the maximum length of a revision's text at a protocol level.</summary>
-    public static int MaxTextAt(int level) => StateLimits.Value * (level < FeatureLevel.RevisionParts ? 1 : MaxParts);
+    public static int GetMaxTextLength(int level) => StateLimits.Value * (level < FeatureLevel.RevisionParts ? 1 : MaxParts);
 
     public static int CountParts(string text) => (text.Length + StateLimits.Value - 1) / StateLimits.Value;
 
@@ -56,15 +56,15 @@ internal sealed class RevisionEntries
         text[(index * StateLimits.Value)..Math.Min(text.Length, (index + 1) * StateLimits.Value)];
 
     /// <summary>Returns the writes that store a revision. The last one commits it.</summary>
-    public static IEnumerable<StateAction> WritesOf(AgreedText revision)
+    public static IEnumerable<StateAction> CreateWrites(AgreedText revision)
     {
         var number = revision.Number;
         var text = revision.Text;
-        var parts = CountParts(revision.Text);
-        if (parts > 1)
-            for (var i = 0; i < parts; i++)
-                yield return new(StateActionKind.Set, KeyOf(number, i), PartOf(text, i));
-        var head = parts > 1 ? InParts + parts.ToString(CultureInfo.InvariantCulture) : text;
+        var partCount = CountParts(revision.Text);
+        if (partCount > 1)
+            for (var i = 0; i < partCount; i++)
+                yield return new(StateActionKind.Set, PartKeyOf(number, i), PartOf(text, i));
+        var head = partCount > 1 ? PartCountPrefix + partCount.ToString(CultureInfo.InvariantCulture) : text;
         yield return new(StateActionKind.Set, ConfigurationChanges.KeyOf(number), head);
     }
 
@@ -84,11 +84,11 @@ internal sealed class RevisionEntries
     public AgreedText Read(ulong number)
     {
         var head = ValueOf(ConfigurationChanges.KeyOf(number));
-        if (!head.StartsWith(InParts, StringComparison.Ordinal)) return new(number, head);
-        var countText = head.AsSpan(InParts.Length);
-        var hasCount = int.TryParse(countText, NumberStyles.None, CultureInfo.InvariantCulture, out var parts);
-        if (!hasCount || parts > MaxParts) return new(number, head);
-        return new(number, string.Concat(Enumerable.Range(0, parts).Select(i => ValueOf(KeyOf(number, i)))));
+        if (!head.StartsWith(PartCountPrefix, StringComparison.Ordinal)) return new(number, head);
+        var countText = head.AsSpan(PartCountPrefix.Length);
+        var hasCount = int.TryParse(countText, NumberStyles.None, CultureInfo.InvariantCulture, out var partCount);
+        if (!hasCount || partCount > MaxParts) return new(number, head);
+        return new(number, string.Concat(Enumerable.Range(0, partCount).Select(i => ValueOf(PartKeyOf(number, i)))));
     }
 
     /// <summary>
@@ -97,23 +97,23 @@ internal sealed class RevisionEntries
     /// have made changes alone, and would return with a higher number that undoes the next change here. So each
     /// takeover also skips a range of revision numbers.
     /// </summary>
-    public ulong LastPossibleAt(ulong stateRevision)
+    public ulong GetHighestPossibleNumber(ulong stateRevision)
     {
         // Revision 0 is written just before the first change, and so after any takeover.
-        var written = Newest == 0 ? 0 : Math.Min(stateRevision, _entries[ConfigurationChanges.KeyOf(Newest)].Changed);
-        var takeovers = (stateRevision - written) / (EpochGaps.Takeover * EpochGaps.RevisionsPerEpoch);
-        return Newest + takeovers * (EpochGaps.Takeover / EpochGaps.EpochsPerChange);
+        var writtenAt = NewestNumber == 0 ? 0 : Math.Min(stateRevision, _entries[ConfigurationChanges.KeyOf(NewestNumber)].Changed);
+        var takeovers = (stateRevision - writtenAt) / (EpochGaps.Takeover * EpochGaps.RevisionsPerEpoch);
+        return NewestNumber + takeovers * (EpochGaps.Takeover / EpochGaps.EpochsPerChange);
     }
 
     /// <summary>Returns a condition that holds while that revision's entry is unchanged, or still absent.</summary>
-    public StateCondition Unchanged(ulong number) =>
+    public StateCondition CreateUnchangedCondition(ulong number) =>
         new(ConfigurationChanges.KeyOf(number), _entries.GetValueOrDefault(ConfigurationChanges.KeyOf(number)).Changed);
 
     /// <summary>
     /// Returns the keys to remove to make room for another revision, oldest first, including parts left by failed
     /// attempts.
     /// </summary>
-    public IEnumerable<string> ExpiredBy(AgreedText next)
+    public IEnumerable<string> GetKeysToEvict(AgreedText next)
     {
         var expired = new List<string>();
         // The new revision counts too.
@@ -121,17 +121,17 @@ internal sealed class RevisionEntries
         var bytes = next.Text.Length;
         foreach (var number in Numbers.Reverse())
         {
-            var partKeys = Enumerable.Range(0, MaxParts).Select(i => KeyOf(number, i)).TakeWhile(_entries.ContainsKey);
+            var partKeys = Enumerable.Range(0, MaxParts).Select(i => PartKeyOf(number, i)).TakeWhile(_entries.ContainsKey);
             string[] keys = [.. partKeys.Reverse(), ConfigurationChanges.KeyOf(number)];
             bytes += keys.Sum(key => ValueOf(key).Length);
             count++;
-            if (count > MaxKept || bytes > MaxKeptBytes) expired.InsertRange(0, keys);
+            if (count > MaxRevisions || bytes > MaxHistoryBytes) expired.InsertRange(0, keys);
         }
 
         return expired;
     }
 
-    private static string KeyOf(ulong number, int part) =>
+    private static string PartKeyOf(ulong number, int part) =>
         string.Create(CultureInfo.InvariantCulture, $"{PartPrefix}{number:D10}/{part:D2}");
 
     private string ValueOf(string key) => _entries.TryGetValue(key, out var entry) ? entry.Value : "";

@@ -8,11 +8,11 @@ namespace Ocf.Groups;
 /// requires that no part has been overwritten. So if two nodes write the same number, at most one succeeds, and with
 /// its own text.
 /// </summary>
-/// <param name="seen">The history that the revision follows.</param>
+/// <param name="history">The history that the revision follows.</param>
 /// <param name="preparations">Commands that must have succeeded before the revision is written.</param>
 internal sealed class RevisionWriter(
     AgreedText revision,
-    RevisionEntries seen,
+    RevisionEntries history,
     StateAuthor? author = null,
     IEnumerable<StateCommand>? preparations = null)
 {
@@ -22,29 +22,29 @@ internal sealed class RevisionWriter(
     private const int MaxRemovals = 48;
 
     private readonly Queue<StateCommand> _preparations = new(preparations ?? []);
-    private readonly Queue<StateAction> _writes = new(RevisionEntries.WritesOf(revision));
+    private readonly Queue<StateAction> _writes = new(RevisionEntries.CreateWrites(revision));
     private readonly List<StateCondition> _conditions =
-        new() { seen.Unchanged(revision.Number), seen.Unchanged(seen.Newest) };
+        new() { history.CreateUnchangedCondition(revision.Number), history.CreateUnchangedCondition(history.NewestNumber) };
 
-    private readonly string[] _expired = [.. seen.ExpiredBy(revision).Take(MaxRemovals)];
+    private readonly string[] _expiredKeys = [.. history.GetKeysToEvict(revision).Take(MaxRemovals)];
 
     public AgreedText Revision => revision;
 
     public bool IsCommitted => _writes.Count == 0;
 
     /// <summary>Whether the next command is the one that commits the revision.</summary>
-    public bool IsAtLast => _writes.Count == 1 && _preparations.Count == 0;
+    public bool IsAtFinalWrite => _writes.Count == 1 && _preparations.Count == 0;
 
     /// <summary>
     /// Returns the next command to submit: a preparation, or else the next write. The last write also removes expired
     /// revisions. The command's completion event carries <paramref name="purpose"/>.
     /// </summary>
-    public ComponentCommand Next(object purpose)
+    public ComponentCommand CreateNextCommand(object purpose)
     {
-        if (_preparations.TryPeek(out var first)) return new ComponentCommand(first, purpose);
+        if (_preparations.TryPeek(out var preparation)) return new ComponentCommand(preparation, purpose);
         var write = _writes.Peek();
-        var removals = IsAtLast ? _expired.Select(key => new StateAction(StateActionKind.Remove, key)) : [];
-        var command = new StateCommand([.. _conditions], [write, .. removals], Author: IsAtLast ? author : null);
+        var removals = IsAtFinalWrite ? _expiredKeys.Select(key => new StateAction(StateActionKind.Remove, key)) : [];
+        var command = new StateCommand([.. _conditions], [write, .. removals], Author: IsAtFinalWrite ? author : null);
         return new ComponentCommand(command, purpose, write.Key);
     }
 
@@ -62,8 +62,8 @@ internal sealed class RevisionWriter(
         if (done.Result.Outcome is not (StateOutcome.Done or StateOutcome.Unknown)) return false;
         if (done.Seen.FirstOrDefault(each => each.Key == write.Key) is not { } entry) return false;
         // The value of a multi-part revision's entry does not show who wrote it, so compare the state revision too.
-        var isOwn = entry.Changed == done.Result.Revision || entry.Value == revision.Text;
-        if (!isOwn) return false;
+        var isOwnWrite = entry.Changed == done.Result.Revision || entry.Value == revision.Text;
+        if (!isOwnWrite) return false;
         _writes.Dequeue();
         _conditions.Add(new StateCondition(write.Key, entry.Changed));
         return true;

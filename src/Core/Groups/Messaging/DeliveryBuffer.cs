@@ -8,49 +8,49 @@ namespace Ocf.Groups;
 /// nodes is decided only after that step. So answers for groups with quorum wait for the decision, and a loss of quorum
 /// is reported before the messages.
 /// </remarks>
-internal sealed class DeliveryBuffer(SubscriptionList subscriptions, QuorumRules quorum)
+internal sealed class DeliveryBuffer(SubscriptionList subscriptions, GroupQuorumTracker quorum)
 {
     // The subscriptions that have buffered messages, and those whose answers wait for a quorum decision.
-    private readonly List<GroupSubscription> _hearing = [];
+    private readonly List<GroupSubscription> _withBufferedMessages = [];
     private readonly List<GroupSubscription> _held = [];
 
-    public bool IsAllDelivered => _hearing.Count == 0;
+    public bool IsAllDelivered => _withBufferedMessages.Count == 0;
 
     /// <summary>Buffers a message for this node's clients in the group.</summary>
-    /// <param name="only">The only client that receives the message; null for all of the group.</param>
-    public void Receive(string group, MessageTold message, ProgramCall? only)
+    /// <param name="recipient">The only client that receives the message; null for all of the group.</param>
+    public void BufferMessage(string group, MessageTold message, ProgramCall? recipient)
     {
         // Only a reply has a single recipient, and About is the number of the message that it answers.
-        Invariant.That((only is null) == (message.About == 0));
-        foreach (var subscription in subscriptions.Of(group))
+        Invariant.That((recipient is null) == (message.About == 0));
+        foreach (var subscription in subscriptions.GetByGroup(group))
         {
-            if (only is not null && subscription.Id != only) continue;
-            var beginsBatch = subscription.Receive(message);
-            if (beginsBatch) _hearing.Add(subscription);
+            if (recipient is not null && subscription.Id != recipient) continue;
+            var beginsBatch = subscription.BufferMessage(message);
+            if (beginsBatch) _withBufferedMessages.Add(subscription);
         }
     }
 
     /// <summary>Sends each client its buffered messages as one batch.</summary>
-    public void DeliverReceived(Effects effects)
+    public void FlushMessages(Effects effects)
     {
-        foreach (var subscription in _hearing) subscription.DeliverReceived(effects);
-        _hearing.Clear();
+        foreach (var subscription in _withBufferedMessages) subscription.FlushMessages(effects);
+        _withBufferedMessages.Clear();
     }
 
     /// <summary>Holds back the answers of groups with quorum, before the last items of a view are delivered.</summary>
-    public void Hold()
+    public void HoldAnswers()
     {
         Invariant.That(IsAllDelivered);
         foreach (var subscription in subscriptions.All)
-            if (quorum.IsQuorate(subscription.Group) == true && subscription.TryHold())
+            if (quorum.IsQuorate(subscription.Group) == true && subscription.TryHoldAnswers())
                 _held.Add(subscription);
     }
 
     /// <summary>Sends the held answers, once all pending quorum decisions have arrived.</summary>
-    public void Release(Effects effects)
+    public void ReleaseAnswers(Effects effects)
     {
         Invariant.That(IsAllDelivered); // Otherwise a message would overtake the loss of quorum.
-        foreach (var subscription in _held) subscription.Release(quorum.IsQuorate(subscription.Group) == true, effects);
+        foreach (var subscription in _held) subscription.ReleaseAnswers(quorum.IsQuorate(subscription.Group) == true, effects);
         _held.Clear();
     }
 }

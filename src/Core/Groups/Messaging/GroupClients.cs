@@ -12,40 +12,40 @@ internal sealed class GroupClients
 {
     private readonly ComponentContext _node;
     private readonly GroupTable _table;
-    private readonly OwnItems _own;
+    private readonly OutgoingItemQueue _outgoing;
     private readonly SubscriptionList _subscriptions = new();
-    private readonly LongMessages _long;
-    private readonly StateTransfers _states;
-    private readonly Introductions _introductions;
-    private readonly MemberChanges _members;
+    private readonly LongMessageTracker _longMessages;
+    private readonly StateTransfers _stateTransfers;
+    private readonly MergeAnnouncements _mergeAnnouncements;
+    private readonly MemberChangeHandler _memberChanges;
 
     // The view whose items are being delivered, and its packed id.
-    private View? _begun;
-    private ulong _view;
+    private View? _currentView;
+    private ulong _packedViewId;
 
     // The notice that the view ends with a loss of nodes. Set only while the remaining items of such a view are
     // delivered.
-    private GroupViewEnds? _ends;
+    private GroupViewEnds? _viewEndNotice;
 
-    public GroupClients(ComponentContext node, GroupTable table, OwnItems own)
+    public GroupClients(ComponentContext node, GroupTable table, OutgoingItemQueue outgoing)
     {
         _node = node;
         _table = table;
-        _own = own;
-        Quorum = new QuorumRules(table, _subscriptions);
+        _outgoing = outgoing;
+        Quorum = new GroupQuorumTracker(table, _subscriptions);
         Deliveries = new DeliveryBuffer(_subscriptions, Quorum);
-        _long = new LongMessages(_subscriptions);
-        _states = new StateTransfers(table, _subscriptions, own, _long);
-        _introductions = new Introductions(table, own, _long);
-        Speakers = new GroupSenders(table, _subscriptions, own, Quorum);
-        _members = new MemberChanges(table, _subscriptions, own, _long, _states, Quorum, Speakers);
+        _longMessages = new LongMessageTracker(_subscriptions);
+        _stateTransfers = new StateTransfers(table, _subscriptions, outgoing, _longMessages);
+        _mergeAnnouncements = new MergeAnnouncements(table, outgoing, _longMessages);
+        Senders = new GroupSenders(table, _subscriptions, outgoing, Quorum);
+        _memberChanges = new MemberChangeHandler(table, _subscriptions, outgoing, _longMessages, _stateTransfers, Quorum, Senders);
     }
 
-    public GroupSenders Speakers { get; }
+    public GroupSenders Senders { get; }
 
     public int Count => _subscriptions.Count;
 
-    public QuorumRules Quorum { get; }
+    public GroupQuorumTracker Quorum { get; }
 
     public DeliveryBuffer Deliveries { get; }
 
@@ -53,163 +53,163 @@ internal sealed class GroupClients
     /// <param name="view">
     /// Null between two views. A listener then receives the member list when the next view begins.
     /// </param>
-    public void Join(JoinGroup asked, View? view, Effects effects)
+    public void Join(JoinGroup request, View? view, Effects effects)
     {
-        Invariant.That(_subscriptions.Find(asked.Call) is null);
-        if (GroupRequestRules.Resolve(asked, _node.Configuration) is not { } join)
+        Invariant.That(_subscriptions.Find(request.Call) is null);
+        if (GroupRequestValidator.ResolveJoin(request, _node.Configuration) is not { } join)
         {
-            effects.Answer(asked.Call, new SaidInGroup(GroupOutcome.Invalid));
+            effects.Answer(request.Call, new SaidInGroup(GroupOutcome.Invalid));
             return;
         }
 
-        var subscription = new GroupSubscription(join.Call, _own.NextCall(), join, _node);
+        var subscription = new GroupSubscription(join.Call, _outgoing.CreateClientId(), join, _node);
         _subscriptions.Add(subscription);
-        if (join.IsMember) _own.Add(subscription.Joins(GroupItemKind.Joined));
-        else if (view is not null) subscription.ReportAll(view, _table.MembersOf(join.Group), effects);
+        if (join.IsMember) _outgoing.Add(subscription.CreateJoinItem(GroupItemKind.Joined));
+        else if (view is not null) subscription.ReportMemberList(view, _table.MembersOf(join.Group), effects);
     }
 
     /// <summary>
     /// Removes the subscription of a client that has ended its call or died. The group is told if the client was a
     /// member, or had begun a long message.
     /// </summary>
-    public void End(CallEnded ended)
+    public void OnCallEnded(CallEnded ended)
     {
         if (_subscriptions.Find(ended.Call) is not { } subscription) return;
         _subscriptions.Remove(subscription);
         var kind = ended.HasDied ? GroupItemKind.Died : GroupItemKind.Left;
-        if (subscription.IsMember || subscription.IsWithinMessage)
-            _own.Add(new GroupItem(kind, subscription.Group, subscription.Id, Number: 0, Content: default));
+        if (subscription.IsMember || subscription.IsSendingLongMessage)
+            _outgoing.Add(new GroupItem(kind, subscription.Group, subscription.Id, Number: 0, Content: default));
     }
 
     /// <summary>Prepares for the delivery of the view's remaining items.</summary>
     /// <param name="together">The nodes that move from the old view to the new one together with this node.</param>
     public void EndView(NodeSet together) =>
-        _ends = together.Contains(_begun?.Nodes ?? NodeSet.Empty) ? null : new GroupViewEnds(_view, together);
+        _viewEndNotice = together.Contains(_currentView?.Nodes ?? NodeSet.Empty) ? null : new GroupViewEnds(_packedViewId, together);
 
     /// <summary>
     /// Begins a new view. Members are removed if their nodes are not in it, or come from a different previous view.
     /// </summary>
-    public void Begin(View view, NodeSet together, Effects effects)
+    public void BeginView(View view, NodeSet together, Effects effects)
     {
         Invariant.That(Deliveries.IsAllDelivered); // No client may receive an item of the old view after the new view.
-        Invariant.That(view.Nodes.Contains(together) && view.Id.Packed > _view);
-        var lost = _table.Keep(together);
-        foreach (var (group, _) in lost) ReportEnds(group, effects);
-        _view = view.Id.Packed;
-        _begun = view;
-        _ends = null;
+        Invariant.That(view.Nodes.Contains(together) && view.Id.Packed > _packedViewId);
+        var lostMembers = _table.RemoveMembersOutside(together);
+        foreach (var (group, _) in lostMembers) ReportViewEnd(group, effects);
+        _packedViewId = view.Id.Packed;
+        _currentView = view;
+        _viewEndNotice = null;
         foreach (var subscription in _subscriptions.All) subscription.ReportView(view, effects);
-        _own.EndView(effects);
-        _introductions.Begin(view.Nodes, together);
-        foreach (var (group, from) in _long.Unfinished.ToArray())
+        _outgoing.EndView(effects);
+        _mergeAnnouncements.BeginView(view.Nodes, together);
+        foreach (var (group, from) in _longMessages.Unfinished.ToArray())
         {
             if (together.Contains(from.Node)) continue;
             // A request for the group's state may have been waiting for the end of this long message.
-            if (_long.Abandon(group, from, effects)) _states.Ask(group);
+            if (_longMessages.Abandon(group, from, effects)) _stateTransfers.RequestMissingStates(group);
         }
-        foreach (var (group, gone) in lost)
-            _members.ReportGone(group, [.. gone.Select(id => new MemberGone(id, GoneReason.NodeGone))], _view, effects);
-        if (_introductions.HaveEnded()) Unite(effects);
-        Quorum.Renew(_view, place: 0, effects);
+        foreach (var (group, gone) in lostMembers)
+            _memberChanges.ReportGone(group, [.. gone.Select(id => new MemberGone(id, GoneReason.NodeGone))], _packedViewId, effects);
+        if (_mergeAnnouncements.TryFinishMerge()) CompleteMerge(effects);
+        Quorum.RequestAllDecisions(_packedViewId, position: 0, effects);
         foreach (var subscription in _subscriptions.All)
         {
-            if (subscription is { IsMember: false, IsIn: false })
+            if (subscription is { IsMember: false, HasMemberList: false })
             {
                 // A listener (a client that is not a member) that joined between two views has no member list yet.
-                subscription.ReportAll(view, _table.MembersOf(subscription.Group), effects);
+                subscription.ReportMemberList(view, _table.MembersOf(subscription.Group), effects);
             }
-            else if (subscription.Deciders is not null && together != view.Nodes)
+            else if (subscription.MembersAskedToAdmit is not null && together != view.Nodes)
             {
                 // Ask again, because members that were not asked before may admit the client.
-                _members.AskAgain(subscription);
+                _memberChanges.RepeatJoinRequest(subscription);
             }
         }
     }
 
     /// <summary>Delivers the next item of the total order.</summary>
-    public void Deliver(GroupItem item, ulong place, Effects effects)
+    public void Deliver(GroupItem item, ulong position, Effects effects)
     {
-        Invariant.That(place > 0 && _begun is not null);
-        if (!_begun.Contains(item.From.Node) || !_introductions.Expects(item))
+        Invariant.That(position > 0 && _currentView is not null);
+        if (!_currentView.Contains(item.From.Node) || !_mergeAnnouncements.IsExpected(item))
         {
             // Every node that has the same order skips this item too.
-            _own.Settle(item, GroupOutcome.Unknown, isTransitional: false, effects);
-            effects.Dispute(item.From.Node, new ItemsAgain(_begun.Id, place, [item]));
+            _outgoing.OnDelivered(item, GroupOutcome.Unknown, isTransitional: false, effects);
+            effects.ReportInconsistent(item.From.Node, new ItemsAgain(_currentView.Id, position, [item]));
             return;
         }
 
-        var refusal = item.IsMessage ? Speakers.WhyNotDelivered(item) : null;
-        _own.Settle(item, refusal, isTransitional: _ends is not null, effects);
-        _introductions.OnDelivered(item);
+        var refusal = item.IsMessage ? Senders.FindDeliveryRefusal(item) : null;
+        _outgoing.OnDelivered(item, refusal, isTransitional: _viewEndNotice is not null, effects);
+        _mergeAnnouncements.OnDelivered(item);
         if (item.Kind == GroupItemKind.Announced)
         {
-            if (!_introductions.HaveEnded()) return;
-            Unite(effects);
-            Quorum.Renew(_view, place, effects);
+            if (!_mergeAnnouncements.TryFinishMerge()) return;
+            CompleteMerge(effects);
+            Quorum.RequestAllDecisions(_packedViewId, position, effects);
             return;
         }
 
-        ReportEnds(item.Group, effects);
+        ReportViewEnd(item.Group, effects);
         if (refusal is null) Dispatch(item, effects);
-        else if (item.IsRest && _long.Abandon(item.Group, item.From, effects)) _states.Ask(item.Group);
-        if (!item.IsMessage) Quorum.Check(item.Group, _view, place, effects);
+        else if (item.IsRest && _longMessages.Abandon(item.Group, item.From, effects)) _stateTransfers.RequestMissingStates(item.Group);
+        if (!item.IsMessage) Quorum.UpdateGroupNodes(item.Group, _packedViewId, position, effects);
     }
 
     /// <summary>
     /// Completes the merge of partitions, once all nodes know the same members. Each group keeps one set of rules.
     /// </summary>
-    private void Unite(Effects effects)
+    private void CompleteMerge(Effects effects)
     {
-        Invariant.That(_begun is not null);
-        foreach (var (group, gone) in _table.Unite())
+        Invariant.That(_currentView is not null);
+        foreach (var (group, gone) in _table.ResolveConflictingRules())
         {
-            ReportEnds(group, effects);
-            _members.PutOut(group, gone, _view, effects);
+            ReportViewEnd(group, effects);
+            _memberChanges.ExpelAfterMerge(group, gone, _packedViewId, effects);
         }
     }
 
-    private void ReportEnds(string group, Effects effects)
+    private void ReportViewEnd(string group, Effects effects)
     {
-        if (_ends is null) return;
-        Invariant.That(_ends.View == _view);
-        foreach (var subscription in _subscriptions.Of(group)) subscription.ReportEnds(_ends, effects);
+        if (_viewEndNotice is null) return;
+        Invariant.That(_viewEndNotice.View == _packedViewId);
+        foreach (var subscription in _subscriptions.GetByGroup(group)) subscription.ReportViewEnd(_viewEndNotice, effects);
     }
 
     /// <summary>Dispatches a delivered item by its kind, and notifies the clients that it concerns.</summary>
     private void Dispatch(GroupItem item, Effects effects)
     {
-        Invariant.That(_begun is not null && item.Kind != GroupItemKind.Announced);
+        Invariant.That(_currentView is not null && item.Kind != GroupItemKind.Announced);
         switch (item.Kind)
         {
             case GroupItemKind.Said or GroupItemKind.Replied:
                 OnMessage(item);
                 break;
             case GroupItemKind.Unfinished:
-                _long.OnUnfinished(item);
+                _longMessages.OnUnfinishedAnnounced(item);
                 break;
             case GroupItemKind.Joined or GroupItemKind.Admitted or GroupItemKind.Present:
-                _members.OnJoined(item, _begun, effects);
+                _memberChanges.OnJoined(item, _currentView, effects);
                 break;
             case GroupItemKind.Changed:
-                var changed = _table.Change(item.Group, item.From, member => member with { Text = item.Content });
+                var changed = _table.UpdateMember(item.Group, item.From, member => member with { Text = item.Content });
                 if (changed is null) break;
-                foreach (var subscription in _subscriptions.Of(item.Group))
-                    subscription.ReportJoined(_view, item.From, changed, wasThere: true, effects);
+                foreach (var subscription in _subscriptions.GetByGroup(item.Group))
+                    subscription.ReportJoined(_packedViewId, item.From, changed, wasThere: true, effects);
                 break;
             case GroupItemKind.Allowed or GroupItemKind.Refused:
-                _members.OnAnswered(item, effects);
+                _memberChanges.OnAdmissionDecided(item, effects);
                 break;
             case GroupItemKind.StateWanted:
-                _states.OnWanted(item, effects);
+                _stateTransfers.OnStateRequested(item, effects);
                 break;
             case GroupItemKind.StateGiven:
-                _states.OnGiven(item, effects);
+                _stateTransfers.OnStateReceived(item, effects);
                 break;
             case GroupItemKind.StateLost:
-                _states.OnLost(item, effects);
+                _stateTransfers.OnStateLost(item, effects);
                 break;
             default:
-                _members.OnGone(item, _view, effects);
+                _memberChanges.OnMemberGone(item, _packedViewId, effects);
                 break;
         }
     }
@@ -218,14 +218,14 @@ internal sealed class GroupClients
     {
         Invariant.That((item.Kind == GroupItemKind.Replied) == (item.About > 0));
         // A part of a long message is withheld if this node lacks an earlier part.
-        var isReported = !(item.IsPart || item.IsRest) || _long.OnPart(item);
+        var isDeliverable = !(item.IsPart || item.IsRest) || _longMessages.RecordPart(item);
         // A request for the group's state may have been waiting for the last part.
-        if (item is { IsRest: true, IsPart: false }) _states.Ask(item.Group);
-        if (!isReported) return;
-        Outsider? outsider = item.Process is { } its ? new(_node.Configuration.NameOf(item.From.Node), its) : null;
+        if (item is { IsRest: true, IsPart: false }) _stateTransfers.RequestMissingStates(item.Group);
+        if (!isDeliverable) return;
+        Outsider? outsider = item.Process is { } process ? new(_node.Configuration.NameOf(item.From.Node), process) : null;
         var message = new MessageTold(
-            item.From, item.Content, item.IsPart, item.IsRest, item.Number, _view, item.IsSafe, item.About, outsider);
+            item.From, item.Content, item.IsPart, item.IsRest, item.Number, _packedViewId, item.IsSafe, item.About, outsider);
         ProgramCall? recipient = item.Kind == GroupItemKind.Said ? null : item.To;
-        Deliveries.Receive(item.Group, message, recipient);
+        Deliveries.BufferMessage(item.Group, message, recipient);
     }
 }

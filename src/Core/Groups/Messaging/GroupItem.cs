@@ -118,7 +118,7 @@ public sealed partial record GroupItem(
     internal bool IsMessage => Kind is GroupItemKind.Said or GroupItemKind.Replied;
 
     /// <summary>Whether the item is one of the announcements that nodes exchange when partitions merge.</summary>
-    internal bool IsIntroduction =>
+    internal bool IsMergeAnnouncement =>
         Kind is GroupItemKind.Present or GroupItemKind.Unfinished or GroupItemKind.Announced;
 
     /// <summary>

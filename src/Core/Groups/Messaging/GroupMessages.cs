@@ -52,7 +52,7 @@ public sealed partial record ItemsOrdered(
     public override Channel Channel => Channel.Reliable;
 
     /// <summary>The position of the batch's last item.</summary>
-    internal ulong Last => First + (ulong)Items.Count - 1;
+    internal ulong LastPosition => First + (ulong)Items.Count - 1;
 
     internal bool HasSafeItem() => Items.Any(item => item.IsSafe);
 
@@ -60,11 +60,11 @@ public sealed partial record ItemsOrdered(
     /// <param name="bytes">The size of the batch's items, which is increased by that of the new one.</param>
     internal static bool TryAdd(List<GroupItem> items, ref int bytes, GroupItem item)
     {
-        var more = item.CountBytes();
-        Invariant.That(more <= Length);
-        if (items.Count == MaxItems || bytes + more > Length) return false;
+        var itemBytes = item.CountBytes();
+        Invariant.That(itemBytes <= Length);
+        if (items.Count == MaxItems || bytes + itemBytes > Length) return false;
         items.Add(item);
-        bytes += more;
+        bytes += itemBytes;
         return true;
     }
 
@@ -73,7 +73,7 @@ public sealed partial record ItemsOrdered(
 
 /// <summary>
 /// A member's report to the coordinator of a new view: how much of the previous view's order it has received. This is
-/// the first step of the flush protocol between two views (<see cref="OrderChange"/>).
+/// the first step of the flush protocol between two views (<see cref="FlushProtocol"/>).
 /// </summary>
 /// <param name="Last">
 /// The id of the last total order that the member took part in; default in a new incarnation.

@@ -10,44 +10,44 @@ namespace Ocf.Groups;
 /// partition, with or without quorum, and writes nothing to disk.
 /// </summary>
 /// <remarks>
-/// Within a view the nodes order their items by taking <see cref="Turns"/>. Between views <c>OrderChange</c> brings
+/// Within a view the nodes order their items by taking <see cref="TurnProtocol"/>. Between views <c>FlushProtocol</c> brings
 /// them to the same end of the previous order. The total order is also causal and FIFO, so weaker guarantees need no
 /// separate mechanism. A message that must not be delivered before all nodes have it is sent as safe.
 /// <para>
 /// This folder implements process groups on a total order of messages. <c>Sequencer</c> and <c>Turns</c> make the order
-/// within a view, <c>ItemStream</c> buffers it, and <c>OrderChange</c> flushes it between views. <c>GroupTable</c>
+/// within a view, <c>ItemStream</c> buffers it, and <c>FlushProtocol</c> flushes it between views. <c>GroupTable</c>
 /// derives the members of each group from that order. <c>GroupClients</c> connects the local clients, each through a
 /// <c>GroupSubscription</c>.
 /// </para>
 /// </remarks>
 public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 {
-    private const int MaxEffects = 4096;
+    private const int MaxEffectsPerStep = 4096;
 
     internal static readonly Gauge MembersGauge = new("messaging", "members of groups");
 
     private readonly NodeId _self;
     private readonly ComponentContext _node;
     private readonly GroupTable _table = new();
-    private readonly OwnItems _own;
+    private readonly OutgoingItemQueue _outgoing;
     private readonly GroupClients _clients;
-    private readonly IdempotencyKeys _keys;
+    private readonly IdempotencyKeys _idempotencyKeys;
     private ItemStream _stream = new(id: default);
 
     // _change is set between two views, and _turns within a view.
-    private OrderChange? _change;
-    private Turns? _turns;
+    private FlushProtocol? _flush;
+    private TurnProtocol? _turns;
 
     // Whether the zero-delay timer for sending (ItemsDue) is pending.
-    private bool _isDue;
+    private bool _isSendScheduled;
 
     public GroupMessaging(ComponentContext node)
     {
         _self = node.Self;
         _node = node;
-        _own = new OwnItems(_self);
-        _keys = new IdempotencyKeys(node.Configuration.NameOf(_self));
-        _clients = new GroupClients(_node, _table, _own);
+        _outgoing = new OutgoingItemQueue(_self);
+        _idempotencyKeys = new IdempotencyKeys(node.Configuration.NameOf(_self));
+        _clients = new GroupClients(_node, _table, _outgoing);
     }
 
     public static ComponentKind Kind { get; } = new("messaging", "sequencer", Family: 11)
@@ -75,17 +75,17 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     public int Programs => _clients.Count;
 
     /// <summary>Whether any client is in a group, or any item is waiting to be ordered.</summary>
-    private bool HasWork => Programs > 0 || !_own.IsEmpty;
+    private bool HasWork => Programs > 0 || !_outgoing.IsEmpty;
 
     public IEnumerable<StatusValue> Status =>
     [
-        MembersGauge.Of(_table.Count),
+        MembersGauge.CreateValue(_table.MemberCount),
         new("programs in groups", _clients.Count),
     ];
 
     internal GroupTable Table => _table;
 
-    public bool IsCongested => _own.IsCongested;
+    public bool IsCongested => _outgoing.IsCongested;
 
     public void Step(in Input input, Effects effects)
     {
@@ -107,210 +107,210 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 OnActInGroup(act, effects);
                 break;
             case ListGroups list:
-                effects.Answer(list.Call, new GroupsTold(_table.After(list.After)));
+                effects.Answer(list.Call, new GroupsTold(_table.ListGroupsAfter(list.After)));
                 break;
             case AskGroupService asked:
-                effects.Answer(asked.Call, _own.Service);
+                effects.Answer(asked.Call, _outgoing.ServiceStatus);
                 break;
             case CallEnded ended:
                 OnCallEnded(ended, effects);
                 break;
             case GroupQuorumDecided decided:
-                _clients.Quorum.Decide(decided, effects);
+                _clients.Quorum.ApplyDecision(decided, effects);
                 break;
             case Started started:
-                _own.Incarnation = started.Incarnation;
+                _outgoing.Incarnation = started.Incarnation;
                 break;
             case ViewInstalled { View: { Level: >= FeatureLevel.ProcessGroups } view }:
                 OnViewInstalled(view, effects);
                 break;
-            case Message message when !Admits(input.From, message, effects):
+            case Message message when !ValidateMessage(input.From, message, effects):
                 break;
             default:
                 ForwardToProtocol(input, effects);
                 break;
         }
 
-        Invariant.That(_turns is null || _change is null);
+        Invariant.That(_turns is null || _flush is null);
     }
 
     private void OnJoinGroup(JoinGroup join, Effects effects)
     {
         _clients.Join(join, _turns?.View, effects);
-        SendSoon(effects);
+        ScheduleSend(effects);
     }
 
-    private void OnSayInGroup(SayInGroup say, Effects effects)
+    private void OnSayInGroup(SayInGroup request, Effects effects)
     {
-        if (_keys.Admit(say, _own.Incarnation, effects) is { } speech)
-            _clients.Speakers.Send(say, speech, effects);
-        SendSoon(effects);
+        if (_idempotencyKeys.Admit(request, _outgoing.Incarnation, effects) is { } pendingSend)
+            _clients.Senders.Send(request, pendingSend, effects);
+        ScheduleSend(effects);
     }
 
     private void OnRestDue(RestDue due, Effects effects)
     {
-        _clients.Speakers.OnRestDue(due, effects);
-        if (_own.HasNew) SendSoon(effects);
+        _clients.Senders.OnLongMessageTimer(due, effects);
+        if (_outgoing.HasUnsent) ScheduleSend(effects);
     }
 
     private void OnActInGroup(ActInGroup act, Effects effects)
     {
-        _clients.Speakers.Act(act, effects);
-        SendSoon(effects);
+        _clients.Senders.SubmitAction(act, effects);
+        ScheduleSend(effects);
     }
 
     private void OnCallEnded(CallEnded ended, Effects effects)
     {
-        _clients.End(ended);
-        SendSoon(effects);
+        _clients.OnCallEnded(ended);
+        ScheduleSend(effects);
     }
 
     private void ForwardToProtocol(in Input input, Effects effects)
     {
-        if (_change is not null) OnChange(_change, input, effects);
-        if (_turns is not null) OnOrder(_turns, input, effects);
+        if (_flush is not null) HandleFlushInput(_flush, input, effects);
+        if (_turns is not null) HandleOrderInput(_turns, input, effects);
     }
 
     public void Describe(StateText state)
     {
         state.Add("order of", _turns?.View.Id.ToString() ?? "none");
         state.Add("items", $"{_stream.Received} received, {_stream.Delivered} told, {_stream.Stable} at all members");
-        state.Add("members of groups", _table.Count);
+        state.Add("members of groups", _table.MemberCount);
         state.Add("programs in groups", Programs);
     }
 
     private void OnItemsDue(Effects effects)
     {
-        Invariant.That(_isDue);
-        _isDue = false;
+        Invariant.That(_isSendScheduled);
+        _isSendScheduled = false;
         // The quorum decisions that the last step asked for have arrived by now.
-        _clients.Quorum.HasAsked = false;
-        _clients.Deliveries.Release(effects);
+        _clients.Quorum.IsDecisionPending = false;
+        _clients.Deliveries.ReleaseAnswers(effects);
         _turns?.Send(effects);
-        if (_turns is not null) Deliver(isEnding: false, effects);
+        if (_turns is not null) DeliverItems(isEnding: false, effects);
     }
 
     private void OnViewInstalled(View view, Effects effects)
     {
         Invariant.That(view.Contains(_self) && view.Id.CompareTo(_stream.Id.View) > 0);
         _turns = null;
-        _change = new OrderChange(_self, _node.Configuration, view, _stream);
-        if (_table.Count > 0 || HasWork) _change.Begin(effects);
+        _flush = new FlushProtocol(_self, _node.Configuration, view, _stream);
+        if (_table.MemberCount > 0 || HasWork) _flush.Start(effects);
     }
 
     /// <summary>
     /// Checks each message of the present view before its handler runs. Returns false, and reports the message, if its
     /// sender may not send it or it contradicts this node's state.
     /// </summary>
-    private bool Admits(NodeId from, Message message, Effects effects)
+    private bool ValidateMessage(NodeId from, Message message, Effects effects)
     {
-        var view = _change?.View ?? _turns?.View;
-        if (view is null || OrderScreen.ViewOf(message) != view.Id) return true;
-        if (!OrderScreen.MaySend(from, message, _self, view))
+        var view = _flush?.View ?? _turns?.View;
+        if (view is null || OrderMessageValidator.ViewOf(message) != view.Id) return true;
+        if (!OrderMessageValidator.MaySend(from, message, _self, view))
         {
-            effects.Reject(from, message);
+            effects.ReportInvalid(from, message);
             return false;
         }
 
-        var fitsState = _change?.Fits(from, message) ?? _turns?.Fits(from, message) ?? true;
-        if (!fitsState) effects.Dispute(from, message);
+        var fitsState = _flush?.IsConsistent(from, message) ?? _turns?.IsConsistent(from, message) ?? true;
+        if (!fitsState) effects.ReportInconsistent(from, message);
         return fitsState;
     }
 
     /// <summary>Handles an input during a view change.</summary>
-    private void OnChange(OrderChange change, in Input input, Effects effects)
+    private void HandleFlushInput(FlushProtocol flush, in Input input, Effects effects)
     {
         Invariant.That(_turns is null);
-        var view = change.View.Id;
+        var view = flush.View.Id;
         switch (input.Event)
         {
             case EndsDue due when due.View == view:
-                change.OnDue(due, effects);
+                flush.OnResendDue(due, effects);
                 break;
             case EndsWanted wanted when wanted.View == view:
-                change.OnEndsWanted(effects);
+                flush.OnReportRequested(effects);
                 break;
             case OrderEnds ends when ends.View == view:
-                change.OnEnds(input.From, ends, effects);
+                flush.OnReport(input.From, ends, effects);
                 break;
             case EndsPlanned planned when planned.View == view:
-                Invariant.That(input.From == change.View.Coordinator);
-                change.OnPlanned(planned, effects);
+                Invariant.That(input.From == flush.View.Coordinator);
+                flush.OnPlan(planned, effects);
                 break;
             case ItemsWanted wanted when wanted.View == view:
-                change.OnWanted(input.From, wanted, effects);
+                flush.OnItemsRequested(input.From, wanted, effects);
                 break;
-            case ItemsAgain again when again.View == view:
-                change.OnAgain(again, effects);
+            case ItemsAgain resent when resent.View == view:
+                flush.OnItemsResent(resent, effects);
                 break;
             case OrderEnded ended when ended.View == view:
-                if (change.OnEnded(input.From)) effects.Send(change.View.Nodes, new OrderBegins(view));
+                if (flush.RecordFlushed(input.From)) effects.Send(flush.View.Nodes, new OrderBegins(view));
                 break;
             case OrderBegins begins when begins.View == view:
             // Another member's first batch can overtake the coordinator's OrderBegins.
             case ItemsOrdered batch when batch.View == view:
-                Begin(change, effects);
+                BeginNewOrder(flush, effects);
                 break;
         }
     }
 
     /// <summary>Delivers the remaining items of the previous view, and starts the order of the new one.</summary>
-    private void Begin(OrderChange change, Effects effects)
+    private void BeginNewOrder(FlushProtocol flush, Effects effects)
     {
-        var view = change.View;
-        var last = _stream;
-        var together = change.Together;
-        Invariant.That(view.Id.CompareTo(last.Id.View) > 0 && together.Contains(_self));
-        Invariant.That(change.HasEnded);
+        var view = flush.View;
+        var previousStream = _stream;
+        var together = flush.Together;
+        Invariant.That(view.Id.CompareTo(previousStream.Id.View) > 0 && together.Contains(_self));
+        Invariant.That(flush.IsFlushed);
         _clients.EndView(together);
-        if (_stream.Delivered < _stream.Received) _clients.Deliveries.Hold();
-        Deliver(isEnding: true, effects);
-        _change = null;
+        if (_stream.Delivered < _stream.Received) _clients.Deliveries.HoldAnswers();
+        DeliverItems(isEnding: true, effects);
+        _flush = null;
         _stream = new ItemStream(OrderId.Of(view));
-        _turns = new Turns(_self, view, _stream, _own);
-        effects.Raise(new OrderBegun(view, last.Id, last.Delivered, together));
-        _clients.Begin(view, together, effects);
-        SendSoon(effects);
+        _turns = new TurnProtocol(_self, view, _stream, _outgoing);
+        effects.Raise(new OrderBegun(view, previousStream.Id, previousStream.Delivered, together));
+        _clients.BeginView(view, together, effects);
+        ScheduleSend(effects);
     }
 
     /// <summary>Handles an input while a view's order is running.</summary>
-    private void OnOrder(Turns turns, in Input input, Effects effects)
+    private void HandleOrderInput(TurnProtocol turns, in Input input, Effects effects)
     {
         var view = turns.View.Id;
         Invariant.That(view == _stream.Id.View);
         switch (input.Event)
         {
             case ItemsOrdered batch when batch.View == view:
-                turns.OnOrdered(batch, effects);
+                turns.OnBatchReceived(batch, effects);
                 break;
             case OrderConfirmed confirmed when confirmed.View == view:
                 turns.OnConfirmed(input.From, confirmed);
                 break;
             case TurnGiven given when given.View == view:
-                turns.OnTurn(given);
+                turns.OnTurnGranted(given);
                 break;
             case OrderStable stable when stable.View == view:
-                _stream.OnStable(stable.Stable);
+                _stream.AdvanceStable(stable.Stable);
                 break;
             default:
                 return;
         }
 
-        Deliver(isEnding: false, effects);
+        DeliverItems(isEnding: false, effects);
     }
 
     /// <summary>Delivers the items that are ready. While a view is ending, it delivers all without pausing.</summary>
-    private void Deliver(bool isEnding, Effects effects)
+    private void DeliverItems(bool isEnding, Effects effects)
     {
-        while ((isEnding || !MustPause(effects)) && _stream.Next(isEnding) is { } item)
+        while ((isEnding || !MustPause(effects)) && _stream.DeliverNext(isEnding) is { } item)
         {
             _clients.Deliver(item, _stream.Delivered, effects);
             effects.Raise(new ItemDelivered(_stream.Id, _stream.Delivered, item, isEnding));
         }
 
         Invariant.That(!isEnding || _stream.Delivered == _stream.Received);
-        _clients.Deliveries.DeliverReceived(effects);
-        if (_turns is { IsDue: true } || MustPause(effects)) SendSoon(effects);
+        _clients.Deliveries.FlushMessages(effects);
+        if (_turns is { HasMessagesToSend: true } || MustPause(effects)) ScheduleSend(effects);
     }
 
     /// <summary>
@@ -318,17 +318,17 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     /// members learn of a loss before the next message. Delivery also pauses after many effects: each member is
     /// notified of each change, so a batch of joins could delay the heartbeats.
     /// </summary>
-    private bool MustPause(Effects effects) => _clients.Quorum.HasAsked || effects.Count >= MaxEffects;
+    private bool MustPause(Effects effects) => _clients.Quorum.IsDecisionPending || effects.Count >= MaxEffectsPerStep;
 
     /// <summary>
     /// Schedules a send with a zero-delay timer. It fires after all inputs that are waiting now, so their items go out
     /// in one batch.
     /// </summary>
-    private void SendSoon(Effects effects)
+    private void ScheduleSend(Effects effects)
     {
-        if (HasWork) _change?.Begin(effects);
-        if (_isDue || _turns is null) return;
-        _isDue = true;
+        if (HasWork) _flush?.Start(effects);
+        if (_isSendScheduled || _turns is null) return;
+        _isSendScheduled = true;
         effects.After(TimeSpan.Zero, ItemsDue.Instance);
     }
 }

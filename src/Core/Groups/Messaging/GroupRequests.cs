@@ -37,7 +37,7 @@ public sealed partial record JoinGroup(
 
     public override ClientAccess Needs => IsMember ? ClientAccess.Use : ClientAccess.Read;
 
-    internal override bool HasOwnRoom => true;
+    internal override bool HasOwnQuota => true;
 }
 
 /// <summary>

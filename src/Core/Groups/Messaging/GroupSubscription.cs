@@ -12,17 +12,17 @@ namespace Ocf.Groups;
 internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGroup join, ComponentContext node)
 {
     /// <summary>The size at which an answer is full, in bytes.</summary>
-    private const int MaxAnswer = 256 << 10;
+    private const int MaxAnswerBytes = 256 << 10;
 
-    private static readonly GroupQuorumTold Loss = new(IsQuorate: false);
+    private static readonly GroupQuorumTold QuorumLostAnswer = new(IsQuorate: false);
 
-    private readonly List<MessageTold> _received = [];
+    private readonly List<MessageTold> _buffered = [];
 
     // The packed id of the last view whose end was reported to the client.
     private ulong _endedView;
 
     // The answers that wait for a quorum decision; null while answers are sent at once.
-    private List<ClientAnswer>? _held;
+    private List<ClientAnswer>? _heldAnswers;
 
     public ClientCall Call => call;
 
@@ -41,47 +41,47 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     public Payload Text { get; set; } = new(Encoding.UTF8.GetBytes(join.Text));
 
     /// <summary>Whether the client has received the member list, and so receives everything that follows it.</summary>
-    public bool IsIn { get; private set; }
+    public bool HasMemberList { get; private set; }
 
     /// <summary>
     /// The members that were asked to admit the client; null unless it is waiting for their first answer.
     /// </summary>
-    public ProgramCall[]? Deciders { get; set; }
+    public ProgramCall[]? MembersAskedToAdmit { get; set; }
 
     /// <summary>Whether a member has admitted the client, and the admission is waiting to be ordered.</summary>
-    public bool IsAllowed { get; set; }
+    public bool IsAdmissionPending { get; set; }
 
     /// <summary>Whether the client is in the middle of sending a long message.</summary>
-    public bool IsWithinMessage => Unfinished is not null;
+    public bool IsSendingLongMessage => UnfinishedMessage is not null;
 
     /// <summary>
     /// For the unfinished long message: the request with its latest part, and the size of all parts so far.
     /// </summary>
-    public (PendingSend Last, int Bytes)? Unfinished { get; set; }
+    public (PendingSend Last, int Bytes)? UnfinishedMessage { get; set; }
 
     /// <summary>
     /// Whether a <see cref="RestDue"/> timer is pending, which checks that the client goes on with its long message.
     /// </summary>
-    public bool IsWatched { get; set; }
+    public bool HasLongMessageTimer { get; set; }
 
     /// <summary>
     /// Why the beginning of the client's long message was refused or abandoned. The remaining parts are refused too.
     /// </summary>
-    public GroupOutcome? Refusal { get; set; }
+    public GroupOutcome? LongMessageRefusal { get; set; }
 
     /// <summary>
     /// The clients that were in the middle of a long message when this one joined. It does not receive those messages.
     /// </summary>
-    public SortedSet<ProgramCall> Missed { get; } = [];
+    public SortedSet<ProgramCall> SendersOfMissedMessages { get; } = [];
 
     /// <summary>
     /// The member that was asked for the state. Null if none was asked yet; the default value if no member had the
     /// state.
     /// </summary>
-    public ProgramCall? Asked { get; set; }
+    public ProgramCall? RequestedDonor { get; set; }
 
     /// <summary>Creates the item with which the client joins, at once or after a member has admitted it.</summary>
-    public GroupItem Joins(GroupItemKind kind) => new(
+    public GroupItem CreateJoinItem(GroupItemKind kind) => new(
         kind,
         Group,
         id,
@@ -91,49 +91,49 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
         State: join.KeepsState ? MemberState.Wanted : MemberState.None,
         Process: join.Process);
 
-    /// <summary>Buffers a message until <see cref="DeliverReceived"/>.</summary>
+    /// <summary>Buffers a message until <see cref="FlushMessages"/>.</summary>
     /// <returns>True if it is the first message in the buffer.</returns>
-    public bool Receive(MessageTold message)
+    public bool BufferMessage(MessageTold message)
     {
         // A member receives nothing that precedes its own join in the order. Its first answer is the member list.
-        if (!IsIn) return false;
+        if (!HasMemberList) return false;
         Invariant.That(message.View >= _endedView);
-        _received.Add(message);
-        return _received.Count == 1;
+        _buffered.Add(message);
+        return _buffered.Count == 1;
     }
 
     /// <summary>Sends the buffered messages to the client, in as few answers as possible.</summary>
-    public void DeliverReceived(Effects effects)
+    public void FlushMessages(Effects effects)
     {
-        Invariant.That(IsIn || _received.Count == 0);
+        Invariant.That(HasMemberList || _buffered.Count == 0);
         var first = 0;
         var bytes = 0;
-        for (var i = 0; i < _received.Count; i++)
+        for (var i = 0; i < _buffered.Count; i++)
         {
-            bytes += _received[i].Content.Bytes.Length;
-            var isAnswerFull = bytes >= MaxAnswer || i - first + 1 >= ItemsOrdered.MaxItems;
-            var isLastMessage = i + 1 == _received.Count;
+            bytes += _buffered[i].Content.Bytes.Length;
+            var isAnswerFull = bytes >= MaxAnswerBytes || i - first + 1 >= ItemsOrdered.MaxItems;
+            var isLastMessage = i + 1 == _buffered.Count;
             if (!isAnswerFull && !isLastMessage) continue;
-            Answer(new GroupSaid(_received.GetRange(first, i + 1 - first)), effects);
+            SendOrHold(new GroupSaid(_buffered.GetRange(first, i + 1 - first)), effects);
             first = i + 1;
             bytes = 0;
         }
 
-        _received.Clear();
+        _buffered.Clear();
     }
 
     /// <summary>Sends the client its first answer: the list of all members.</summary>
-    public void ReportAll(View view, IReadOnlyDictionary<ProgramCall, MemberEntry> members, Effects effects)
+    public void ReportMemberList(View view, IReadOnlyDictionary<ProgramCall, MemberEntry> members, Effects effects)
     {
         Invariant.That(IsMember == members.ContainsKey(id));
-        Invariant.That(!IsIn && _received.Count == 0);
-        IsIn = true;
-        MemberJoined[] all =
+        Invariant.That(!HasMemberList && _buffered.Count == 0);
+        HasMemberList = true;
+        MemberJoined[] allMembers =
         [
             .. members.Select(
-                each => DescribeMember(each.Key, each.Value.Text, each.Value.Process, wasThere: each.Key != id)),
+                pair => DescribeMember(pair.Key, pair.Value.Text, pair.Value.Process, wasThere: pair.Key != id)),
         ];
-        foreach (var part in all.Chunk(GroupChanged.MaxMembers).DefaultIfEmpty([]))
+        foreach (var part in allMembers.Chunk(GroupChanged.MaxMembers).DefaultIfEmpty([]))
             Send(new GroupChanged(view.Id.Packed, part, Gone: []), effects);
         ReportView(view, effects);
     }
@@ -153,16 +153,16 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     }
 
     /// <summary>Reports the end of a view to the client, at most once per view.</summary>
-    public void ReportEnds(GroupViewEnds ends, Effects effects)
+    public void ReportViewEnd(GroupViewEnds notice, Effects effects)
     {
-        if (!IsIn || _endedView == ends.View) return;
-        Invariant.That(ends.View > _endedView && ends.Together.Contains(id.Node));
-        _endedView = ends.View;
-        Send(ends, effects);
+        if (!HasMemberList || _endedView == notice.View) return;
+        Invariant.That(notice.View > _endedView && notice.Together.Contains(id.Node));
+        _endedView = notice.View;
+        Send(notice, effects);
     }
 
     /// <summary>Asks this member whether another client may join.</summary>
-    public void ReportAsked(GroupItem item, Effects effects)
+    public void ReportJoinRequest(GroupItem item, Effects effects)
     {
         Invariant.That(item.Kind == GroupItemKind.Joined && item.Group == Group);
         if (IsMember)
@@ -172,27 +172,27 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     /// <summary>Sends an answer to the client, after all buffered messages.</summary>
     public void Send(ClientAnswer answer, Effects effects)
     {
-        if (!IsIn) return;
-        DeliverReceived(effects);
-        Answer(answer, effects);
+        if (!HasMemberList) return;
+        FlushMessages(effects);
+        SendOrHold(answer, effects);
     }
 
     /// <summary>Sends the client its last answer: why it is not in the group.</summary>
-    public void ReportRemoval(GroupOutcome why, Effects effects)
+    public void ReportRemoval(GroupOutcome reason, Effects effects)
     {
-        Invariant.That(why != GroupOutcome.Done && IsMember);
-        DeliverReceived(effects);
-        Answer(new SaidInGroup(why), effects);
+        Invariant.That(reason != GroupOutcome.Done && IsMember);
+        FlushMessages(effects);
+        SendOrHold(new SaidInGroup(reason), effects);
     }
 
     /// <summary>
-    /// Holds back the client's answers until <see cref="Release"/>. Returns false if they are already held.
+    /// Holds back the client's answers until <see cref="ReleaseAnswers"/>. Returns false if they are already held.
     /// </summary>
-    public bool TryHold()
+    public bool TryHoldAnswers()
     {
-        Invariant.That(_received.Count == 0);
-        if (_held is not null) return false;
-        _held = [];
+        Invariant.That(_buffered.Count == 0);
+        if (_heldAnswers is not null) return false;
+        _heldAnswers = [];
         return true;
     }
 
@@ -200,29 +200,29 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     /// <param name="isQuorate">
     /// Whether the group has quorum now. An expelled member has received no report of that.
     /// </param>
-    public void Release(bool isQuorate, Effects effects)
+    public void ReleaseAnswers(bool isQuorate, Effects effects)
     {
-        Invariant.That(_held is not null);
-        var held = _held;
-        _held = null;
-        var message = held.FindIndex(answer => answer is GroupSaid);
-        var loss = held.IndexOf(Loss);
-        var isLossMissingOrLate = loss < 0 ? !isQuorate : loss > message;
-        if (message >= 0 && isLossMissingOrLate)
+        Invariant.That(_heldAnswers is not null);
+        var held = _heldAnswers;
+        _heldAnswers = null;
+        var firstMessageIndex = held.FindIndex(answer => answer is GroupSaid);
+        var lossIndex = held.IndexOf(QuorumLostAnswer);
+        var isLossMissingOrLate = lossIndex < 0 ? !isQuorate : lossIndex > firstMessageIndex;
+        if (firstMessageIndex >= 0 && isLossMissingOrLate)
         {
-            held.Remove(Loss);
-            held.Insert(message, Loss);
+            held.Remove(QuorumLostAnswer);
+            held.Insert(firstMessageIndex, QuorumLostAnswer);
         }
 
-        Invariant.That(loss < 0 || message < 0 || held.IndexOf(Loss) <= message);
-        foreach (var answer in held) Answer(answer, effects);
+        Invariant.That(lossIndex < 0 || firstMessageIndex < 0 || held.IndexOf(QuorumLostAnswer) <= firstMessageIndex);
+        foreach (var answer in held) SendOrHold(answer, effects);
     }
 
-    private void Answer(ClientAnswer answer, Effects effects)
+    private void SendOrHold(ClientAnswer answer, Effects effects)
     {
-        Invariant.That(_held is not [.., SaidInGroup]); // That answer ends the call.
-        if (_held is null) effects.Answer(call, answer, isLast: answer is SaidInGroup);
-        else _held.Add(answer);
+        Invariant.That(_heldAnswers is not [.., SaidInGroup]); // That answer ends the call.
+        if (_heldAnswers is null) effects.Answer(call, answer, isLast: answer is SaidInGroup);
+        else _heldAnswers.Add(answer);
     }
 
     private MemberJoined DescribeMember(

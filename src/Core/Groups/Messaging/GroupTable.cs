@@ -6,9 +6,9 @@ namespace Ocf.Groups;
 /// <param name="Text">The text that describes the member.</param>
 /// <param name="Rules">The rules of the group when the member joined.</param>
 /// <param name="Donor">The member that it has asked for the state.</param>
-/// <param name="Request">The number of the item with which it last asked for the state.</param>
+/// <param name="StateRequestNumber">The number of the item with which it last asked for the state.</param>
 internal sealed record MemberEntry(
-    Payload Text, GroupRules Rules, MemberState State, ProgramCall Donor = default, ulong Request = 0,
+    Payload Text, GroupRules Rules, MemberState State, ProgramCall Donor = default, ulong StateRequestNumber = 0,
     ProgramProcess? Process = null);
 
 /// <summary>
@@ -17,17 +17,17 @@ internal sealed record MemberEntry(
 /// </summary>
 internal sealed class GroupTable
 {
-    private static readonly SortedDictionary<ProgramCall, MemberEntry> Nobody = [];
+    private static readonly SortedDictionary<ProgramCall, MemberEntry> NoMembers = [];
 
     private readonly SortedDictionary<string, Entry> _groups = new(StringComparer.Ordinal);
 
     /// <summary>How many members there are in all groups.</summary>
-    public int Count { get; private set; }
+    public int MemberCount { get; private set; }
 
-    public IEnumerable<string> Names => _groups.Keys;
+    public IEnumerable<string> GroupNames => _groups.Keys;
 
     public IReadOnlyDictionary<ProgramCall, MemberEntry> MembersOf(string group) =>
-        _groups.TryGetValue(group, out var entry) ? entry.Members : Nobody;
+        _groups.TryGetValue(group, out var entry) ? entry.Members : NoMembers;
 
     /// <summary>
     /// Returns the rules that the group's first member set. During a merge each partition still has its own.
@@ -35,7 +35,7 @@ internal sealed class GroupTable
     public GroupRules? RulesOf(string group) => _groups.TryGetValue(group, out var entry) ? entry.Rules : null;
 
     /// <summary>Returns a member that can give the state of the group to others; null if there is none.</summary>
-    public ProgramCall? KeeperOf(string group)
+    public ProgramCall? FindStateDonor(string group)
     {
         foreach (var (id, member) in MembersOf(group))
             if (member.State == MemberState.Kept)
@@ -46,7 +46,7 @@ internal sealed class GroupTable
     /// <summary>
     /// Returns one page of the groups whose names sort after the given one, each with its number of members.
     /// </summary>
-    public IReadOnlyList<GroupSize> After(string name)
+    public IReadOnlyList<GroupSize> ListGroupsAfter(string name)
     {
         Invariant.That(_groups.Values.All(entry => entry.Members.Count > 0));
         var laterGroups =
@@ -57,7 +57,7 @@ internal sealed class GroupTable
     }
 
     /// <summary>Adds a member, and creates the group if necessary. Returns false if it is a member already.</summary>
-    public bool Add(string group, ProgramCall id, MemberEntry member)
+    public bool TryAdd(string group, ProgramCall id, MemberEntry member)
     {
         Invariant.That(id.Life > 0);
         if (!_groups.TryGetValue(group, out var entry))
@@ -66,12 +66,12 @@ internal sealed class GroupTable
             _groups.Add(group, entry);
         }
         if (!entry.Members.TryAdd(id, member)) return false;
-        Count++;
+        MemberCount++;
         return true;
     }
 
     /// <summary>Updates a member's entry and returns the new one; null if there is no such member.</summary>
-    public MemberEntry? Change(string group, ProgramCall id, Func<MemberEntry, MemberEntry> change)
+    public MemberEntry? UpdateMember(string group, ProgramCall id, Func<MemberEntry, MemberEntry> change)
     {
         if (!MembersOf(group).TryGetValue(id, out var member)) return null;
         var changed = change(member);
@@ -84,8 +84,8 @@ internal sealed class GroupTable
     public bool Remove(string group, ProgramCall member)
     {
         if (!_groups.TryGetValue(group, out var entry) || !entry.Members.Remove(member)) return false;
-        Count--;
-        Invariant.That(Count >= 0);
+        MemberCount--;
+        Invariant.That(MemberCount >= 0);
         if (entry.Members.Count == 0) _groups.Remove(group);
         return true;
     }
@@ -96,14 +96,14 @@ internal sealed class GroupTable
     /// with other rules are removed.
     /// </summary>
     /// <returns>The removed members, for each group that has lost members or changed its rules on this node.</returns>
-    public IReadOnlyList<(string Group, IReadOnlyList<ProgramCall> Gone)> Unite()
+    public IReadOnlyList<(string Group, IReadOnlyList<ProgramCall> Gone)> ResolveConflictingRules()
     {
         var changes = new List<(string, IReadOnlyList<ProgramCall>)>();
         foreach (var (group, entry) in _groups)
         {
             var members = entry.Members;
             var rules = members.Values.Select(member => member.Rules)
-                .MaxBy(each => (each.Quorum != GroupQuorumRule.None, each != default));
+                .MaxBy(candidate => (candidate.Quorum != GroupQuorumRule.None, candidate != default));
             ProgramCall[] gone = [.. members.Keys.Where(member => members[member].Rules != rules)];
             foreach (var member in gone) Remove(group, member);
             if (gone.Length > 0 || entry.Rules != rules) changes.Add((group, gone));
@@ -116,7 +116,7 @@ internal sealed class GroupTable
 
     /// <summary>Removes all members that are not on one of these nodes.</summary>
     /// <returns>The members that are gone, by their groups.</returns>
-    public IReadOnlyList<(string Group, IReadOnlyList<ProgramCall> Gone)> Keep(NodeSet nodes)
+    public IReadOnlyList<(string Group, IReadOnlyList<ProgramCall> Gone)> RemoveMembersOutside(NodeSet nodes)
     {
         var changes = new List<(string, IReadOnlyList<ProgramCall>)>();
         foreach (var (group, entry) in _groups.ToArray())
@@ -127,7 +127,7 @@ internal sealed class GroupTable
             changes.Add((group, gone));
         }
 
-        Invariant.That(Count >= _groups.Count);
+        Invariant.That(MemberCount >= _groups.Count);
         return changes;
     }
 

@@ -10,50 +10,50 @@ namespace Ocf.Groups;
 /// Groups write nothing and work in every partition, so no other incarnation or node can know whether a message was
 /// received. A request with a key therefore names the incarnation that keeps the key.
 /// </remarks>
-internal sealed class IdempotencyKeys(string node)
+internal sealed class IdempotencyKeys(string nodeName)
 {
-    private const int Max = 1000;
+    private const int MaxKeys = 1000;
 
-    private readonly SortedDictionary<string, PendingSend> _speeches = new(StringComparer.Ordinal);
-    private readonly Queue<string> _inOrder = new();
+    private readonly SortedDictionary<string, PendingSend> _sendsByKey = new(StringComparer.Ordinal);
+    private readonly Queue<string> _keysOldestFirst = new();
 
     /// <summary>Checks a request's idempotency key, and returns the object that tracks the new send.</summary>
     /// <returns>Null if the request is answered here, and nothing is to be sent.</returns>
-    public PendingSend? Admit(SayInGroup say, ulong incarnation, Effects effects)
+    public PendingSend? Admit(SayInGroup request, ulong incarnation, Effects effects)
     {
-        var speech = new PendingSend(say.Call, say.Messages.Count, say.NeedsQuorum);
+        var pendingSend = new PendingSend(request.Call, request.Messages.Count, request.NeedsQuorum);
         // Once is the key. Node and Life name the node and incarnation that keep it.
-        if (say.Once == "") return speech;
-        if (say.Node != node || say.Life != incarnation)
+        if (request.Once == "") return pendingSend;
+        if (request.Node != nodeName || request.Life != incarnation)
         {
-            var lacksNodeOrIncarnation = say.Node == "" || say.Life == 0;
-            speech.End(lacksNodeOrIncarnation ? GroupOutcome.Invalid : GroupOutcome.Unknown, effects);
+            var lacksNodeOrIncarnation = request.Node == "" || request.Life == 0;
+            pendingSend.Complete(lacksNodeOrIncarnation ? GroupOutcome.Invalid : GroupOutcome.Unknown, effects);
             return null;
         }
 
         // The length keeps different pairs of group and key from giving the same text.
-        var key = $"{say.Group.Length} {say.Group}{say.Once}";
-        if (!_speeches.TryGetValue(key, out var first))
+        var key = $"{request.Group.Length} {request.Group}{request.Once}";
+        if (!_sendsByKey.TryGetValue(key, out var original))
         {
-            if (_inOrder.Count == Max) _speeches.Remove(_inOrder.Dequeue());
-            _inOrder.Enqueue(key);
+            if (_keysOldestFirst.Count == MaxKeys) _sendsByKey.Remove(_keysOldestFirst.Dequeue());
+            _keysOldestFirst.Enqueue(key);
         }
-        else if (first.Outcome is null)
+        else if (original.Outcome is null)
         {
             // Only the newest call waits for the outcome, so retries use no extra memory.
-            effects.Answer(first.Call, new SaidInGroup(GroupOutcome.Unknown));
-            first.Call = say.Call;
+            effects.Answer(original.Call, new SaidInGroup(GroupOutcome.Unknown));
+            original.Call = request.Call;
             return null;
         }
-        else if (first.Outcome is GroupOutcome.Done or GroupOutcome.Unknown)
+        else if (original.Outcome is GroupOutcome.Done or GroupOutcome.Unknown)
         {
-            speech.End(first.Outcome.Value, effects);
+            pendingSend.Complete(original.Outcome.Value, effects);
             return null;
         }
 
         // A refused request has sent nothing, so its retry is treated as new.
-        _speeches[key] = speech;
-        Invariant.That(_speeches.Count == _inOrder.Count);
-        return speech;
+        _sendsByKey[key] = pendingSend;
+        Invariant.That(_sendsByKey.Count == _keysOldestFirst.Count);
+        return pendingSend;
     }
 }

@@ -11,12 +11,12 @@ internal sealed class ItemStream(OrderId id)
     private readonly List<GroupItem> _items = [];
 
     // The position before the first item that is kept.
-    private ulong _before;
+    private ulong _trimmedCount;
 
     public OrderId Id => id;
 
     /// <summary>The position of the last item that this node has received.</summary>
-    public ulong Received => _before + (ulong)_items.Count;
+    public ulong Received => _trimmedCount + (ulong)_items.Count;
 
     /// <summary>The position of the last item that was delivered to clients.</summary>
     public ulong Delivered { get; private set; }
@@ -25,25 +25,25 @@ internal sealed class ItemStream(OrderId id)
     public ulong Stable { get; private set; }
 
     /// <summary>Appends items that directly follow the last received one.</summary>
-    /// <param name="first">The position of the first of the items.</param>
-    public void Append(ulong first, IReadOnlyList<GroupItem> items)
+    /// <param name="firstPosition">The position of the first of the items.</param>
+    public void Append(ulong firstPosition, IReadOnlyList<GroupItem> items)
     {
-        Invariant.That(first == Received + 1);
+        Invariant.That(firstPosition == Received + 1);
         _items.AddRange(items);
     }
 
     /// <summary>Advances the stable position, and drops the items that no member or client needs any more.</summary>
-    public void OnStable(ulong stable)
+    public void AdvanceStable(ulong stable)
     {
         Stable = Math.Max(Stable, stable);
         Invariant.That(Stable <= Received);
-        var unneeded = (int)(Math.Min(Stable, Delivered) - _before);
+        var unneeded = (int)(Math.Min(Stable, Delivered) - _trimmedCount);
         // Trim once a quarter of the items is unneeded. Batches limit the moves, but trimming early matters too,
         // because the garbage collector copies whatever is still kept.
         if (4 * unneeded < _items.Count) return;
         _items.RemoveRange(0, unneeded);
-        _before += (ulong)unneeded;
-        Invariant.That(_before <= Stable && _before <= Delivered); // No member or client needs the dropped items.
+        _trimmedCount += (ulong)unneeded;
+        Invariant.That(_trimmedCount <= Stable && _trimmedCount <= Delivered); // No member or client needs the dropped items.
     }
 
     /// <summary>
@@ -51,25 +51,25 @@ internal sealed class ItemStream(OrderId id)
     /// safe item must wait until it is stable, or until the view ends.
     /// </summary>
     /// <param name="isEnding">The view is over, and no member will get more of it.</param>
-    public GroupItem? Next(bool isEnding)
+    public GroupItem? DeliverNext(bool isEnding)
     {
         if (Delivered == Received) return null;
-        var item = _items[(int)(Delivered - _before)];
+        var item = _items[(int)(Delivered - _trimmedCount)];
         if (item.IsSafe && !isEnding && Delivered + 1 > Stable) return null;
         Delivered++;
         return item;
     }
 
     /// <summary>Whether the item at that position is in the buffer.</summary>
-    public bool Keeps(ulong place) => place > _before && place <= Received;
+    public bool HasItemAt(ulong position) => position > _trimmedCount && position <= Received;
 
     /// <summary>Returns the items from a position on, as many as fit into a message.</summary>
-    public IReadOnlyList<GroupItem> From(ulong place)
+    public IReadOnlyList<GroupItem> GetBatchFrom(ulong position)
     {
-        Invariant.That(place > _before);
+        Invariant.That(position > _trimmedCount);
         var items = new List<GroupItem>();
         var bytes = 0;
-        for (var i = (int)(place - _before - 1); i < _items.Count; i++)
+        for (var i = (int)(position - _trimmedCount - 1); i < _items.Count; i++)
             if (!ItemsOrdered.TryAdd(items, ref bytes, _items[i]))
                 break;
         Invariant.That(items.Count > 0); // Otherwise the member would ask forever.

@@ -6,10 +6,10 @@ namespace Ocf.Groups;
 /// A client's pending request to send one or more messages. Its outcome is unknown unless all its messages have the
 /// same outcome.
 /// </summary>
-internal sealed class PendingSend(ClientCall call, int messages, bool needsQuorum = false)
+internal sealed class PendingSend(ClientCall call, int messageCount, bool needsQuorum = false)
 {
     // The combined outcome of the messages that have been delivered so far; null before the first.
-    private GroupOutcome? _soFar;
+    private GroupOutcome? _outcomeSoFar;
 
     public ClientCall Call { get; set; } = call;
 
@@ -19,25 +19,25 @@ internal sealed class PendingSend(ClientCall call, int messages, bool needsQuoru
     public bool NeedsQuorum { get; set; } = needsQuorum;
 
     /// <summary>How many of the request's messages have not been delivered yet.</summary>
-    public int Left { get; private set; } = messages;
+    public int RemainingMessages { get; private set; } = messageCount;
 
     /// <summary>Records the outcome of the request's next message, and answers the client after the last one.</summary>
-    public void Settle(GroupOutcome outcome, Effects effects)
+    public void RecordOutcome(GroupOutcome outcome, Effects effects)
     {
-        Invariant.That(Left > 0);
-        Left--;
-        if (Left == 0) End(outcome, effects);
-        else _soFar = With(outcome);
+        Invariant.That(RemainingMessages > 0);
+        RemainingMessages--;
+        if (RemainingMessages == 0) Complete(outcome, effects);
+        else _outcomeSoFar = CombineWith(outcome);
     }
 
     /// <summary>Answers the client with the combined outcome of all its messages.</summary>
     /// <param name="outcome">The outcome of the messages whose outcome has not been recorded yet.</param>
-    public void End(GroupOutcome outcome, Effects effects)
+    public void Complete(GroupOutcome outcome, Effects effects)
     {
         Invariant.That(Outcome is null);
-        Outcome = With(outcome);
+        Outcome = CombineWith(outcome);
         effects.Answer(Call, new SaidInGroup(Outcome.Value));
     }
 
-    private GroupOutcome With(GroupOutcome next) => _soFar is null || _soFar == next ? next : GroupOutcome.Unknown;
+    private GroupOutcome CombineWith(GroupOutcome next) => _outcomeSoFar is null || _outcomeSoFar == next ? next : GroupOutcome.Unknown;
 }

@@ -10,41 +10,41 @@ namespace Ocf.Groups;
 internal sealed class Sequencer(View view)
 {
     /// <summary>The most batches that some member has yet to confirm. Far below what a link keeps for a peer.</summary>
-    private const int MaxUnstable = 256;
+    private const int MaxUnstableBatches = 256;
 
     /// <summary>The most turns whose end the sequencer has not seen. Their batches are not counted yet.</summary>
-    private const int MaxOpen = 4;
+    private const int MaxOpenTurns = 4;
 
     /// <summary>The most batches that the order can be ahead of a member.</summary>
-    public const int MaxAhead = MaxUnstable + MaxOpen * Turns.MaxBatches;
+    public const int MaxBatchesAhead = MaxUnstableBatches + MaxOpenTurns * TurnProtocol.MaxBatchesPerTurn;
 
     // The members that have asked for a turn, in the order of their requests.
     private readonly Queue<NodeId> _waiting = new();
 
     // The last position of each batch that some member has yet to confirm.
-    private readonly Queue<ulong> _unstable = new();
+    private readonly Queue<ulong> _unstableBatchEnds = new();
 
     // By node index: the last position that the member has confirmed.
-    private readonly ulong[] _received = new ulong[NodeSet.Capacity];
+    private readonly ulong[] _confirmedByNode = new ulong[NodeSet.Capacity];
 
     // The number of turns that were granted, and of those whose last batch has arrived.
-    private ulong _given;
-    private ulong _ended;
+    private ulong _grantedTurns;
+    private ulong _endedTurns;
 
     // The last position of the latest batch that has a safe item.
-    private ulong _lastSafe;
+    private ulong _lastSafePosition;
 
     // The position up to which every member has received all items.
     private ulong _stable;
     private ulong _announcedStable;
 
     /// <summary>Whether the stable position should be announced, because safe items are waiting for it.</summary>
-    public bool HasUpdates => _announcedStable < _lastSafe && _stable > _announcedStable;
+    public bool ShouldAnnounceStable => _announcedStable < _lastSafePosition && _stable > _announcedStable;
 
     /// <summary>Whether a turn can be granted: a member is waiting, and not too much is in flight.</summary>
-    public bool HasTurn => _waiting.Count > 0 && _unstable.Count < MaxUnstable && _given - _ended < MaxOpen;
+    public bool CanGrantTurn => _waiting.Count > 0 && _unstableBatchEnds.Count < MaxUnstableBatches && _grantedTurns - _endedTurns < MaxOpenTurns;
 
-    public bool HasOpenTurn => _ended < _given;
+    public bool HasOpenTurn => _endedTurns < _grantedTurns;
 
     public bool IsWaiting(NodeId member) => _waiting.Contains(member);
 
@@ -52,43 +52,43 @@ internal sealed class Sequencer(View view)
     {
         Invariant.That(view.Contains(from) && !(confirmed.WantsTurn && _waiting.Contains(from)));
         if (confirmed.WantsTurn) _waiting.Enqueue(from);
-        Confirm(from, confirmed.Received);
+        RecordConfirmation(from, confirmed.Received);
     }
 
     /// <summary>Records the next batch of the order, which has reached the sequencer's node.</summary>
-    public void Follow(ItemsOrdered batch)
+    public void RecordBatch(ItemsOrdered batch)
     {
-        Invariant.That(_ended < _given);
-        Invariant.That(batch.First == _received[view.Coordinator.Index] + 1);
-        if (batch.EndsTurn) _ended++;
-        if (batch.HasSafeItem()) _lastSafe = batch.Last;
-        _unstable.Enqueue(batch.Last);
-        Invariant.That(_unstable.Count <= MaxAhead);
-        Confirm(view.Coordinator, batch.Last);
+        Invariant.That(_endedTurns < _grantedTurns);
+        Invariant.That(batch.First == _confirmedByNode[view.Coordinator.Index] + 1);
+        if (batch.EndsTurn) _endedTurns++;
+        if (batch.HasSafeItem()) _lastSafePosition = batch.LastPosition;
+        _unstableBatchEnds.Enqueue(batch.LastPosition);
+        Invariant.That(_unstableBatchEnds.Count <= MaxBatchesAhead);
+        RecordConfirmation(view.Coordinator, batch.LastPosition);
     }
 
-    public (NodeId To, TurnGiven Turn) NextTurn()
+    public (NodeId To, TurnGiven Turn) GrantNextTurn()
     {
-        Invariant.That(HasTurn);
+        Invariant.That(CanGrantTurn);
         var member = _waiting.Dequeue();
-        _given++;
-        return (member, new TurnGiven(view.Id, _given, _stable));
+        _grantedTurns++;
+        return (member, new TurnGiven(view.Id, _grantedTurns, _stable));
     }
 
     public OrderStable CreateStableNotice()
     {
-        Invariant.That(HasUpdates);
+        Invariant.That(ShouldAnnounceStable);
         _announcedStable = _stable;
         return new OrderStable(view.Id, _stable);
     }
 
     /// <summary>Records how far a member has received the order, and recomputes the stable position.</summary>
-    private void Confirm(NodeId member, ulong received)
+    private void RecordConfirmation(NodeId member, ulong received)
     {
-        _received[member.Index] = Math.Max(_received[member.Index], received);
+        _confirmedByNode[member.Index] = Math.Max(_confirmedByNode[member.Index], received);
         _stable = ulong.MaxValue;
-        foreach (var each in view.Nodes) _stable = Math.Min(_stable, _received[each.Index]);
+        foreach (var node in view.Nodes) _stable = Math.Min(_stable, _confirmedByNode[node.Index]);
         Invariant.That(_stable >= _announcedStable); // The announced stable position never goes back.
-        while (_unstable.TryPeek(out var place) && place <= _stable) _unstable.Dequeue();
+        while (_unstableBatchEnds.TryPeek(out var position) && position <= _stable) _unstableBatchEnds.Dequeue();
     }
 }

@@ -5,49 +5,49 @@ namespace Ocf.Groups;
 /// <summary>The group subscriptions of this node's clients, indexed by group and by call.</summary>
 internal sealed class SubscriptionList
 {
-    private static readonly List<GroupSubscription> Nobody = [];
+    private static readonly List<GroupSubscription> NoSubscriptions = [];
 
-    private readonly SortedDictionary<string, List<GroupSubscription>> _groups = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<(ulong Session, ulong Number), GroupSubscription> _calls = [];
+    private readonly SortedDictionary<string, List<GroupSubscription>> _byGroup = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<(ulong Session, ulong Number), GroupSubscription> _byCall = [];
 
-    public int Count => _calls.Count;
+    public int Count => _byCall.Count;
 
-    public IEnumerable<GroupSubscription> All => _groups.Values.SelectMany(subscriptions => subscriptions);
+    public IEnumerable<GroupSubscription> All => _byGroup.Values.SelectMany(subscriptions => subscriptions);
 
     /// <summary>
     /// Returns a group's subscriptions as a list, because an interface would allocate an enumerator for each message.
     /// </summary>
-    public List<GroupSubscription> Of(string group) => _groups.GetValueOrDefault(group, Nobody);
+    public List<GroupSubscription> GetByGroup(string group) => _byGroup.GetValueOrDefault(group, NoSubscriptions);
 
     public GroupSubscription? Find(string group, ProgramCall id) =>
-        Of(group).FirstOrDefault(subscription => subscription.Id == id);
+        GetByGroup(group).FirstOrDefault(subscription => subscription.Id == id);
 
-    public GroupSubscription? Find(ClientCall call) => _calls.GetValueOrDefault((call.Session, call.Number));
+    public GroupSubscription? Find(ClientCall call) => _byCall.GetValueOrDefault((call.Session, call.Number));
 
     /// <summary>
     /// Finds the subscription that a call's client has in a group, by the number of the call with which it joined.
     /// </summary>
-    public GroupSubscription? Find(string group, ulong member, ClientCall call) =>
-        Find(call with { Number = member }) is { } subscription && subscription.Group == group ? subscription : null;
+    public GroupSubscription? Find(string group, ulong joinCallNumber, ClientCall call) =>
+        Find(call with { Number = joinCallNumber }) is { } subscription && subscription.Group == group ? subscription : null;
 
     public void Add(GroupSubscription subscription)
     {
-        if (!_groups.TryGetValue(subscription.Group, out var subscriptions))
+        if (!_byGroup.TryGetValue(subscription.Group, out var subscriptions))
         {
             subscriptions = [];
-            _groups.Add(subscription.Group, subscriptions);
+            _byGroup.Add(subscription.Group, subscriptions);
         }
         subscriptions.Add(subscription);
-        _calls.Add((subscription.Call.Session, subscription.Call.Number), subscription);
-        Invariant.That(_calls.Count >= _groups.Count);
+        _byCall.Add((subscription.Call.Session, subscription.Call.Number), subscription);
+        Invariant.That(_byCall.Count >= _byGroup.Count);
     }
 
     public void Remove(GroupSubscription subscription)
     {
-        var subscriptions = _groups[subscription.Group];
+        var subscriptions = _byGroup[subscription.Group];
         var wasSubscribed = subscriptions.Remove(subscription);
         Invariant.That(wasSubscribed);
-        _calls.Remove((subscription.Call.Session, subscription.Call.Number));
-        if (subscriptions.Count == 0) _groups.Remove(subscription.Group);
+        _byCall.Remove((subscription.Call.Session, subscription.Call.Number));
+        if (subscriptions.Count == 0) _byGroup.Remove(subscription.Group);
     }
 }

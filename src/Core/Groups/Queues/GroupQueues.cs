@@ -39,8 +39,8 @@ public sealed class GroupQueues : IComponent
         const string prefix = WorkQueue.Prefix;
         switch (input.Event)
         {
-            case ClientRequest request when Objection(request) is { } why:
-                effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, why));
+            case ClientRequest request when FindValidationError(request) is { } reason:
+                effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, reason));
                 break;
             case PutInQueue put:
                 OnPut(put, effects);
@@ -76,29 +76,29 @@ public sealed class GroupQueues : IComponent
     }
 
     /// <summary>Undoes the worker's earlier request for a message, because the worker never saw the answer.</summary>
-    private void OnReturnToQueue(ReturnToQueue unseen, Effects effects)
+    private void OnReturnToQueue(ReturnToQueue request, Effects effects)
     {
-        effects.Raise(new SessionUndo(unseen.Call with { Number = unseen.Take }));
-        effects.Answer(unseen.Call, new QueueReturned());
+        effects.Raise(new SessionUndo(request.Call with { Number = request.Take }));
+        effects.Answer(request.Call, new QueueReturned());
     }
 
     private static void OnPut(PutInQueue put, Effects effects)
     {
-        var action = Putting(put.Queue, put.Text, new QueuedEntry(put.Priority));
-        effects.Raise(CommandOf(action, put.Once, put.Session, put.Call, put.Patience));
+        var action = CreatePutAction(put.Queue, put.Text, new QueuedEntry(put.Priority));
+        effects.Raise(CreateCommand(action, put.Once, put.Session, put.Call, put.Patience));
     }
 
     private static void OnPutWithLimit(PutWithLimit put, Effects effects)
     {
-        var action = Putting(put.Queue, put.Text, new QueuedEntry(put.Priority, Limit: (ulong)put.Attempts));
-        var command = CommandOf(action, put.Once, put.Session, put.Call, put.Patience);
+        var action = CreatePutAction(put.Queue, put.Text, new QueuedEntry(put.Priority, Limit: (ulong)put.Attempts));
+        var command = CreateCommand(action, put.Once, put.Session, put.Call, put.Patience);
         effects.Raise(command with { Level = FeatureLevel.FailedMessages });
     }
 
     private static void OnPutWithOrder(PutWithOrder put, Effects effects)
     {
         var entry = new QueuedEntry(put.Priority, Limit: (ulong)(put.Attempts ?? 0), Order: put.Order);
-        var command = CommandOf(Putting(put.Queue, put.Text, entry), put.Once, put.Session, put.Call, put.Patience);
+        var command = CreateCommand(CreatePutAction(put.Queue, put.Text, entry), put.Once, put.Session, put.Call, put.Patience);
         effects.Raise(command with { Level = FeatureLevel.QueueRetries });
     }
 
@@ -106,7 +106,7 @@ public sealed class GroupQueues : IComponent
     {
         var data = new QueueEdit(edit.Number, edit.Retries).Pack();
         var action = new StateAction(StateActionKind.Call, WorkQueue.MessagePrefix + edit.Queue, Data: data);
-        var command = CommandOf(action, edit.Once, edit.Session, edit.Call, edit.Patience);
+        var command = CreateCommand(action, edit.Once, edit.Session, edit.Call, edit.Patience);
         effects.Raise(command with { Level = FeatureLevel.FailedMessages });
     }
 
@@ -117,21 +117,21 @@ public sealed class GroupQueues : IComponent
         effects.Raise(new SessionRequest(take.Call, WorkQueue.Prefix, take.Worker, data) { CanUndo = true });
     }
 
-    private static StateAction Putting(string queue, string text, QueuedEntry entry) =>
+    private static StateAction CreatePutAction(string queue, string text, QueuedEntry entry) =>
         new(StateActionKind.Publish, WorkQueue.Prefix + queue, text, Data: entry.Pack());
 
-    private static ProgramCommand CommandOf(
-        StateAction action, string once, SessionSequence? session, ClientCall call, TimeSpan timeout) =>
-        new(new StateCommand(Conditions: [], [action], once, Session: session), call, timeout);
+    private static ProgramCommand CreateCommand(
+        StateAction action, string idempotencyKey, SessionSequence? session, ClientCall call, TimeSpan timeout) =>
+        new(new StateCommand(Conditions: [], [action], idempotencyKey, Session: session), call, timeout);
 
     /// <summary>Returns why the request is invalid; null if it is valid.</summary>
-    private static string? Objection(ClientRequest request) => request switch
+    private static string? FindValidationError(ClientRequest request) => request switch
     {
         PutInQueue { Priority: < 0 or > PutInQueue.LowestPriority } => "a priority is from 0, the highest, to 3",
         PutInQueue put => SessionLimits.ObjectionToName(put.Queue),
         PutWithLimit { Attempts: < 1 } or PutWithOrder { Attempts: < 1 } => "a message needs at least 1 attempt",
-        PutWithLimit put => Objection(new PutInQueue(put.Queue, put.Text, put.Priority, put.Once, put.Patience)),
-        PutWithOrder put => Objection(new PutInQueue(put.Queue, put.Text, put.Priority, put.Once, put.Patience)),
+        PutWithLimit put => FindValidationError(new PutInQueue(put.Queue, put.Text, put.Priority, put.Once, put.Patience)),
+        PutWithOrder put => FindValidationError(new PutInQueue(put.Queue, put.Text, put.Priority, put.Once, put.Patience)),
         EditQueue edit => SessionLimits.ObjectionToName(edit.Queue),
         ListQueue list => SessionLimits.ObjectionToName(list.Queue),
         JoinQueue join => SessionLimits.ObjectionToName(join.Queue),

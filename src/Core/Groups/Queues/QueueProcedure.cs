@@ -9,42 +9,42 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class QueueProcedure : StateProcedure
 {
-    private readonly SessionProcedure<QueueHead, WorkerEntry> _workers = new(
+    private readonly SessionProcedure<QueueHead, WorkerEntry> _workerSessions = new(
         WorkQueue.Prefix, (state, key) => new WorkQueue(state, key),
-        call => call.Step == SessionStep.Open || call.Data.Holds<WorkerAct>(_ => true));
+        call => call.Step == SessionStep.Open || call.Data.DecodesAs<WorkerAct>(_ => true));
 
     internal override bool Owns(string key) =>
-        _workers.Owns(key) || key.StartsWith(WorkQueue.MessagePrefix, StringComparison.Ordinal);
+        _workerSessions.Owns(key) || key.StartsWith(WorkQueue.MessagePrefix, StringComparison.Ordinal);
 
-    internal override bool Accepts(StateAction call)
+    internal override bool IsValidCall(StateAction call)
     {
         if (call.Kind == StateActionKind.Publish)
-            return _workers.IsName(call.Key) && call.Data.Holds<QueuedEntry>(IsNewMessage);
-        if (_workers.Owns(call.Key)) return _workers.Accepts(call);
-        if (!_workers.IsName(QueueOf(call))) return false;
+            return _workerSessions.IsNameKey(call.Key) && call.Data.DecodesAs<QueuedEntry>(IsNewMessage);
+        if (_workerSessions.Owns(call.Key)) return _workerSessions.IsValidCall(call);
+        if (!_workerSessions.IsNameKey(GetQueueKey(call))) return false;
         // The number of a timer is the revision at which the pause began.
-        return IsTimer(call) ? call.Number > 0 : call.Data.Holds<QueueEdit>(_ => true);
+        return IsPauseTimer(call) ? call.Number > 0 : call.Data.DecodesAs<QueueEdit>(_ => true);
     }
 
-    internal override StateResult Call(StateEditor state, StateAction call)
+    internal override StateResult Execute(StateEditor state, StateAction call)
     {
-        if (IsTimer(call)) return new WorkQueue(state, QueueOf(call)).Resume(call.Key, call.Number);
-        if (!_workers.Owns(call.Key)) return new WorkQueue(state, QueueOf(call)).Edit(call.Data.Unpack<QueueEdit>());
+        if (IsPauseTimer(call)) return new WorkQueue(state, GetQueueKey(call)).Resume(call.Key, call.Number);
+        if (!_workerSessions.Owns(call.Key)) return new WorkQueue(state, GetQueueKey(call)).Edit(call.Data.Unpack<QueueEdit>());
         return call.Kind == StateActionKind.Publish
             ? new WorkQueue(state, call.Key).Put(call.Value, call.Data.Unpack<QueuedEntry>())
-            : _workers.Call(state, call);
+            : _workerSessions.Execute(state, call);
     }
 
-    internal override void OnLost(StateEditor state, IEnumerable<StateEntry> lost) => _workers.OnLost(state, lost);
+    internal override void OnHoldersLost(StateEditor state, IEnumerable<StateEntry> lost) => _workerSessions.OnHoldersLost(state, lost);
 
-    internal override TimeSpan? TimerOf(StateEntry entry) =>
-        !_workers.Owns(entry.Key) && entry.Data.Unpack<QueuedEntry>() is { IsPaused: true } paused
-            ? paused.Pause
+    internal override TimeSpan? GetTimeout(StateEntry entry) =>
+        !_workerSessions.Owns(entry.Key) && entry.Data.Unpack<QueuedEntry>() is { IsPaused: true } paused
+            ? paused.BackoffDelay
             : null;
 
-    internal override IEnumerable<StatusValue> StatusOf(StateEditor state) => QueueHealth.StatusOf(state);
+    internal override IEnumerable<StatusValue> GetStatus(StateEditor state) => QueueHealth.GetStatus(state);
 
-    internal override IEnumerable<Finding> FindingsOf(StateEditor state) => QueueHealth.FindingsOf(state);
+    internal override IEnumerable<Finding> GetFindings(StateEditor state) => QueueHealth.GetFindings(state);
 
     private static bool IsNewMessage(QueuedEntry entry) => entry is
     {
@@ -54,11 +54,11 @@ internal sealed class QueueProcedure : StateProcedure
     /// <summary>
     /// Whether the call is the timer that ends a pause, which is the only call with the key of a single message.
     /// </summary>
-    private static bool IsTimer(StateAction call) => call.Key.Contains(StateTopic.Separator);
+    private static bool IsPauseTimer(StateAction call) => call.Key.Contains(StateTopic.Separator);
 
     /// <summary>
     /// Returns the key of the queue that an edit is for. An edit uses the key of the queue's messages, which
     /// distinguishes it from the calls of workers.
     /// </summary>
-    private static string QueueOf(StateAction edit) => WorkQueue.Prefix + WorkQueue.NameIn(edit.Key);
+    private static string GetQueueKey(StateAction edit) => WorkQueue.Prefix + WorkQueue.GetQueueName(edit.Key);
 }

@@ -29,7 +29,7 @@ public sealed partial record QueuedEntry(
     /// The number of attempts for which a message keeps its place in the queue. At protocol level 4 it is the default
     /// limit.
     /// </summary>
-    internal const int FirstAttempts = 10;
+    internal const int AttemptsBeforeBackoff = 10;
 
     private const int MaxPauseSeconds = 30;
 
@@ -37,25 +37,25 @@ public sealed partial record QueuedEntry(
     private const ulong MaxDoublings = 32;
 
     /// <summary>Whether the message has used up its attempts, and must now be set aside or paused.</summary>
-    internal bool IsExhausted => Counted >= (Limit == 0 ? FirstAttempts : Limit);
+    internal bool IsExhausted => CountedAttempts >= (Limit == 0 ? AttemptsBeforeBackoff : Limit);
 
     /// <summary>Whether the message keeps its place after an unfinished attempt, instead of going last.</summary>
-    internal bool KeepsPlace => Order == QueueOrder.Strict || (Order != QueueOrder.Loose && Counted < FirstAttempts);
+    internal bool KeepsPlace => Order == QueueOrder.Strict || (Order != QueueOrder.Loose && CountedAttempts < AttemptsBeforeBackoff);
 
     /// <summary>
-    /// The backoff before the next attempt. It is one second after <see cref="FirstAttempts"/> attempts, and doubles
+    /// The backoff before the next attempt. It is one second after <see cref="AttemptsBeforeBackoff"/> attempts, and doubles
     /// with each further one up to the maximum.
     /// </summary>
-    internal TimeSpan Pause
+    internal TimeSpan BackoffDelay
     {
         get
         {
-            var doublings = (int)Math.Min(Counted - FirstAttempts, MaxDoublings);
+            var doublings = (int)Math.Min(CountedAttempts - AttemptsBeforeBackoff, MaxDoublings);
             return TimeSpan.FromSeconds(Math.Min(1L << doublings, MaxPauseSeconds));
         }
     }
 
-    private ulong Counted => Attempts - Uncounted;
+    private ulong CountedAttempts => Attempts - Uncounted;
 }
 
 /// <summary>When later messages of a queue may pass one that is not finished.</summary>

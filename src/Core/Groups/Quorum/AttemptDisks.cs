@@ -11,28 +11,28 @@ namespace Ocf.Groups;
 internal static class AttemptDisks
 {
     /// <summary>Whether any report has an unresolved attempt in which the given node had another disk.</summary>
-    public static bool IsReplaced(PrimaryKnown node, List<PrimaryKnown> reports) =>
-        reports.Exists(each => NodesOfAttempts(each).Contains(node.From) && DiskOf(node.From, each) != node.Disk);
+    public static bool WasDiskReplaced(PrimaryKnown nodeReport, List<PrimaryKnown> reports) =>
+        reports.Exists(report => GetAttemptNodes(report).Contains(nodeReport.From) && GetRecordedDisk(nodeReport.From, report) != nodeReport.Disk);
 
     /// <summary>
     /// Returns, by node index, each node's oldest disk among the unresolved attempts and a new attempt by the reporting
     /// nodes.
     /// </summary>
-    public static ulong[] Oldest(List<PrimaryKnown> reports)
+    public static ulong[] GetOldestDisks(List<PrimaryKnown> reports)
     {
         Invariant.That(reports.Count > 0, reports.Count);
         var disks = new ulong[NodeSet.Capacity];
 
         // Start with the current disks of the nodes in this vote, and then lower them to those of the attempts.
-        var named = reports[0].Nodes.Nodes;
-        foreach (var each in reports) disks[each.From.Index] = each.Disk;
-        foreach (var each in reports)
+        var nodesWithDisk = reports[0].Nodes.Nodes;
+        foreach (var report in reports) disks[report.From.Index] = report.Disk;
+        foreach (var report in reports)
         {
-            foreach (var node in NodesOfAttempts(each))
+            foreach (var node in GetAttemptNodes(report))
             {
-                var recordedDisk = DiskOf(node, each);
-                if (!named.Contains(node) || recordedDisk < disks[node.Index]) disks[node.Index] = recordedDisk;
-                named += node;
+                var recordedDisk = GetRecordedDisk(node, report);
+                if (!nodesWithDisk.Contains(node) || recordedDisk < disks[node.Index]) disks[node.Index] = recordedDisk;
+                nodesWithDisk += node;
             }
         }
 
@@ -40,8 +40,8 @@ internal static class AttemptDisks
         return disks[..(Array.FindLastIndex(disks, disk => disk > 0) + 1)];
     }
 
-    private static ulong DiskOf(NodeId node, PrimaryKnown report) => report.Disks.ElementAtOrDefault(node.Index);
+    private static ulong GetRecordedDisk(NodeId node, PrimaryKnown report) => report.Disks.ElementAtOrDefault(node.Index);
 
-    private static NodeSet NodesOfAttempts(PrimaryKnown report) =>
-        report.Tried.Aggregate(NodeSet.Empty, (nodes, tried) => nodes | tried.Nodes);
+    private static NodeSet GetAttemptNodes(PrimaryKnown report) =>
+        report.Tried.Aggregate(NodeSet.Empty, (nodes, attempt) => nodes | attempt.Nodes);
 }

@@ -12,32 +12,32 @@ namespace Ocf.Groups;
 /// Every node does the same when nodes are added or removed, because a majority of the new voters need not overlap a
 /// first primary of the old ones (nodes-come-and-go-among-random-faults).
 /// </remarks>
-internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
+internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
 {
     // The nodes that have yet to send the names of their groups.
-    private NodeSet _unheard;
+    private NodeSet _awaitedNodes;
     private bool _hadEmptyDisk;
 
     // The number of this node's disk. A later disk has a higher one.
-    private ulong _disk;
+    private ulong _diskNumber;
 
     // The configured members as last stored. A difference means that nodes were added or removed.
-    private NodeSet _voters;
+    private NodeSet _storedVoters;
     private ViewId _view;
 
-    public Forgetting State => new(MayBeAny: !_unheard.IsEmpty, _hadEmptyDisk, _disk);
+    public MissingHistory State => new(MayHaveForgottenAnyGroup: !_awaitedNodes.IsEmpty, _hadEmptyDisk, _diskNumber);
 
     public void Restore(Started started)
     {
         Invariant.That(_view == ViewId.None, _view);
-        _disk = Math.Max(started.Store, started.Records.OfType<RenamedDiskRecord>().SingleOrDefault()?.Disk ?? 0);
+        _diskNumber = Math.Max(started.Store, started.Records.OfType<RenamedDiskRecord>().SingleOrDefault()?.Disk ?? 0);
         var record = started.Records.OfType<UnheardRecord>().SingleOrDefault();
-        _unheard = (record?.Nodes ?? NodeSet.Empty) & configured;
+        _awaitedNodes = (record?.Nodes ?? NodeSet.Empty) & configuredMembers;
         _hadEmptyDisk = record is { HadEmptyDisk: true };
 
         // If no list is stored and the node has run with other nodes, the empty set makes the next view see a change.
-        _voters = started.Records.OfType<VotersRecord>().SingleOrDefault()?.Nodes
-            ?? (started.HadOtherNodes ? NodeSet.Empty : configured);
+        _storedVoters = started.Records.OfType<VotersRecord>().SingleOrDefault()?.Nodes
+            ?? (started.HadOtherNodes ? NodeSet.Empty : configuredMembers);
     }
 
     /// <summary>Sets the configured members, which apply from the next view.</summary>
@@ -45,9 +45,9 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     public bool UpdateMembers(NodeSet members)
     {
         Invariant.That(members.Contains(self), members, self);
-        var areOthers = members != configured;
-        configured = members;
-        return areOthers;
+        var hasChanged = members != configuredMembers;
+        configuredMembers = members;
+        return hasChanged;
     }
 
     /// <summary>
@@ -56,34 +56,34 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     /// </summary>
     public void OnViewInstalled(View view, Effects effects)
     {
-        Invariant.That(view.Contains(self) && !_unheard.Contains(self), view, self, _unheard);
+        Invariant.That(view.Contains(self) && !_awaitedNodes.Contains(self), view, self, _awaitedNodes);
         _view = view.Id;
 
         // A store that was rolled back gets a new disk number. Under the old one it would deny the attempts that it has
         // lost.
-        var wentBack = view.WentBack.Contains(self);
-        if (wentBack)
+        var wasRolledBack = view.WentBack.Contains(self);
+        if (wasRolledBack)
         {
-            _disk = Math.Max(_disk, view.IncarnationOf(self) - 1);
-            effects.Write(new RenamedDiskRecord(_disk));
+            _diskNumber = Math.Max(_diskNumber, view.IncarnationOf(self) - 1);
+            effects.Write(new RenamedDiskRecord(_diskNumber));
         }
 
         // If all members are newcomers, the cluster looks new, and this node cannot tell that it has lost a disk.
-        var isNewcomer = wentBack || (!_hadEmptyDisk && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes);
+        var isNewcomer = wasRolledBack || (!_hadEmptyDisk && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes);
         _hadEmptyDisk |= isNewcomer;
-        if (isNewcomer || _voters != configured)
+        if (isNewcomer || _storedVoters != configuredMembers)
         {
-            _unheard = configured - self;
-            effects.Write(new UnheardRecord(_unheard, _hadEmptyDisk));
+            _awaitedNodes = configuredMembers - self;
+            effects.Write(new UnheardRecord(_awaitedNodes, _hadEmptyDisk));
         }
 
-        if (_voters != configured)
+        if (_storedVoters != configuredMembers)
         {
-            _voters = configured;
-            effects.Write(new VotersRecord(_voters));
+            _storedVoters = configuredMembers;
+            effects.Write(new VotersRecord(_storedVoters));
         }
-        Invariant.That(configured.Contains(_unheard), configured, _unheard); // A removed node would never answer.
-        if (_unheard.Overlaps(view.Nodes)) effects.Send(_unheard & view.Nodes, new GroupNamesWanted(_view, After: ""));
+        Invariant.That(configuredMembers.Contains(_awaitedNodes), configuredMembers, _awaitedNodes); // A removed node would never answer.
+        if (_awaitedNodes.Overlaps(view.Nodes)) effects.Send(_awaitedNodes & view.Nodes, new GroupNamesWanted(_view, After: ""));
     }
 
     /// <summary>Handles a page of a peer's group names, after the caller has marked those groups.</summary>
@@ -91,7 +91,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     public bool OnNamesReceived(NodeId from, GroupNamesTold response, Effects effects)
     {
         Invariant.That(from != self, from, self);
-        if (response.View != _view || !_unheard.Contains(from)) return false;
+        if (response.View != _view || !_awaitedNodes.Contains(from)) return false;
 
         // A full page may be followed by more names.
         if (response.Names.Count == GroupNamesTold.MaxNames)
@@ -100,14 +100,14 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
             return false;
         }
 
-        _unheard -= from;
-        effects.Write(new UnheardRecord(_unheard, _hadEmptyDisk));
-        return _unheard.IsEmpty;
+        _awaitedNodes -= from;
+        effects.Write(new UnheardRecord(_awaitedNodes, _hadEmptyDisk));
+        return _awaitedNodes.IsEmpty;
     }
 }
 
 /// <summary>The reasons why a node may not know of earlier primaries.</summary>
-/// <param name="MayBeAny">Any group may be a forgotten one, because some node has yet to name its groups.</param>
+/// <param name="MayHaveForgottenAnyGroup">Any group may be a forgotten one, because some node has yet to name its groups.</param>
 /// <param name="HadEmptyDisk">The node has joined others with an empty disk, and may lack its own attempts.</param>
 /// <param name="Disk">See <see cref="PrimaryKnown.Disk"/>.</param>
-internal readonly record struct Forgetting(bool MayBeAny, bool HadEmptyDisk, ulong Disk = 0);
+internal readonly record struct MissingHistory(bool MayHaveForgottenAnyGroup, bool HadEmptyDisk, ulong Disk = 0);

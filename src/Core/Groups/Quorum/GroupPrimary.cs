@@ -14,8 +14,8 @@ public readonly partial record struct GroupPrimary(ulong Number, NodeSet Nodes)
     /// </summary>
     public bool IsContinuedBy(NodeSet nodes)
     {
-        var both = 2 * BitOperations.PopCount(nodes.Bits & Nodes.Bits);
-        return both > Nodes.Count || (both == Nodes.Count && nodes.Contains(Nodes.Lowest));
+        var twiceOverlap = 2 * BitOperations.PopCount(nodes.Bits & Nodes.Bits);
+        return twiceOverlap > Nodes.Count || (twiceOverlap == Nodes.Count && nodes.Contains(Nodes.Lowest));
     }
 
     /// <inheritdoc cref="Message.IsPlausible"/>

@@ -10,7 +10,7 @@ namespace Ocf.Groups;
 /// that the first member chose. A group's quorum is independent of the cluster's, unless its rule requires both.
 /// </summary>
 /// <remarks>
-/// This folder decides the quorum of process groups. <c>GroupQuorum</c> is the component, and <c>GroupVote</c> runs the
+/// This folder decides the quorum of process groups. <c>GroupQuorum</c> is the component, and <c>DynamicVoting</c> runs the
 /// dynamic voting that forms a <c>GroupPrimary</c> for one group. <c>AttemptDisks</c> and <c>ForgottenGroups</c> keep
 /// that voting safe when nodes lose their disks.
 /// </remarks>
@@ -19,31 +19,31 @@ public sealed class GroupQuorum : IComponent
     /// <summary>
     /// The most groups with dynamic voting that a node remembers. Any further ones never have quorum.
     /// </summary>
-    private const int MaxRemembered = 10_000;
+    private const int MaxRememberedGroups = 10_000;
 
     private readonly NodeId _self;
-    private readonly ForgottenGroups _forgotten;
+    private readonly ForgottenGroups _forgottenGroups;
     private readonly SortedDictionary<string, GroupNodesChanged> _groups = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, GroupVote> _votes = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, DynamicVoting> _votes = new(StringComparer.Ordinal);
 
     // Whether each group has quorum by its own rule, and whether its members may act.
-    private readonly SortedDictionary<string, (bool IsOwn, bool MayAct)> _quorate = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, (bool IsOwn, bool MayAct)> _decisions = new(StringComparer.Ordinal);
 
     // By node: its last request, if that arrived before this node installed the request's view.
-    private readonly SortedDictionary<NodeId, GroupNamesWanted> _early = [];
+    private readonly SortedDictionary<NodeId, GroupNamesWanted> _earlyRequests = [];
     private ClusterConfiguration _configuration;
     private View? _view;
 
     // The first view whose protocol level guards first primaries against lost disks, or null before it.
     private ViewId? _guardedSince;
-    private ulong _lastNumber;
+    private ulong _lastRecordKey;
     private bool _isClusterQuorate;
 
     private GroupQuorum(NodeId self, ClusterConfiguration configuration)
     {
         _self = self;
         _configuration = configuration;
-        _forgotten = new ForgottenGroups(self, configuration.MemberNodes);
+        _forgottenGroups = new ForgottenGroups(self, configuration.MemberNodes);
     }
 
     public static ComponentKind Kind { get; } = new("group-quorum", "rules", Family: 19)
@@ -60,7 +60,7 @@ public sealed class GroupQuorum : IComponent
     };
 
     /// <summary>Whether the group's members may act; null unless this node decides the quorum of that group.</summary>
-    internal bool? MayAct(string group) => _quorate.TryGetValue(group, out var known) ? known.MayAct : null;
+    internal bool? MayAct(string group) => _decisions.TryGetValue(group, out var decision) ? decision.MayAct : null;
 
     public void Step(in Input input, Effects effects)
     {
@@ -74,16 +74,16 @@ public sealed class GroupQuorum : IComponent
                 break;
             case PrimaryKnown known when known.From != input.From:
             case PrimaryTried tried when !tried.Nodes.Nodes.Contains(input.From):
-                effects.Reject(input.From, (Message)input.Event);
+                effects.ReportInvalid(input.From, (Message)input.Event);
                 break;
             case PrimaryKnown known:
-                OnFormed(known.Group, VoteOf(known.Group)?.Receive(input.From, known, effects), effects);
+                ActivatePrimaryIfFormed(known.Group, GetOrCreateVote(known.Group)?.Receive(input.From, known, effects), effects);
                 break;
             case PrimaryTried tried:
-                OnFormed(tried.Group, VoteOf(tried.Group)?.Receive(input.From, tried, effects), effects);
+                ActivatePrimaryIfFormed(tried.Group, GetOrCreateVote(tried.Group)?.Receive(input.From, tried, effects), effects);
                 break;
             case FirstPrimaryFormed first:
-                VoteOf(first.Group)?.Witness(first.Primary, effects);
+                GetOrCreateVote(first.Group)?.OnFirstPrimaryAnnounced(first.Primary, effects);
                 break;
             case ViewInstalled installed:
                 OnViewInstalled(installed.View, effects);
@@ -91,8 +91,8 @@ public sealed class GroupQuorum : IComponent
             case VotesChanged votes:
                 OnVotesChanged(votes);
                 break;
-            case GroupNamesWanted wanted:
-                OnNamesWanted(input.From, wanted, effects);
+            case GroupNamesWanted request:
+                OnNamesRequested(input.From, request, effects);
                 break;
             case GroupNamesTold response:
                 OnNamesReceived(input.From, response, effects);
@@ -105,14 +105,14 @@ public sealed class GroupQuorum : IComponent
                 break;
         }
 
-        Invariant.That(_quorate.Count <= _groups.Count, _quorate.Count, _groups.Count);
+        Invariant.That(_decisions.Count <= _groups.Count, _decisions.Count, _groups.Count);
     }
 
     private void OnStarted(Started started, Effects effects)
     {
         Invariant.That(_votes.Count == 0, _votes.Count);
-        _forgotten.Restore(started);
-        if (started.Recovering() is not null)
+        _forgottenGroups.Restore(started);
+        if (started.GetPendingRecovery() is not null)
         {
             // Forget the primaries, because none could succeed one whose majority is among the lost nodes.
             effects.Delete(new RecordRange(PrimaryRecord.Wire.Tag, First: 0, ulong.MaxValue));
@@ -122,22 +122,22 @@ public sealed class GroupQuorum : IComponent
         foreach (var record in started.Records.OfType<PrimaryRecord>())
         {
             var lastTried = record.Tried is [.., var last] ? last.Number : 0;
-            _votes.Add(record.Group, new GroupVote(_self, record, lastTried));
-            _lastNumber = Math.Max(_lastNumber, record.Number);
+            _votes.Add(record.Group, new DynamicVoting(_self, record, lastTried));
+            _lastRecordKey = Math.Max(_lastRecordKey, record.Number);
         }
     }
 
     private void OnClusterQuorumDecided(QuorumDecided decided, Effects effects)
     {
         _isClusterQuorate = decided.Quorate;
-        foreach (var (group, (hasOwnQuorum, _)) in _quorate.ToArray()) Decide(group, hasOwnQuorum, effects);
+        foreach (var (group, (hasOwnQuorum, _)) in _decisions.ToArray()) UpdateDecision(group, hasOwnQuorum, effects);
     }
 
     private void OnVotesChanged(VotesChanged changed)
     {
         // Each group is reported again in the view that has these votes.
         _configuration = changed.Configuration;
-        var haveMembersChanged = _forgotten.UpdateMembers(_configuration.MemberNodes);
+        var haveMembersChanged = _forgottenGroups.UpdateMembers(_configuration.MemberNodes);
         if (!haveMembersChanged) return;
         foreach (var vote in _votes.Values) vote.Suspend();
     }
@@ -148,16 +148,16 @@ public sealed class GroupQuorum : IComponent
         _view = view;
         if (view.Level >= FeatureLevel.PrimaryGuards) _guardedSince ??= view.Id;
         if (view.WentBack.Contains(_self)) ForgetPrimaries(effects);
-        if (view.Level >= FeatureLevel.ProcessGroups) _forgotten.OnViewInstalled(view, effects);
+        if (view.Level >= FeatureLevel.ProcessGroups) _forgottenGroups.OnViewInstalled(view, effects);
         // Announce the primaries, because until the cluster has had quorum no node can tell that its disk is a
         // replacement (a-group-survives-a-new-disk-before-the-first-quorum).
         if (_guardedSince is not null && view.Newcomers == view.Nodes)
             foreach (var vote in _votes.Values)
-                vote.Announce(view.Nodes - _self, effects);
-        if (_early.Count == 0) return;
-        var early = _early.ToArray();
-        _early.Clear();
-        foreach (var (from, wanted) in early) OnNamesWanted(from, wanted, effects);
+                vote.AnnouncePrimary(view.Nodes - _self, effects);
+        if (_earlyRequests.Count == 0) return;
+        var earlyRequests = _earlyRequests.ToArray();
+        _earlyRequests.Clear();
+        foreach (var (from, request) in earlyRequests) OnNamesRequested(from, request, effects);
     }
 
     /// <summary>
@@ -168,19 +168,19 @@ public sealed class GroupQuorum : IComponent
     {
         effects.Delete(new RecordRange(PrimaryRecord.Wire.Tag, First: 0, ulong.MaxValue));
         foreach (var group in _votes.Keys.ToArray())
-            _votes[group] = new GroupVote(
-                _self, new PrimaryRecord(++_lastNumber, group, Last: default, Tried: [], Disks: []));
+            _votes[group] = new DynamicVoting(
+                _self, new PrimaryRecord(++_lastRecordKey, group, Last: default, Tried: [], Disks: []));
     }
 
     /// <summary>
     /// Answers a request for group names once this node is in the request's view. Until then it may still form
     /// primaries with other voters.
     /// </summary>
-    private void OnNamesWanted(NodeId from, GroupNamesWanted wanted, Effects effects)
+    private void OnNamesRequested(NodeId from, GroupNamesWanted request, Effects effects)
     {
         Invariant.That(from != _self, from, _self);
-        if (wanted.View == _view?.Id) effects.Send(from, new GroupNamesTold([.. NamesFor(from, wanted)], wanted.View));
-        else if (wanted.View.CompareTo(_view?.Id ?? ViewId.None) > 0) _early[from] = wanted;
+        if (request.View == _view?.Id) effects.Send(from, new GroupNamesTold([.. GetNamesPage(from, request)], request.View));
+        else if (request.View.CompareTo(_view?.Id ?? ViewId.None) > 0) _earlyRequests[from] = request;
     }
 
     private void OnNodesChanged(GroupNodesChanged changed, Effects effects)
@@ -191,34 +191,34 @@ public sealed class GroupQuorum : IComponent
         if (changed.Nodes.Nodes.IsEmpty)
         {
             _groups.Remove(changed.Group);
-            _quorate.Remove(changed.Group);
+            _decisions.Remove(changed.Group);
             // Make any attempt in progress fail.
-            _votes.GetValueOrDefault(changed.Group)?.Begin(changed.Nodes, NodeSet.Empty, _forgotten.State, effects);
+            _votes.GetValueOrDefault(changed.Group)?.Begin(changed.Nodes, NodeSet.Empty, _forgottenGroups.State, effects);
             return;
         }
 
         // If no node was lost, no others can form a primary, so the current one continues until the next is formed.
-        var goesOn = _quorate.GetValueOrDefault(changed.Group).IsOwn
+        var keepsCurrentPrimary = _decisions.GetValueOrDefault(changed.Group).IsOwn
             && changed.Nodes.Nodes.Contains(_groups[changed.Group].Nodes.Nodes);
         _groups[changed.Group] = changed;
         switch (changed.Rules.Quorum)
         {
             case GroupQuorumRule.Cluster:
-                Decide(changed.Group, isOwn: true, effects);
+                UpdateDecision(changed.Group, hasOwnQuorum: true, effects);
                 break;
             case GroupQuorumRule.Majority:
-                Decide(changed.Group, HasMajority(changed), effects);
+                UpdateDecision(changed.Group, HasMajority(changed), effects);
                 break;
             case GroupQuorumRule.Sets:
-                Decide(changed.Group, changed.Rules.Own?.Sets.Any(changed.Nodes.Nodes.Contains) == true, effects);
+                UpdateDecision(changed.Group, changed.Rules.Own?.Sets.Any(changed.Nodes.Nodes.Contains) == true, effects);
                 break;
             case GroupQuorumRule.LastView:
-                if (!goesOn) Decide(changed.Group, isOwn: false, effects);
-                var vote = VoteOf(changed.Group);
-                var voters = VotersOf(changed.Rules);
+                if (!keepsCurrentPrimary) UpdateDecision(changed.Group, hasOwnQuorum: false, effects);
+                var vote = GetOrCreateVote(changed.Group);
+                var voters = GetVoters(changed.Rules);
                 var guardedNodes = GetGuardedNodes(changed.Nodes);
-                var formed = vote?.Begin(changed.Nodes, voters, _forgotten.State, effects, guardedNodes);
-                OnFormed(changed.Group, formed, effects);
+                var formed = vote?.Begin(changed.Nodes, voters, _forgottenGroups.State, effects, guardedNodes);
+                ActivatePrimaryIfFormed(changed.Group, formed, effects);
                 break;
         }
     }
@@ -237,28 +237,28 @@ public sealed class GroupQuorum : IComponent
         return isAlone ? groupNodes.Nodes : NodeSet.Empty;
     }
 
-    private IEnumerable<string> NamesFor(NodeId node, GroupNamesWanted wanted) => _votes
-        .Where(each => string.CompareOrdinal(each.Key, wanted.After) > 0)
-        .Where(each => each.Value.MayConcern(node, wanted.View.Packed))
+    private IEnumerable<string> GetNamesPage(NodeId node, GroupNamesWanted request) => _votes
+        .Where(each => string.CompareOrdinal(each.Key, request.After) > 0)
+        .Where(each => each.Value.MayConcern(node, request.View.Packed))
         .Select(each => each.Key).Take(GroupNamesTold.MaxNames);
 
     private void OnNamesReceived(NodeId from, GroupNamesTold response, Effects effects)
     {
         Invariant.That(from != _self, from, _self);
-        foreach (var group in response.Names) VoteOf(group)?.MarkForgotten(effects);
-        if (!_forgotten.OnNamesReceived(from, response, effects)) return;
-        Invariant.That(!_forgotten.State.MayBeAny);
-        foreach (var vote in _votes.Values) vote.Send(_forgotten.State, effects);
+        foreach (var group in response.Names) GetOrCreateVote(group)?.MarkForgotten(effects);
+        if (!_forgottenGroups.OnNamesReceived(from, response, effects)) return;
+        Invariant.That(!_forgottenGroups.State.MayHaveForgottenAnyGroup);
+        foreach (var vote in _votes.Values) vote.SendReport(_forgottenGroups.State, effects);
     }
 
-    private void OnFormed(string group, GroupPrimary? formed, Effects effects)
+    private void ActivatePrimaryIfFormed(string group, GroupPrimary? formed, Effects effects)
     {
         if (formed is not { } primary) return;
         Invariant.That(primary.Nodes.Contains(_self) && primary.Number > 0, primary.Nodes, _self, primary.Number);
         effects.Raise(new GroupPrimaryFormed(group, primary));
-        Decide(group, isOwn: true, effects);
+        UpdateDecision(group, hasOwnQuorum: true, effects);
         // Write last, so that the members do not wait for the disk a second time.
-        _votes[group].KeepFormed(effects);
+        _votes[group].PersistFormedPrimary(effects);
     }
 
     /// <summary>
@@ -271,36 +271,36 @@ public sealed class GroupQuorum : IComponent
         Invariant.That(group.Rules.Quorum == GroupQuorumRule.Majority, group.Rules.Quorum);
         // The old view's last changes arrive when the new view's votes already apply, so count only current members.
         var nodes = group.Nodes.Nodes & (_view?.Nodes ?? NodeSet.Empty);
-        var named = group.Rules.Voters;
-        return named.IsEmpty
+        var namedVoters = group.Rules.Voters;
+        return namedVoters.IsEmpty
             ? new Votes(_configuration.Nodes).IsMajority(nodes)
-            : 2 * (nodes & named).Count > named.Count;
+            : 2 * (nodes & namedVoters).Count > namedVoters.Count;
     }
 
-    private NodeSet VotersOf(GroupRules rules) => rules.Voters.IsEmpty ? _configuration.MemberNodes : rules.Voters;
+    private NodeSet GetVoters(GroupRules rules) => rules.Voters.IsEmpty ? _configuration.MemberNodes : rules.Voters;
 
     /// <summary>
     /// Records whether a group has quorum by its own rule, combines that with the cluster's quorum if the group needs
     /// it, and announces a changed result.
     /// </summary>
-    private void Decide(string group, bool isOwn, Effects effects)
+    private void UpdateDecision(string group, bool hasOwnQuorum, Effects effects)
     {
         Invariant.That(_groups.ContainsKey(group), _groups.Count, group);
         var needsCluster = _groups[group].Rules is { NeedsCluster: true } or { Quorum: GroupQuorumRule.Cluster };
-        var mayAct = isOwn && (_isClusterQuorate || !needsCluster);
-        var isNew = !_quorate.TryGetValue(group, out var before) || before.MayAct != mayAct;
-        _quorate[group] = (isOwn, mayAct);
-        if (isNew) effects.Raise(new GroupQuorumDecided(group, mayAct, _groups[group].Nodes));
+        var mayAct = hasOwnQuorum && (_isClusterQuorate || !needsCluster);
+        var hasChanged = !_decisions.TryGetValue(group, out var before) || before.MayAct != mayAct;
+        _decisions[group] = (hasOwnQuorum, mayAct);
+        if (hasChanged) effects.Raise(new GroupQuorumDecided(group, mayAct, _groups[group].Nodes));
     }
 
     /// <summary>
     /// Returns the group's voting state, creating it if needed; null if this node already remembers too many groups.
     /// </summary>
-    private GroupVote? VoteOf(string group)
+    private DynamicVoting? GetOrCreateVote(string group)
     {
-        if (_votes.TryGetValue(group, out var vote) || _votes.Count >= MaxRemembered) return vote;
-        var first = new PrimaryRecord(++_lastNumber, group, Last: default, Tried: [], Disks: []);
-        vote = new GroupVote(_self, first);
+        if (_votes.TryGetValue(group, out var vote) || _votes.Count >= MaxRememberedGroups) return vote;
+        var emptyRecord = new PrimaryRecord(++_lastRecordKey, group, Last: default, Tried: [], Disks: []);
+        vote = new DynamicVoting(_self, emptyRecord);
         _votes.Add(group, vote);
         return vote;
     }

@@ -4,7 +4,7 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Round one of dynamic voting (<see cref="GroupVote"/>): a node reports what it knows about the primaries of a group.
+/// Round one of dynamic voting (<see cref="DynamicVoting"/>): a node reports what it knows about the primaries of a group.
 /// </summary>
 /// <param name="Nodes">The change of the group's nodes that started this vote, and so identifies it.</param>
 /// <param name="Last">The last primary that the sender knows to have been formed.</param>
@@ -25,7 +25,7 @@ public sealed partial record PrimaryKnown(
     NodeId From,
     GroupNodes Nodes,
     GroupPrimary Last,
-    [Max(GroupVote.MaxTried)] IReadOnlyList<GroupPrimary> Tried,
+    [Max(DynamicVoting.MaxUnresolvedAttempts)] IReadOnlyList<GroupPrimary> Tried,
     [Max(NodeSet.Capacity)] IReadOnlyList<ulong> Disks,
     bool MayHaveForgotten = false,
     ulong Doubted = 0,
@@ -73,7 +73,7 @@ public sealed partial record PrimaryRecord(
     ulong Number,
     [Max(GroupName.MaxText)] string Group,
     GroupPrimary Last,
-    [Max(GroupVote.MaxTried)] IReadOnlyList<GroupPrimary> Tried,
+    [Max(DynamicVoting.MaxUnresolvedAttempts)] IReadOnlyList<GroupPrimary> Tried,
     [Max(NodeSet.Capacity)] IReadOnlyList<ulong> Disks,
     bool IsForgotten = false) : Record
 {

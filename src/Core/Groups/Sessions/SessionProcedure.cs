@@ -3,43 +3,43 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A procedure of the replicated state that passes each session call to the <see cref="Gathering{THead, TMember}"/> of
+/// A procedure of the replicated state that passes each session call to the <see cref="SessionStateMachine{THead, TMember}"/> of
 /// the named barrier, voting group or queue. The key of a name is the prefix followed by that name.
 /// </summary>
-/// <param name="load">Reads the barrier, voting group or queue with the given key from the state.</param>
-/// <param name="accepts">Checks the data of a call that opens a session, or acts in one.</param>
+/// <param name="loadStateMachine">Reads the barrier, voting group or queue with the given key from the state.</param>
+/// <param name="isValidCall">Checks the data of a call that opens a session, or acts in one.</param>
 internal sealed class SessionProcedure<THead, TMember>(
-    string prefix, Func<StateEditor, string, Gathering<THead, TMember>> load, Func<SessionCall, bool> accepts)
+    string prefix, Func<StateEditor, string, SessionStateMachine<THead, TMember>> loadStateMachine, Func<SessionCall, bool> isValidCall)
     : StateProcedure
     where THead : class, IWirePart<THead>
     where TMember : class, IWirePart<TMember>
 {
     internal override bool Owns(string key) => key.StartsWith(prefix, StringComparison.Ordinal);
 
-    internal override bool Accepts(StateAction call) =>
-        call.Kind == StateActionKind.Call && IsName(call.Key) && call.Data.Holds<SessionCall>(Accepts);
+    internal override bool IsValidCall(StateAction call) =>
+        call.Kind == StateActionKind.Call && IsNameKey(call.Key) && call.Data.DecodesAs<SessionCall>(Accepts);
 
     /// <summary>Whether the key is that of a name itself, and not of an entry below one.</summary>
-    internal bool IsName(string key) => Owns(key) && key.Length <= prefix.Length + SessionLimits.Name
+    internal bool IsNameKey(string key) => Owns(key) && key.Length <= prefix.Length + SessionLimits.Name
         && SessionLimits.ObjectionToName(key[prefix.Length..]) is null;
 
-    internal override StateResult Call(StateEditor state, StateAction call)
+    internal override StateResult Execute(StateEditor state, StateAction call)
     {
         Invariant.That(Owns(call.Key) && state.Caller.Life > 0);
-        var asked = call.Data.Unpack<SessionCall>();
-        var isFull = asked.Step == SessionStep.Open && IsFullFor(state, call.Key);
-        load(state, call.Key).Apply(asked, isFull);
+        var sessionCall = call.Data.Unpack<SessionCall>();
+        var isFull = sessionCall.Step == SessionStep.Open && IsFullFor(state, call.Key);
+        loadStateMachine(state, call.Key).Apply(sessionCall, isFull);
         return new StateResult(StateOutcome.Done, state.Revision);
     }
 
-    internal override bool HasQuorum(StateEditor state, string key) => load(state, key).HasQuorum;
+    internal override bool HasQuorum(StateEditor state, string key) => loadStateMachine(state, key).HasQuorum;
 
-    internal override void OnLost(StateEditor state, IEnumerable<StateEntry> lost)
+    internal override void OnHoldersLost(StateEditor state, IEnumerable<StateEntry> lost)
     {
         Invariant.That(state.Caller == default);
         // A session's key is the key of its name, a separator and a number, so this groups the sessions by name.
         foreach (var entries in lost.GroupBy(entry => entry.Key[..entry.Key.IndexOf(StateTopic.Separator)]))
-            load(state, entries.Key).Lose(entries);
+            loadStateMachine(state, entries.Key).CloseLostSessions(entries);
     }
 
     /// <summary>
@@ -48,7 +48,7 @@ internal sealed class SessionProcedure<THead, TMember>(
     /// </summary>
     private bool IsFullFor(StateEditor state, string key)
     {
-        var entryCount = state.Below(prefix).Count();
+        var entryCount = state.FindByPrefix(prefix).Count();
         var reserve = state.Find(key) is null ? SessionLimits.Programs : 0;
         return entryCount >= SessionLimits.Entries - reserve;
     }
@@ -59,7 +59,7 @@ internal sealed class SessionProcedure<THead, TMember>(
         if ((call.Step == SessionStep.Open) != (call.Session == 0)) return false;
         return call.Step switch
         {
-            SessionStep.Open or SessionStep.Act => accepts(call),
+            SessionStep.Open or SessionStep.Act => isValidCall(call),
             // The end of a timer must name the revision that set the timer.
             SessionStep.Overdue or SessionStep.NodesOff => call.About > 0,
             _ => true,

@@ -10,7 +10,7 @@ namespace Ocf.Groups;
 /// <param name="idle">The <see cref="Idle"/> session of an earlier change; null if the client has none.</param>
 public sealed class ChangeRetry(SessionSequence? idle)
 {
-    private static readonly StateResult Unknown = new(StateOutcome.Unknown, Revision: 0);
+    private static readonly StateResult UnknownResult = new(StateOutcome.Unknown, Revision: 0);
 
     /// <summary>Whether the client must send <see cref="OpenClientSession"/> before its next attempt.</summary>
     public bool NeedsSession => Session is null;
@@ -26,7 +26,7 @@ public sealed class ChangeRetry(SessionSequence? idle)
     public bool IsInDoubt { get; private set; }
 
     /// <summary>The result to report if the client's timeout expires now.</summary>
-    public StateResult AtTimeout => IsInDoubt ? Unknown : new StateResult(StateOutcome.Unavailable, Revision: 0);
+    public StateResult AtTimeout => IsInDoubt ? UnknownResult : new StateResult(StateOutcome.Unavailable, Revision: 0);
 
     /// <summary>
     /// Handles the answer to <c>OpenClientSession</c>. It has no revision if the cluster has no sessions.
@@ -48,10 +48,10 @@ public sealed class ChangeRetry(SessionSequence? idle)
             case null or StateOutcome.Unknown:
                 IsInDoubt = true;
                 // Only a session lets the cluster recognise a retry, so without one the client must give up.
-                return Session is null ? Unknown : null;
+                return Session is null ? UnknownResult : null;
             // These outcomes reveal nothing about the earlier attempt.
             case StateOutcome.SessionExpired or StateOutcome.Invalid when IsInDoubt:
-                return Unknown;
+                return UnknownResult;
             case StateOutcome.SessionExpired or StateOutcome.Unavailable when !IsInDoubt:
                 // No attempt has taken effect, so it is safe to start over in a new session.
                 Session = null;

@@ -36,36 +36,36 @@ public sealed record ProgramCommand(StateCommand Command, ClientCall? Call = nul
 }
 
 /// <summary>Submits the commands of this node's components, and raises their results once they are applied.</summary>
-internal sealed class ComponentCommands(StateMachine machine, RequestsUnderWay requests)
+internal sealed class PendingComponentCommands(StateMachine machine, PendingRequests requests)
 {
     // The requests, by the number that their command got when it was submitted.
-    private readonly SortedDictionary<ulong, ComponentCommand> _given = [];
+    private readonly SortedDictionary<ulong, ComponentCommand> _pending = [];
 
-    public void Submit(ComponentCommand asked, Effects effects)
+    public void Submit(ComponentCommand request, Effects effects)
     {
-        var bytes = asked.Command.CountBytes();
+        var bytes = request.Command.CountBytes();
         Invariant.That(bytes <= StateLimits.Command, bytes);
-        var number = requests.Give(asked.Command, call: null, effects, asked.OnlyIn);
-        _given.Add(number, asked);
+        var number = requests.Submit(request.Command, call: null, effects, request.OnlyIn);
+        _pending.Add(number, request);
     }
 
     /// <summary>Raises the result of an applied command of this node, if a component has asked for it.</summary>
     public void OnApplied(ulong number, StateResult result, Effects effects)
     {
-        Invariant.That(!requests.IsUnderWay(number), number);
-        if (!_given.Remove(number, out var asked) || asked.Purpose is not { } purpose) return;
-        StateEntry[] seen = asked.LooksAt is { } prefix ? [.. machine.Select(prefix, isPrefix: true)] : [];
-        effects.Raise(new ComponentCommandDone(purpose, result, seen));
+        Invariant.That(!requests.IsPending(number), number);
+        if (!_pending.Remove(number, out var request) || request.Purpose is not { } purpose) return;
+        StateEntry[] entries = request.LooksAt is { } prefix ? [.. machine.FindEntries(prefix, isPrefix: true)] : [];
+        effects.Raise(new ComponentCommandDone(purpose, result, entries));
     }
 
     /// <summary>
     /// Completes the commands up to the given number, after the state was replaced by another member's snapshot that
     /// includes them.
     /// </summary>
-    public void OnReplaced(ulong last, Effects effects)
+    public void OnStateReplaced(ulong lastNumber, Effects effects)
     {
-        foreach (var (number, asked) in _given.ToArray())
-            if (number <= last)
-                OnApplied(number, machine.ResultOf(asked.Command), effects);
+        foreach (var (number, request) in _pending.ToArray())
+            if (number <= lastNumber)
+                OnApplied(number, machine.GetResult(request.Command), effects);
     }
 }

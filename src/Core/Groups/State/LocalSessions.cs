@@ -7,14 +7,14 @@ namespace Ocf.Groups;
 /// Tracks the sessions that this node's clients have with barriers, queues and other procedures of the replicated
 /// state. A session either receives every result in log order, or ends as lost. It never continues after a gap.
 /// </summary>
-internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
+internal sealed class LocalSessions(NodeId self, PendingRequests requests)
 {
     // Sessions and their unanswered requests, by the number of their command.
     private readonly SortedDictionary<ulong, OpenCall> _calls = [];
-    private NodeSet _off;
+    private NodeSet _knownOffNodes;
 
     // The last view against which all sessions have checked the nodes that they watch.
-    private ViewId _checkedIn;
+    private ViewId _lastCheckedView;
 
     public int Count => _calls.Count;
 
@@ -22,13 +22,13 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
     public void Handle(Event @event, bool isAvailable, Effects effects)
     {
         Invariant.That(@event is SessionRequest or SessionWithdrawal or SessionDue, @event.GetType());
-        if (@event is SessionRequest request) Ask(request, isAvailable, effects);
+        if (@event is SessionRequest request) SubmitRequest(request, isAvailable, effects);
         if (@event is SessionWithdrawal withdrawal) Withdraw(withdrawal, effects);
-        if (@event is SessionDue due) OnDue(due, effects);
+        if (@event is SessionDue due) OnTimer(due, effects);
     }
 
     /// <summary>Closes a session or cancels a request, because its client has cancelled it or has exited.</summary>
-    public void End(CallEnded ended, int level, Effects effects)
+    public void OnCallEnded(CallEnded ended, int level, Effects effects)
     {
         if (_calls.Count == 0 || Find(ended.Call) is not { } call) return;
         _calls.Remove(call.Number);
@@ -36,79 +36,79 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         if (call.IsSession) UndoUnanswered(call, level, effects);
         var closingStep = ended.HasDied ? SessionStep.Die : SessionStep.Leave;
         var step = call.IsSession ? closingStep : SessionStep.Cancel;
-        Submit(call, step, call.Number, effects);
-        if (call.IsSession) Close(call, new ProgramRefused(RefusalReason.Lost, "the client has left"), effects);
+        SubmitStep(call, step, call.Number, effects);
+        if (call.IsSession) CloseSession(call, new ProgramRefused(RefusalReason.Lost, "the client has left"), effects);
     }
 
     /// <summary>
     /// Undoes a request whose answer the client never saw. Does nothing if a later undoable request of the session has
     /// been answered.
     /// </summary>
-    public void Undo(ClientCall unseen, Effects effects)
+    public void Undo(ClientCall unseenCall, Effects effects)
     {
-        if (Find(unseen) is { CanUndo: true } open)
+        if (Find(unseenCall) is { CanUndo: true } openCall)
         {
-            _calls.Remove(open.Number);
-            effects.Answer(unseen, new ProgramRefused(RefusalReason.NotAsked, "the client has taken the request back"));
-            Submit(open, SessionStep.Cancel, open.Number, effects);
+            _calls.Remove(openCall.Number);
+            effects.Answer(unseenCall, new ProgramRefused(RefusalReason.NotAsked, "the client has taken the request back"));
+            SubmitStep(openCall, SessionStep.Cancel, openCall.Number, effects);
             return;
         }
 
         // The request is already answered, so at most its session remembers it.
-        var session = _calls.Values.FirstOrDefault(each => each.Undoable?.Call == unseen);
-        if (session?.Undoable is not { } call) return;
-        session.Undoable = null;
-        Submit(call, SessionStep.Cancel, call.Number, effects);
+        var session = _calls.Values.FirstOrDefault(each => each.LastUndoableCall?.Call == unseenCall);
+        if (session?.LastUndoableCall is not { } call) return;
+        session.LastUndoableCall = null;
+        SubmitStep(call, SessionStep.Cancel, call.Number, effects);
     }
 
     /// <summary>
     /// Ends all sessions as lost, because this node can no longer deliver every result. The other clients see them as
     /// having died.
     /// </summary>
-    public void Lose(string why, int level, Effects effects)
+    public void EndAllAsLost(string reason, int level, Effects effects)
     {
         if (_calls.Count == 0) return;
         foreach (var call in _calls.Values)
         {
-            effects.Answer(call.Call, new ProgramRefused(RefusalReason.Lost, why));
+            effects.Answer(call.Call, new ProgramRefused(RefusalReason.Lost, reason));
             if (!call.IsSession) continue;
             UndoUnanswered(call, level, effects);
-            Submit(call, SessionStep.Die, about: 0, effects);
+            SubmitStep(call, SessionStep.Die, about: 0, effects);
         }
 
         _calls.Clear();
     }
 
     /// <summary>Handles the notices of the last applied command: answers for clients, timers and watches.</summary>
-    public void Send(List<SessionNotice> notices, Effects effects)
+    public void DeliverNotices(List<SessionNotice> notices, Effects effects)
     {
         foreach (var notice in notices)
         {
             var (node, incarnation, number) = notice.To;
             if (node != self || incarnation != requests.Incarnation || !_calls.TryGetValue(number, out var call))
                 continue;
-            Invariant.That(!requests.IsUnderWay(number), number); // A procedure knows only of calls that were applied.
+            Invariant.That(!requests.IsPending(number), number); // A procedure knows only of calls that were applied.
             switch (notice)
             {
                 case SessionAnswer { IsLast: true } last when call.IsSession:
-                    Close(call, last.Answer, effects);
+                    CloseSession(call, last.Answer, effects);
                     break;
                 case SessionAnswer answer:
                     effects.Answer(call.Call, answer.Answer, answer.IsLast);
                     if (answer.IsLast) _calls.Remove(number);
-                    if (call.CanUndo && answer.Answer is not ProgramRefused) _calls[call.Session].Undoable = call;
+                    if (call.CanUndo && answer.Answer is not ProgramRefused) _calls[call.Session].LastUndoableCall = call;
                     break;
                 case SessionTimer timer:
                     Invariant.That(call.IsSession);
-                    call.Timer = timer.Revision;
-                    call.UntilOff = timer.UntilOff;
+                    call.TimerRevision = timer.Revision;
+                    call.NodesAwaitedOff = timer.UntilOff;
                     if (timer.Revision > 0) effects.After(timer.Delay, new SessionDue(number, timer.Revision));
-                    CheckForOff(call, effects);
+                    ReportIfNodesOff(call, effects);
                     break;
                 case SessionWatch watch:
                     Invariant.That(call.IsSession);
-                    call.Watched = watch.Nodes;
-                    _checkedIn = ViewId.None;
+                    call.WatchedNodes = watch.Nodes;
+                    _lastCheckedView = ViewId.None;
                     break;
             }
         }
@@ -116,51 +116,51 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         notices.Clear();
     }
 
-    private void OnDue(SessionDue due, Effects effects)
+    private void OnTimer(SessionDue due, Effects effects)
     {
         Invariant.That(due.Revision > 0, due.Revision);
         Invariant.That(IsStale(due) || _calls[due.Session].IsSession, due.Session, due.Revision);
-        if (!IsStale(due)) Submit(_calls[due.Session], SessionStep.Overdue, due.Revision, effects);
+        if (!IsStale(due)) SubmitStep(_calls[due.Session], SessionStep.Overdue, due.Revision, effects);
     }
 
-    public bool IsStale(SessionDue due) => !_calls.TryGetValue(due.Session, out var call) || call.Timer != due.Revision;
+    public bool IsStale(SessionDue due) => !_calls.TryGetValue(due.Session, out var call) || call.TimerRevision != due.Revision;
 
     public void OnKnownOff(NodeSet off, Effects effects)
     {
         Invariant.That(!off.Contains(self), off, self);
-        _off = off;
+        _knownOffNodes = off;
         if (_calls.Count == 0) return;
-        foreach (var call in _calls.Values) CheckForOff(call, effects);
+        foreach (var call in _calls.Values) ReportIfNodesOff(call, effects);
     }
 
     /// <summary>
     /// Reports the watched nodes that have left the view. A node that the session has never seen may still be booting.
     /// A report counts only in its view, because a node may be back in the next one.
     /// </summary>
-    public void CheckForLost(View view, Effects effects)
+    public void ReportLostNodes(View view, Effects effects)
     {
-        if (_calls.Count == 0 || _checkedIn == view.Id) return;
+        if (_calls.Count == 0 || _lastCheckedView == view.Id) return;
         Invariant.That(view.Contains(self), view, self);
-        _checkedIn = view.Id;
+        _lastCheckedView = view.Id;
         foreach (var call in _calls.Values)
         {
-            call.Seen |= call.Watched & view.Nodes;
-            var lost = call.Seen - view.Nodes;
-            if (lost.IsEmpty || call.ReportedIn == view.Id) continue;
-            call.ReportedIn = view.Id;
+            call.SeenNodes |= call.WatchedNodes & view.Nodes;
+            var lost = call.SeenNodes - view.Nodes;
+            if (lost.IsEmpty || call.LastReportedView == view.Id) continue;
+            call.LastReportedView = view.Id;
             var report = new SessionCall(SessionStep.NodesLost, call.Session, lost.Bits);
-            requests.Give(CommandOf(call.Key, report), call: null, effects, onlyIn: view.Id);
+            requests.Submit(CreateCommand(call.Key, report), call: null, effects, onlyIn: view.Id);
         }
     }
 
     /// <summary>Submits a request that opens a session or acts in one, or refuses the request at once.</summary>
-    private void Ask(SessionRequest request, bool isAvailable, Effects effects)
+    private void SubmitRequest(SessionRequest request, bool isAvailable, Effects effects)
     {
-        var session = request.Session is { } opened ? Find(request.Call with { Number = opened }) : null;
+        var session = request.Session is { } openingCallNumber ? Find(request.Call with { Number = openingCallNumber }) : null;
         var isKnown = session is { IsSession: true } && session.Key.StartsWith(request.Key, StringComparison.Ordinal);
         var step = session is null ? SessionStep.Open : SessionStep.Act;
         var key = session?.Key ?? request.Key;
-        var command = CommandOf(key, new SessionCall(step, session?.Number ?? 0, About: 0, request.Data));
+        var command = CreateCommand(key, new SessionCall(step, session?.Number ?? 0, About: 0, request.Data));
         var isSessionUnknown = request.Session is not null && !isKnown;
         var refusal = FindRefusal(command, isSessionUnknown, isAvailable);
         if (refusal is not null)
@@ -169,7 +169,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
             return;
         }
 
-        var number = requests.Give(command, call: null, effects);
+        var number = requests.Submit(command, call: null, effects);
         Invariant.That(session is null || session.Number < number, session?.Number, number);
         _calls.Add(number, new OpenCall(request.Call, key, number, session?.Number ?? number, request.CanUndo));
     }
@@ -179,7 +179,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
     {
         if (isSessionUnknown) return new ProgramRefused(RefusalReason.Invalid, "no such call has joined");
         if (!isAvailable) return new ProgramRefused(RefusalReason.TryAgain, "this node has no quorum");
-        if (requests.Objection(command) is null) return null;
+        if (requests.FindRefusal(command) is null) return null;
         return new ProgramRefused(RefusalReason.TryAgain, "too many requests are under way");
     }
 
@@ -193,7 +193,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         if (level < FeatureLevel.UnseenMessages) return;
         foreach (var call in _calls.Values)
             if (call.CanUndo && call.Session == session.Number)
-                Submit(call, SessionStep.Cancel, call.Number, effects);
+                SubmitStep(call, SessionStep.Cancel, call.Number, effects);
     }
 
     /// <summary>
@@ -206,26 +206,26 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         if (!call.Key.StartsWith(withdrawal.Key, StringComparison.Ordinal)) return;
         Invariant.That(_calls.ContainsKey(call.Session), call.Session);
         call.IsWithdrawn = true;
-        Submit(call, SessionStep.Cancel, call.Number, effects);
+        SubmitStep(call, SessionStep.Cancel, call.Number, effects);
     }
 
-    private static StateCommand CommandOf(string key, SessionCall call) =>
+    private static StateCommand CreateCommand(string key, SessionCall call) =>
         StateCommand.Of(new StateAction(StateActionKind.Call, key, Data: call.Pack()));
 
     /// <summary>
     /// Reports when all nodes that a session waits for have been off. They need not be off at the same time, because
     /// the first may be back before the last is off.
     /// </summary>
-    private void CheckForOff(OpenCall session, Effects effects)
+    private void ReportIfNodesOff(OpenCall session, Effects effects)
     {
-        if (session.UntilOff.IsEmpty) return;
-        Invariant.That(session is { IsSession: true, Timer: > 0 }, session.IsSession, session.Timer);
-        session.UntilOff -= _off;
-        if (session.UntilOff.IsEmpty) Submit(session, SessionStep.NodesOff, session.Timer, effects);
+        if (session.NodesAwaitedOff.IsEmpty) return;
+        Invariant.That(session is { IsSession: true, TimerRevision: > 0 }, session.IsSession, session.TimerRevision);
+        session.NodesAwaitedOff -= _knownOffNodes;
+        if (session.NodesAwaitedOff.IsEmpty) SubmitStep(session, SessionStep.NodesOff, session.TimerRevision, effects);
     }
 
     /// <summary>Ends a session, and gives it and all its open requests the same final answer.</summary>
-    private void Close(OpenCall session, ClientAnswer answer, Effects effects)
+    private void CloseSession(OpenCall session, ClientAnswer answer, Effects effects)
     {
         Invariant.That(session.IsSession);
         foreach (var call in _calls.Values.Where(each => each.Session == session.Number).ToArray())
@@ -236,8 +236,8 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
     }
 
     /// <param name="about">What the step refers to: the number of a request, or the revision of a timer.</param>
-    private void Submit(OpenCall call, SessionStep step, ulong about, Effects effects) =>
-        requests.Give(CommandOf(call.Key, new SessionCall(step, call.Session, about)), call: null, effects);
+    private void SubmitStep(OpenCall call, SessionStep step, ulong about, Effects effects) =>
+        requests.Submit(CreateCommand(call.Key, new SessionCall(step, call.Session, about)), call: null, effects);
 
     private OpenCall? Find(ClientCall call) => _calls.Values.FirstOrDefault(each => each.Call == call);
 
@@ -249,23 +249,23 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         public bool IsSession => Number == Session;
 
         /// <summary>For a session: its last answered request that can be undone.</summary>
-        public OpenCall? Undoable { get; set; }
+        public OpenCall? LastUndoableCall { get; set; }
 
         /// <summary>The revision that set the session's timer; zero if no timer runs.</summary>
-        public ulong Timer { get; set; }
+        public ulong TimerRevision { get; set; }
 
         /// <summary>The nodes that must still be seen off for the timer to end early.</summary>
-        public NodeSet UntilOff { get; set; }
+        public NodeSet NodesAwaitedOff { get; set; }
 
         public bool IsWithdrawn { get; set; }
 
         /// <summary>The nodes whose loss the session must report.</summary>
-        public NodeSet Watched { get; set; }
+        public NodeSet WatchedNodes { get; set; }
 
         /// <summary>The watched nodes that have been in a view.</summary>
-        public NodeSet Seen { get; set; }
+        public NodeSet SeenNodes { get; set; }
 
         /// <summary>The last view in which the session has reported lost nodes.</summary>
-        public ViewId ReportedIn { get; set; }
+        public ViewId LastReportedView { get; set; }
     }
 }

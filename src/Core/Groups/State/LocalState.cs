@@ -10,7 +10,7 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class LocalState(ComponentContext node)
 {
-    private const int MaxWaiting = 256;
+    private const int MaxWaitingChanges = 256;
 
     /// <summary>
     /// The number of results that are persisted, for clients that retry their change after a restart.
@@ -18,7 +18,7 @@ internal sealed class LocalState(ComponentContext node)
     private const int MaxResults = 128;
 
     // Changes wait here while a record is being written, so that a flood of them cannot fill the disk's queue.
-    private readonly List<ChangeState> _waiting = [];
+    private readonly List<ChangeState> _waitingChanges = [];
     private bool _isWriting;
 
     // The highest protocol level seen so far.
@@ -29,15 +29,15 @@ internal sealed class LocalState(ComponentContext node)
     private StateMachine? _machine;
     private StateReaders? _readers;
 
-    public int Watches => _readers?.Watches ?? 0;
+    public int WatchCount => _readers?.WatchCount ?? 0;
 
-    private bool HasSessions => _level >= FeatureLevel.ClientSessions;
+    private bool SupportsSessions => _level >= FeatureLevel.ClientSessions;
 
     private StateMachine Machine => _machine ??= new StateMachine(procedures: []);
 
     private StateReaders Readers => _readers ??= new StateReaders(node, Machine);
 
-    public static bool IsMeant(string key) => key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
+    public static bool IsLocalKey(string key) => key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
 
     /// <summary>Handles the requests for local keys, and observes the events that the local state depends on.</summary>
     /// <returns>True if the event is fully handled, and needs no further processing.</returns>
@@ -56,31 +56,31 @@ internal sealed class LocalState(ComponentContext node)
                 _level = Math.Max(_level, installed.View.Level);
                 return false;
             case CallEnded ended:
-                _readers?.End(ended.Call);
+                _readers?.EndWatch(ended.Call);
                 return false;
             case OpenClientSession { IsLocal: true } open:
-                effects.Answer(open.Call, new ClientSessionOpened(HasSessions ? Machine.At.Position : null));
+                effects.Answer(open.Call, new ClientSessionOpened(SupportsSessions ? Machine.LastApplied.Position : null));
                 return true;
-            case ReadState read when IsMeant(read.Key):
-                Readers.Answer(read, effects);
+            case ReadState read when IsLocalKey(read.Key):
+                Readers.HandleRead(read, effects);
                 return true;
-            case ChangeState change when KeysOf(change).Any(IsMeant):
-                if (Objection(change) is { } refused)
-                    effects.Answer(change.Call, new StateChanged(new(refused, Revision: 0)));
-                else _waiting.Add(change);
-                Write(effects);
+            case ChangeState change when GetKeys(change).Any(IsLocalKey):
+                if (FindRefusal(change) is { } refusal)
+                    effects.Answer(change.Call, new StateChanged(new(refusal, Revision: 0)));
+                else _waitingChanges.Add(change);
+                WriteNextBatch(effects);
                 return true;
             case LocalStateKept:
                 // The record is durable, so the next batch may be written.
                 _isWriting = false;
-                Write(effects);
+                WriteNextBatch(effects);
                 return true;
             default:
                 return false;
         }
     }
 
-    private static IEnumerable<string> KeysOf(ChangeState change) =>
+    private static IEnumerable<string> GetKeys(ChangeState change) =>
         change.Writes.Select(write => write.Key).Concat(change.Conditions.Select(condition => condition.Key));
 
     private void Restore(StateSnapshot snapshot)
@@ -90,26 +90,26 @@ internal sealed class LocalState(ComponentContext node)
     }
 
     /// <summary>Returns the outcome with which the change must be refused; null if it can be queued.</summary>
-    private StateOutcome? Objection(ChangeState change)
+    private StateOutcome? FindRefusal(ChangeState change)
     {
-        Invariant.That(_waiting.Count <= MaxWaiting, _waiting.Count);
-        if (!KeysOf(change).All(IsMeant) || change.ToCommand().Actions.Count == 0) return StateOutcome.Invalid;
-        if (change.Session is not null && ClientSessions.Objection(change.Once, HasSessions) is { } refused)
-            return refused;
+        Invariant.That(_waitingChanges.Count <= MaxWaitingChanges, _waitingChanges.Count);
+        if (!GetKeys(change).All(IsLocalKey) || change.ToCommand().Actions.Count == 0) return StateOutcome.Invalid;
+        if (change.Session is not null && ClientSessions.FindRefusal(change.Once, SupportsSessions) is { } refusal)
+            return refusal;
         if (_level < FeatureLevel.ReplicatedState) return StateOutcome.Unavailable;
-        return _waiting.Count == MaxWaiting ? StateOutcome.Busy : null;
+        return _waitingChanges.Count == MaxWaitingChanges ? StateOutcome.Busy : null;
     }
 
     /// <summary>Applies a batch of the waiting changes, writes the whole state, and then answers the clients.</summary>
-    private void Write(Effects effects)
+    private void WriteNextBatch(Effects effects)
     {
-        if (_isWriting || _waiting.Count == 0) return;
+        if (_isWriting || _waitingChanges.Count == 0) return;
         // At a lower level the record would make the store unreadable for the earlier release.
         Invariant.That(_level >= FeatureLevel.ReplicatedState, _level);
         // Buffer the answers: the host holds back only effects that follow the write, but the write needs the results.
         var localEffects = new Effects();
-        var changes = _waiting.GetRange(0, Math.Min(_waiting.Count, MaxResults / 2));
-        _waiting.RemoveRange(0, changes.Count);
+        var changes = _waitingChanges.GetRange(0, Math.Min(_waitingChanges.Count, MaxResults / 2));
+        _waitingChanges.RemoveRange(0, changes.Count);
         foreach (var change in changes)
         {
             var result = Apply(change.ToCommand(), localEffects);
@@ -117,15 +117,15 @@ internal sealed class LocalState(ComponentContext node)
         }
         Invariant.That(localEffects.Count >= changes.Count, localEffects.Count, changes.Count);
         Readers.BeforeSnapshot(keepsRemovals: false, localEffects);
-        var (head, chunks) = Machine.Snapshot();
+        var (head, chunks) = Machine.CreateSnapshot();
         Invariant.That(Machine.Bytes <= StateLimits.LocalTotal, Machine.Bytes);
 
         // Merge the snapshot's chunks, so that the state fits one record.
-        var whole = new StatePiece(
+        var mergedChunk = new StatePiece(
             [.. chunks.SelectMany(chunk => chunk.Entries)],
             [.. chunks.SelectMany(chunk => chunk.Results).TakeLast(MaxResults)],
             chunks.Select(chunk => chunk.Sessions).OfType<SessionPiece>().SingleOrDefault());
-        effects.Write(new LocalRecord(head with { Pieces = 1 }, whole));
+        effects.Write(new LocalRecord(head with { Pieces = 1 }, mergedChunk));
         for (var i = 0; i < localEffects.Count; i++)
         {
             Invariant.That(localEffects[i].Kind == EffectKind.Answer, localEffects[i].Kind);
@@ -141,11 +141,11 @@ internal sealed class LocalState(ComponentContext node)
     private StateResult Apply(StateCommand command, Effects effects)
     {
         Invariant.That(_incarnation > 0 && _level >= FeatureLevel.ReplicatedState, _incarnation, _level);
-        if (Machine.Recall(command) is { } known) return known;
-        if (BytesAfter(command) > StateLimits.LocalTotal) return new StateResult(StateOutcome.Full, Revision: 0);
-        command = command with { MaxSessions = ClientSessions.InChunk };
+        if (Machine.FindRetryResult(command) is { } earlierResult) return earlierResult;
+        if (PredictSizeAfter(command) > StateLimits.LocalTotal) return new StateResult(StateOutcome.Full, Revision: 0);
+        command = command with { MaxSessions = ClientSessions.MaxPerChunk };
         // The state machine applies only log entries, so wrap the command in one, although there is no log.
-        var position = Machine.At.Position + 1;
+        var position = Machine.LastApplied.Position + 1;
         var entry =
             new LogEntry(new LogPoint(Term: 0, position), new ProgramCall(node.Self, _incarnation, position), command);
         var result = Machine.Apply(entry, new StateEditor(Machine, node));
@@ -153,6 +153,6 @@ internal sealed class LocalState(ComponentContext node)
         return result;
     }
 
-    private int BytesAfter(StateCommand command) => Machine.Bytes + CommandJudge.PredictChanges(Machine, command)
+    private int PredictSizeAfter(StateCommand command) => Machine.Bytes + CommandEvaluator.PredictChanges(Machine, command)
         .Sum(change => (change.After?.CountBytes() ?? 0) - (change.Before?.CountBytes() ?? 0));
 }

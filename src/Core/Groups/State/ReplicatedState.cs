@@ -17,12 +17,12 @@ namespace Ocf.Groups;
 /// the leader. A view without quorum commits nothing.
 /// <para>
 /// This folder connects the replicated state to a node's clients and components; its subfolders have the log and the
-/// state machine. <c>RequestsUnderWay</c> sends commands to the leader, <c>StateReaders</c> serves reads and watches,
-/// and <c>StateHolds</c> tracks held entries. <c>StateNotifier</c> notifies other components, and <c>CatchUp</c>
+/// state machine. <c>PendingRequests</c> sends commands to the leader, <c>StateReaders</c> serves reads and watches,
+/// and <c>StateHolds</c> tracks held entries. <c>StateNotifier</c> notifies other components, and <c>CatchUpTracker</c>
 /// decides when this copy is current. <c>LocalState</c> keeps the entries that are not replicated.
 /// </para>
 /// </remarks>
-public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBacklog
+public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IBacklog
 {
     /// <summary>The status key for the name of the log's leader. Its value is empty while there is none.</summary>
     internal const string LeaderKey = "leader";
@@ -33,36 +33,36 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
     private readonly NodeId _self;
     private readonly ComponentContext _node;
     private readonly ReplicatedLog _log = new();
-    private readonly IdentityKeeper _identity = new();
+    private readonly ClusterIdentityAssigner _identity = new();
     private readonly StateMachine _machine;
     private readonly Authority _authority;
-    private readonly LogMember _member;
-    private readonly RequestsUnderWay _requests;
+    private readonly LogMember _logMember;
+    private readonly PendingRequests _requests;
     private readonly Tenure _tenure;
     private readonly StateHolds _holds;
     private readonly StateReaders _readers;
-    private readonly ExpiringEntries _expiring;
-    private readonly ComponentCommands _components;
+    private readonly ExpiringEntries _expiringEntries;
+    private readonly PendingComponentCommands _componentCommands;
     private readonly LocalSessions _sessions;
     private readonly StateEditor _editor;
-    private readonly DecisionEntries _decisions;
-    private readonly LocalState _local;
-    private readonly CatchUp _catchUp;
-    private readonly LogScreen _screen;
+    private readonly OperatorCommandReporter _operatorCommands;
+    private readonly LocalState _localState;
+    private readonly CatchUpTracker _catchUp;
+    private readonly LogMessageValidator _validator;
     private readonly StateNotifier _notifier;
 
     // The view in which _requests was last pointed at a leader.
-    private ViewId _followedIn;
+    private ViewId _leaderViewId;
 
     // The highest protocol level seen. No later view of this node has a lower one.
     private int _level;
 
     // Set when entries may be held by the clients of lost nodes. The leader then releases those that it can.
-    private bool _mayHoldForLost;
+    private bool _mustCheckLostHolders;
 
     // Quorum is not decided yet, because a witness has still to answer.
     private bool _awaitsWitness;
-    private bool _awaitsSnapshot;
+    private bool _isSnapshotScheduled;
 
     public ReplicatedState(NodeId self, ClusterConfiguration configuration, IReadOnlyList<StateProcedure> procedures)
     {
@@ -71,19 +71,19 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         _machine = new StateMachine(procedures);
         _editor = new StateEditor(_machine, _node);
         _authority = new Authority(configuration);
-        _member = new LogMember(self, configuration, _log, _machine, _identity, _authority);
-        _requests = new RequestsUnderWay(self, _machine);
+        _logMember = new LogMember(self, configuration, _log, _machine, _identity, _authority);
+        _requests = new PendingRequests(self, _machine);
         _sessions = new LocalSessions(self, _requests);
         _tenure = new Tenure(_node);
         _holds = new StateHolds(self, _machine, _requests, _tenure, _authority);
         _readers = new StateReaders(_node, _machine);
-        _expiring = new ExpiringEntries(_machine, _requests);
-        _components = new ComponentCommands(_machine, _requests);
-        _decisions = new DecisionEntries(_log, _machine);
-        _local = new LocalState(_node);
-        _screen = new LogScreen(self, _member, _log, _machine, _requests);
+        _expiringEntries = new ExpiringEntries(_machine, _requests);
+        _componentCommands = new PendingComponentCommands(_machine, _requests);
+        _operatorCommands = new OperatorCommandReporter(_log, _machine);
+        _localState = new LocalState(_node);
+        _validator = new LogMessageValidator(self, _logMember, _log, _machine, _requests);
         _notifier = new StateNotifier(_machine);
-        _catchUp = new CatchUp(self, _log, _machine, _requests);
+        _catchUp = new CatchUpTracker(self, _log, _machine, _requests);
     }
 
     /// <summary>Returns the definition of this component, with the given procedures installed.</summary>
@@ -125,30 +125,30 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
     };
 
     /// <summary>The number of watches, holds and sessions of clients on this node.</summary>
-    public int Programs => _readers.Watches + _holds.Count + _sessions.Count + _local.Watches;
+    public int Programs => _readers.WatchCount + _holds.Count + _sessions.Count + _localState.WatchCount;
 
     public IEnumerable<StatusValue> Status =>
     [
-        new(LeaderKey, Text: _member.Leader is { } leader ? _node.Configuration.NameOf(leader) : ""),
-        RevisionGauge.Of((long)_machine.At.Position),
-        EntriesGauge.Of(_machine.Count),
+        new(LeaderKey, Text: _logMember.Leader is { } leader ? _node.Configuration.NameOf(leader) : ""),
+        RevisionGauge.CreateValue((long)_machine.LastApplied.Position),
+        EntriesGauge.CreateValue(_machine.Count),
         .. new StateUsage(_machine, _level).Status,
-        .. _machine.Procedures.SelectMany(each => each.StatusOf(_editor)),
-        new("cluster", Text: _identity.Cluster is { } cluster ? ClusterIdentity.TextOf(cluster.Id) : ""),
+        .. _machine.Procedures.SelectMany(procedure => procedure.GetStatus(_editor)),
+        new("cluster", Text: _identity.Cluster is { } cluster ? ClusterIdentity.FormatId(cluster.Id) : ""),
     ];
 
-    public IEnumerable<string> Warnings => this.Texts();
+    public IEnumerable<string> Warnings => this.GetFindingTexts();
 
-    IEnumerable<Finding> IInspected.Findings => _member.Findings.Concat(new StateUsage(_machine, _level).Findings)
-        .Concat(_machine.Procedures.SelectMany(each => each.FindingsOf(_editor)));
+    IEnumerable<Finding> IFindingSource.Findings => _logMember.Findings.Concat(new StateUsage(_machine, _level).Findings)
+        .Concat(_machine.Procedures.SelectMany(each => each.GetFindings(_editor)));
 
     public bool IsCongested => _requests.IsCongested;
 
     /// <summary>The keys that clients on those nodes hold, such as those of elections.</summary>
-    internal IEnumerable<string> HeldOn(NodeSet nodes) =>
-        from each in _machine.Select(key: "", isPrefix: true)
-        where each.Holder is { } holder && nodes.Contains(holder.Node)
-        select each.Key;
+    internal IEnumerable<string> GetKeysHeldOn(NodeSet nodes) =>
+        from entry in _machine.FindEntries(key: "", isPrefix: true)
+        where entry.Holder is { } holder && nodes.Contains(holder.Node)
+        select entry.Key;
 
     /// <summary>The log of this node, for a backup.</summary>
     internal (StateSnapshot Snapshot, IReadOnlyList<LogEntry> Entries) Log => (_log.Snapshot, _log.Entries);
@@ -158,69 +158,69 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
 
     public bool IsStale(Alarm alarm) => alarm switch
     {
-        PatienceOver(var number) => !_requests.IsUnderWay(number),
+        PatienceOver(var number) => !_requests.IsPending(number),
         SessionDue due => _sessions.IsStale(due),
-        ExpiryDue due => _expiring.IsStale(due),
+        ExpiryDue due => _expiringEntries.IsStale(due),
         _ => false,
     };
 
-    private bool AcceptsSessions => _member.View is not null || _awaitsWitness;
+    private bool AcceptsSessions => _logMember.View is not null || _awaitsWitness;
 
     public void Step(in Input input, Effects effects)
     {
-        if (_local.TryHandle(input.Event, effects)) return;
+        if (_localState.TryHandle(input.Event, effects)) return;
         var from = input.From;
-        if (input.Event is Message received && !_screen.Admits(from, received, effects)) return;
-        _member.Now = input.Now;
-        if (_member.Leading is { } leader) leader.Now = input.Now;
-        _holds.OnTenure(_tenure.Handle(input), effects);
+        if (input.Event is Message received && !_validator.Validate(from, received, effects)) return;
+        _logMember.Now = input.Now;
+        if (_logMember.LocalLeader is { } leader) leader.Now = input.Now;
+        _holds.OnTenureChanged(_tenure.Handle(input), effects);
         switch (input.Event)
         {
             case EntriesGiven given:
-                _member.OnEntriesGiven(from, given, effects);
+                _logMember.OnEntriesReceived(from, given, effects);
                 break;
-            case EntriesKept kept when kept.View == _member.View?.Id:
-                _member.Leading?.OnKept(from, kept, effects);
+            case EntriesKept kept when kept.View == _logMember.View?.Id:
+                _logMember.LocalLeader?.OnEntriesAcknowledged(from, kept, effects);
                 break;
             case CommitAdvanced advanced:
-                _member.OnCommitAdvanced(advanced);
+                _logMember.OnCommitAdvanced(advanced);
                 break;
-            case ReplicationDue due when due.View == _member.View?.Id:
-                _member.Leading?.OnDue(due, effects);
+            case ReplicationDue due when due.View == _logMember.View?.Id:
+                _logMember.LocalLeader?.OnTimer(due, effects);
                 break;
-            case CommandGiven forwarded when forwarded.View == _member.View?.Id:
-                OnForwardedCommand(from, forwarded, _member.View, effects);
+            case CommandGiven forwarded when forwarded.View == _logMember.View?.Id:
+                OnForwardedCommand(from, forwarded, _logMember.View, effects);
                 break;
-            case NewestWanted wanted when wanted.View == _member.View?.Id:
-                _member.Leading?.OnNewestWanted(from, wanted.Number, effects);
+            case NewestWanted wanted when wanted.View == _logMember.View?.Id:
+                _logMember.LocalLeader?.OnReadIndexRequested(from, wanted.Number, effects);
                 break;
-            case NewestIs newest when newest.View == _member.View?.Id:
-                _requests.OnNewestIs(newest, effects);
+            case NewestIs newest when newest.View == _logMember.View?.Id:
+                _requests.OnReadIndexReceived(newest, effects);
                 break;
-            case PieceWanted wanted when wanted.View == _member.View?.Id:
-                _member.Leading?.OnChunkWanted(from, wanted, effects);
+            case PieceWanted wanted when wanted.View == _logMember.View?.Id:
+                _logMember.LocalLeader?.OnChunkRequested(from, wanted, effects);
                 break;
             case SnapshotOffered or PieceGiven:
                 OnSnapshotMessage(from, (Message)input.Event, effects);
                 break;
             case LogReport report:
-                _member.OnReport(from, report, effects);
+                _logMember.OnReport(from, report, effects);
                 break;
             case LogLed led:
-                _member.OnLed(led, effects);
+                _logMember.OnLeaderNamed(led, effects);
                 break;
             case ExpiryDue due:
-                _expiring.OnDue(due);
+                _expiringEntries.OnTimer(due);
                 break;
             case ReportDue due:
-                _member.OnReportDue(due, effects);
+                _logMember.OnReportTimer(due, effects);
                 break;
             case ClientRequest or CallEnded or PatienceOver or ProgramCommand or StateQueried:
             case SessionRequest or SessionWithdrawal or SessionDue or SessionUndo:
-                OnClient(input.Event, effects);
+                HandleClientEvent(input.Event, effects);
                 break;
             default:
-                OnNode(input.Event, effects);
+                HandleNodeEvent(input.Event, effects);
                 break;
         }
 
@@ -229,11 +229,11 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
 
     public void Describe(StateText state)
     {
-        state.Add("leader", _member.Leader);
+        state.Add("leader", _logMember.Leader);
         state.Add("log", $"up to {_log.Last}, snapshot at {_log.Snapshot.At}");
-        state.Add("applied", _machine.At.ToString());
+        state.Add("applied", _machine.LastApplied.ToString());
         state.Add("entries", _machine.Count);
-        state.Add("may lack something", _member.IsBehind);
+        state.Add("may lack something", _logMember.IsBehind);
         state.Add("requests under way", _requests.Count);
         state.Add("programs that watch or hold", Programs);
     }
@@ -241,16 +241,16 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
     private void OnForwardedCommand(NodeId from, CommandGiven forwarded, View view, Effects effects)
     {
         var caller = new ProgramCall(from, view.IncarnationOf(from), forwarded.Number);
-        _member.Leading?.Propose(caller, forwarded.Previous, forwarded.Command, effects);
+        _logMember.LocalLeader?.Propose(caller, forwarded.Previous, forwarded.Command, effects);
     }
 
     private void OnSnapshotMessage(NodeId from, Message message, Effects effects)
     {
-        var isStateReplaced = _member.OnSnapshot(from, message, effects);
-        if (isStateReplaced) OnReplaced(effects);
+        var isStateReplaced = _logMember.OnSnapshot(from, message, effects);
+        if (isStateReplaced) OnStateReplaced(effects);
     }
 
-    private void OnNode(Event @event, Effects effects)
+    private void HandleNodeEvent(Event @event, Effects effects)
     {
         _authority.Handle(@event);
         switch (@event)
@@ -258,83 +258,83 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
             case Started started:
                 _requests.Incarnation = started.Incarnation;
                 _level = started.Level;
-                _identity.Restore(_member.Now, started);
-                _member.Restore(started, effects);
+                _identity.Restore(_logMember.Now, started);
+                _logMember.Restore(started, effects);
                 _readers.Restore(_log.Snapshot.Head);
-                _expiring.OnReplaced(_member.Now);
+                _expiringEntries.OnStateReplaced(_logMember.Now);
                 StateNotifier.ReportAll(_machine, isCurrent: false, effects);
                 break;
             case ViewInstalled installed:
-                _member.OnViewInstalled(installed.View, effects);
+                _logMember.OnViewInstalled(installed.View, effects);
                 break;
             case QuorumDecided decided:
                 _catchUp.OnQuorumDecided(decided);
                 _level = Math.Max(_level, decided.View.Level);
-                _member.OnQuorumDecided(decided, effects);
+                _logMember.OnQuorumDecided(decided, effects);
                 _awaitsWitness = decided.IsPending;
-                if (!AcceptsSessions) _sessions.Lose("this node has lost quorum", _level, effects);
-                _mayHoldForLost = true;
+                if (!AcceptsSessions) _sessions.EndAllAsLost("this node has lost quorum", _level, effects);
+                _mustCheckLostHolders = true;
                 break;
             case NodesKnownOff off:
-                _member.OnKnownOff(effects);
+                _logMember.OnKnownOff(effects);
                 _sessions.OnKnownOff(off.Nodes, effects);
-                _mayHoldForLost = true;
+                _mustCheckLostHolders = true;
                 break;
             case ElectorateEstablished established:
-                _member.OnEstablished(established, effects);
+                _logMember.OnElectorateEstablished(established, effects);
                 break;
             case TakeoverBegun:
-                _member.AcceptLoss(effects);
+                _logMember.AcceptLoss(effects);
                 break;
             case PeerLeasesExpired:
-                _mayHoldForLost = true;
+                _mustCheckLostHolders = true;
                 break;
             case LeaveBegun:
                 _authority.IsLeaving = true;
-                _holds.Leave(effects);
-                _sessions.Lose("this node leaves the cluster", _level, effects);
+                _holds.EndAll(effects);
+                _sessions.EndAllAsLost("this node leaves the cluster", _level, effects);
                 break;
-            case ComponentCommand asked:
-                _components.Submit(asked, effects);
+            case ComponentCommand command:
+                _componentCommands.Submit(command, effects);
                 break;
             case Reconfigured or VotesChanged:
                 if (@event is Reconfigured changed) _node.Configuration = changed.Next;
-                _member.OnChanged(@event);
-                _mayHoldForLost |= @event is Reconfigured;
+                _logMember.OnConfigurationChanged(@event);
+                _mustCheckLostHolders |= @event is Reconfigured;
                 break;
             case WatchesDue:
                 _readers.ResyncWatches(effects);
                 break;
             case SnapshotDue:
-                _awaitsSnapshot = false;
-                if (_log.IsLong) TakeSnapshot(effects);
+                _isSnapshotScheduled = false;
+                if (_log.IsSlowToReplay) TakeSnapshot(effects);
                 break;
             case DecisionsWanted wanted:
-                _decisions.OnWanted(wanted);
+                _operatorCommands.OnReportRequested(wanted);
                 break;
         }
     }
 
-    private void OnClient(Event @event, Effects effects)
+    private void HandleClientEvent(Event @event, Effects effects)
     {
         Invariant.That(_requests.Incarnation > 0, _requests.Incarnation);
         switch (@event)
         {
             case OpenClientSession open:
-                effects.Answer(open.Call, new ClientSessionOpened(MaxSessions > 0 ? _machine.At.Position : null));
+                effects.Answer(open.Call, new ClientSessionOpened(MaxSessions > 0 ? _machine.LastApplied.Position : null));
                 break;
             case ChangeState change:
-                _requests.Change(new(change.ToCommand(), change.Call, change.Patience), MaxSessions, effects);
+                _requests.SubmitChange(new(change.ToCommand(), change.Call, change.Patience), MaxSessions, effects);
                 break;
-            case ChangeStateFor { Objection: { } why } change:
-                effects.Answer(change.Call, new ProgramRefused(RefusalReason.Invalid, why));
+            case ChangeStateFor { Objection: { } reason } change:
+                effects.Answer(change.Call, new ProgramRefused(RefusalReason.Invalid, reason));
                 break;
             case ChangeStateFor change:
                 var expiring = new ProgramCommand(change.ToCommand(), change.Call, change.Patience);
-                Change(expiring with { Level = FeatureLevel.TimesToLive }, effects);
+                SubmitChange(expiring with { Level = FeatureLevel.TimesToLive }, effects);
                 break;
             case ProgramCommand command:
-                Change(command, effects);
+                SubmitChange(command, effects);
                 break;
             case StateQueried(var call, var query):
                 // A query runs as a linearizable read, whose answer the query produces.
@@ -342,7 +342,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 {
                     Call = call, Query = query,
                 };
-                _requests.Read(queryRead, effects);
+                _requests.SubmitRead(queryRead, effects);
                 break;
             case HoldPermit permit:
                 _holds.Begin(permit, effects);
@@ -357,37 +357,37 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 _holds.Begin(hold, effects);
                 break;
             // A read that allows stale data is answered at once, unless the client already knows a later revision.
-            case ReadState read when !read.IsNewest && read.After <= _machine.At.Position:
-                _readers.Answer(read, effects);
+            case ReadState read when !read.IsNewest && read.After <= _machine.LastApplied.Position:
+                _readers.HandleRead(read, effects);
                 break;
             case ReadState read:
-                _requests.Read(read, effects);
+                _requests.SubmitRead(read, effects);
                 break;
-            case PatienceOver over:
-                _requests.OnTimeout(over.Number, effects);
+            case PatienceOver timeout:
+                _requests.OnTimeout(timeout.Number, effects);
                 break;
             case CallEnded ended:
-                _requests.End(ended.Call);
+                _requests.OnCallEnded(ended.Call);
                 _holds.End(ended.Call, effects);
-                _readers.End(ended.Call);
-                _sessions.End(ended, _level, effects);
+                _readers.EndWatch(ended.Call);
+                _sessions.OnCallEnded(ended, _level, effects);
                 break;
         }
     }
 
     /// <summary>Submits a command, or refuses it if the cluster's protocol level is too low for it.</summary>
-    private void Change(ProgramCommand command, Effects effects)
+    private void SubmitChange(ProgramCommand command, Effects effects)
     {
         if (_level >= command.Level)
         {
-            _requests.Change(command, MaxSessions, effects);
+            _requests.SubmitChange(command, MaxSessions, effects);
             return;
         }
 
         if (command.Call is not { } call) return;
 
         // A node without quorum may not know the level of the cluster yet.
-        if (_member.View is null)
+        if (_logMember.View is null)
         {
             effects.Answer(call, new StateChanged(new StateResult(StateOutcome.Unavailable, Revision: 0)));
             return;
@@ -403,90 +403,90 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
     /// </summary>
     private void Advance(Effects effects)
     {
-        var isStateReplaced = _member.TrySkipRevisions(_editor, effects);
-        if (isStateReplaced) OnReplaced(effects);
-        var view = _member.View?.Id ?? ViewId.None;
-        var hasLeader = _member.ActiveLeader is not null;
+        var isStateReplaced = _logMember.TrySkipRevisions(_editor, effects);
+        if (isStateReplaced) OnStateReplaced(effects);
+        var view = _logMember.View?.Id ?? ViewId.None;
+        var hasLeader = _logMember.ActiveLeader is not null;
         var hadLeader = _requests.Leader is not null;
-        if (hasLeader != hadLeader || view != _followedIn)
+        if (hasLeader != hadLeader || view != _leaderViewId)
         {
-            _followedIn = view;
-            _requests.Follow(view, _member.ActiveLeader, _member.Leading, effects);
+            _leaderViewId = view;
+            _requests.SetLeader(view, _logMember.ActiveLeader, _logMember.LocalLeader, effects);
         }
 
-        while (_machine.At.Position < _member.CommitIndex) Apply(_log[_machine.At.Position + 1], effects);
+        while (_machine.LastApplied.Position < _logMember.CommitIndex) Apply(_log[_machine.LastApplied.Position + 1], effects);
         _notifier.EndBatch(effects);
-        Invariant.That(_machine.At.Position <= _log.Last.Position, _machine.At.Position, _log.Last.Position);
-        _identity.Keep(_machine.Cluster, effects);
-        if (!_member.HasBacklog) _catchUp.Report(view, effects);
+        Invariant.That(_machine.LastApplied.Position <= _log.Last.Position, _machine.LastApplied.Position, _log.Last.Position);
+        _identity.AdoptCommitted(_machine.Cluster, effects);
+        if (!_logMember.HasBacklog) _catchUp.ReportIfCurrent(view, effects);
 
         // Report lost nodes to the sessions only once an entry of the current view has been applied.
-        if (_member.View is { } current && _machine.At.Term == current.Id.Packed)
-            _sessions.CheckForLost(current, effects);
+        if (_logMember.View is { } currentView && _machine.LastApplied.Term == currentView.Id.Packed)
+            _sessions.ReportLostNodes(currentView, effects);
 
-        foreach (var read in _requests.TakeReads(_machine.At.Position)) _readers.Answer(read, effects);
-        if (_mayHoldForLost && _member is { Leading: { IsOpen: true } leading, View: { } led })
+        foreach (var read in _requests.DequeueReadyReads(_machine.LastApplied.Position)) _readers.HandleRead(read, effects);
+        if (_mustCheckLostHolders && _logMember is { LocalLeader: { HasCommittedInView: true } localLeader, View: { } ledView })
         {
-            _mayHoldForLost = false;
-            _holds.EndLost(leading, led, effects);
+            _mustCheckLostHolders = false;
+            _holds.ReleaseLostHolders(localLeader, ledView, effects);
         }
 
-        _decisions.Report(view, effects);
-        _expiring.Advance(_member.Now, effects);
-        if (_log.IsOutgrown) TakeSnapshot(effects);
-        if (_awaitsSnapshot || !_log.IsLong || _machine.At == _log.Snapshot.At) return;
-        _awaitsSnapshot = true;
+        _operatorCommands.Report(view, effects);
+        _expiringEntries.Advance(_logMember.Now, effects);
+        if (_log.NeedsSnapshotNow) TakeSnapshot(effects);
+        if (_isSnapshotScheduled || !_log.IsSlowToReplay || _machine.LastApplied == _log.Snapshot.At) return;
+        _isSnapshotScheduled = true;
         effects.After(ReplicatedLog.SnapshotDelay, new SnapshotDue());
     }
 
     private void TakeSnapshot(Effects effects)
     {
-        if (_machine.At.Position <= _log.Snapshot.At.Position) return;
+        if (_machine.LastApplied.Position <= _log.Snapshot.At.Position) return;
         var removals = _readers.BeforeSnapshot(keepsRemovals: _level >= FeatureLevel.RemovalMarks, effects);
-        var (head, chunks) = _machine.Snapshot();
-        _log.Fold(new StateSnapshot(head with { Removals = removals }, chunks), effects);
+        var (head, chunks) = _machine.CreateSnapshot();
+        _log.Compact(new StateSnapshot(head with { Removals = removals }, chunks), effects);
     }
 
     /// <summary>Applies one committed entry to the state machine, and lets every part react to the result.</summary>
     private void Apply(LogEntry entry, Effects effects)
     {
         // A faulty leader has accepted a request twice. The duplicate is committed, so every member applies it twice.
-        if (entry.Caller is { } again && again == _machine.LastOf(again.Node))
-            effects.Dispute(
-                _member.Leader ?? _self, new CommandGiven(_followedIn, again.Number, entry.Command, Previous: 0));
+        if (entry.Caller is { } entryCaller && entryCaller == _machine.GetLastRequest(entryCaller.Node))
+            effects.ReportInconsistent(
+                _logMember.Leader ?? _self, new CommandGiven(_leaderViewId, entryCaller.Number, entry.Command, Previous: 0));
         var result = _machine.Apply(entry, _editor);
         _notifier.ReportChanges(effects);
         if (entry.Caller is { } caller && caller.Node == _self && caller.Life == _requests.Incarnation)
         {
             _requests.OnApplied(caller.Number, result, effects);
-            _components.OnApplied(caller.Number, result, effects);
+            _componentCommands.OnApplied(caller.Number, result, effects);
         }
 
         _holds.OnApplied(entry, result, effects);
-        _sessions.Send(_editor.Notices, effects);
+        _sessions.DeliverNotices(_editor.Notices, effects);
         _readers.OnApplied(effects);
-        _expiring.OnApplied(entry.Command, _member.Now);
+        _expiringEntries.OnApplied(entry.Command, _logMember.Now);
         _catchUp.OnApplied(entry);
         effects.Raise(new StateApplied(entry.At, _machine.Digest, IsFetched: false));
     }
 
     /// <summary>Updates every part after a snapshot has replaced the state.</summary>
-    private void OnReplaced(Effects effects)
+    private void OnStateReplaced(Effects effects)
     {
-        Invariant.That(_machine.At == _log.Snapshot.At, _machine.At, _log.Snapshot.At);
-        var last = _machine.LastOf(_self);
-        if (last.Life == _requests.Incarnation)
+        Invariant.That(_machine.LastApplied == _log.Snapshot.At, _machine.LastApplied, _log.Snapshot.At);
+        var lastRequest = _machine.GetLastRequest(_self);
+        if (lastRequest.Life == _requests.Incarnation)
         {
-            _requests.OnReplaced(last.Number, effects);
-            _components.OnReplaced(last.Number, effects);
+            _requests.OnStateReplaced(lastRequest.Number, effects);
+            _componentCommands.OnStateReplaced(lastRequest.Number, effects);
         }
 
         _holds.OnReplaced(effects);
-        _sessions.Lose("this node has fallen too far behind the others", _level, effects);
-        _readers.OnReplaced(_log.Snapshot.Head, effects);
-        _expiring.OnReplaced(_member.Now);
+        _sessions.EndAllAsLost("this node has fallen too far behind the others", _level, effects);
+        _readers.OnStateReplaced(_log.Snapshot.Head, effects);
+        _expiringEntries.OnStateReplaced(_logMember.Now);
         StateNotifier.ReportAll(_machine, _catchUp.WasCurrent, effects, isReplaced: true);
-        _catchUp.OnReplaced();
-        effects.Raise(new StateApplied(_machine.At, _machine.Digest, IsFetched: true));
+        _catchUp.OnStateReplaced();
+        effects.Raise(new StateApplied(_machine.LastApplied, _machine.Digest, IsFetched: true));
     }
 }

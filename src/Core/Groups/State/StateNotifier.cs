@@ -23,42 +23,42 @@ internal sealed class StateNotifier(StateMachine machine)
 {
     // Audit records that are not reported yet. Most commands change no mirrored entry, so the records of a whole batch
     // share one event.
-    private readonly List<AuditRecord> _audited = [];
+    private readonly List<AuditRecord> _pendingAuditRecords = [];
 
     /// <summary>Raises events for what the last command has changed.</summary>
     public void ReportChanges(Effects effects)
     {
-        for (var i = 0; i < machine.Audited.Count; i++) _audited.Add(machine.Audited[i]);
+        for (var i = 0; i < machine.AddedAuditRecords.Count; i++) _pendingAuditRecords.Add(machine.AddedAuditRecords[i]);
         var changes = machine.Changes;
-        var others = machine.Changes.Count;
+        var unmirroredCount = machine.Changes.Count;
         // Mirrored entries, such as the events that report a change, come last in the list.
-        while (others > 0 && IsMirrored(machine, changes[others - 1].Key)) others--;
-        if (others < changes.Count)
+        while (unmirroredCount > 0 && IsMirrored(machine, changes[unmirroredCount - 1].Key)) unmirroredCount--;
+        if (unmirroredCount < changes.Count)
         {
-            Invariant.That(others == 0 || !IsMirrored(machine, changes[0].Key), others);
+            Invariant.That(unmirroredCount == 0 || !IsMirrored(machine, changes[0].Key), unmirroredCount);
             var written = new List<StateEntry>(changes.Count);
             var removed = new List<StateEntry>();
-            for (var i = others; i < changes.Count; i++)
+            for (var i = unmirroredCount; i < changes.Count; i++)
                 if (changes[i].After is { } after) written.Add(after);
                 else if (changes[i].Before is { } before) removed.Add(before);
-            Mirror(written, removed, effects);
+            RaiseMirroredChanges(written, removed, effects);
         }
 
-        List<ClusterEntry>? changed = null;
-        for (var i = 0; i < others; i++)
+        List<ClusterEntry>? clusterEntries = null;
+        for (var i = 0; i < unmirroredCount; i++)
         {
             var (key, _, after, _) = changes[i];
             if (!ClusterEntry.IsMeant(key)) continue;
-            changed ??= new(changes.Count);
-            changed.Add(new ClusterEntry(key, after?.Value, after?.Changed ?? 0));
+            clusterEntries ??= new(changes.Count);
+            clusterEntries.Add(new ClusterEntry(key, after?.Value, after?.Changed ?? 0));
         }
-        if (changed is not null) effects.Raise(new ClusterEntriesChanged(changed, IsWhole: false));
+        if (clusterEntries is not null) effects.Raise(new ClusterEntriesChanged(clusterEntries, IsWhole: false));
     }
 
     /// <summary>Flushes the collected audit records. Called after the last command of a step.</summary>
     public void EndBatch(Effects effects)
     {
-        if (_audited.Count > 0) Mirror(written: [], removed: [], effects);
+        if (_pendingAuditRecords.Count > 0) RaiseMirroredChanges(written: [], removed: [], effects);
     }
 
     /// <summary>Raises events with all internal and mirrored entries.</summary>
@@ -70,20 +70,20 @@ internal sealed class StateNotifier(StateMachine machine)
     {
         var entries = new List<ClusterEntry>();
         var mirrored = new List<StateEntry>();
-        foreach (var entry in machine.Select(key: "", isPrefix: true))
+        foreach (var entry in machine.FindEntries(key: "", isPrefix: true))
             if (IsMirrored(machine, entry.Key)) mirrored.Add(entry);
             else if (ClusterEntry.IsMeant(entry.Key)) entries.Add(new(entry.Key, entry.Value, entry.Changed));
         effects.Raise(new ClusterEntriesChanged(entries, IsWhole: true, isCurrent));
-        if (isReplaced || mirrored.Count > 0 || machine.Trail.Last > 0)
+        if (isReplaced || mirrored.Count > 0 || machine.Trail.LastNumber > 0)
             effects.Raise(
-                new MirroredEntriesChanged(mirrored, Removed: [], IsWhole: true) { Audited = machine.Trail.After(0) });
+                new MirroredEntriesChanged(mirrored, Removed: [], IsWhole: true) { Audited = machine.Trail.GetRecordsAfter(0) });
     }
 
-    private void Mirror(IReadOnlyList<StateEntry> written, IReadOnlyList<StateEntry> removed, Effects effects)
+    private void RaiseMirroredChanges(IReadOnlyList<StateEntry> written, IReadOnlyList<StateEntry> removed, Effects effects)
     {
-        effects.Raise(new MirroredEntriesChanged(written, removed, IsWhole: false) { Audited = [.. _audited] });
-        _audited.Clear();
+        effects.Raise(new MirroredEntriesChanged(written, removed, IsWhole: false) { Audited = [.. _pendingAuditRecords] });
+        _pendingAuditRecords.Clear();
     }
 
-    private static bool IsMirrored(StateMachine machine, string key) => machine.OwnerOf(key) is { IsMirrored: true };
+    private static bool IsMirrored(StateMachine machine, string key) => machine.FindOwner(key) is { IsMirrored: true };
 }

@@ -10,55 +10,55 @@ namespace Ocf.Groups;
 internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 {
     /// <summary>The number of commands whose changes are kept for watches that resume.</summary>
-    private const int MaxRecent = 1000;
+    private const int MaxRecentCommands = 1000;
 
     /// <summary>
     /// The most watches that receive the whole state in one step. Thousands would delay the heartbeats.
     /// </summary>
     private const int MaxResyncsPerStep = 4;
 
-    private static readonly string TrailPrefix = StateTopic.PrefixOf(AuditTrail.Topic);
+    private static readonly string AuditTrailPrefix = StateTopic.PrefixOf(AuditTrail.Topic);
 
     private readonly SortedDictionary<ClientCall, Watch> _watches = [];
 
     // Watches that have yet to receive the state after a snapshot replaced it. They get no changes until then.
-    private readonly SortedDictionary<ClientCall, ReadState> _behind = [];
-    private readonly Queue<Change> _recent = new();
+    private readonly SortedDictionary<ClientCall, ReadState> _watchesToResync = [];
+    private readonly Queue<Change> _recentChanges = new();
 
     // The queue of recent changes contains every change after this revision.
-    private ulong _recentAfter;
+    private ulong _historyStartRevision;
 
     // The removals that precede the recent changes.
-    private RemovalMarks _removedEarlier = new(0);
+    private RemovalMarks _olderRemovals = new(0);
 
     // All removals so far.
-    private RemovalMarks _removed = new(0);
+    private RemovalMarks _allRemovals = new(0);
 
-    private ulong _applied;
+    private ulong _appliedRevision;
 
     /// <summary>The number of open watches.</summary>
-    public int Watches => _watches.Count + _behind.Count;
+    public int WatchCount => _watches.Count + _watchesToResync.Count;
 
     /// <summary>Resets the history to a snapshot, whose preceding changes are unknown.</summary>
     public void Restore(SnapshotHead head)
     {
-        _recent.Clear();
-        _applied = head.At.Position;
-        _recentAfter = _applied;
-        _removedEarlier = new(_applied, head.Removals);
-        _removed = new(_applied, head.Removals);
+        _recentChanges.Clear();
+        _appliedRevision = head.At.Position;
+        _historyStartRevision = _appliedRevision;
+        _olderRemovals = new(_appliedRevision, head.Removals);
+        _allRemovals = new(_appliedRevision, head.Removals);
     }
 
     /// <summary>
     /// Answers a query or a read, or starts a watch. A watch that can resume gets only the changes that it has missed.
     /// </summary>
-    public void Answer(ReadState read, Effects effects)
+    public void HandleRead(ReadState read, Effects effects)
     {
         Invariant.That(!_watches.ContainsKey(read.Call), read.Call);
-        if (read.IsWatch) _watches.Add(read.Call, new Watch(read) { LastSent = machine.At.Position });
-        if (read.Query is { } query) effects.Answer(read.Call, query.AnswerFrom(new StateEditor(machine, node)));
-        else if (read.IsWatch && CanResume(read)) ReportSince(read, effects);
-        else ReportAll(read, effects);
+        if (read.IsWatch) _watches.Add(read.Call, new Watch(read) { LastSentRevision = machine.LastApplied.Position });
+        if (read.Query is { } query) effects.Answer(read.Call, query.CreateAnswer(new StateEditor(machine, node)));
+        else if (read.IsWatch && CanResume(read)) SendMissedChanges(read, effects);
+        else SendAllEntries(read, effects);
     }
 
     /// <summary>
@@ -72,166 +72,166 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         foreach (var watch in _watches.Values)
         {
             if (!watch.Read.IsPrefix) continue;
-            var resumableFrom = keepsRemovals ? _removed.LastUnder(watch.Read.Key) : _applied;
-            if (watch.LastSent >= resumableFrom) continue;
-            watch.LastSent = _applied;
-            Send(watch.Read, _applied, isWhole: false, entries: [], gone: [], effects);
+            var resumableFrom = keepsRemovals ? _allRemovals.GetLastRemovalRevision(watch.Read.Key) : _appliedRevision;
+            if (watch.LastSentRevision >= resumableFrom) continue;
+            watch.LastSentRevision = _appliedRevision;
+            Send(watch.Read, _appliedRevision, isWhole: false, entries: [], removals: [], effects);
         }
 
-        return keepsRemovals ? _removed.ToStored() : default;
+        return keepsRemovals ? _allRemovals.ToStored() : default;
     }
 
-    public void End(ClientCall call)
+    public void EndWatch(ClientCall call)
     {
-        if (!_watches.Remove(call)) _behind.Remove(call);
-        Invariant.That(!_behind.ContainsKey(call), call);
+        if (!_watches.Remove(call)) _watchesToResync.Remove(call);
+        Invariant.That(!_watchesToResync.ContainsKey(call), call);
     }
 
     /// <summary>Records the changes of the command just applied, and sends them to the watches.</summary>
     public void OnApplied(Effects effects)
     {
-        _applied = machine.At.Position;
+        _appliedRevision = machine.LastApplied.Position;
         if (machine.Changes.Count == 0) return;
         var change = new Change(
-            machine.At.Position, [.. machine.Changes], [.. machine.Audited], [.. machine.Forgotten]);
-        _recent.Enqueue(change);
-        _removed.Note(change.Parts, change.Revision);
-        if (_recent.Count > MaxRecent)
+            machine.LastApplied.Position, [.. machine.Changes], [.. machine.AddedAuditRecords], [.. machine.EvictedAuditRecords]);
+        _recentChanges.Enqueue(change);
+        _allRemovals.RecordRemovals(change.EntryChanges, change.Revision);
+        if (_recentChanges.Count > MaxRecentCommands)
         {
-            var oldest = _recent.Dequeue();
-            _recentAfter = oldest.Revision;
-            _removedEarlier.Note(oldest.Parts, _recentAfter);
+            var oldest = _recentChanges.Dequeue();
+            _historyStartRevision = oldest.Revision;
+            _olderRemovals.RecordRemovals(oldest.EntryChanges, _historyStartRevision);
         }
 
-        Invariant.That(_recentAfter < _recent.Peek().Revision, _recentAfter, _recent.Peek().Revision);
+        Invariant.That(_historyStartRevision < _recentChanges.Peek().Revision, _historyStartRevision, _recentChanges.Peek().Revision);
         if (_watches.Count == 0) return;
         foreach (var (_, watch) in _watches)
         {
             var wasSent = Send(watch.Read, change, effects);
-            if (wasSent) watch.LastSent = change.Revision;
+            if (wasSent) watch.LastSentRevision = change.Revision;
         }
     }
 
     /// <summary>Brings the watches up to date after a snapshot from another member has replaced the state.</summary>
-    public void OnReplaced(SnapshotHead head, Effects effects)
+    public void OnStateReplaced(SnapshotHead head, Effects effects)
     {
         // A prefix watch tries to resume from the last applied revision. Zero gives a single key's watch the whole
         // state.
         foreach (var (call, watch) in _watches)
-            _behind.Add(call, watch.Read with { After = watch.Read.IsPrefix ? _applied : 0 });
+            _watchesToResync.Add(call, watch.Read with { After = watch.Read.IsPrefix ? _appliedRevision : 0 });
         _watches.Clear();
         Restore(head);
-        Invariant.That(_recentAfter > 0, _recentAfter);
+        Invariant.That(_historyStartRevision > 0, _historyStartRevision);
         ResyncWatches(effects);
     }
 
     /// <summary>Restarts a few of the watches that are behind, and sets a timer for the rest.</summary>
     public void ResyncWatches(Effects effects)
     {
-        foreach (var (call, watch) in _behind.Take(MaxResyncsPerStep).ToArray())
+        foreach (var (call, watch) in _watchesToResync.Take(MaxResyncsPerStep).ToArray())
         {
             Invariant.That(watch.IsWatch);
-            _behind.Remove(call);
-            Answer(watch, effects);
+            _watchesToResync.Remove(call);
+            HandleRead(watch, effects);
         }
 
-        if (_behind.Count > 0) effects.After(TimeSpan.FromMilliseconds(1), new WatchesDue());
+        if (_watchesToResync.Count > 0) effects.After(TimeSpan.FromMilliseconds(1), new WatchesDue());
     }
 
     /// <summary>Whether every change that the watch has missed is among the recent changes.</summary>
     private bool CanResume(ReadState watch)
     {
-        if (watch.After == 0 || watch.After > machine.At.Position) return false;
-        if (watch.After >= _recentAfter) return true;
+        if (watch.After == 0 || watch.After > machine.LastApplied.Position) return false;
+        if (watch.After >= _historyStartRevision) return true;
         // Audit records leave no marks of their removal.
-        if (CoversTrail(watch)) return false;
+        if (CoversAuditTrail(watch)) return false;
         // Each entry's version from before the recent changes is either still current, or was replaced by one of them.
-        var replaced = _recent.SelectMany(change => change.Parts).Select(part => part.Before).OfType<StateEntry>();
-        if (_removedEarlier.LastUnder(watch.Key) > watch.After) return false;
-        var hasMissedOlderWrite = machine.Select(watch.Key, watch.IsPrefix).Concat(replaced).Any(entry =>
-            entry.Changed > watch.After && entry.Changed <= _recentAfter && IsMeant(watch, entry.Key));
+        var replaced = _recentChanges.SelectMany(change => change.EntryChanges).Select(entryChange => entryChange.Before).OfType<StateEntry>();
+        if (_olderRemovals.GetLastRemovalRevision(watch.Key) > watch.After) return false;
+        var hasMissedOlderWrite = machine.FindEntries(watch.Key, watch.IsPrefix).Concat(replaced).Any(entry =>
+            entry.Changed > watch.After && entry.Changed <= _historyStartRevision && CoversKey(watch, entry.Key));
         return !hasMissedOlderWrite;
     }
 
-    private void ReportAll(ReadState read, Effects effects)
+    private void SendAllEntries(ReadState read, Effects effects)
     {
         Invariant.That(!read.IsPrefix || read.Key.Length <= StateLimits.Key, read.Key.Length);
-        var entries = machine.Select(read.Key, read.IsPrefix);
-        if (CoversTrail(read))
-            entries = entries.Concat(machine.Trail.After(0).Select(record => record.ToEntry()))
+        var entries = machine.FindEntries(read.Key, read.IsPrefix);
+        if (CoversAuditTrail(read))
+            entries = entries.Concat(machine.Trail.GetRecordsAfter(0).Select(record => record.ToEntry()))
                 .OrderBy(entry => entry.Key, StringComparer.Ordinal);
         Send(
             read,
-            machine.At.Position,
+            machine.LastApplied.Position,
             isWhole: true,
-            entries.Where(entry => IsMeant(read, entry.Key)),
-            gone: [],
+            entries.Where(entry => CoversKey(read, entry.Key)),
+            removals: [],
             effects);
     }
 
-    private void ReportSince(ReadState watch, Effects effects)
+    private void SendMissedChanges(ReadState watch, Effects effects)
     {
         Invariant.That(watch.IsWatch);
-        foreach (var change in _recent)
+        foreach (var change in _recentChanges)
             if (change.Revision > watch.After)
                 Send(watch, change, effects);
         // The client learns that it has everything, even if nothing was changed.
-        Send(watch, machine.At.Position, isWhole: false, entries: [], gone: [], effects);
+        Send(watch, machine.LastApplied.Position, isWhole: false, entries: [], removals: [], effects);
     }
 
     /// <summary>Sends a command's changes to the entries that the client watches.</summary>
     /// <returns>False if the command changed none of them.</returns>
     private bool Send(ReadState watch, Change change, Effects effects)
     {
-        Invariant.That(change.Parts.Length > 0, change.Parts.Length);
-        var parts = (CoversTrail(watch) ? change.WithTrail : change.Parts)
-            .Where(part => IsMeant(watch, part.Key)).ToArray();
-        if (parts.Length == 0) return false;
+        Invariant.That(change.EntryChanges.Length > 0, change.EntryChanges.Length);
+        var entryChanges = (CoversAuditTrail(watch) ? change.WithAuditTrail : change.EntryChanges)
+            .Where(entryChange => CoversKey(watch, entryChange.Key)).ToArray();
+        if (entryChanges.Length == 0) return false;
         // If the command changed an entry twice, send only the final version.
-        if (parts.Length > 1) parts = [.. Enumerable.Reverse(parts).DistinctBy(part => part.Key).Reverse()];
+        if (entryChanges.Length > 1) entryChanges = [.. Enumerable.Reverse(entryChanges).DistinctBy(entryChange => entryChange.Key).Reverse()];
         Send(
-            watch, change.Revision, isWhole: false, parts.Select(part => part.After).OfType<StateEntry>(),
-            parts.Where(part => part.After is null).Select(part => new EntryGone(part.Key, part.Reason)), effects);
+            watch, change.Revision, isWhole: false, entryChanges.Select(entryChange => entryChange.After).OfType<StateEntry>(),
+            entryChanges.Where(entryChange => entryChange.After is null).Select(entryChange => new EntryGone(entryChange.Key, entryChange.Reason)), effects);
         return true;
     }
 
     /// <summary>Sends the entries, split into as many answers as needed.</summary>
     private void Send(
-        ReadState read, ulong revision, bool isWhole, IEnumerable<StateEntry> entries, IEnumerable<EntryGone> gone,
+        ReadState read, ulong revision, bool isWhole, IEnumerable<StateEntry> entries, IEnumerable<EntryGone> removals,
         Effects effects)
     {
-        var there = new List<EntryTold>();
-        var away = new List<EntryGone>();
-        var bytes = 0;
+        var batchEntries = new List<EntryTold>();
+        var batchRemovals = new List<EntryGone>();
+        var batchBytes = 0;
         foreach (var entry in entries)
         {
-            MakeRoom(entry.CountBytes());
-            there.Add(
-                StateValue.ToClientEntry(entry, entry.Holder is { } by ? node.Configuration.NameOf(by.Node) : ""));
+            ReserveBatchSpace(entry.CountBytes());
+            batchEntries.Add(
+                StateValue.ToClientEntry(entry, entry.Holder is { } holder ? node.Configuration.NameOf(holder.Node) : ""));
         }
 
-        foreach (var each in gone)
+        foreach (var removal in removals)
         {
-            MakeRoom(StateLimits.Overhead + each.Key.Length);
-            away.Add(each);
+            ReserveBatchSpace(StateLimits.Overhead + removal.Key.Length);
+            batchRemovals.Add(removal);
         }
 
-        Invariant.That(there.Count + away.Count <= StatePiece.MaxParts, there.Count, away.Count);
-        effects.Answer(read.Call, new StateTold(revision, isWhole, IsMore: false, there, away), !read.IsWatch);
+        Invariant.That(batchEntries.Count + batchRemovals.Count <= StatePiece.MaxParts, batchEntries.Count, batchRemovals.Count);
+        effects.Answer(read.Call, new StateTold(revision, isWhole, IsMore: false, batchEntries, batchRemovals), !read.IsWatch);
 
-        void MakeRoom(int needed)
+        void ReserveBatchSpace(int neededBytes)
         {
-            if (bytes >= StatePiece.Length || there.Count + away.Count == StatePiece.MaxParts)
+            if (batchBytes >= StatePiece.Length || batchEntries.Count + batchRemovals.Count == StatePiece.MaxParts)
             {
                 effects.Answer(
-                    read.Call, new StateTold(revision, isWhole, IsMore: true, [.. there], [.. away]), isLast: false);
+                    read.Call, new StateTold(revision, isWhole, IsMore: true, [.. batchEntries], [.. batchRemovals]), isLast: false);
                 isWhole = false;
-                bytes = 0;
-                there.Clear();
-                away.Clear();
+                batchBytes = 0;
+                batchEntries.Clear();
+                batchRemovals.Clear();
             }
 
-            bytes += needed;
+            batchBytes += neededBytes;
         }
     }
 
@@ -239,13 +239,13 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// Whether the read includes the audit topic. Clients can read the events of any topic as entries, so audit records
     /// are presented as entries too.
     /// </summary>
-    private static bool CoversTrail(ReadState read) =>
-        read.Key.StartsWith(TrailPrefix, StringComparison.Ordinal) || IsMeant(read, TrailPrefix);
+    private static bool CoversAuditTrail(ReadState read) =>
+        read.Key.StartsWith(AuditTrailPrefix, StringComparison.Ordinal) || CoversKey(read, AuditTrailPrefix);
 
     /// <summary>
     /// Whether the read covers the key. A prefix covers internal entries only if it is internal itself.
     /// </summary>
-    private static bool IsMeant(ReadState read, string key) => read.IsPrefix
+    private static bool CoversKey(ReadState read, string key) => read.IsPrefix
         ? key.StartsWith(read.Key, StringComparison.Ordinal)
             && (ClusterEntry.IsMeant(read.Key) || !ClusterEntry.IsMeant(key))
         : key == read.Key;
@@ -255,23 +255,23 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         public ReadState Read => read;
 
         /// <summary>The last revision that the client was sent.</summary>
-        public ulong LastSent { get; set; }
+        public ulong LastSentRevision { get; set; }
     }
 
     /// <summary>The changes that one command has made to the state.</summary>
-    /// <param name="Parts">What the command changed, in order.</param>
-    /// <param name="Audited">The records that the command added to the audit trail.</param>
-    /// <param name="Forgotten">The records that it evicted from the audit trail.</param>
+    /// <param name="EntryChanges">What the command changed, in order.</param>
+    /// <param name="AddedAuditRecords">The records that the command added to the audit trail.</param>
+    /// <param name="EvictedAuditRecords">The records that it evicted from the audit trail.</param>
     private readonly record struct Change(
-        ulong Revision, StateChange[] Parts, AuditRecord[] Audited, AuditRecord[] Forgotten)
+        ulong Revision, StateChange[] EntryChanges, AuditRecord[] AddedAuditRecords, AuditRecord[] EvictedAuditRecords)
     {
         /// <summary>The changed entries, followed by the changes of the audit trail in the form of entries.</summary>
-        public StateChange[] WithTrail =>
+        public StateChange[] WithAuditTrail =>
         [
-            .. Parts,
-            .. Audited.Select(record => record.ToEntry())
+            .. EntryChanges,
+            .. AddedAuditRecords.Select(record => record.ToEntry())
                 .Select(entry => new StateChange(entry.Key, Before: null, entry, StateChangeReason.Set)),
-            .. Forgotten.Select(record => record.ToEntry())
+            .. EvictedAuditRecords.Select(record => record.ToEntry())
                 .Select(entry => new StateChange(entry.Key, entry, After: null, StateChangeReason.Removed)),
         ];
     }

@@ -10,33 +10,33 @@ namespace Ocf.Groups;
 internal static class BranchRecovery
 {
     /// <summary>Returns the instructions to commit or roll back the branches of the store that is recovered.</summary>
-    /// <param name="asked">The client's request, which lists the branches that it has found in the store.</param>
+    /// <param name="request">The client's request, which lists the branches that it has found in the store.</param>
     /// <param name="entries">All transaction entries, as read atomically by one command.</param>
-    public static IReadOnlyList<BranchOrder> Judge(RecoverBranches asked, IReadOnlyList<StateEntry> entries)
+    public static IReadOnlyList<BranchOrder> DecideOutcomes(RecoverBranches request, IReadOnlyList<StateEntry> entries)
     {
         var keys = new SortedSet<string>(entries.Select(entry => entry.Key), StringComparer.Ordinal);
         if (entries.FirstOrDefault(entry => entry.Key == TransactionEntries.Domain) is not { Value: var domain })
             return []; // There never was a transaction.
-        var own = TransactionEntries.Commit(asked.Participant, branch: "");
+        var commitKeyPrefix = TransactionEntries.GetCommitKey(request.Participant, branch: "");
         var orders = new List<BranchOrder>();
-        var inDoubt = new SortedSet<string?>(Subordinates.InDoubt(entries), StringComparer.Ordinal);
+        var inDoubt = new SortedSet<string?>(SubordinateTransactions.GetInDoubtNames(entries), StringComparer.Ordinal);
 
         // Commit every branch that has a commit entry, unless its transaction still waits for a superior.
         foreach (var entry in entries)
         {
-            if (!entry.Key.StartsWith(own, StringComparison.Ordinal)) continue;
-            var branch = entry.Key[own.Length..];
-            if (!inDoubt.Contains(TransactionEntries.TransactionOf(branch, domain)))
-                orders.Add(new BranchOrder(asked.Participant, branch, BranchAction.Commit));
+            if (!entry.Key.StartsWith(commitKeyPrefix, StringComparison.Ordinal)) continue;
+            var branch = entry.Key[commitKeyPrefix.Length..];
+            if (!inDoubt.Contains(TransactionEntries.ParseTransactionName(branch, domain)))
+                orders.Add(new BranchOrder(request.Participant, branch, BranchAction.Commit));
         }
 
         // Roll back every prepared branch of this cluster that can no longer be committed.
-        foreach (var (_, branch, state) in asked.Branches)
+        foreach (var (_, branch, state) in request.Branches)
         {
             if (state != BranchState.Prepared) continue;
-            if (TransactionEntries.TransactionOf(branch, domain) is not { } transaction) continue;
-            var canStillCommit = keys.Contains(own + branch) || keys.Contains(TransactionEntries.Open(transaction));
-            if (!canStillCommit) orders.Add(new BranchOrder(asked.Participant, branch, BranchAction.Rollback));
+            if (TransactionEntries.ParseTransactionName(branch, domain) is not { } transaction) continue;
+            var canStillCommit = keys.Contains(commitKeyPrefix + branch) || keys.Contains(TransactionEntries.GetOpenKey(transaction));
+            if (!canStillCommit) orders.Add(new BranchOrder(request.Participant, branch, BranchAction.Rollback));
         }
         Invariant.That(orders.All(order => order.Branch != ""));
         // A client asks again until there is nothing left.

@@ -9,36 +9,36 @@ namespace Ocf.Groups;
 internal sealed class CommitKeys
 {
     private readonly SortedSet<string> _keys = new(StringComparer.Ordinal);
-    private readonly Queue<string> _inOrder = new();
-    private ulong _last;
+    private readonly Queue<string> _evictionQueue = new();
+    private ulong _lastSequenceNumber;
 
     /// <summary>Whether any key has been evicted, in which case an unknown key may still have been committed.</summary>
-    public bool HasForgotten => _last > StoreLimits.Keys;
+    public bool HasEvictedKeys => _lastSequenceNumber > StoreLimits.Keys;
 
-    public bool Contains(string once) => _keys.Contains(once);
+    public bool Contains(string idempotencyKey) => _keys.Contains(idempotencyKey);
 
     public void Restore(IEnumerable<CommitKeyRecord> records)
     {
-        Invariant.That(_last == 0);
-        foreach (var record in records.OrderBy(record => record.Number)) Keep(record);
+        Invariant.That(_lastSequenceNumber == 0);
+        foreach (var record in records.OrderBy(record => record.Number)) AddToMemory(record);
     }
 
     /// <summary>Persists a key unless it is known, as it may be when a commit is redone after a crash.</summary>
-    public void Add(string once, Effects effects)
+    public void Add(string idempotencyKey, Effects effects)
     {
-        if (once == "" || Contains(once)) return;
-        var record = new CommitKeyRecord(_last + 1, once);
+        if (idempotencyKey == "" || Contains(idempotencyKey)) return;
+        var record = new CommitKeyRecord(_lastSequenceNumber + 1, idempotencyKey);
         effects.Write(record);
-        Keep(record);
+        AddToMemory(record);
     }
 
-    private void Keep(CommitKeyRecord record)
+    private void AddToMemory(CommitKeyRecord record)
     {
-        Invariant.That(record.Number > _last);
-        _last = record.Number;
-        if (_inOrder.Count == StoreLimits.Keys) _keys.Remove(_inOrder.Dequeue());
-        _inOrder.Enqueue(record.Once);
+        Invariant.That(record.Number > _lastSequenceNumber);
+        _lastSequenceNumber = record.Number;
+        if (_evictionQueue.Count == StoreLimits.Keys) _keys.Remove(_evictionQueue.Dequeue());
+        _evictionQueue.Enqueue(record.Once);
         _keys.Add(record.Once);
-        Invariant.That(_keys.Count == _inOrder.Count && _keys.Count <= StoreLimits.Keys);
+        Invariant.That(_keys.Count == _evictionQueue.Count && _keys.Count <= StoreLimits.Keys);
     }
 }

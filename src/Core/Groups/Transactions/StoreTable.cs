@@ -18,62 +18,62 @@ internal sealed class StoreTable
     /// The number of low bits of a version that count the commits of one incarnation; the incarnation is in the bits
     /// above. No incarnation commits more branches than fit.
     /// </summary>
-    private const int CommitBits = 24;
+    private const int CommitCounterBits = 24;
 
     private readonly SortedDictionary<string, EntryRecord> _entries = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, BranchRecord> _prepared = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, BranchRecord> _preparedBranches = new(StringComparer.Ordinal);
 
     // The keys that prepared branches have read, with the number of such reads, and the keys that they write.
-    private readonly SortedDictionary<string, int> _readers = new(StringComparer.Ordinal);
-    private readonly SortedSet<string> _written = new(StringComparer.Ordinal);
-    private readonly CommitKeys _keys = new();
-    private ulong _lastSlot;
-    private ulong _lastBranch;
+    private readonly SortedDictionary<string, int> _readLockCounts = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _writeLockedKeys = new(StringComparer.Ordinal);
+    private readonly CommitKeys _idempotencyKeys = new();
+    private ulong _lastEntrySlot;
+    private ulong _lastBranchSlot;
     private ulong _lastVersion;
-    private long _bytes;
+    private long _usedBytes;
 
-    public IReadOnlyCollection<string> Prepared => _prepared.Keys;
+    public IReadOnlyCollection<string> PreparedBranchNames => _preparedBranches.Keys;
 
     /// <summary>
     /// Restores the store from its records, and finishes applying any branch that was committed before the restart.
     /// </summary>
     public void Restore(Started started, Effects effects)
     {
-        Invariant.That(_entries.Count + _prepared.Count == 0);
-        _lastVersion = started.Incarnation << CommitBits;
-        _keys.Restore(started.Records.OfType<CommitKeyRecord>());
+        Invariant.That(_entries.Count + _preparedBranches.Count == 0);
+        _lastVersion = started.Incarnation << CommitCounterBits;
+        _idempotencyKeys.Restore(started.Records.OfType<CommitKeyRecord>());
         foreach (var record in started.Records)
-            if (record is EntryRecord entry) Keep(entry);
-            else if (record is BranchRecord branch) Hold(branch);
-        foreach (var branch in _prepared.Values.ToArray())
+            if (record is EntryRecord entry) AddEntry(entry);
+            else if (record is BranchRecord branch) AddBranch(branch);
+        foreach (var branch in _preparedBranches.Values.ToArray())
             if (branch.Version > 0)
-                CarryOut(branch, effects);
-        Invariant.That(_prepared.Values.All(branch => branch.Version == 0));
+                ApplyCommittedBranch(branch, effects);
+        Invariant.That(_preparedBranches.Values.All(branch => branch.Version == 0));
     }
 
     public StoreValue Read(string key) =>
         _entries.TryGetValue(key, out var entry) ? new StoreValue(entry.Value, entry.Version) : default;
 
     /// <summary>Validates a branch and prepares it, or commits it at once if it is a one-phase commit.</summary>
-    public BranchTold Prepare(PrepareBranch asked, Effects effects)
+    public BranchTold Prepare(PrepareBranch request, Effects effects)
     {
-        if (_prepared.ContainsKey(asked.Branch)) return new BranchTold(BranchState.Prepared, Why: "");
-        var once = asked.IsAlone ? asked.Once : "";
-        if (_keys.Contains(once)) return new BranchTold(BranchState.Done, Why: "");
-        if (asked.IsRetry && _keys.HasForgotten)
+        if (_preparedBranches.ContainsKey(request.Branch)) return new BranchTold(BranchState.Prepared, Why: "");
+        var idempotencyKey = request.IsAlone ? request.Once : "";
+        if (_idempotencyKeys.Contains(idempotencyKey)) return new BranchTold(BranchState.Done, Why: "");
+        if (request.IsRetry && _idempotencyKeys.HasEvictedKeys)
             return new BranchTold(BranchState.Unreachable, "the store cannot tell whether it has committed the branch");
-        if (Objection(asked) is { } why) return new BranchTold(BranchState.Refused, why);
-        if (asked.Reads.Count + asked.Writes.Count == 0) return new BranchTold(BranchState.ReadOnly, Why: "");
+        if (FindRefusalReason(request) is { } reason) return new BranchTold(BranchState.Refused, reason);
+        if (request.Reads.Count + request.Writes.Count == 0) return new BranchTold(BranchState.ReadOnly, Why: "");
 
         // A version marks the branch as committed, so only a one-phase commit gets one now.
-        if (asked.IsAlone) _lastVersion++;
-        var version = asked.IsAlone ? _lastVersion : 0;
-        string[] reads = [.. asked.Reads.Select(read => read.Key)];
-        var branch = new BranchRecord(_lastBranch + 1, asked.Branch, reads, asked.Writes, version, once);
+        if (request.IsAlone) _lastVersion++;
+        var version = request.IsAlone ? _lastVersion : 0;
+        string[] reads = [.. request.Reads.Select(read => read.Key)];
+        var branch = new BranchRecord(_lastBranchSlot + 1, request.Branch, reads, request.Writes, version, idempotencyKey);
         effects.Write(branch);
-        Hold(branch);
-        if (!asked.IsAlone) return new BranchTold(BranchState.Prepared, Why: "");
-        CarryOut(branch, effects);
+        AddBranch(branch);
+        if (!request.IsAlone) return new BranchTold(BranchState.Prepared, Why: "");
+        ApplyCommittedBranch(branch, effects);
         return new BranchTold(BranchState.Done, Why: "");
     }
 
@@ -81,102 +81,102 @@ internal sealed class StoreTable
     /// Commits or rolls back a prepared branch. An unknown branch must already have been ended the same way, because
     /// the store never ends one by itself.
     /// </summary>
-    public void End(EndBranch asked, Effects effects)
+    public void End(EndBranch request, Effects effects)
     {
-        if (!_prepared.TryGetValue(asked.Branch, out var branch)) return;
+        if (!_preparedBranches.TryGetValue(request.Branch, out var branch)) return;
         Invariant.That(branch.Version == 0);
-        if (!asked.IsCommit)
+        if (!request.IsCommit)
         {
-            Forget(branch, effects);
+            RemoveBranch(branch, effects);
             return;
         }
 
         _lastVersion++;
         branch = branch with { Version = _lastVersion };
         effects.Write(branch);
-        CarryOut(branch, effects);
+        ApplyCommittedBranch(branch, effects);
     }
 
     /// <summary>Returns the reason why a branch cannot be committed, as a clause; null if it can.</summary>
-    private string? Objection(PrepareBranch asked)
+    private string? FindRefusalReason(PrepareBranch request)
     {
-        Invariant.That(_prepared.Count <= StoreLimits.Branches && !_prepared.ContainsKey(asked.Branch));
-        if (asked.Branch == "" || asked.Writes.Any(write => write.Key == "")) return "a branch and a key have a name";
-        if (asked.Writes.DistinctBy(write => write.Key).Count() < asked.Writes.Count)
+        Invariant.That(_preparedBranches.Count <= StoreLimits.Branches && !_preparedBranches.ContainsKey(request.Branch));
+        if (request.Branch == "" || request.Writes.Any(write => write.Key == "")) return "a branch and a key have a name";
+        if (request.Writes.DistinctBy(write => write.Key).Count() < request.Writes.Count)
             return "it writes an entry twice";
-        if (_prepared.Count == StoreLimits.Branches) return $"{StoreLimits.Branches} branches are prepared already";
+        if (_preparedBranches.Count == StoreLimits.Branches) return $"{StoreLimits.Branches} branches are prepared already";
 
         // Each write takes room twice: in the branch's record and in its entry.
-        if (_bytes + 2 * asked.Writes.Sum(write => EntryRecord.CountBytes(write.Key, write.Value)) > StoreLimits.Total)
+        if (_usedBytes + 2 * request.Writes.Sum(write => EntryRecord.CountBytes(write.Key, write.Value)) > StoreLimits.Total)
             return "the store is full";
-        foreach (var (key, version) in asked.Reads)
+        foreach (var (key, version) in request.Reads)
             if (Read(key).Version != version) return $"'{key}' was changed since it was read";
-            else if (_written.Contains(key)) return $"another branch that is prepared writes '{key}'";
-        foreach (var (key, _) in asked.Writes)
-            if (_written.Contains(key) || _readers.ContainsKey(key))
+            else if (_writeLockedKeys.Contains(key)) return $"another branch that is prepared writes '{key}'";
+        foreach (var (key, _) in request.Writes)
+            if (_writeLockedKeys.Contains(key) || _readLockCounts.ContainsKey(key))
                 return $"another branch that is prepared uses '{key}'";
         return null;
     }
 
     /// <summary>Applies the writes of a committed branch to the entries, and then deletes the branch.</summary>
-    private void CarryOut(BranchRecord branch, Effects effects)
+    private void ApplyCommittedBranch(BranchRecord branch, Effects effects)
     {
         Invariant.That(branch.Version > 0);
         foreach (var (key, value) in branch.Writes)
         {
-            var slot = _lastSlot + 1;
-            if (_entries.Remove(key, out var old))
+            var slot = _lastEntrySlot + 1;
+            if (_entries.Remove(key, out var previous))
             {
                 // The versions are equal if a crash interrupted the commit.
-                Invariant.That(old.Version <= branch.Version);
-                slot = old.Slot;
-                _bytes -= old.CountBytes();
+                Invariant.That(previous.Version <= branch.Version);
+                slot = previous.Slot;
+                _usedBytes -= previous.CountBytes();
                 if (value is null) effects.Delete(new RecordRange(EntryRecord.Wire.Tag, slot, slot));
             }
 
             if (value is null) continue;
             var entry = new EntryRecord(slot, key, value, branch.Version);
             effects.Write(entry);
-            Keep(entry);
+            AddEntry(entry);
         }
 
         // Persist the idempotency key before deleting the branch's record, which holds it until then.
-        _keys.Add(branch.Once, effects);
-        Forget(branch, effects);
+        _idempotencyKeys.Add(branch.Once, effects);
+        RemoveBranch(branch, effects);
     }
 
-    private void Keep(EntryRecord entry)
+    private void AddEntry(EntryRecord entry)
     {
         Invariant.That(entry.Version > 0);
         _entries.Add(entry.Name, entry);
-        _lastSlot = Math.Max(_lastSlot, entry.Slot);
-        _bytes += entry.CountBytes();
+        _lastEntrySlot = Math.Max(_lastEntrySlot, entry.Slot);
+        _usedBytes += entry.CountBytes();
     }
 
     /// <summary>Registers a prepared branch, and locks the keys that it reads and writes.</summary>
-    private void Hold(BranchRecord branch)
+    private void AddBranch(BranchRecord branch)
     {
-        Invariant.That(!branch.Writes.Any(write => _written.Contains(write.Key)));
-        _prepared.Add(branch.Branch, branch);
-        _lastBranch = Math.Max(_lastBranch, branch.Slot);
-        _bytes += branch.CountBytes();
-        foreach (var key in branch.Reads) _readers[key] = _readers.GetValueOrDefault(key) + 1;
-        foreach (var (key, _) in branch.Writes) _written.Add(key);
+        Invariant.That(!branch.Writes.Any(write => _writeLockedKeys.Contains(write.Key)));
+        _preparedBranches.Add(branch.Branch, branch);
+        _lastBranchSlot = Math.Max(_lastBranchSlot, branch.Slot);
+        _usedBytes += branch.CountBytes();
+        foreach (var key in branch.Reads) _readLockCounts[key] = _readLockCounts.GetValueOrDefault(key) + 1;
+        foreach (var (key, _) in branch.Writes) _writeLockedKeys.Add(key);
     }
 
     /// <summary>Deletes a branch's record, and unlocks its keys.</summary>
-    private void Forget(BranchRecord branch, Effects effects)
+    private void RemoveBranch(BranchRecord branch, Effects effects)
     {
         effects.Delete(new RecordRange(BranchRecord.Wire.Tag, branch.Slot, branch.Slot));
-        var wasPrepared = _prepared.Remove(branch.Branch);
+        var wasPrepared = _preparedBranches.Remove(branch.Branch);
         Invariant.That(wasPrepared);
-        _bytes -= branch.CountBytes();
+        _usedBytes -= branch.CountBytes();
         foreach (var key in branch.Reads)
         {
-            _readers[key]--;
-            if (_readers[key] == 0) _readers.Remove(key);
+            _readLockCounts[key]--;
+            if (_readLockCounts[key] == 0) _readLockCounts.Remove(key);
         }
-        foreach (var (key, _) in branch.Writes) _written.Remove(key);
-        Invariant.That(_bytes >= 0 && (_prepared.Count > 0 || _readers.Count + _written.Count == 0));
+        foreach (var (key, _) in branch.Writes) _writeLockedKeys.Remove(key);
+        Invariant.That(_usedBytes >= 0 && (_preparedBranches.Count > 0 || _readLockCounts.Count + _writeLockedKeys.Count == 0));
     }
 }

@@ -27,7 +27,7 @@ public sealed partial record DecideSubordinate(
 {
     public override ClientAccess Needs => IsHeuristic ? ClientAccess.Administer : ClientAccess.Use;
 
-    internal override string? Audited =>
+    internal override string? AuditText =>
         IsHeuristic ? $"transaction force {Participant} {Branch} {(IsCommit ? "commit" : "rollback")}" : null;
 }
 

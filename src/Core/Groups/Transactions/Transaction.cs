@@ -9,18 +9,18 @@ namespace Ocf.Groups;
 /// </summary>
 /// <param name="number">Identifies the transaction within this incarnation of the node.</param>
 /// <param name="name">The transaction's name in the replicated state.</param>
-internal sealed class Transaction(ulong number, BeginTransaction begun, string name)
+internal sealed class Transaction(ulong number, BeginTransaction beginRequest, string name)
 {
     // The prefix of the names of the transaction's branches; empty until the transaction is open.
-    private string _id = "";
+    private string _branchPrefix = "";
 
     // The revision of the open transaction's entry, on which the decision to commit is conditional.
-    private ulong _revision;
+    private ulong _openEntryRevision;
     private TransactionOutcome _outcome;
     private IReadOnlyList<BranchReport> _branches = [];
 
     // The client's report that is not answered yet; null if there is none.
-    private ClientCall? _asks;
+    private ClientCall? _pendingReport;
     private SuperiorBranch? _superior;
 
     public TransactionPhase Phase { get; private set; }
@@ -29,60 +29,60 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     /// The request that began the transaction. Ending it abandons the transaction, unless the decision is already
     /// submitted.
     /// </summary>
-    public ClientCall Call => begun.Call;
+    public ClientCall Call => beginRequest.Call;
 
     public string Name => name;
 
     public bool IsCommitted => _outcome == TransactionOutcome.Committed;
 
     /// <summary>Whether the client has ended the request that began the transaction.</summary>
-    public bool IsLeft { get; private set; }
+    public bool HasClientLeft { get; private set; }
 
     /// <summary>
     /// Opens the transaction once its entry is in the replicated state. From now on a branch may be prepared.
     /// </summary>
-    public void OnHeld(ulong revision, string domain, Effects effects)
+    public void OnOpened(ulong revision, string domain, Effects effects)
     {
         if (Phase != TransactionPhase.Beginning) return;
-        Invariant.That(_id == "" && _branches.Count == 0);
+        Invariant.That(_branchPrefix == "" && _branches.Count == 0);
         Phase = TransactionPhase.Working;
-        _revision = revision;
-        _id = TransactionEntries.BranchPrefixOf(domain) + name;
-        effects.Answer(Call, new TransactionTold(TransactionOutcome.Open, _id, Orders: []), isLast: false);
+        _openEntryRevision = revision;
+        _branchPrefix = TransactionEntries.BranchPrefixOf(domain) + name;
+        effects.Answer(Call, new TransactionTold(TransactionOutcome.Open, _branchPrefix, Orders: []), isLast: false);
     }
 
     /// <summary>Handles the client's report on its branches, and moves to the next phase.</summary>
     public void OnReport(ReportBranches report, Effects effects)
     {
-        var isNamed = report.Superior is null || TransactionEntries.IsParticipant(report.Superior.Participant);
-        if (_asks is not null || !isNamed || !CanReport(report.Branches))
+        var hasValidSuperiorName = report.Superior is null || TransactionEntries.IsParticipant(report.Superior.Participant);
+        if (_pendingReport is not null || !hasValidSuperiorName || !IsValidReport(report.Branches))
         {
-            effects.Answer(report.Call, new TransactionTold(TransactionOutcome.Invalid, _id, Orders: []));
+            effects.Answer(report.Call, new TransactionTold(TransactionOutcome.Invalid, _branchPrefix, Orders: []));
             return;
         }
 
-        _asks = report.Call;
+        _pendingReport = report.Call;
         if (Phase == TransactionPhase.Over)
         {
-            Finish(report.Branches, effects);
+            OnCompletionReport(report.Branches, effects);
             return;
         }
 
         _branches = report.Branches;
         if (Phase == TransactionPhase.Working) _superior = report.Superior;
-        var isSound = _branches.All(each => each.State is not (BranchState.Refused or BranchState.Unreachable));
-        if (Phase == TransactionPhase.Single) EndSingle(_branches[0].State, effects);
-        else if (!isSound) RollBack(TransactionOutcome.RolledBack, effects);
-        else if (Phase == TransactionPhase.Working) Prepare(effects);
-        else Decide(effects);
-        Invariant.That(_asks is null || Phase == TransactionPhase.Deciding || _outcome == TransactionOutcome.Mixed);
+        var hasNoFailedBranch = _branches.All(branch => branch.State is not (BranchState.Refused or BranchState.Unreachable));
+        if (Phase == TransactionPhase.Single) EndOnePhaseCommit(_branches[0].State, effects);
+        else if (!hasNoFailedBranch) RollBack(TransactionOutcome.RolledBack, effects);
+        else if (Phase == TransactionPhase.Working) BeginCommit(effects);
+        else SubmitCommitDecision(effects);
+        Invariant.That(_pendingReport is null || Phase == TransactionPhase.Deciding || _outcome == TransactionOutcome.Mixed);
     }
 
     /// <summary>Refuses the transaction, because its entry could not be created, or not in time.</summary>
-    public void OnNotHeld(Effects effects)
+    public void OnOpenFailed(Effects effects)
     {
         Invariant.That(Phase == TransactionPhase.Beginning);
-        GiveUp(effects);
+        CloseOpenEntry(effects);
         effects.Answer(Call, new TransactionTold(TransactionOutcome.Unavailable, Id: "", Orders: []));
     }
 
@@ -95,15 +95,15 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
             case StateOutcome.Done when _superior is not null:
                 Phase = TransactionPhase.Over;
                 _outcome = TransactionOutcome.Prepared;
-                Send(action: null, effects);
+                AnswerReport(action: null, effects);
                 break;
             case StateOutcome.Done:
                 Phase = TransactionPhase.Over;
                 _outcome = TransactionOutcome.Committed;
-                Send(BranchAction.Commit, effects);
+                AnswerReport(BranchAction.Commit, effects);
                 break;
             case StateOutcome.Unknown:
-                End(TransactionOutcome.Unknown, effects);
+                EndWithOutcome(TransactionOutcome.Unknown, effects);
                 break;
             case StateOutcome.NoGroupQuorum:
                 RollBack(TransactionOutcome.NoGroupQuorum, effects);
@@ -115,7 +115,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     }
 
     /// <summary>Handles the expiry of the client's timeout.</summary>
-    public void OnDue(Effects effects)
+    public void OnTimeout(Effects effects)
     {
         Invariant.That(Phase != TransactionPhase.Beginning);
         if (Phase is TransactionPhase.Working or TransactionPhase.Preparing)
@@ -125,99 +125,99 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         else if (Phase == TransactionPhase.Deciding)
         {
             _outcome = TransactionOutcome.Unknown;
-            Send(action: null, effects);
+            AnswerReport(action: null, effects);
         }
         else if (_outcome == TransactionOutcome.Mixed)
         {
-            Send(action: null, effects);
+            AnswerReport(action: null, effects);
         }
     }
 
     /// <summary>
     /// Answers the client, now that the heuristic outcome that it reported is in the replicated state.
     /// </summary>
-    public void OnContradictionKept(Effects effects)
+    public void OnHeuristicOutcomeStored(Effects effects)
     {
         Invariant.That(_outcome == TransactionOutcome.Mixed);
-        Send(action: null, effects);
+        AnswerReport(action: null, effects);
     }
 
     /// <summary>Handles the end of any client request, whether it was cancelled or its client has died.</summary>
     public void OnCallEnded(ClientCall call, Effects effects)
     {
-        if (call == _asks) _asks = null;
+        if (call == _pendingReport) _pendingReport = null;
         if (call != Call) return;
-        IsLeft = true;
-        if (Phase is not (TransactionPhase.Deciding or TransactionPhase.Over)) GiveUp(effects);
+        HasClientLeft = true;
+        if (Phase is not (TransactionPhase.Deciding or TransactionPhase.Over)) CloseOpenEntry(effects);
         Invariant.That(Phase is TransactionPhase.Deciding or TransactionPhase.Over);
     }
 
     /// <summary>
     /// Whether the report names this transaction's branches, in states that are possible in the current phase.
     /// </summary>
-    private bool CanReport(IReadOnlyList<BranchReport> branches)
+    private bool IsValidReport(IReadOnlyList<BranchReport> branches)
     {
-        Invariant.That(_asks is null);
-        var names = branches.Select(each => (each.Participant, each.Branch)).ToArray();
-        var known = _branches.Select(each => (each.Participant, each.Branch)).ToArray();
+        Invariant.That(_pendingReport is null);
+        var reportedNames = branches.Select(branch => (branch.Participant, branch.Branch)).ToArray();
+        var expectedNames = _branches.Select(branch => (branch.Participant, branch.Branch)).ToArray();
         return Phase switch
         {
-            TransactionPhase.Working => names.Distinct().Count() == names.Length && branches.All(each =>
-                each.State is BranchState.Worked or BranchState.Refused && IsOwn(each)),
-            TransactionPhase.Preparing => names.SequenceEqual(known) && branches.All(each => each.State
+            TransactionPhase.Working => reportedNames.Distinct().Count() == reportedNames.Length && branches.All(branch =>
+                branch.State is BranchState.Worked or BranchState.Refused && IsOwnBranch(branch)),
+            TransactionPhase.Preparing => reportedNames.SequenceEqual(expectedNames) && branches.All(branch => branch.State
                 is BranchState.Prepared or BranchState.ReadOnly or BranchState.Refused or BranchState.Unreachable),
-            TransactionPhase.Single => names.SequenceEqual(known) && branches[0].State
+            TransactionPhase.Single => reportedNames.SequenceEqual(expectedNames) && branches[0].State
                 is BranchState.Done or BranchState.Refused or BranchState.Contradicted or BranchState.Unreachable,
-            TransactionPhase.Over => branches.All(IsOwn),
+            TransactionPhase.Over => branches.All(IsOwnBranch),
             _ => false,
         };
     }
 
-    private bool IsOwn(BranchReport branch) =>
+    private bool IsOwnBranch(BranchReport branch) =>
         TransactionEntries.IsParticipant(branch.Participant)
-        && branch.Branch.StartsWith(_id + TransactionEntries.Separator, StringComparison.Ordinal);
+        && branch.Branch.StartsWith(_branchPrefix + TransactionEntries.Separator, StringComparison.Ordinal);
 
     /// <summary>Begins the first phase, or commits in one phase if a single branch allows that.</summary>
-    private void Prepare(Effects effects)
+    private void BeginCommit(Effects effects)
     {
-        Invariant.That(Phase == TransactionPhase.Working && _branches.All(each => each.State == BranchState.Worked));
+        Invariant.That(Phase == TransactionPhase.Working && _branches.All(branch => branch.State == BranchState.Worked));
         if (_branches.Count == 0)
         {
-            End(TransactionOutcome.Committed, effects);
+            EndWithOutcome(TransactionOutcome.Committed, effects);
             return;
         }
 
         // A group's quorum rules out a one-phase commit: only a decision in the log is ordered with the group's
         // changes.
-        var isSingle = _branches.Count == 1 && _superior is null && begun.QuorumOf == "";
-        Phase = isSingle ? TransactionPhase.Single : TransactionPhase.Preparing;
-        Send(isSingle ? BranchAction.CommitAtOnce : BranchAction.Prepare, effects);
+        var isOnePhase = _branches.Count == 1 && _superior is null && beginRequest.QuorumOf == "";
+        Phase = isOnePhase ? TransactionPhase.Single : TransactionPhase.Preparing;
+        AnswerReport(isOnePhase ? BranchAction.CommitAtOnce : BranchAction.Prepare, effects);
     }
 
     /// <summary>Submits the decision to commit, now that every branch is prepared or read-only.</summary>
-    private void Decide(Effects effects)
+    private void SubmitCommitDecision(Effects effects)
     {
-        Invariant.That(Phase == TransactionPhase.Preparing && _revision > 0);
-        _branches = [.. _branches.Where(each => each.State != BranchState.ReadOnly)];
+        Invariant.That(Phase == TransactionPhase.Preparing && _openEntryRevision > 0);
+        _branches = [.. _branches.Where(branch => branch.State != BranchState.ReadOnly)];
         if (_branches.Count == 0)
         {
-            End(TransactionOutcome.Committed, effects);
+            EndWithOutcome(TransactionOutcome.Committed, effects);
             return;
         }
 
-        Invariant.That(_branches.All(each => each.State == BranchState.Prepared));
+        Invariant.That(_branches.All(branch => branch.State == BranchState.Prepared));
         Phase = TransactionPhase.Deciding;
-        effects.Raise(TransactionCommands.Decide(number, name, _revision, _branches, begun, _superior));
+        effects.Raise(TransactionCommands.CreateCommitDecision(number, name, _openEntryRevision, _branches, beginRequest, _superior));
     }
 
     /// <summary>Ends the transaction with the result of its one-phase commit.</summary>
-    private void EndSingle(BranchState state, Effects effects)
+    private void EndOnePhaseCommit(BranchState state, Effects effects)
     {
         Invariant.That(Phase == TransactionPhase.Single && _branches.Count == 1 && _superior is null);
         if (state == BranchState.Contradicted)
         {
-            GiveUp(effects);
-            KeepContradiction(_branches, effects);
+            CloseOpenEntry(effects);
+            StoreHeuristicOutcome(_branches, effects);
             return;
         }
 
@@ -227,79 +227,79 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
             BranchState.Refused => TransactionOutcome.RolledBack,
             _ => TransactionOutcome.Unknown,
         };
-        End(outcome, effects);
+        EndWithOutcome(outcome, effects);
     }
 
     private void RollBack(TransactionOutcome outcome, Effects effects)
     {
         Invariant.That(!IsCommitted && Phase != TransactionPhase.Single);
-        GiveUp(effects);
+        CloseOpenEntry(effects);
         _outcome = outcome;
-        _branches = [.. _branches.Where(each => each.State is not (BranchState.ReadOnly or BranchState.Refused))];
-        Send(BranchAction.Rollback, effects);
+        _branches = [.. _branches.Where(branch => branch.State is not (BranchState.ReadOnly or BranchState.Refused))];
+        AnswerReport(BranchAction.Rollback, effects);
     }
 
     /// <summary>Ends the transaction with an outcome that needs no further action on its branches.</summary>
-    private void End(TransactionOutcome outcome, Effects effects)
+    private void EndWithOutcome(TransactionOutcome outcome, Effects effects)
     {
         Invariant.That(outcome != TransactionOutcome.Committed || _branches.Count <= 1);
-        GiveUp(effects);
+        CloseOpenEntry(effects);
         _outcome = outcome;
-        Send(action: null, effects);
+        AnswerReport(action: null, effects);
     }
 
     /// <summary>Removes the open transaction's entry, so that no decision to commit can succeed any more.</summary>
-    private void GiveUp(Effects effects)
+    private void CloseOpenEntry(Effects effects)
     {
         Invariant.That(Phase != TransactionPhase.Over);
         Phase = TransactionPhase.Over;
-        effects.Raise(TransactionCommands.GiveUp(name));
+        effects.Raise(TransactionCommands.CreateAbort(name));
     }
 
     /// <summary>Handles the client's report on carrying out the decision.</summary>
-    private void Finish(IReadOnlyList<BranchReport> branches, Effects effects)
+    private void OnCompletionReport(IReadOnlyList<BranchReport> branches, Effects effects)
     {
-        Invariant.That(Phase == TransactionPhase.Over && _asks is not null);
-        if (branches.Any(each => each.State == BranchState.Contradicted))
+        Invariant.That(Phase == TransactionPhase.Over && _pendingReport is not null);
+        if (branches.Any(branch => branch.State == BranchState.Contradicted))
         {
-            KeepContradiction(branches, effects);
+            StoreHeuristicOutcome(branches, effects);
             return;
         }
 
-        var command = TransactionCommands.Finish(branches, begun.Text);
+        var command = TransactionCommands.CreateBranchCleanup(branches, beginRequest.Text);
         if (command.Actions.Count > 0) effects.Raise(new ComponentCommand(command));
         // A client that reports late may not know yet that all branches must be rolled back.
-        var isLost = _outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
+        var isRolledBack = _outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
             or TransactionOutcome.NoGroupQuorum;
-        _branches = [.. branches.Where(each => each.State is BranchState.Worked or BranchState.Prepared)];
-        Send(isLost ? BranchAction.Rollback : null, effects);
+        _branches = [.. branches.Where(branch => branch.State is BranchState.Worked or BranchState.Prepared)];
+        AnswerReport(isRolledBack ? BranchAction.Rollback : null, effects);
     }
 
     /// <summary>
     /// Stores a heuristic outcome in the replicated state. The client is answered only afterwards, because this node
     /// might be lost first. Without quorum, the client waits no longer than its timeout.
     /// </summary>
-    private void KeepContradiction(IReadOnlyList<BranchReport> branches, Effects effects)
+    private void StoreHeuristicOutcome(IReadOnlyList<BranchReport> branches, Effects effects)
     {
         Invariant.That(Phase == TransactionPhase.Over);
         _outcome = TransactionOutcome.Mixed;
-        var command = TransactionCommands.Finish(branches, begun.Text);
-        effects.Raise(new ComponentCommand(command, new Contradiction(number)));
-        effects.After(begun.Patience, new TransactionDue(number));
+        var command = TransactionCommands.CreateBranchCleanup(branches, beginRequest.Text);
+        effects.Raise(new ComponentCommand(command, new HeuristicOutcomeTag(number)));
+        effects.After(beginRequest.Patience, new TransactionDue(number));
     }
 
     /// <summary>Answers the client's pending report with the outcome so far.</summary>
     /// <param name="action">What the client has to do with each branch; null for nothing.</param>
-    private void Send(BranchAction? action, Effects effects)
+    private void AnswerReport(BranchAction? action, Effects effects)
     {
         Invariant.That(action != BranchAction.Commit || _superior is null); // The superior decides.
         Invariant.That(action != (IsCommitted ? BranchAction.Rollback : BranchAction.Commit));
-        if (_asks is not { } call) return;
-        _asks = null;
-        BranchOrder[] orders = action is { } wanted
-            ? [.. _branches.Select(each => new BranchOrder(each.Participant, each.Branch, wanted))]
+        if (_pendingReport is not { } call) return;
+        _pendingReport = null;
+        BranchOrder[] orders = action is { } branchAction
+            ? [.. _branches.Select(branch => new BranchOrder(branch.Participant, branch.Branch, branchAction))]
             : [];
-        effects.Answer(call, new TransactionTold(_outcome, _id, orders));
+        effects.Answer(call, new TransactionTold(_outcome, _branchPrefix, orders));
     }
 }
 

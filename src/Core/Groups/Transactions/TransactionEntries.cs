@@ -48,22 +48,22 @@ public static class TransactionEntries
     public static string BranchPrefixOf(string domain) => $"{BranchPrefix}{domain}-";
 
     /// <summary>Returns a transaction's unique name, made of its node, that node's incarnation and a number.</summary>
-    internal static string NameOf(ProgramCall begun) =>
-        string.Create(CultureInfo.InvariantCulture, $"{begun.Node.Index}.{begun.Life}.{begun.Number}");
+    internal static string FormatTransactionName(ProgramCall call) =>
+        string.Create(CultureInfo.InvariantCulture, $"{call.Node.Index}.{call.Life}.{call.Number}");
 
-    internal static string Open(string name) => OpenPrefix + name;
+    internal static string GetOpenKey(string name) => OpenPrefix + name;
 
-    internal static string Commit(string participant, string branch) =>
+    internal static string GetCommitKey(string participant, string branch) =>
         $"{CommitPrefix}{participant}{Separator}{branch}";
 
-    internal static string Subordinate(string participant, string branch) =>
+    internal static string GetSubordinateKey(string participant, string branch) =>
         $"{SubordinatePrefix}{participant}{Separator}{branch}";
 
-    internal static string Contradicted(string participant, string branch) =>
+    internal static string GetContradictedKey(string participant, string branch) =>
         $"{ContradictedPrefix}{participant}{Separator}{branch}";
 
     /// <summary>The name of the transaction that a branch belongs to; null if it is not one of that domain.</summary>
-    internal static string? TransactionOf(string branch, string domain)
+    internal static string? ParseTransactionName(string branch, string domain)
     {
         var prefix = BranchPrefixOf(domain);
         var end = branch.IndexOf(Separator);

@@ -27,10 +27,10 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     internal static readonly Gauge CommitsGauge = new("transactions", "committed for programs here");
 
     private readonly SortedDictionary<ulong, Transaction> _transactions = [];
-    private readonly DoubtfulTransactions _doubtful = new();
+    private readonly InDoubtTransactions _inDoubt = new();
     private ulong _incarnation;
-    private ulong _last;
-    private long _committed;
+    private ulong _lastTransactionNumber;
+    private long _committedCount;
     private bool _isQuorate;
 
     public static ComponentKind Kind { get; } = new("transactions", "replicated", Family: 14)
@@ -55,12 +55,12 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
 
     public IEnumerable<StatusValue> Status =>
     [
-        OpenGauge.Of(Count),
-        CommitsGauge.Of(_committed),
-        .. _doubtful.Status,
+        OpenGauge.CreateValue(Count),
+        CommitsGauge.CreateValue(_committedCount),
+        .. _inDoubt.Status,
     ];
 
-    internal IReadOnlyList<DoubtfulTransaction> InDoubt => _doubtful.All;
+    internal IReadOnlyList<InDoubtTransaction> InDoubt => _inDoubt.All;
 
     public bool IsStale(Alarm alarm) => alarm is TransactionDue due && !_transactions.ContainsKey(due.Number);
 
@@ -84,7 +84,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 OnSubordinateRequest(list, list.Participant, effects);
                 break;
             case ComponentCommandDone done:
-                OnDone(done, effects);
+                OnCommandDone(done, effects);
                 break;
             case TransactionDue due:
                 OnTimeout(due.Number, effects);
@@ -93,7 +93,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 OnCallEnded(ended.Call, effects);
                 break;
             case ClusterEntriesChanged changed:
-                _doubtful.OnChanged(changed);
+                _inDoubt.OnEntriesChanged(changed);
                 break;
             case QuorumDecided decided:
                 _isQuorate = !decided.IsLost && decided.View.Level >= FeatureLevel.Transactions;
@@ -111,14 +111,14 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
 
     public void Describe(StateText state)
     {
-        state.Add("transactions committed", _committed.ToString(CultureInfo.InvariantCulture));
+        state.Add("transactions committed", _committedCount.ToString(CultureInfo.InvariantCulture));
         foreach (var transaction in _transactions.Values)
             state.Add($"transaction {transaction.Name}", transaction.Phase.ToString());
     }
 
     private void OnReport(ReportBranches report, Effects effects)
     {
-        var transaction = Find(report.Call with { Number = report.Transaction });
+        var transaction = FindByBeginCall(report.Call with { Number = report.Transaction });
         if (transaction is not null) transaction.OnReport(report, effects);
         else Refuse(report, TransactionOutcome.Invalid, effects);
     }
@@ -129,23 +129,23 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     /// </summary>
     private void OnRecover(RecoverBranches recover, Effects effects)
     {
-        if (!Admit(recover, recover.Participant, effects)) return;
-        var finished = TransactionCommands.Finish(recover.Branches, text: "");
-        effects.Raise(new ComponentCommand(finished, recover, TransactionEntries.Prefix));
+        if (!TryAdmit(recover, recover.Participant, effects)) return;
+        var cleanupCommand = TransactionCommands.CreateBranchCleanup(recover.Branches, text: "");
+        effects.Raise(new ComponentCommand(cleanupCommand, recover, TransactionEntries.Prefix));
     }
 
     /// <summary>Reads the transaction entries. The request is carried out once they have arrived.</summary>
     private void OnSubordinateRequest(ClientRequest request, string participant, Effects effects)
     {
-        if (!Admit(request, participant, effects)) return;
-        effects.Raise(Subordinates.Check(request));
+        if (!TryAdmit(request, participant, effects)) return;
+        effects.Raise(SubordinateTransactions.CreateReadCommand(request));
     }
 
     private void OnTimeout(ulong number, Effects effects)
     {
         if (!_transactions.TryGetValue(number, out var transaction)) return;
-        if (transaction.Phase == TransactionPhase.Beginning) OnNotHeld(number, effects);
-        else transaction.OnDue(effects);
+        if (transaction.Phase == TransactionPhase.Beginning) OnOpenFailed(number, effects);
+        else transaction.OnTimeout(effects);
     }
 
     private void OnCallEnded(ClientCall call, Effects effects)
@@ -153,103 +153,103 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
         foreach (var (number, transaction) in _transactions.ToArray())
         {
             transaction.OnCallEnded(call, effects);
-            ForgetIfOver(number, transaction);
+            RemoveIfFinished(number, transaction);
         }
     }
 
-    private Transaction? Find(ClientCall begun) => _transactions.Values.FirstOrDefault(
-        each => each.Call.Session == begun.Session && each.Call.Number == begun.Number);
+    private Transaction? FindByBeginCall(ClientCall beginCall) => _transactions.Values.FirstOrDefault(
+        transaction => transaction.Call.Session == beginCall.Session && transaction.Call.Number == beginCall.Number);
 
-    private static void Refuse(ClientRequest asked, TransactionOutcome outcome, Effects effects) =>
-        effects.Answer(asked.Call, new TransactionTold(outcome, Id: "", Orders: []));
+    private static void Refuse(ClientRequest request, TransactionOutcome outcome, Effects effects) =>
+        effects.Answer(request.Call, new TransactionTold(outcome, Id: "", Orders: []));
 
     /// <summary>Refuses the request if the participant's name is invalid, or this node has no quorum.</summary>
     /// <returns>False if the request is refused.</returns>
-    private bool Admit(ClientRequest asked, string participant, Effects effects)
+    private bool TryAdmit(ClientRequest request, string participant, Effects effects)
     {
-        var isSound = TransactionEntries.IsParticipant(participant);
-        if (isSound && _isQuorate) return true;
-        Refuse(asked, isSound ? TransactionOutcome.Unavailable : TransactionOutcome.Invalid, effects);
+        var isValid = TransactionEntries.IsParticipant(participant);
+        if (isValid && _isQuorate) return true;
+        Refuse(request, isValid ? TransactionOutcome.Unavailable : TransactionOutcome.Invalid, effects);
         return false;
     }
 
     private void Begin(BeginTransaction begin, Effects effects)
     {
         Invariant.That(_incarnation > 0);
-        var isSound = begin.Patience > TimeSpan.Zero && begin.Patience <= BeginTransaction.MaxPatience
+        var isValid = begin.Patience > TimeSpan.Zero && begin.Patience <= BeginTransaction.MaxPatience
             && !begin.QuorumOf.Contains(StateTopic.Separator);
-        if (!isSound || !_isQuorate || _transactions.Count >= MaxTransactions)
+        if (!isValid || !_isQuorate || _transactions.Count >= MaxTransactions)
         {
-            Refuse(begin, isSound ? TransactionOutcome.Unavailable : TransactionOutcome.Invalid, effects);
+            Refuse(begin, isValid ? TransactionOutcome.Unavailable : TransactionOutcome.Invalid, effects);
             return;
         }
 
-        var number = ++_last;
-        var name = TransactionEntries.NameOf(new ProgramCall(self, _incarnation, number));
+        var number = ++_lastTransactionNumber;
+        var name = TransactionEntries.FormatTransactionName(new ProgramCall(self, _incarnation, number));
         _transactions.Add(number, new Transaction(number, begin, name));
-        effects.Raise(TransactionCommands.Begin(number, name, begin.Text));
+        effects.Raise(TransactionCommands.CreateBegin(number, name, begin.Text));
         effects.After(begin.Patience, new TransactionDue(number));
     }
 
     /// <summary>Continues the work for which a command was submitted, as identified by the command's tag.</summary>
-    private void OnDone(ComponentCommandDone done, Effects effects)
+    private void OnCommandDone(ComponentCommandDone done, Effects effects)
     {
         var (outcome, revision, _) = done.Result;
         switch (done.Purpose)
         {
-            case Beginning begun when outcome == StateOutcome.Done && done.Seen is [var domain]:
-                OnHeld(begun.Number, revision, domain.Value, effects);
+            case BeginTag beginTag when outcome == StateOutcome.Done && done.Seen is [var domain]:
+                OnOpened(beginTag.Number, revision, domain.Value, effects);
                 break;
-            case Beginning begun when outcome == StateOutcome.Done:
+            case BeginTag beginTag when outcome == StateOutcome.Done:
                 // The domain has no name yet, so this is the cluster's first transaction.
                 var name = string.Create(CultureInfo.InvariantCulture, $"{_incarnation:x}");
-                effects.Raise(TransactionCommands.NameDomain(begun.Number, revision, name));
+                effects.Raise(TransactionCommands.CreateNameDomain(beginTag.Number, revision, name));
                 break;
-            case Beginning begun:
-                OnNotHeld(begun.Number, effects);
+            case BeginTag beginTag:
+                OnOpenFailed(beginTag.Number, effects);
                 break;
-            case Naming naming when done.Seen is [var agreed]:
-                OnHeld(naming.Number, naming.Revision, agreed.Value, effects);
+            case NameDomainTag namingTag when done.Seen is [var agreedDomain]:
+                OnOpened(namingTag.Number, namingTag.Revision, agreedDomain.Value, effects);
                 break;
-            case Decision decision:
-                var decided = _transactions[decision.Number];
-                Invariant.That(!decided.IsCommitted);
-                decided.OnDecided(outcome, effects);
-                if (decided.IsCommitted) _committed++;
-                ForgetIfOver(decision.Number, decided);
+            case CommitDecisionTag decision:
+                var transaction = _transactions[decision.Number];
+                Invariant.That(!transaction.IsCommitted);
+                transaction.OnDecided(outcome, effects);
+                if (transaction.IsCommitted) _committedCount++;
+                RemoveIfFinished(decision.Number, transaction);
                 break;
-            case Contradiction kept when _transactions.TryGetValue(kept.Number, out var mixed):
-                mixed.OnContradictionKept(effects);
+            case HeuristicOutcomeTag heuristicTag when _transactions.TryGetValue(heuristicTag.Number, out var mixedTransaction):
+                mixedTransaction.OnHeuristicOutcomeStored(effects);
                 break;
             case DecideSubordinate decide:
-                Subordinates.Decide(decide, done, effects);
+                SubordinateTransactions.ApplyDecision(decide, done, effects);
                 break;
             case ListSubordinates list:
-                effects.Answer(list.Call, Subordinates.List(list, done.Seen));
+                effects.Answer(list.Call, SubordinateTransactions.ListWaitingBranches(list, done.Seen));
                 break;
             case RecoverBranches recover:
-                var orders = BranchRecovery.Judge(recover, done.Seen);
+                var orders = BranchRecovery.DecideOutcomes(recover, done.Seen);
                 effects.Answer(recover.Call, new TransactionTold(TransactionOutcome.Open, Id: "", orders));
                 break;
         }
     }
 
-    private void OnHeld(ulong number, ulong revision, string domain, Effects effects)
+    private void OnOpened(ulong number, ulong revision, string domain, Effects effects)
     {
         Invariant.That(revision > 0);
-        Invariant.That(number <= _last);
-        if (_transactions.TryGetValue(number, out var begun)) begun.OnHeld(revision, domain, effects);
+        Invariant.That(number <= _lastTransactionNumber);
+        if (_transactions.TryGetValue(number, out var transaction)) transaction.OnOpened(revision, domain, effects);
     }
 
-    private void OnNotHeld(ulong number, Effects effects)
+    private void OnOpenFailed(ulong number, Effects effects)
     {
-        Invariant.That(number <= _last);
-        if (_transactions.Remove(number, out var refused)) refused.OnNotHeld(effects);
+        Invariant.That(number <= _lastTransactionNumber);
+        if (_transactions.Remove(number, out var transaction)) transaction.OnOpenFailed(effects);
     }
 
-    private void ForgetIfOver(ulong number, Transaction transaction)
+    private void RemoveIfFinished(ulong number, Transaction transaction)
     {
         Invariant.That(_transactions[number] == transaction);
-        if (transaction is { IsLeft: true, Phase: TransactionPhase.Over }) _transactions.Remove(number);
+        if (transaction is { HasClientLeft: true, Phase: TransactionPhase.Over }) _transactions.Remove(number);
     }
 }

@@ -13,7 +13,7 @@ public sealed class TransactionalStore : IComponent
     private readonly StoreTable _table = new();
 
     // The highest protocol level that this node has seen.
-    private int _level;
+    private int _protocolLevel;
 
     public static ComponentKind Kind { get; } = new("store", "serialisable", Family: 20)
     {
@@ -29,7 +29,7 @@ public sealed class TransactionalStore : IComponent
     };
 
     /// <summary>The number of prepared branches.</summary>
-    public int Prepared => _table.Prepared.Count;
+    public int Prepared => _table.PreparedBranchNames.Count;
 
     public void Step(in Input input, Effects effects)
     {
@@ -39,10 +39,10 @@ public sealed class TransactionalStore : IComponent
                 OnStarted(started, effects);
                 break;
             case ViewInstalled installed:
-                _level = Math.Max(_level, installed.View.Level);
+                _protocolLevel = Math.Max(_protocolLevel, installed.View.Level);
                 break;
-            case PrepareBranch early when _level < FeatureLevel.Transactions:
-                RefuseBelowLevel(early, effects);
+            case PrepareBranch request when _protocolLevel < FeatureLevel.Transactions:
+                RefuseUnsupportedPrepare(request, effects);
                 break;
             case ReadStore read:
                 effects.Answer(read.Call, new StoreTold([.. read.Keys.Select(_table.Read)]));
@@ -54,7 +54,7 @@ public sealed class TransactionalStore : IComponent
                 OnEndBranch(end, effects);
                 break;
             case ListBranches list:
-                effects.Answer(list.Call, new BranchesTold([.. _table.Prepared]));
+                effects.Answer(list.Call, new BranchesTold([.. _table.PreparedBranchNames]));
                 break;
             default:
                 Invariant.UnknownEvent(input.Event);
@@ -64,7 +64,7 @@ public sealed class TransactionalStore : IComponent
 
     private void OnStarted(Started started, Effects effects)
     {
-        _level = started.Level;
+        _protocolLevel = started.Level;
         _table.Restore(started, effects);
     }
 
@@ -74,9 +74,9 @@ public sealed class TransactionalStore : IComponent
         effects.Answer(end.Call, new BranchTold(BranchState.Done, Why: ""));
     }
 
-    private static void RefuseBelowLevel(PrepareBranch request, Effects effects)
+    private static void RefuseUnsupportedPrepare(PrepareBranch request, Effects effects)
     {
-        var why = "this node has yet to join a cluster whose nodes all have a store";
-        effects.Answer(request.Call, new BranchTold(BranchState.Refused, why));
+        var reason = "this node has yet to join a cluster whose nodes all have a store";
+        effects.Answer(request.Call, new BranchTold(BranchState.Refused, reason));
     }
 }

@@ -18,11 +18,11 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
 {
     internal const string Prefix = "votes/";
 
-    private const string WrongLimit = "the limit of a phase is above zero, and at most one day";
+    private const string InvalidTimeLimitMessage = "the limit of a phase is above zero, and at most one day";
 
     /// <summary>The procedure that applies voting requests inside the replicated state.</summary>
     public static StateProcedure Procedure { get; } =
-        new SessionProcedure<VotingHead, VoterEntry>(Prefix, (state, key) => new VotingProtocol(state, key), Accepts);
+        new SessionProcedure<VotingHead, VoterEntry>(Prefix, (state, key) => new VotingProtocol(state, key), IsValidCall);
 
     public static ComponentKind Kind { get; } = new("voting", "replicated", Family: 24)
     {
@@ -41,8 +41,8 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
     {
         switch (input.Event)
         {
-            case ClientRequest request when Objection(request) is { } why:
-                effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, why));
+            case ClientRequest request when FindValidationError(request) is { } reason:
+                effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, reason));
                 break;
             case VotesChanged changed:
                 configuration = changed.Configuration;
@@ -66,14 +66,14 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
     private void OnPropose(ProposeVote propose, Effects effects)
     {
         var (member, proposal) = propose;
-        var action = new VoterAct(proposal, Ballot: null, UnequalVotes(), configuration.MemberNodes);
+        var action = new VoterAct(proposal, Ballot: null, GetVotesIfUnequal(), configuration.MemberNodes);
         effects.Raise(new SessionRequest(propose.Call, Prefix, member, action.Pack()));
     }
 
     private void OnJoin(JoinVoting join, Effects effects)
     {
         // A voting group's quorum rule has the same form as a process group's, so it is resolved as one.
-        var named = new JoinGroup(
+        var groupRequest = new JoinGroup(
             join.Group,
             Text: "",
             IsMember: true,
@@ -81,14 +81,14 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
             KeepsState: false,
             join.Voters,
             join.Sets);
-        if (GroupRequestRules.Resolve(named, configuration) is not { Rules: var rules })
+        if (GroupRequestValidator.ResolveJoin(groupRequest, configuration) is not { Rules: var rules })
         {
-            const string why = "a quorum rule names members of the cluster, and any two of its sets share a node";
-            effects.Answer(join.Call, new ProgramRefused(RefusalReason.Invalid, why));
+            const string reason = "a quorum rule names members of the cluster, and any two of its sets share a node";
+            effects.Answer(join.Call, new ProgramRefused(RefusalReason.Invalid, reason));
             return;
         }
 
-        var quorum = VotingQuorum.Of(rules, configuration)?.CountingBy(configuration.MemberNodes, UnequalVotes());
+        var quorum = VotingQuorum.FromRules(rules, configuration)?.WithClusterVotes(configuration.MemberNodes, GetVotesIfUnequal());
         var voter = new VoterEntry(
             join.Text, join.Weight, Quorum: quorum, Admission: join.Weight > 0 ? join.Admission : null).Pack();
         Invariant.That(voter.Bytes.Length < StateLimits.Data);
@@ -96,23 +96,23 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
     }
 
     /// <summary>Returns the votes of the cluster's members; an empty list if they are all equal.</summary>
-    private List<int> UnequalVotes()
+    private List<int> GetVotesIfUnequal()
     {
         var votes = configuration.MemberNodes.Select(node => configuration.Nodes[node.Index].Votes).ToList();
         Invariant.That(votes.Count is > 0 and <= NodeSet.Capacity);
-        if (votes.All(each => each == votes[0])) votes.Clear();
+        if (votes.All(voteCount => voteCount == votes[0])) votes.Clear();
         return votes;
     }
 
-    private static bool IsLimit(TimeSpan limit) => limit > TimeSpan.Zero && limit <= SessionLimits.Timeout;
+    private static bool IsValidTimeLimit(TimeSpan limit) => limit > TimeSpan.Zero && limit <= SessionLimits.Timeout;
 
     /// <summary>Returns why a request is invalid; null if it is valid.</summary>
-    private static string? Objection(ClientRequest request) => request switch
+    private static string? FindValidationError(ClientRequest request) => request switch
     {
         JoinVoting { Weight: < 0 or > JoinVoting.MaxWeight } => "a weight is from zero to a million",
-        JoinVoting { Admission.Limit: var limit } when !IsLimit(limit) => WrongLimit,
+        JoinVoting { Admission.Limit: var limit } when !IsValidTimeLimit(limit) => InvalidTimeLimitMessage,
         JoinVoting join => SessionLimits.ObjectionToName(join.Group),
-        ProposeVote { Proposal.Limit: { } limit } when !IsLimit(limit) => WrongLimit,
+        ProposeVote { Proposal.Limit: { } limit } when !IsValidTimeLimit(limit) => InvalidTimeLimitMessage,
         ProposeVote { Proposal.Admit: > 0 } => "only the group proposes to admit a client, when that joins",
         ProposeVote { Proposal: { Needed: < 0 } or { Quorum: < 0 } } => "a weight is not negative",
         ProposeVote { Proposal: { Needed: > 0, NeedsMajority: true } } =>
@@ -124,24 +124,24 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
     /// Validates a call in the log, so that what another node sends for a client passes the same checks as a local
     /// request.
     /// </summary>
-    private static bool Accepts(SessionCall call) => call.Step == SessionStep.Open
-        ? call.Data.Holds<VoterEntry>(IsValidJoin)
-        : call.Data.Holds<VoterAct>(IsValidAction);
+    private static bool IsValidCall(SessionCall call) => call.Step == SessionStep.Open
+        ? call.Data.DecodesAs<VoterEntry>(IsValidJoin)
+        : call.Data.DecodesAs<VoterAct>(IsValidAction);
 
     private static bool IsValidJoin(VoterEntry voter)
     {
         if (voter is not { Vote: null, Message: "", IsTardy: false }) return false;
         var request = new JoinVoting(Prefix, Text: "", voter.Weight, Admission: voter.Admission);
-        if (Objection(request) is not null) return false;
+        if (FindValidationError(request) is not null) return false;
         if (voter.Quorum is not { } quorum) return true;
-        if (!quorum.Last.IsEmpty || !AreVotesOf(quorum.Voters, quorum.Votes)) return false;
+        if (!quorum.Last.IsEmpty || !AreValidVotes(quorum.Voters, quorum.Votes)) return false;
         return quorum.Votes.Count == 0 || quorum.Rule == GroupQuorumRule.Majority;
     }
 
-    private static bool IsValidAction(VoterAct action) => AreVotesOf(action.Nodes, action.Votes)
-        && (action.Proposal is null || Objection(new ProposeVote(Member: 0, action.Proposal)) is null);
+    private static bool IsValidAction(VoterAct action) => AreValidVotes(action.Nodes, action.Votes)
+        && (action.Proposal is null || FindValidationError(new ProposeVote(Member: 0, action.Proposal)) is null);
 
     /// <summary>Whether the list is empty (equal votes), or has a count of zero or more for each node.</summary>
-    private static bool AreVotesOf(NodeSet nodes, IReadOnlyList<int> votes) =>
-        votes.Count == 0 || (votes.Count == nodes.Count && votes.All(each => each >= 0));
+    private static bool AreValidVotes(NodeSet nodes, IReadOnlyList<int> votes) =>
+        votes.Count == 0 || (votes.Count == nodes.Count && votes.All(voteCount => voteCount >= 0));
 }

@@ -14,11 +14,11 @@ public sealed class LeaseTerms(string election, TimeSpan length)
     /// Precedes the lease's length in the last line of the lead entry. A leader whose entry lacks that line is never
     /// deposed.
     /// </summary>
-    private const string Mark = "\nlease-ms=";
+    private const string LeaseLengthMarker = "\nlease-ms=";
 
     // The revisions of the lead entry and the renewal entry as last read, and when they were first read.
-    private (ulong Lead, ulong Renewal) _seen;
-    private TimeSpan _since;
+    private (ulong Lead, ulong Renewal) _lastRevisions;
+    private TimeSpan _unchangedSince;
 
     /// <summary>The key of the exclusive entry that the leader holds.</summary>
     public string LeadKey { get; } = $"elections/{election}";
@@ -42,7 +42,7 @@ public sealed class LeaseTerms(string election, TimeSpan length)
     /// Returns the request to hold the lead. Its value is the text, followed by the length of the lease.
     /// </summary>
     public HoldEntry Candidacy(string text) => new(
-        LeadKey, text + Mark + StateValue.TextOf(length.Ticks / TimeSpan.TicksPerMillisecond), IsExclusive: true);
+        LeadKey, text + LeaseLengthMarker + StateValue.FormatInteger(length.Ticks / TimeSpan.TicksPerMillisecond), IsExclusive: true);
 
     /// <summary>
     /// Returns the change that renews the lease, on condition that the lead still has this fencing token.
@@ -53,7 +53,7 @@ public sealed class LeaseTerms(string election, TimeSpan length)
     /// Returns the change that removes the lead and its renewal entry, which would otherwise stay for ever for each
     /// election name.
     /// </summary>
-    public LeaseChange Resignation(ulong token) => Removal([new(LeadKey, token)]);
+    public LeaseChange Resignation(ulong token) => CreateRemoval([new(LeadKey, token)]);
 
     /// <summary>
     /// Checks the leader's lease, after a candidate has read both entries. The revision of an absent entry is zero.
@@ -65,25 +65,25 @@ public sealed class LeaseTerms(string election, TimeSpan length)
     /// <returns>The change that deposes the leader if its lease has expired; otherwise null.</returns>
     public LeaseChange? Look(string leader, ulong lead, ulong renewal, TimeSpan now)
     {
-        if ((lead, renewal) != _seen)
+        if ((lead, renewal) != _lastRevisions)
         {
-            _seen = (lead, renewal);
-            _since = now;
+            _lastRevisions = (lead, renewal);
+            _unchangedSince = now;
         }
 
-        var unchangedMilliseconds = (now - _since).Ticks / TimeSpan.TicksPerMillisecond;
-        var hasExpired = unchangedMilliseconds > MillisecondsOf(leader);
-        return hasExpired ? Removal([new(LeadKey, lead), new(RenewalKey, renewal)]) : null;
+        var unchangedMilliseconds = (now - _unchangedSince).Ticks / TimeSpan.TicksPerMillisecond;
+        var hasExpired = unchangedMilliseconds > ParseLeaseMilliseconds(leader);
+        return hasExpired ? CreateRemoval([new(LeadKey, lead), new(RenewalKey, renewal)]) : null;
     }
 
     /// <summary>Returns the length of the lease that the lead entry states; null if it states none.</summary>
-    private static long? MillisecondsOf(string leader) =>
-        leader.Split(Mark) is [_, .., var last]
+    private static long? ParseLeaseMilliseconds(string leadValue) =>
+        leadValue.Split(LeaseLengthMarker) is [_, .., var last]
         && long.TryParse(last, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds)
             ? milliseconds
             : null;
 
-    private LeaseChange Removal(StateCondition[] conditions) =>
+    private LeaseChange CreateRemoval(StateCondition[] conditions) =>
         new(conditions, [new(LeadKey, null), new(RenewalKey, null)]);
 }
 

@@ -9,83 +9,83 @@ namespace Ocf.Groups;
 /// are fixed when it is made, and a phase ends when each of them has voted, has missed the time limit (is tardy) or is
 /// lost. Clients that apply to become voters wait in order of arrival, and come before any other proposal.
 /// </summary>
-internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<VotingHead, VoterEntry>(state, key)
+internal sealed class VotingProtocol(StateEditor state, string key) : SessionStateMachine<VotingHead, VoterEntry>(state, key)
 {
     // The key of the quorum rule, which has its own entry because the head has no room for it. The key cannot collide
     // with a group's, because no name begins with the separator.
-    private readonly string _ruleKey = key.Insert(key.IndexOf('/') + 1, $"{StateTopic.Separator}");
+    private readonly string _quorumRuleKey = key.Insert(key.IndexOf('/') + 1, $"{StateTopic.Separator}");
 
     public override bool HasQuorum
     {
         get
         {
-            var nodes = NodesOf(Voters.Where(voter => voter.IsOpen));
+            var nodes = GetNodes(Voters.Where(voter => voter.IsOpen));
             return !nodes.IsEmpty && Quorum?.IsMetBy(nodes) != false;
         }
     }
 
-    protected override string Value => Head.State;
+    protected override string EntryText => Head.State;
 
     /// <summary>
     /// The group's quorum rule; null if the cluster's quorum is enough. The rule is removed when the last client
     /// leaves.
     /// </summary>
-    private VotingQuorum? Quorum => State.Find(_ruleKey)?.Data.Unpack<VotingQuorum>();
+    private VotingQuorum? Quorum => State.Find(_quorumRuleKey)?.Data.Unpack<VotingQuorum>();
 
-    private IEnumerable<VoterSession> Admitted => Members.Where(member => !member.Data.IsApplicant);
+    private IEnumerable<VoterSession> AdmittedMembers => Members.Where(member => !member.Data.IsApplicant);
 
     /// <summary>
     /// The admitted members with a weight. Those without one are subscribers, which only learn the results.
     /// </summary>
-    private IEnumerable<VoterSession> Voters => Admitted.Where(member => member.Data.Weight > 0);
+    private IEnumerable<VoterSession> Voters => AdmittedMembers.Where(member => member.Data.Weight > 0);
 
     /// <summary>
     /// The voters of the proposal under way: those that joined before it, without the one that it would expel. A lost
     /// voter keeps its weight until the result.
     /// </summary>
-    private IEnumerable<VoterSession> Electorate =>
+    private IEnumerable<VoterSession> ProposalVoters =>
         Voters.Where(voter => Head.Phase > 0 && voter.Id < Head.Number && voter.Id != Head.Proposal?.Expel);
 
     protected override void OnJoin(Payload data)
     {
         Invariant.That(Members.Count > 0 || Quorum is null);
         var voter = data.Unpack<VoterEntry>();
-        if (voter.Quorum is { } named && Members.Count == 0) State.Put(_ruleKey, "", named.Pack());
-        if (voter.Quorum is not null && Quorum?.IsMeantBy(voter.Quorum) != true)
+        if (voter.Quorum is { } requestedRule && Members.Count == 0) State.Put(_quorumRuleKey, "", requestedRule.Pack());
+        if (voter.Quorum is not null && Quorum?.IsSameRuleAs(voter.Quorum) != true)
         {
             Refuse(RefusalReason.OtherRules, "the group has another quorum rule");
             return;
         }
 
         // The first voter sets the admission rule, and every later voter inherits it.
-        var first = voter.Weight > 0 ? Voters.FirstOrDefault()?.Data : null;
-        if (voter.Admission is not null && first is not null && voter.Admission != first.Admission)
+        var firstVoter = voter.Weight > 0 ? Voters.FirstOrDefault()?.Data : null;
+        if (voter.Admission is not null && firstVoter is not null && voter.Admission != firstVoter.Admission)
         {
             Refuse(RefusalReason.OtherRules, "the group has another rule for admission");
             return;
         }
 
-        var admission = (first ?? voter).Admission;
-        var applies = first?.Admission is not null;
-        var member = Add(voter with { Quorum = null, Admission = admission, IsApplicant = applies });
-        Invariant.That(!Electorate.Contains(member));
+        var admission = (firstVoter ?? voter).Admission;
+        var needsAdmission = firstVoter?.Admission is not null;
+        var member = AddSession(voter with { Quorum = null, Admission = admission, IsApplicant = needsAdmission });
+        Invariant.That(!ProposalVoters.Contains(member));
 
         // A new voter is announced to all members. A new subscriber only gets the list of voters itself.
-        if (!applies) NotifyVoters(member.Data.Weight > 0 ? Admitted : new[] { member });
+        if (!needsAdmission) SendVoterList(member.Data.Weight > 0 ? AdmittedMembers : new[] { member });
     }
 
-    protected override void OnAct(VoterSession member, Payload data)
+    protected override void OnRequest(VoterSession member, Payload data)
     {
         Invariant.That(member.IsOpen && member.Call.Node == State.Caller.Node);
-        var act = data.Unpack<VoterAct>();
+        var action = data.Unpack<VoterAct>();
         if (member.Data.IsApplicant) Refuse(RefusalReason.NotAsked, "the group has not admitted this client yet");
-        else if (act.Proposal is { } proposal) OnProposal(proposal, act);
-        else if (act.Ballot is { } ballot) OnBallot(member, ballot);
+        else if (action.Proposal is { } proposal) OnProposal(proposal, action);
+        else if (action.Ballot is { } ballot) OnBallot(member, ballot);
     }
 
     protected override void OnTimer(VoterSession member, bool areNodesOff)
     {
-        Invariant.That(Head.Proposal is not null && IsAwaited(member));
+        Invariant.That(Head.Proposal is not null && IsVotePending(member));
         member.Data = member.Data with { IsTardy = true };
     }
 
@@ -93,15 +93,15 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     /// Advances the group after a change: counts the finished phases, removes the clients that have left, and starts
     /// the vote on the next applicant.
     /// </summary>
-    protected override void Settle()
+    protected override void ApplyRules()
     {
-        while (Head.Proposal is { } proposal && !Electorate.Any(IsAwaited)) Tally(proposal);
-        var gone = Members.FindAll(member => !member.IsOpen && !Electorate.Contains(member));
-        foreach (var member in gone) Remove(member);
-        if (gone.Exists(member => member.Data is { Weight: > 0, IsApplicant: false })) NotifyVoters(Admitted);
-        while (Head.Proposal is null && Members.Find(member => member.Data.IsApplicant) is { } next) Consider(next);
+        while (Head.Proposal is { } proposal && !ProposalVoters.Any(IsVotePending)) TallyPhase(proposal);
+        var departedMembers = Members.FindAll(member => !member.IsOpen && !ProposalVoters.Contains(member));
+        foreach (var member in departedMembers) RemoveSession(member);
+        if (departedMembers.Exists(member => member.Data is { Weight: > 0, IsApplicant: false })) SendVoterList(AdmittedMembers);
+        while (Head.Proposal is null && Members.Find(member => member.Data.IsApplicant) is { } nextApplicant) ProposeAdmission(nextApplicant);
         Invariant.That((Head.Proposal is null) == (Head.Phase == 0));
-        if (Members.Count == 0) State.Remove(_ruleKey);
+        if (Members.Count == 0) State.Remove(_quorumRuleKey);
         // Voters that join during a vote do not count in it, so they must not raise its quorum either.
         else if (Head.Proposal is null) UpdateDynamicQuorum();
     }
@@ -110,17 +110,17 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     private void UpdateDynamicQuorum()
     {
         if (Quorum is not { } rule) return;
-        var updated = rule.With(NodesOf(Voters));
-        if (updated != rule) State.Put(_ruleKey, "", updated.Pack());
+        var updated = rule.WithLastQuorum(GetNodes(Voters));
+        if (updated != rule) State.Put(_quorumRuleKey, "", updated.Pack());
     }
 
-    private static NodeSet NodesOf(IEnumerable<VoterSession> voters) =>
+    private static NodeSet GetNodes(IEnumerable<VoterSession> voters) =>
         voters.Aggregate(NodeSet.Empty, (nodes, voter) => nodes + voter.Call.Node);
 
-    private static bool IsAwaited(VoterSession voter) => voter.IsOpen && voter.Data is { Vote: null, IsTardy: false };
+    private static bool IsVotePending(VoterSession voter) => voter.IsOpen && voter.Data is { Vote: null, IsTardy: false };
 
     /// <summary>Starts the vote on an applicant, or admits it at once if the group has no voters.</summary>
-    private void Consider(VoterSession applicant)
+    private void ProposeAdmission(VoterSession applicant)
     {
         Invariant.That(applicant is { IsOpen: true, Data.Admission: not null } && Voters.All(voter => voter.IsOpen));
         if (!Voters.Any())
@@ -134,28 +134,28 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         var proposal = new Proposal(
             applicant.Data.Text, limit, State: null, approvesByDefault, needsMajority, Admit: applicant.Id);
         Head = Head with { Proposal = proposal, Number = State.Revision };
-        BeginPhase(proposal, before: []);
+        BeginPhase(proposal, previousVotes: []);
     }
 
     private void Admit(VoterSession applicant)
     {
         Invariant.That(applicant.Data.IsApplicant && Head.Proposal is null);
         applicant.Data = applicant.Data with { IsApplicant = false };
-        NotifyVoters(Admitted);
+        SendVoterList(AdmittedMembers);
     }
 
-    private VoterSession? ApplicantOf(Proposal proposal) =>
+    private VoterSession? FindApplicant(Proposal proposal) =>
         Members.Find(member => member.Id == proposal.Admit && member.IsOpen);
 
-    private void OnProposal(Proposal proposal, VoterAct act)
+    private void OnProposal(Proposal proposal, VoterAct action)
     {
         // A proposal brings the cluster's current members and votes, which the quorum rule adopts between votes.
-        if (Head.Proposal is null && Quorum?.CountingBy(act.Nodes, act.Votes) is { } next && next != Quorum)
-            State.Put(_ruleKey, "", next.Pack());
-        var weight = Voters.Where(voter => voter.Id != proposal.Expel).Sum(voter => voter.Data.Weight);
+        if (Head.Proposal is null && Quorum?.WithClusterVotes(action.Nodes, action.Votes) is { } updatedRule && updatedRule != Quorum)
+            State.Put(_quorumRuleKey, "", updatedRule.Pack());
+        var availableWeight = Voters.Where(voter => voter.Id != proposal.Expel).Sum(voter => voter.Data.Weight);
 
         // A proposal that is put to the vote needs at least one voter.
-        var least = Math.Max(Math.Max(proposal.Quorum, proposal.Needed), proposal.Limit is null ? 0 : 1);
+        var requiredWeight = Math.Max(Math.Max(proposal.Quorum, proposal.Needed), proposal.Limit is null ? 0 : 1);
         if (Head.Proposal is not null)
         {
             Refuse(RefusalReason.Busy, $"the group votes on proposal {Head.Number}; try again after its result");
@@ -164,11 +164,11 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         {
             Refuse(RefusalReason.Invalid, $"the group has no voter {proposal.Expel}");
         }
-        else if (weight < least)
+        else if (availableWeight < requiredWeight)
         {
-            Refuse(RefusalReason.TooFewVoters, $"the voters have a weight of {weight}, and {least} is needed");
+            Refuse(RefusalReason.TooFewVoters, $"the voters have a weight of {availableWeight}, and {requiredWeight} is needed");
         }
-        else if (Quorum?.IsMetBy(NodesOf(Voters.Where(voter => voter.Id != proposal.Expel))) == false)
+        else if (Quorum?.IsMetBy(GetNodes(Voters.Where(voter => voter.Id != proposal.Expel))) == false)
         {
             Refuse(RefusalReason.TooFewVoters, "the nodes that have voters do not have the quorum of the group");
         }
@@ -178,15 +178,15 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
             Head = Head with { Proposal = proposal, Number = State.Revision, Proposer = State.Caller };
 
             // A proposal without a time limit is approved at once, without votes.
-            if (proposal.Limit is null) Decide(proposal, votes: [], isApproved: true);
-            else BeginPhase(proposal, before: []);
+            if (proposal.Limit is null) ConcludeProposal(proposal, votes: [], isApproved: true);
+            else BeginPhase(proposal, previousVotes: []);
         }
     }
 
     private void OnBallot(VoterSession voter, Ballot ballot)
     {
         if (Head.Proposal is not { } proposal || (ballot.Number, ballot.Phase) != (Head.Number, Head.Phase)
-            || !Electorate.Contains(voter) || !IsAwaited(voter))
+            || !ProposalVoters.Contains(voter) || !IsVotePending(voter))
         {
             Refuse(RefusalReason.NotAsked, "the vote is late, is a second one, or was not asked for");
             return;
@@ -199,46 +199,46 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         if (ballot.Vote != Vote.Reject) proposal = proposal with { State = ballot.State ?? proposal.State };
         if (ballot.ApprovesByDefault is { } approves) proposal = proposal with { ApprovesByDefault = approves };
         Head = Head with { Proposal = proposal };
-        Send(State.Caller, new VoteTaken(Head.Number, Head.Phase), isLast: true);
+        SendAnswer(State.Caller, new VoteTaken(Head.Number, Head.Phase), isLast: true);
     }
 
-    private void BeginPhase(Proposal proposal, CountedVote[] before)
+    private void BeginPhase(Proposal proposal, CountedVote[] previousVotes)
     {
-        Invariant.That(proposal.Limit is not null && (Head.Phase == 0) == (before.Length == 0));
+        Invariant.That(proposal.Limit is not null && (Head.Phase == 0) == (previousVotes.Length == 0));
         Head = Head with { Phase = Head.Phase + 1 };
-        Voter? applicant = ApplicantOf(proposal) is { } known ? ToVoter(known) : null;
-        var asked = new VoteAsked(Head.Number, Head.Phase, proposal, before, applicant);
-        foreach (var voter in Electorate)
+        Voter? applicant = FindApplicant(proposal) is { } applicantSession ? ToVoter(applicantSession) : null;
+        var voteRequest = new VoteAsked(Head.Number, Head.Phase, proposal, previousVotes, applicant);
+        foreach (var voter in ProposalVoters)
         {
             voter.Data = voter.Data with { Vote = null, Message = "", IsTardy = false };
             if (!voter.IsOpen) continue;
-            Send(voter.Call, asked);
+            SendAnswer(voter.Call, voteRequest);
             SetTimer(voter, proposal.Limit);
         }
     }
 
     /// <summary>Counts the votes of a finished phase, and then begins another phase or decides the proposal.</summary>
-    private void Tally(Proposal proposal)
+    private void TallyPhase(Proposal proposal)
     {
-        Invariant.That(Head.Phase > 0 && !Electorate.Any(IsAwaited));
-        var byDefault = proposal.ApprovesByDefault ? Vote.Approve : Vote.Reject;
+        Invariant.That(Head.Phase > 0 && !ProposalVoters.Any(IsVotePending));
+        var defaultVote = proposal.ApprovesByDefault ? Vote.Approve : Vote.Reject;
         CountedVote[] votes =
         [
-            .. from voter in Electorate
+            .. from voter in ProposalVoters
                let source = GetVoteSource(voter)
-               select new CountedVote(ToVoter(voter), voter.Data.Vote ?? byDefault, source, voter.Data.Message),
+               select new CountedVote(ToVoter(voter), voter.Data.Vote ?? defaultVote, source, voter.Data.Message),
         ];
-        var all = votes.Sum(vote => vote.Voter.Weight);
-        var neededWithoutMajority = proposal.Needed > 0 ? proposal.Needed : all;
-        var needed = proposal.NeedsMajority ? all / 2 + 1 : neededWithoutMajority;
-        Invariant.That(needed > 0 && needed <= all);
-        var isEnough = votes.Where(vote => vote.Vote != Vote.Reject).Sum(vote => vote.Voter.Weight) >= needed;
-        var counted = Electorate.Where((_, index) => votes[index].Source != VoteSource.Lost);
+        var totalWeight = votes.Sum(vote => vote.Voter.Weight);
+        var neededWithoutMajority = proposal.Needed > 0 ? proposal.Needed : totalWeight;
+        var neededWeight = proposal.NeedsMajority ? totalWeight / 2 + 1 : neededWithoutMajority;
+        Invariant.That(neededWeight > 0 && neededWeight <= totalWeight);
+        var hasEnoughSupport = votes.Where(vote => vote.Vote != Vote.Reject).Sum(vote => vote.Voter.Weight) >= neededWeight;
+        var survivingVoters = ProposalVoters.Where((_, index) => votes[index].Source != VoteSource.Lost);
         // A group can gain quorum only through new voters, so admitting them must not require quorum.
-        var lacksQuorum = proposal.Admit == 0 && Quorum?.IsMetBy(NodesOf(counted)) == false;
-        if (lacksQuorum) Decide(proposal, votes, isApproved: false, lacksQuorum);
-        else if (isEnough && votes.Any(vote => vote.Vote == Vote.Continue)) BeginPhase(proposal, votes);
-        else Decide(proposal, votes, isEnough);
+        var lacksQuorum = proposal.Admit == 0 && Quorum?.IsMetBy(GetNodes(survivingVoters)) == false;
+        if (lacksQuorum) ConcludeProposal(proposal, votes, isApproved: false, lacksQuorum);
+        else if (hasEnoughSupport && votes.Any(vote => vote.Vote == Vote.Continue)) BeginPhase(proposal, votes);
+        else ConcludeProposal(proposal, votes, hasEnoughSupport);
     }
 
     private static VoteSource GetVoteSource(VoterSession voter)
@@ -248,50 +248,50 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     }
 
     /// <summary>Announces the result, and carries out the admission or expulsion that the proposal asks for.</summary>
-    private void Decide(Proposal proposal, CountedVote[] votes, bool isApproved, bool lacksQuorum = false)
+    private void ConcludeProposal(Proposal proposal, CountedVote[] votes, bool isApproved, bool lacksQuorum = false)
     {
         Invariant.That(Head.Proposal is not null && (votes.Length == 0) == (proposal.Limit is null));
         Invariant.That(!lacksQuorum || (!isApproved && Quorum is not null));
-        var value = isApproved ? proposal.State ?? Head.State : Head.State;
-        var decided = new VoteDecided(Head.Number, Head.Phase, proposal, votes, isApproved, value, lacksQuorum);
-        foreach (var member in Admitted) Send(member.Call, decided);
-        if (proposal.Admit == 0) Send(Head.Proposer, decided, isLast: true);
-        Head = new VotingHead(value, Head.Number);
-        if (ApplicantOf(proposal) is { } applicant)
+        var stateValue = isApproved ? proposal.State ?? Head.State : Head.State;
+        var result = new VoteDecided(Head.Number, Head.Phase, proposal, votes, isApproved, stateValue, lacksQuorum);
+        foreach (var member in AdmittedMembers) SendAnswer(member.Call, result);
+        if (proposal.Admit == 0) SendAnswer(Head.Proposer, result, isLast: true);
+        Head = new VotingHead(stateValue, Head.Number);
+        if (FindApplicant(proposal) is { } applicant)
         {
             if (isApproved) Admit(applicant);
-            else Remove(applicant, RefusalBy(votes));
+            else RemoveSession(applicant, CreateAdmissionRefusal(votes));
         }
 
         if (!isApproved || Members.Find(member => member.Id == proposal.Expel) is not { } expelled) return;
-        Remove(expelled, new ProgramRefused(RefusalReason.Expelled, "the group has voted to expel this client"));
-        NotifyVoters(Admitted);
+        RemoveSession(expelled, new ProgramRefused(RefusalReason.Expelled, "the group has voted to expel this client"));
+        SendVoterList(AdmittedMembers);
     }
 
     /// <summary>
     /// Builds the refusal for a rejected applicant. If only lost voters rejected it, the applicant may try again.
     /// </summary>
-    private static ProgramRefused RefusalBy(CountedVote[] votes)
+    private static ProgramRefused CreateAdmissionRefusal(CountedVote[] votes)
     {
         // Name the first rejecting voter that was not lost, if there is one.
         var (voter, _, source, message) =
             votes.Where(vote => vote.Vote == Vote.Reject).MinBy(vote => vote.Source == VoteSource.Lost);
         Invariant.That(source == VoteSource.Cast || message == "");
-        var why = $"the group has not admitted this client: a voter on {voter.Node} " + source switch
+        var reason = $"the group has not admitted this client: a voter on {voter.Node} " + source switch
         {
             VoteSource.Tardy => "has not voted in time",
             VoteSource.Lost => "was lost",
             _ => message == "" ? "rejects it" : $"rejects it: {message}",
         };
-        return new ProgramRefused(source == VoteSource.Lost ? RefusalReason.TryAgain : RefusalReason.NotAdmitted, why);
+        return new ProgramRefused(source == VoteSource.Lost ? RefusalReason.TryAgain : RefusalReason.NotAdmitted, reason);
     }
 
-    private void NotifyVoters(IEnumerable<VoterSession> members)
+    private void SendVoterList(IEnumerable<VoterSession> members)
     {
         Voter[] voters = [.. Voters.Select(ToVoter)];
-        foreach (var member in members) Send(member.Call, new VotersTold(member.Id, voters, Head.State, Head.Last));
+        foreach (var member in members) SendAnswer(member.Call, new VotersTold(member.Id, voters, Head.State, Head.Last));
     }
 
     private Voter ToVoter(VoterSession voter) =>
-        new(voter.Id, State.NameOf(voter.Call.Node), voter.Data.Text, voter.Data.Weight);
+        new(voter.Id, State.GetNodeName(voter.Call.Node), voter.Data.Text, voter.Data.Weight);
 }

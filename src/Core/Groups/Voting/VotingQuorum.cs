@@ -25,7 +25,7 @@ public sealed partial record VotingQuorum(
 {
     /// <summary>Creates the stored form of a group's quorum rule.</summary>
     /// <returns>Null for a rule that asks for no more than the quorum of the cluster.</returns>
-    internal static VotingQuorum? Of(GroupRules rules, ClusterConfiguration configuration)
+    internal static VotingQuorum? FromRules(GroupRules rules, ClusterConfiguration configuration)
     {
         if (rules.Quorum is GroupQuorumRule.None or GroupQuorumRule.Cluster) return null;
         var voters = rules.Voters.IsEmpty ? configuration.MemberNodes : rules.Voters;
@@ -37,14 +37,14 @@ public sealed partial record VotingQuorum(
     /// Whether the rule that a joining client names is the same as this one, apart from the parts that change while the
     /// group exists.
     /// </summary>
-    internal bool IsMeantBy(VotingQuorum named) =>
-        named == this with { Voters = HasAllNodes ? named.Voters : Voters, Votes = named.Votes, Last = default };
+    internal bool IsSameRuleAs(VotingQuorum requested) =>
+        requested == this with { Voters = HasAllNodes ? requested.Voters : Voters, Votes = requested.Votes, Last = default };
 
     /// <summary>
     /// Returns the rule with the cluster's current members and votes. A rule that names its voters is unchanged, and
     /// gives each one vote.
     /// </summary>
-    internal VotingQuorum CountingBy(NodeSet nodes, IReadOnlyList<int> votes) => HasAllNodes
+    internal VotingQuorum WithClusterVotes(NodeSet nodes, IReadOnlyList<int> votes) => HasAllNodes
         ? this with { Voters = nodes, Votes = Rule == GroupQuorumRule.Majority ? votes : [] }
         : this;
 
@@ -57,21 +57,21 @@ public sealed partial record VotingQuorum(
 
         // The margin is the votes of the given nodes minus those of the others. In dynamic voting the first node breaks
         // a tie.
-        var lead = 0L;
+        var margin = 0L;
         var index = 0;
-        var hasFirst = default(bool?);
+        var includesFirstNode = default(bool?);
         foreach (var node in Last.IsEmpty ? Voters : Last)
         {
-            hasFirst ??= nodes.Contains(node);
+            includesFirstNode ??= nodes.Contains(node);
             var votes = Votes.Count == 0 ? 1 : Votes[index];
-            lead += (nodes.Contains(node) ? 1 : -1) * votes;
+            margin += (nodes.Contains(node) ? 1 : -1) * votes;
             index++;
         }
 
-        return lead > 0 || (lead == 0 && Rule == GroupQuorumRule.LastView && hasFirst == true);
+        return margin > 0 || (margin == 0 && Rule == GroupQuorumRule.LastView && includesFirstNode == true);
     }
 
     /// <summary>Returns the rule with these nodes as the new basis of dynamic voting, if they have quorum.</summary>
-    internal VotingQuorum With(NodeSet nodes) =>
+    internal VotingQuorum WithLastQuorum(NodeSet nodes) =>
         Rule == GroupQuorumRule.LastView && IsMetBy(nodes) ? this with { Last = nodes & Voters } : this;
 }

@@ -12,9 +12,9 @@ internal sealed class DelegatedNames
     /// <summary>
     /// Beyond this number, names are returned to their masters, because each takes memory on both nodes.
     /// </summary>
-    private const int Enough = 10_000;
+    private const int MaxRetainedNames = 10_000;
 
-    private readonly LinkedList<(string Name, ulong Token)> _order = [];
+    private readonly LinkedList<(string Name, ulong Token)> _rotation = [];
     private readonly SortedDictionary<string, LinkedListNode<(string Name, ulong Token)>> _byName =
         new(StringComparer.Ordinal);
 
@@ -24,13 +24,13 @@ internal sealed class DelegatedNames
     /// The next name to consider returning if there are too many, or else null. Each read moves that name to the end,
     /// so names are offered in rotation.
     /// </summary>
-    public string? Surplus
+    public string? NextSurplusName
     {
         get
         {
-            if (_order.Count <= Enough || _order.First is not { } oldest) return null;
-            _order.RemoveFirst();
-            _order.AddLast(oldest);
+            if (_rotation.Count <= MaxRetainedNames || _rotation.First is not { } oldest) return null;
+            _rotation.RemoveFirst();
+            _rotation.AddLast(oldest);
             return oldest.Value.Name;
         }
     }
@@ -38,8 +38,8 @@ internal sealed class DelegatedNames
     /// <summary>Drops all delegations, because a new view starts with none.</summary>
     public void Clear()
     {
-        Invariant.That(_order.Count == _byName.Count);
-        _order.Clear();
+        Invariant.That(_rotation.Count == _byName.Count);
+        _rotation.Clear();
         _byName.Clear();
     }
 
@@ -49,20 +49,20 @@ internal sealed class DelegatedNames
     public void Add(string name, ulong token)
     {
         Invariant.That(token > 0);
-        _byName.Add(name, _order.AddLast((name, token)));
+        _byName.Add(name, _rotation.AddLast((name, token)));
     }
 
     /// <summary>Whether the name is still delegated, by the grant with this token.</summary>
-    public bool IsInForce(string name, ulong token) => _byName.TryGetValue(name, out var at) && at.Value.Token == token;
+    public bool IsDelegatedBy(string name, ulong token) => _byName.TryGetValue(name, out var listNode) && listNode.Value.Token == token;
 
     /// <summary>Ends the delegation of a name.</summary>
     /// <returns>The token of the delegation.</returns>
     public ulong Remove(string name)
     {
         Invariant.That(_byName.ContainsKey(name));
-        var at = _byName[name];
+        var listNode = _byName[name];
         _byName.Remove(name);
-        _order.Remove(at);
-        return at.Value.Token;
+        _rotation.Remove(listNode);
+        return listNode.Value.Token;
     }
 }

@@ -17,22 +17,22 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
     private readonly HandoverSnapshot?[] _snapshots = new HandoverSnapshot?[view.Nodes.IndexLimit];
 
     /// <summary>The values that no master has fetched. They are kept for the masters of the next view.</summary>
-    public IReadOnlyList<BroughtValue> Left =>
+    public IReadOnlyList<BroughtValue> UnfetchedValues =>
     [
-        .. values.Where(value => _snapshots[LockPlace.MasterOf(value.Name, view).Index] is null),
-        .. _snapshots.OfType<HandoverSnapshot>().SelectMany(luggage => luggage.Left),
+        .. values.Where(value => _snapshots[LockMasterSelector.MasterOf(value.Name, view).Index] is null),
+        .. _snapshots.OfType<HandoverSnapshot>().SelectMany(snapshot => snapshot.UnfetchedValues),
     ];
 
     /// <summary>Returns the next message for a master, starting at the item with the given index.</summary>
     /// <param name="locks">All locks of clients on this node.</param>
-    public LocksBrought Part(NodeId master, int from, OwnLocks locks)
+    public LocksBrought CreatePart(NodeId master, int startIndex, OwnLockTable locks)
     {
         Invariant.That(view.Contains(master));
-        var luggage = _snapshots[master.Index] ?? new HandoverSnapshot(
-            [.. locks.All.Where(each => each.Mode is not null && each.Master == master)],
-            [.. values.Where(value => LockPlace.MasterOf(value.Name, view) == master)]);
-        _snapshots[master.Index] = luggage;
-        return luggage.Part(view.Id, from, locks.LastSpoilt);
+        var snapshot = _snapshots[master.Index] ?? new HandoverSnapshot(
+            [.. locks.All.Where(ownLock => ownLock.Mode is not null && ownLock.Master == master)],
+            [.. values.Where(value => LockMasterSelector.MasterOf(value.Name, view) == master)]);
+        _snapshots[master.Index] = snapshot;
+        return snapshot.CreatePart(view.Id, startIndex, locks.LastUncleanNumber);
     }
 
     /// <summary>
@@ -42,47 +42,47 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
     private sealed class HandoverSnapshot(OwnLock[] locks, BroughtValue[] values)
     {
         /// <summary>The size in bytes at which a message is full.</summary>
-        private const int Length = 12 << 10;
+        private const int TargetMessageBytes = 12 << 10;
 
         /// <summary>The approximate size of a lock in bytes, without its texts.</summary>
-        private const int Overhead = 24;
+        private const int LockOverheadBytes = 24;
 
         // The number of items that have been sent. Items are numbered with the locks first, and the values after them.
-        private int _sent;
+        private int _sentItemCount;
 
-        public IEnumerable<BroughtValue> Left => values.Skip(Math.Max(0, _sent - locks.Length));
+        public IEnumerable<BroughtValue> UnfetchedValues => values.Skip(Math.Max(0, _sentItemCount - locks.Length));
 
-        public LocksBrought Part(ViewId view, int from, ulong lastSpoilt)
+        public LocksBrought CreatePart(ViewId view, int startIndex, ulong lastSpoilt)
         {
-            var brought = new List<BroughtLock>();
-            var known = new List<BroughtValue>();
-            var end = locks.Length + values.Length;
-            var next = Math.Min(from, end);
-            for (var bytes = 0; next < end && bytes < Length && brought.Count + known.Count < LockLimits.Parts; next++)
+            var partLocks = new List<BroughtLock>();
+            var partValues = new List<BroughtValue>();
+            var itemCount = locks.Length + values.Length;
+            var nextIndex = Math.Min(startIndex, itemCount);
+            for (var bytes = 0; nextIndex < itemCount && bytes < TargetMessageBytes && partLocks.Count + partValues.Count < LockLimits.Parts; nextIndex++)
             {
-                if (next >= locks.Length)
+                if (nextIndex >= locks.Length)
                 {
-                    var value = values[next - locks.Length];
-                    known.Add(value);
-                    bytes += BytesOf(value.Name, value.Value);
+                    var value = values[nextIndex - locks.Length];
+                    partValues.Add(value);
+                    bytes += EstimateBytes(value.Name, value.Value);
                 }
-                else if (locks[next] is { IsOver: false, Mode: { } mode } own)
+                else if (locks[nextIndex] is { IsRemoved: false, Mode: { } mode } ownLock)
                 {
-                    var value = own.Witnessed ?? own.Value;
-                    brought.Add(new BroughtLock(
-                        own.Number, own.Key, mode, own.Token, value, own.Taken.Range, own.Witnessed is not null,
-                        (uint)own.Lasting));
-                    bytes += BytesOf(own.Key, value);
+                    var value = ownLock.WitnessedValue ?? ownLock.Value;
+                    partLocks.Add(new BroughtLock(
+                        ownLock.Number, ownLock.Key, mode, ownLock.Token, value, ownLock.AcquireRequest.Range, ownLock.WitnessedValue is not null,
+                        (uint)ownLock.LifetimeFlags));
+                    bytes += EstimateBytes(ownLock.Key, value);
                 }
             }
 
-            _sent = Math.Max(_sent, next);
-            Invariant.That(next > from || next == end);
-            Invariant.That(brought.Count + known.Count <= LockLimits.Parts);
-            return new LocksBrought(view, from, next, next == end, brought, known, lastSpoilt);
+            _sentItemCount = Math.Max(_sentItemCount, nextIndex);
+            Invariant.That(nextIndex > startIndex || nextIndex == itemCount);
+            Invariant.That(partLocks.Count + partValues.Count <= LockLimits.Parts);
+            return new LocksBrought(view, startIndex, nextIndex, nextIndex == itemCount, partLocks, partValues, lastSpoilt);
         }
 
-        private static int BytesOf(string name, LockValue value) =>
-            Overhead + Encoding.UTF8.GetByteCount(name) + value.Content.Bytes.Length;
+        private static int EstimateBytes(string name, LockValue value) =>
+            LockOverheadBytes + Encoding.UTF8.GetByteCount(name) + value.Content.Bytes.Length;
     }
 }

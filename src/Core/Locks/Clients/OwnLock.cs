@@ -5,7 +5,7 @@ namespace Ocf.Locks;
 /// <summary>A lock that a client on this node holds, waits for, or has left as an orphan.</summary>
 /// <param name="number">Identifies the lock within this incarnation of the node.</param>
 /// <param name="key">The lock's full name, with its lockspace and parents; see <see cref="LockKey"/>.</param>
-internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant since)
+internal sealed class OwnLock(ulong number, string key, TakeLock acquireRequest, Instant requestedAt)
 {
     private SortedDictionary<ulong, OwnLock>? _children;
 
@@ -14,32 +14,32 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     public string Key => key;
 
     /// <summary>When the lock was first requested.</summary>
-    public Instant Since => since;
+    public Instant RequestedAt => requestedAt;
 
     /// <summary>The request that acquired or adopted the lock, and that lasts as long as the client holds it.</summary>
-    public TakeLock Taken { get; set; } = taken;
+    public TakeLock AcquireRequest { get; set; } = acquireRequest;
 
     /// <summary>Whether the call that acquired the lock has ended, so that no client holds the lock any more.</summary>
     public bool IsOrphan { get; set; }
 
-    public bool IsPersistent => ((LockFlags)Taken.Flags).HasAny(LockFlags.Persistent);
+    public bool IsPersistent => ((LockFlags)AcquireRequest.Flags).HasAny(LockFlags.Persistent);
 
     /// <summary>
     /// The flags of the acquiring request that the master must know for the whole lifetime of the lock.
     /// </summary>
-    public LockFlags Lasting => (LockFlags)Taken.Flags & LockFlags.NotifyOfEach;
+    public LockFlags LifetimeFlags => (LockFlags)AcquireRequest.Flags & LockFlags.NotifyOfEach;
 
     /// <summary>Whether the lock represents a lockspace that the client has open.</summary>
-    public bool IsSpace => LockKey.IsSpace(key);
+    public bool IsLockspace => LockKey.IsLockspace(key);
 
     /// <summary>Whether the client may open a restricted lockspace.</summary>
     public bool IsPrivileged { get; set; }
 
     /// <summary>The rules of the lock's lockspace, which are stored as the value of the lockspace's own lock.</summary>
-    public SpaceTerms Terms => Space is { } space ? new SpaceTerms(space.Value.Content) : SpaceTerms.Default;
+    public EncodedLockspaceRules Rules => Lockspace is { } space ? new EncodedLockspaceRules(space.Value.Content) : EncodedLockspaceRules.Default;
 
     /// <summary>The prefix of the keys of this lock's children.</summary>
-    public string Stem => IsSpace ? key + Terms.Masters : key;
+    public string ChildKeyPrefix => IsLockspace ? key + Rules.Masters : key;
 
     public OwnLock? Parent { get; private set; }
 
@@ -49,7 +49,7 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     public NodeId? Master { get; set; }
 
     /// <summary>The mode that was granted last; null until the first grant.</summary>
-    public LockMode? Mode { get; private set => Recount(ref field, value); }
+    public LockMode? Mode { get; private set => SetAndRecount(ref field, value); }
 
     /// <summary>The flags of the request that was granted last.</summary>
     public LockFlags Flags { get; private set; }
@@ -61,35 +61,35 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     public LockValue Value { get; private set; } = LockValue.None;
 
     /// <summary>
-    /// The newest value, while the master uses this lock to keep a copy of it (<see cref="Witnesses"/>); otherwise
+    /// The newest value, while the master uses this lock to keep a copy of it (<see cref="ValueWitnesses"/>); otherwise
     /// null.
     /// </summary>
-    public LockValue? Witnessed { get; set; }
+    public LockValue? WitnessedValue { get; set; }
 
     /// <summary>
     /// The newest value; null if a writer may have changed the value unseen. Modes above <c>ConcurrentRead</c> keep
     /// other clients from setting the value, so a lock in such a mode always has the newest.
     /// </summary>
-    public LockValue? Newest => Mode > LockMode.ConcurrentRead ? Value : Witnessed;
+    public LockValue? NewestValue => Mode > LockMode.ConcurrentRead ? Value : WitnessedValue;
 
     /// <summary>The pending request to acquire or convert the lock; null if there is none.</summary>
-    public LockWish? Pending { get; set => Recount(ref field, value); }
+    public PendingLockRequest? Pending { get; set => SetAndRecount(ref field, value); }
 
     /// <summary>The counters of the lock's lockspace, which include this lock until it is removed.</summary>
-    public LockspaceTally? Tally { get; set => Recount(ref field, value); }
+    public LockspaceCounters? Counters { get; set => SetAndRecount(ref field, value); }
 
     /// <summary>The mode of the last request that this lock has blocked since it was granted.</summary>
-    public LockMode? Blocked { get; set; }
+    public LockMode? BlockedMode { get; set; }
 
     /// <summary>Whether the lock has been removed, after which nothing more is reported about it.</summary>
-    public bool IsOver { get; set; }
+    public bool IsRemoved { get; set; }
 
     /// <summary>The lock that represents this lock's lockspace; null in the default lockspace.</summary>
-    private OwnLock? Space => IsSpace ? this : Parent?.Space;
+    private OwnLock? Lockspace => IsLockspace ? this : Parent?.Lockspace;
 
     public OwnLock[] CopyChildren() => _children is null ? [] : [.. _children.Values];
 
-    public void MoveBelow(OwnLock? parent)
+    public void SetParent(OwnLock? parent)
     {
         Invariant.That(parent is null or { Mode: not null, IsOrphan: false });
         Parent?._children?.Remove(number);
@@ -102,25 +102,25 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     public LockTold ToAnswer(LockOutcome outcome) => new(outcome, Mode ?? LockMode.Null, Token, Value);
 
     /// <summary>Applies the master's grant of the pending request.</summary>
-    public void Grant(LockNews update)
+    public void Grant(LockNews grant)
     {
-        Invariant.That(update.Token > Token && Pending is not null);
-        Mode = update.Mode;
-        Token = update.Token;
-        Value = update.Value;
+        Invariant.That(grant.Token > Token && Pending is not null);
+        Mode = grant.Mode;
+        Token = grant.Token;
+        Value = grant.Value;
         Flags = Pending.Flags;
-        Blocked = null;
-        Invariant.That(update.Mode == Pending.Mode || update.Mode == Pending.Flags.AlternativeTo(Pending.Mode));
-        Witnessed = update.IsWitness ? update.Value : null;
+        BlockedMode = null;
+        Invariant.That(grant.Mode == Pending.Mode || grant.Mode == Pending.Flags.GetAlternativeMode(Pending.Mode));
+        WitnessedValue = grant.IsWitness ? grant.Value : null;
         // A value that is older than the lockspace is stale, because the lockspace may have had other masters in
         // between.
-        if (Value.Version > 0 && Value.Version < Space?.Value.Version) Value = Value with { IsStale = true };
+        if (Value.Version > 0 && Value.Version < Lockspace?.Value.Version) Value = Value with { IsStale = true };
     }
 
     /// <summary>Lowers the held mode while a conversion waits.</summary>
     public void Demote(LockMode mode)
     {
-        Invariant.That(Pending is not null && Mode is { } held && mode.IsWithin(held));
+        Invariant.That(Pending is not null && Mode is { } heldMode && mode.IsNoStrongerThan(heldMode));
         Pending.WasDemoted |= mode != Mode && mode != Pending.Mode;
         Mode = mode;
     }
@@ -133,24 +133,24 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     public void DemoteForViewChange()
     {
         if (Mode is not { } mode || Pending is not { IsSent: true } request) return;
-        Invariant.That(mode.IsWriting() || !request.ChangesValue || request.IsBinding);
-        if (mode.IsWriting()) Value = Value.After(request.Value, request.Flags, Token);
-        if (request.Mode.IsWithin(mode)) Demote(request.Mode);
+        Invariant.That(mode.IsSoleWriter() || !request.ChangesValue || request.IsIrrevocable);
+        if (mode.IsSoleWriter()) Value = Value.AfterConversion(request.Value, request.Flags, Token);
+        if (request.Mode.IsNoStrongerThan(mode)) Demote(request.Mode);
         else if (request.Flags.HasAny(LockFlags.DemoteOnDeadlock)) Demote(LockMode.Null);
         else Demote(CommonToAllOutcomes(mode, request));
     }
 
     /// <summary>The strongest mode within the held mode, the requested mode and the request's alternative.</summary>
-    private static LockMode CommonToAllOutcomes(LockMode heldMode, LockWish request) =>
-        LockModes.Common(LockModes.Common(heldMode, request.Mode), request.Flags.AlternativeTo(request.Mode));
+    private static LockMode CommonToAllOutcomes(LockMode heldMode, PendingLockRequest request) =>
+        LockModes.StrongestCommon(LockModes.StrongestCommon(heldMode, request.Mode), request.Flags.GetAlternativeMode(request.Mode));
 
     /// <summary>
     /// Sets a field that the lockspace's counters depend on: the lock is subtracted before the change, and added after.
     /// </summary>
-    private void Recount<T>(ref T counted, T value)
+    private void SetAndRecount<T>(ref T storage, T value)
     {
-        Tally?.Count(this, sign: -1);
-        counted = value;
-        Tally?.Count(this, sign: 1);
+        Counters?.Adjust(this, sign: -1);
+        storage = value;
+        Counters?.Adjust(this, sign: 1);
     }
 }

@@ -7,34 +7,34 @@ namespace Ocf.Locks;
 /// Otherwise a client could report its release to a client on another node, whose request would reach the master first
 /// and find the lock busy.
 /// </summary>
-internal sealed class PendingReleases(LockPost post)
+internal sealed class PendingReleases(LockOutbox outbox)
 {
     // Replies whose releases have not been put into numbered messages yet.
-    private readonly List<Reply> _unsent = [];
+    private readonly List<Reply> _unsentReplies = [];
 
     // Batches of replies, each of which waits for the masters to confirm the messages up to its marks.
-    private readonly Queue<(PostMark[] Marks, Reply[] Replies)> _sent = [];
+    private readonly Queue<(ReceiptMark[] Marks, Reply[] Replies)> _awaitingReceipts = [];
 
-    public void Answer(ClientCall call, LockTold response) => _unsent.Add(new Reply(response, call, To: default));
+    public void QueueAnswer(ClientCall call, LockTold response) => _unsentReplies.Add(new Reply(response, call, To: default));
 
-    public void Send(NodeId to, PurgeDone done) => _unsent.Add(new Reply(done, Call: default, to));
+    public void QueuePurgeReply(NodeId to, PurgeDone done) => _unsentReplies.Add(new Reply(done, Call: default, to));
 
     /// <summary>
     /// Requests receipts for the releases that have just been sent, and sends the replies whose receipts have arrived.
     /// The lock manager calls this at the end of each step.
     /// </summary>
-    public void Advance(Effects effects)
+    public void SendConfirmedReplies(Effects effects)
     {
-        if (_unsent.Count > 0 && post.IsFlushed)
+        if (_unsentReplies.Count > 0 && outbox.IsFlushed)
         {
-            _sent.Enqueue((post.RequestReceipts(effects), [.. _unsent]));
-            _unsent.Clear();
+            _awaitingReceipts.Enqueue((outbox.RequestReceipts(effects), [.. _unsentReplies]));
+            _unsentReplies.Clear();
         }
 
-        while (_sent.TryPeek(out var first) && post.HasReceipts(first.Marks))
+        while (_awaitingReceipts.TryPeek(out var batch) && outbox.HasReceipts(batch.Marks))
         {
-            _sent.Dequeue();
-            Emit(first.Replies, effects);
+            _awaitingReceipts.Dequeue();
+            SendReplies(batch.Replies, effects);
         }
     }
 
@@ -43,10 +43,10 @@ internal sealed class PendingReleases(LockPost post)
     /// </summary>
     public void OnNewView(Effects effects)
     {
-        while (_sent.TryDequeue(out var first)) Emit(first.Replies, effects);
+        while (_awaitingReceipts.TryDequeue(out var batch)) SendReplies(batch.Replies, effects);
     }
 
-    private static void Emit(Reply[] replies, Effects effects)
+    private static void SendReplies(Reply[] replies, Effects effects)
     {
         foreach (var (message, call, to) in replies)
             if (message is ClientAnswer answer) effects.Answer(call, answer);

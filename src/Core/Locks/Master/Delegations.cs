@@ -10,62 +10,62 @@ namespace Ocf.Locks;
 /// </summary>
 internal sealed class Delegations(View view)
 {
-    private readonly SortedDictionary<string, Delegation> _names = new(StringComparer.Ordinal);
-    private readonly SharedNames _shared = new(view.Id);
+    private readonly SortedDictionary<string, Delegation> _byName = new(StringComparer.Ordinal);
+    private readonly SharedNames _sharedNames = new(view.Id);
 
     /// <summary>
     /// The records to pass to the next masters for names that are being recalled. Each names the delegate as a possible
     /// writer, in case it is lost.
     /// </summary>
-    public IEnumerable<BroughtValue> Legacy =>
-        from each in _names
-        where each.Value.Held.Count > 0
-        select new BroughtValue(each.Key, LockValue.None, WriterOn(each.Value.Delegate));
+    public IEnumerable<BroughtValue> ValuesForNextView =>
+        from each in _byName
+        where each.Value.DeferredOrders.Count > 0
+        select new BroughtValue(each.Key, LockValue.None, CreateUnknownWriter(each.Value.Delegate));
 
     /// <summary>Whether a name that only one node uses may be delegated to that node.</summary>
-    public bool MayDelegate(string name) => !_shared.Contains(name);
+    public bool MayDelegate(string name) => !_sharedNames.Contains(name);
 
     /// <summary>Records that the name is now delegated to a node.</summary>
     /// <param name="token">The token of the grant that carries the delegation.</param>
-    public void Begin(string name, NodeId @delegate, ulong token)
+    public void Add(string name, NodeId @delegate, ulong token)
     {
         Invariant.That(view.Contains(@delegate) && MayDelegate(name));
-        _names.Add(name, new Delegation(@delegate, token));
+        _byName.Add(name, new Delegation(@delegate, token));
     }
 
     /// <summary>Queues a request for a delegated name, and recalls the name.</summary>
     /// <returns>False if the name is not delegated.</returns>
-    public bool TryHold(NodeId from, LockOrder order, LockPost post, Effects effects)
+    public bool TryDefer(NodeId from, LockOrder order, LockOutbox outbox, Effects effects)
     {
-        if (order.Kind == LockOrderKind.Ask) _shared.OnAsked(order.Name, from);
-        if (_names.Count == 0 || !_names.TryGetValue(order.Name, out var delegation)) return false;
+        if (order.Kind == LockOrderKind.Ask) _sharedNames.RecordRequest(order.Name, from);
+        if (_byName.Count == 0 || !_byName.TryGetValue(order.Name, out var delegation)) return false;
         // The delegate sent this before it learned of the delegation, and handles the request itself.
         if (from == delegation.Delegate) return true;
         Invariant.That(MayDelegate(order.Name));
-        if (delegation.Held.Count == 0)
-            post.Add(delegation.Delegate, new NameRecalled(view.Id, order.Name, delegation.Token), effects);
-        delegation.Held.Add((from, order));
+        if (delegation.DeferredOrders.Count == 0)
+            outbox.Add(delegation.Delegate, new NameRecalled(view.Id, order.Name, delegation.Token), effects);
+        delegation.DeferredOrders.Add((from, order));
         return true;
     }
 
     /// <summary>Whether a returned name is currently delegated to the sender, by the grant that it cites.</summary>
-    public bool IsInForce(NodeId from, NameReturned returned) =>
-        _names.TryGetValue(returned.Name, out var delegation)
+    public bool IsCurrent(NodeId from, NameReturned returned) =>
+        _byName.TryGetValue(returned.Name, out var delegation)
         && delegation.Delegate == from && delegation.Token == returned.Delegation;
 
     /// <summary>
     /// Ends the delegation of a name, which counts as shared from now on if another node has asked for it.
     /// </summary>
     /// <returns>The requests from other nodes that were queued meanwhile, in order.</returns>
-    public IReadOnlyList<(NodeId From, LockOrder Order)> End(string name, Effects effects)
+    public IReadOnlyList<(NodeId From, LockOrder Order)> Remove(string name, Effects effects)
     {
-        _names.Remove(name, out var delegation);
+        _byName.Remove(name, out var delegation);
         Invariant.That(delegation is not null);
-        if (delegation.Held.Count > 0) _shared.Add(name, delegation.Delegate, effects);
-        return delegation.Held;
+        if (delegation.DeferredOrders.Count > 0) _sharedNames.Add(name, delegation.Delegate, effects);
+        return delegation.DeferredOrders;
     }
 
-    public void OnDue(Effects effects) => _shared.OnDue(effects);
+    public void OnSharingTimer(Effects effects) => _sharedNames.OnTimer(effects);
 
     /// <summary>
     /// Whether a previous master's record only names a delegate that is still a member. Such a record is ignored,
@@ -79,10 +79,10 @@ internal sealed class Delegations(View view)
     /// <summary>
     /// Returns a placeholder for an unknown writer on the node. It uses the number zero, which no lock has.
     /// </summary>
-    private ProgramCall WriterOn(NodeId node) => new(node, view.IncarnationOf(node), Number: 0);
+    private ProgramCall CreateUnknownWriter(NodeId node) => new(node, view.IncarnationOf(node), Number: 0);
 
     private sealed record Delegation(NodeId Delegate, ulong Token)
     {
-        public List<(NodeId From, LockOrder Order)> Held { get; } = [];
+        public List<(NodeId From, LockOrder Order)> DeferredOrders { get; } = [];
     }
 }

@@ -21,7 +21,7 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     public LockMode? Mode { get; private set; }
 
     /// <summary>The mode that the claim waits for; null if it is not waiting.</summary>
-    public LockMode? Wanted { get; set; }
+    public LockMode? RequestedMode { get; set; }
 
     /// <summary>The fencing token of the claim's last grant. Tokens grow with each grant of the name.</summary>
     public ulong Token { get; private set; }
@@ -35,20 +35,20 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     public ulong Signal { get; set; }
 
     /// <summary>The sequence number of the claim's last request, which grows with each request for the name.</summary>
-    public ulong Asked { get; set; }
+    public ulong RequestNumber { get; set; }
 
-    public bool HearsEach => Flags.HasAny(LockFlags.NotifyOfEach);
+    public bool IsNotifiedOfEachRequest => Flags.HasAny(LockFlags.NotifyOfEach);
 
     /// <summary>
-    /// The highest <see cref="Asked"/> number up to which the holder has been notified of waiters since its grant.
+    /// The highest <see cref="RequestNumber"/> number up to which the holder has been notified of waiters since its grant.
     /// </summary>
-    public ulong HeardUpTo { get; set; }
+    public ulong LastNotifiedRequest { get; set; }
 
     /// <summary>Whether the claim covers the whole name in a mode that allows a concurrent writer.</summary>
-    public bool IsBystander => range is null && Mode <= LockMode.ConcurrentRead;
+    public bool CanBeWitness => range is null && Mode <= LockMode.ConcurrentRead;
 
     /// <summary>
-    /// Whether the claim's node may trust its copy of the value to be the newest; see <see cref="Witnesses"/>.
+    /// Whether the claim's node may trust its copy of the value to be the newest; see <see cref="ValueWitnesses"/>.
     /// </summary>
     public bool IsWitness { get; set; }
 
@@ -56,32 +56,32 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     /// Whether the claim may bypass the queue order. A range lock always may, because it may not overlap the other
     /// waiters.
     /// </summary>
-    public bool IsUnordered => range is not null || Flags.HasAny(LockFlags.NoOrder | LockFlags.Expedite);
+    public bool MayBypassQueue => range is not null || Flags.HasAny(LockFlags.NoOrder | LockFlags.Expedite);
 
     /// <summary>Rebuilds a claim that another node has managed until now.</summary>
-    public static LockClaim Of(ProgramCall id, ReturnedLock known) => new(id, known.Range)
+    public static LockClaim FromReturnedLock(ProgramCall id, ReturnedLock returned) => new(id, returned.Range)
     {
-        Mode = known.Mode, Token = known.Token, Wanted = known.Wanted, Flags = (LockFlags)known.Flags,
-        _notifiedModes = known.Notified, IsWitness = known.IsWitness, Signal = known.Signal, Asked = known.Asked,
-        HeardUpTo = known.HeardUpTo,
+        Mode = returned.Mode, Token = returned.Token, RequestedMode = returned.Wanted, Flags = (LockFlags)returned.Flags,
+        _notifiedModes = returned.Notified, IsWitness = returned.IsWitness, Signal = returned.Signal, RequestNumber = returned.Asked,
+        LastNotifiedRequest = returned.HeardUpTo,
     };
 
-    public ReturnedLock Return() =>
-        new(id.Number, Mode, Token, range, Wanted, (uint)Flags, _notifiedModes, IsWitness, Signal, Asked, HeardUpTo);
+    public ReturnedLock ToReturnedLock() =>
+        new(id.Number, Mode, Token, range, RequestedMode, (uint)Flags, _notifiedModes, IsWitness, Signal, RequestNumber, LastNotifiedRequest);
 
     /// <summary>Whether this claim's granted mode keeps another claim from getting a mode.</summary>
     public bool Blocks(LockClaim other, LockMode? mode) =>
-        other != this && Mode is { } held && mode is { } wanted && !held.Allows(wanted)
+        other != this && Mode is { } heldMode && mode is { } requestedMode && !heldMode.Allows(requestedMode)
         && LockRange.Compete(range, other.Range);
 
     /// <summary>
     /// Whether the request is valid for this claim. A lock has one request at a time, and a conversion to a weaker mode
     /// is never queued.
     /// </summary>
-    public bool MayAsk(LockOrder order)
+    public bool IsValidRequest(LockOrder order)
     {
-        if (Wanted is not null) return false;
-        var isDownConversion = Mode is { } held && order.Mode.IsWithin(held);
+        if (RequestedMode is not null) return false;
+        var isDownConversion = Mode is { } heldMode && order.Mode.IsNoStrongerThan(heldMode);
         return !isDownConversion || !((LockFlags)order.Flags).HasAny(LockFlags.QueueConversion);
     }
 
@@ -89,27 +89,27 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     {
         Invariant.That(token > Token);
         Mode = mode;
-        Wanted = null;
+        RequestedMode = null;
         Token = token;
         _notifiedModes = 0;
-        HeardUpTo = 0;
+        LastNotifiedRequest = 0;
     }
 
     public void Demote()
     {
-        Invariant.That(Mode > LockMode.Null && Wanted is not null);
+        Invariant.That(Mode > LockMode.Null && RequestedMode is not null);
         Mode = LockMode.Null;
     }
 
     /// <summary>Records that the holder is being notified of a request for the mode.</summary>
     /// <returns>False if its holder has been notified of that mode before, or of a stronger one.</returns>
-    public bool TryNotify(LockMode wanted)
+    public bool TryMarkNotified(LockMode requestedMode)
     {
-        Invariant.That(Mode?.Allows(wanted) == false);
-        var before = _notifiedModes;
-        for (var mode = LockMode.Null; mode <= wanted; mode++)
-            if (mode.IsWithin(wanted))
+        Invariant.That(Mode?.Allows(requestedMode) == false);
+        var previouslyNotified = _notifiedModes;
+        for (var mode = LockMode.Null; mode <= requestedMode; mode++)
+            if (mode.IsNoStrongerThan(requestedMode))
                 _notifiedModes |= 1 << (int)mode;
-        return _notifiedModes != before;
+        return _notifiedModes != previouslyNotified;
     }
 }

@@ -17,9 +17,9 @@ internal sealed class LockQueue
     public bool IsEmpty => _granted.Count + _waiting.Count == 0;
 
     /// <summary>Whether exactly one client holds the lock, and no other waits for it.</summary>
-    public bool HasOnlyOne => _granted.Count == 1 && _waiting.Count == 0;
+    public bool HasSingleClaim => _granted.Count == 1 && _waiting.Count == 0;
 
-    public bool HasWaiter => Next is not null;
+    public bool HasWaiter => NextWaiter is not null;
 
     /// <summary>Whether any claim holds or waits for a mode in which it can change the value.</summary>
     public bool HasWriter => _granted.Exists(IsWriter) || _waiting.Exists(IsWriter);
@@ -30,7 +30,7 @@ internal sealed class LockQueue
     public IReadOnlyList<LockClaim> Granted => _granted;
 
     /// <summary>All claims, with the waiting ones in queue order.</summary>
-    public IEnumerable<LockClaim> All => [.. _granted.Where(each => each.Wanted is null), .. _converting, .. _waiting];
+    public IEnumerable<LockClaim> All => [.. _granted.Where(each => each.RequestedMode is null), .. _converting, .. _waiting];
 
     /// <summary>
     /// The wait-for edges: each waiting claim waits for the holders that block it, and for the claims ahead of it.
@@ -39,28 +39,28 @@ internal sealed class LockQueue
     {
         get
         {
-            var before = new List<LockClaim>();
+            var claimsAhead = new List<LockClaim>();
             foreach (var claim in Waiters)
             {
-                if (claim.Wanted is { } wanted && !claim.Flags.HasAny(LockFlags.NoDeadlockWait))
+                if (claim.RequestedMode is { } requestedMode && !claim.Flags.HasAny(LockFlags.NoDeadlockWait))
                 {
                     foreach (var holder in _granted)
-                        if (holder.Blocks(claim, wanted) && holder.Blocks(claim, claim.Flags.AlternativeTo(wanted)))
+                        if (holder.Blocks(claim, requestedMode) && holder.Blocks(claim, claim.Flags.GetAlternativeMode(requestedMode)))
                             yield return new LockWait(claim.Id, holder.Id);
-                    if (!claim.IsUnordered)
+                    if (!claim.MayBypassQueue)
                     {
-                        foreach (var earlier in before) yield return new LockWait(claim.Id, earlier.Id);
-                        before.Clear(); // Later claims wait for them through this one.
+                        foreach (var earlier in claimsAhead) yield return new LockWait(claim.Id, earlier.Id);
+                        claimsAhead.Clear(); // Later claims wait for them through this one.
                     }
                 }
 
-                before.Add(claim);
+                claimsAhead.Add(claim);
             }
         }
     }
 
     /// <summary>The claim that is next in line; null if none waits.</summary>
-    private LockClaim? Next
+    private LockClaim? NextWaiter
     {
         get
         {
@@ -77,20 +77,20 @@ internal sealed class LockQueue
     /// </summary>
     /// <param name="isTry">The request must not wait.</param>
     /// <param name="token">The token to use if the request is granted at once.</param>
-    public LockVerdict Ask(LockClaim claim, LockMode mode, bool isTry, ulong token)
+    public LockRequestResult Request(LockClaim claim, LockMode mode, bool isTry, ulong token)
     {
-        Invariant.That(claim.Wanted is null);
+        Invariant.That(claim.RequestedMode is null);
         var isNew = claim.Mode is null;
         var conversionMayProceed = _converting.Count == 0 || !claim.Flags.HasAny(LockFlags.QueueConversion);
-        var isTurn = isNew ? Next is null : conversionMayProceed;
-        if ((isTurn || claim.IsUnordered) && Possible(claim, mode) is { } possible)
+        var isFirstInLine = isNew ? NextWaiter is null : conversionMayProceed;
+        if ((isFirstInLine || claim.MayBypassQueue) && FindGrantableMode(claim, mode) is { } grantableMode)
         {
             if (isNew) _granted.Add(claim);
-            claim.Grant(possible, token);
-            return LockVerdict.Granted;
+            claim.Grant(grantableMode, token);
+            return LockRequestResult.Granted;
         }
 
-        return isTry ? LockVerdict.Busy : Enqueue(claim, mode);
+        return isTry ? LockRequestResult.Busy : Enqueue(claim, mode);
     }
 
     /// <summary>
@@ -99,10 +99,10 @@ internal sealed class LockQueue
     /// <returns>The granted claim; null if none can be granted.</returns>
     public LockClaim? GrantNext(ulong token)
     {
-        if (Next is null) return null;
-        var next = _converting.Find(IsDue) ?? _waiting.Find(IsDue);
+        if (NextWaiter is null) return null;
+        var next = _converting.Find(CanGrantNow) ?? _waiting.Find(CanGrantNow);
         if (next is null) return null;
-        var mode = Possible(next, next.Wanted);
+        var mode = FindGrantableMode(next, next.RequestedMode);
         Invariant.That(mode is not null);
         var wasConverting = _converting.Remove(next);
         if (!wasConverting)
@@ -119,10 +119,10 @@ internal sealed class LockQueue
     /// <returns>False if it did not wait.</returns>
     public bool Cancel(LockClaim claim)
     {
-        if (claim.Wanted is null) return false;
-        var isKnown = _converting.Remove(claim) || _waiting.Remove(claim);
-        Invariant.That(isKnown);
-        claim.Wanted = null;
+        if (claim.RequestedMode is null) return false;
+        var wasQueued = _converting.Remove(claim) || _waiting.Remove(claim);
+        Invariant.That(wasQueued);
+        claim.RequestedMode = null;
         return true;
     }
 
@@ -137,16 +137,16 @@ internal sealed class LockQueue
     /// Whether a claim from another node is new, is a witness only in a mode that allows that, and conflicts with no
     /// holder.
     /// </summary>
-    public bool CanRestore(LockClaim claim) => Find(claim.Id) is null && (claim.IsBystander || !claim.IsWitness)
-        && (claim.Mode is not { } mode || IsAllowed(claim, mode));
+    public bool CanRestore(LockClaim claim) => Find(claim.Id) is null && (claim.CanBeWitness || !claim.IsWitness)
+        && (claim.Mode is not { } mode || IsCompatibleWithHolders(claim, mode));
 
     /// <summary>Adds a claim from a previous master. Its mode must be compatible with all granted ones.</summary>
     public void Restore(LockClaim claim)
     {
-        Invariant.That(claim.Mode is not { } mode || IsAllowed(claim, mode));
-        Invariant.That((claim.Mode ?? claim.Wanted) is not null);
+        Invariant.That(claim.Mode is not { } mode || IsCompatibleWithHolders(claim, mode));
+        Invariant.That((claim.Mode ?? claim.RequestedMode) is not null);
         if (claim.Mode is not null) _granted.Add(claim);
-        if (claim.Wanted is null) return;
+        if (claim.RequestedMode is null) return;
         var queue = claim.Mode is null ? _waiting : _converting;
         queue.Add(claim);
     }
@@ -155,28 +155,28 @@ internal sealed class LockQueue
     /// Returns the waiting claims, the strongest mode first. New claims for the whole name in the same mode count as
     /// one.
     /// </summary>
-    public IEnumerable<LockClaim> Blocked() =>
-        _converting.Concat(_waiting.DistinctBy(each => (each.Wanted, each.Range is null ? default : each.Id)))
-            .OrderByDescending(each => each.Wanted);
+    public IEnumerable<LockClaim> GetDistinctWaiters() =>
+        _converting.Concat(_waiting.DistinctBy(each => (each.RequestedMode, each.Range is null ? default : each.Id)))
+            .OrderByDescending(each => each.RequestedMode);
 
     /// <summary>
     /// Queues a claim. A conversion that would wait behind one that it blocks is a deadlock, so it is refused or
     /// demoted unless its flags allow the wait.
     /// </summary>
-    private LockVerdict Enqueue(LockClaim claim, LockMode mode)
+    private LockRequestResult Enqueue(LockClaim claim, LockMode mode)
     {
         var queue = claim.Mode is null ? _waiting : _converting;
         Invariant.That(!queue.Contains(claim) && _granted.Count > 0);
-        Invariant.That(claim.Mode is not { } held || !mode.IsWithin(held));
-        var isFirst = claim.Flags.HasAny(LockFlags.HeadOfQueue) && !queue.Exists(each => each.Blocks(claim, mode));
-        var isDeadlock = !isFirst && _converting.Exists(each => claim.Blocks(each, each.Wanted));
+        Invariant.That(claim.Mode is not { } heldMode || !mode.IsNoStrongerThan(heldMode));
+        var goesToHead = claim.Flags.HasAny(LockFlags.HeadOfQueue) && !queue.Exists(each => each.Blocks(claim, mode));
+        var isDeadlock = !goesToHead && _converting.Exists(each => claim.Blocks(each, each.RequestedMode));
         if (isDeadlock && !claim.Flags.HasAny(LockFlags.DemoteOnDeadlock | LockFlags.NoDeadlockWait))
-            return LockVerdict.Deadlock;
-        claim.Wanted = mode;
-        queue.Insert(isFirst ? 0 : queue.Count, claim);
-        if (!isDeadlock || !claim.Flags.HasAny(LockFlags.DemoteOnDeadlock)) return LockVerdict.Waiting;
+            return LockRequestResult.Deadlock;
+        claim.RequestedMode = mode;
+        queue.Insert(goesToHead ? 0 : queue.Count, claim);
+        if (!isDeadlock || !claim.Flags.HasAny(LockFlags.DemoteOnDeadlock)) return LockRequestResult.Waiting;
         claim.Demote();
-        return LockVerdict.Demoted;
+        return LockRequestResult.Demoted;
     }
 
     private static LockClaim? Find(List<LockClaim> claims, ProgramCall id)
@@ -188,20 +188,20 @@ internal sealed class LockQueue
     }
 
     private static bool IsWriter(LockClaim claim) =>
-        claim.Mode?.IsWriting() == true || claim.Wanted?.IsWriting() == true;
+        claim.Mode?.IsSoleWriter() == true || claim.RequestedMode?.IsSoleWriter() == true;
 
-    private bool IsDue(LockClaim claim) =>
-        (claim == Next || claim.IsUnordered) && Possible(claim, claim.Wanted) is not null;
+    private bool CanGrantNow(LockClaim claim) =>
+        (claim == NextWaiter || claim.MayBypassQueue) && FindGrantableMode(claim, claim.RequestedMode) is not null;
 
     /// <summary>The mode, or else its alternative, that the holders allow; null if they allow neither.</summary>
-    private LockMode? Possible(LockClaim claim, LockMode? wanted)
+    private LockMode? FindGrantableMode(LockClaim claim, LockMode? requestedMode)
     {
-        if (wanted is not { } mode || IsAllowed(claim, mode)) return wanted;
-        var other = claim.Flags.AlternativeTo(mode);
-        return other != mode && IsAllowed(claim, other) ? other : null;
+        if (requestedMode is not { } mode || IsCompatibleWithHolders(claim, mode)) return requestedMode;
+        var alternative = claim.Flags.GetAlternativeMode(mode);
+        return alternative != mode && IsCompatibleWithHolders(claim, alternative) ? alternative : null;
     }
 
-    private bool IsAllowed(LockClaim claim, LockMode mode)
+    private bool IsCompatibleWithHolders(LockClaim claim, LockMode mode)
     {
         foreach (var holder in _granted)
             if (holder.Blocks(claim, mode))
@@ -211,7 +211,7 @@ internal sealed class LockQueue
 }
 
 /// <summary>The immediate result of a request for a mode.</summary>
-internal enum LockVerdict
+internal enum LockRequestResult
 {
     Granted,
     Waiting,

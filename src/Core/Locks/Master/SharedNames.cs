@@ -10,58 +10,58 @@ namespace Ocf.Locks;
 /// </summary>
 internal sealed class SharedNames(ViewId view)
 {
-    private const int Most = 10_000;
+    private const int MaxNames = 10_000;
 
     /// <summary>A name stops being shared after one such period in which the requesting node has not changed.</summary>
     private static readonly TimeSpan Period = TimeSpan.FromSeconds(1);
 
-    private readonly SortedDictionary<string, Use> _names = new(StringComparer.Ordinal);
-    private bool _isDue;
+    private readonly SortedDictionary<string, NameUsage> _names = new(StringComparer.Ordinal);
+    private bool _isTimerSet;
 
     public bool Contains(string name) => _names.ContainsKey(name);
 
-    public void Add(string name, NodeId user, Effects effects)
+    public void Add(string name, NodeId requester, Effects effects)
     {
         Invariant.That(!Contains(name));
-        if (_names.Count == Most) _names.Clear();
-        _names.Add(name, new Use { Last = user, IsMixed = true });
-        Wake(effects);
+        if (_names.Count == MaxNames) _names.Clear();
+        _names.Add(name, new NameUsage { LastRequester = requester, HasRequesterChanged = true });
+        EnsureTimer(effects);
     }
 
-    public void OnAsked(string name, NodeId user)
+    public void RecordRequest(string name, NodeId requester)
     {
-        Invariant.That(_isDue || _names.Count == 0);
-        if (_names.TryGetValue(name, out var use) && use.Last != user)
+        Invariant.That(_isTimerSet || _names.Count == 0);
+        if (_names.TryGetValue(name, out var usage) && usage.LastRequester != requester)
         {
-            use.Last = user;
-            use.IsMixed = true;
+            usage.LastRequester = requester;
+            usage.HasRequesterChanged = true;
         }
     }
 
     /// <summary>Ends a period, and forgets the names whose requesting node has not changed during it.</summary>
-    public void OnDue(Effects effects)
+    public void OnTimer(Effects effects)
     {
-        Invariant.That(_isDue);
-        _isDue = false;
-        foreach (var (name, use) in _names.ToArray())
-            if (use.IsMixed) use.IsMixed = false;
+        Invariant.That(_isTimerSet);
+        _isTimerSet = false;
+        foreach (var (name, usage) in _names.ToArray())
+            if (usage.HasRequesterChanged) usage.HasRequesterChanged = false;
             else _names.Remove(name);
-        if (_names.Count > 0) Wake(effects);
+        if (_names.Count > 0) EnsureTimer(effects);
     }
 
-    private void Wake(Effects effects)
+    private void EnsureTimer(Effects effects)
     {
-        Invariant.That(_names.Count is > 0 and <= Most);
-        if (!_isDue) effects.After(Period, new SharingDue(view));
-        _isDue = true;
+        Invariant.That(_names.Count is > 0 and <= MaxNames);
+        if (!_isTimerSet) effects.After(Period, new SharingDue(view));
+        _isTimerSet = true;
     }
 
-    private sealed class Use
+    private sealed class NameUsage
     {
-        public NodeId Last { get; set; }
+        public NodeId LastRequester { get; set; }
 
         /// <summary>Whether the requesting node has changed in this period.</summary>
-        public bool IsMixed { get; set; }
+        public bool HasRequesterChanged { get; set; }
     }
 }
 

@@ -16,17 +16,17 @@ internal sealed class WaitGraph
     // What the masters have reported: for each waiting lock, the locks that it waits for.
     private readonly SortedDictionary<ProgramCall, List<ProgramCall>> _waits = [];
 
-    public void Add(ProgramCall id, OwnedLock known) => _locks[id] = known;
+    public void Add(ProgramCall id, OwnedLock reported) => _locks[id] = reported;
 
     public void Add(LockWait wait)
     {
         Invariant.That(wait.Waiting != wait.For);
-        if (!_waits.TryGetValue(wait.Waiting, out var others))
+        if (!_waits.TryGetValue(wait.Waiting, out var blockers))
         {
-            others = [];
-            _waits.Add(wait.Waiting, others);
+            blockers = [];
+            _waits.Add(wait.Waiting, blockers);
         }
-        others.Add(wait.For);
+        blockers.Add(wait.For);
     }
 
     /// <summary>
@@ -36,99 +36,99 @@ internal sealed class WaitGraph
     public IReadOnlyList<WaitCycle> FindCycles()
     {
         // A withdrawn request still waits briefly at its master. Ignore it, so that its cycle gets no second victim.
-        foreach (var (id, known) in _locks)
-            if (known.Turn == 0)
+        foreach (var (id, reported) in _locks)
+            if (reported.Turn == 0)
                 _waits.Remove(id);
         var cycles = new List<WaitCycle>();
-        var next = new SortedDictionary<ProgramCall, SortedSet<ProgramCall>>();
-        foreach (var waiting in _waits.Keys) next.Add(waiting, NextOf(waiting));
-        while (PruneDeadEnds(next))
+        var successors = new SortedDictionary<ProgramCall, SortedSet<ProgramCall>>();
+        foreach (var waiting in _waits.Keys) successors.Add(waiting, FindSuccessors(waiting));
+        while (PruneDeadEnds(successors))
         {
-            var cycle = CycleIn(next);
+            var cycle = FindCycle(successors);
 
             // The victim is the last in descending order; it is the default if no lock belongs to a transaction.
-            var owned = cycle.Where(id => _locks.TryGetValue(id, out var known) && known.Owner != "")
-                .OrderByDescending(id => (_locks[id].Priority, AgeOf(_locks[id].Owner))).LastOrDefault();
+            var victim = cycle.Where(id => _locks.TryGetValue(id, out var reported) && reported.Owner != "")
+                .OrderByDescending(id => (_locks[id].Priority, GetTransactionAge(_locks[id].Owner))).LastOrDefault();
 
             // A cycle without a transaction is not reported. It is only broken in the graph, so the search can go on.
-            var broken = owned == default ? cycle[^1] : owned;
-            if (owned != default) cycles.Add(new WaitCycle(owned, [.. cycle.Select(id => (id, TurnOf(id)))]));
-            var isBroken = next.Remove(broken);
-            Invariant.That(isBroken);
+            var removed = victim == default ? cycle[^1] : victim;
+            if (victim != default) cycles.Add(new WaitCycle(victim, [.. cycle.Select(id => (id, GetRequestNumber(id)))]));
+            var wasRemoved = successors.Remove(removed);
+            Invariant.That(wasRemoved);
         }
 
         return cycles;
     }
 
     /// <summary>Returns the names of the transactions in a cycle, separated by commas.</summary>
-    public string OwnersOf(WaitCycle cycle) => string.Join(
+    public string FormatTransactions(WaitCycle cycle) => string.Join(
         ", ",
         cycle.Locks.Select(each => _locks.GetValueOrDefault(each.Id).Owner).Where(owner => owner?.Length > 0));
 
     /// <summary>Returns the waiting locks that must be granted before the given one.</summary>
-    private SortedSet<ProgramCall> NextOf(ProgramCall waiting)
+    private SortedSet<ProgramCall> FindSuccessors(ProgramCall waiting)
     {
-        var next = new SortedSet<ProgramCall>();
-        foreach (var other in _waits[waiting])
+        var successors = new SortedSet<ProgramCall>();
+        foreach (var blocker in _waits[waiting])
         {
             // A reader behind another waiting reader needs only that one's grant, and not the end of its transaction.
             // If their modes do conflict, a search after that grant finds it.
-            if (_waits.ContainsKey(other))
+            if (_waits.ContainsKey(blocker))
             {
-                next.Add(other);
+                successors.Add(blocker);
                 continue;
             }
 
-            if (!_locks.TryGetValue(other, out var known) || known.Owner == "") continue;
+            if (!_locks.TryGetValue(blocker, out var reported) || reported.Owner == "") continue;
 
             // The blocker is granted, so the wait ends only after all pending requests of its transaction.
-            foreach (var (id, same) in _locks)
-                if (same.Owner == known.Owner && _waits.ContainsKey(id))
-                    next.Add(id);
+            foreach (var (id, candidate) in _locks)
+                if (candidate.Owner == reported.Owner && _waits.ContainsKey(id))
+                    successors.Add(id);
         }
 
-        Invariant.That(next.All(_waits.ContainsKey));
-        return next;
+        Invariant.That(successors.All(_waits.ContainsKey));
+        return successors;
     }
 
     /// <summary>
     /// Repeatedly removes locks that wait for no remaining lock, which leaves only those that lead to a cycle.
     /// </summary>
     /// <returns>False if none is left.</returns>
-    private static bool PruneDeadEnds(SortedDictionary<ProgramCall, SortedSet<ProgramCall>> next)
+    private static bool PruneDeadEnds(SortedDictionary<ProgramCall, SortedSet<ProgramCall>> successors)
     {
-        for (var hasEnds = true; hasEnds;)
+        for (var hasDeadEnds = true; hasDeadEnds;)
         {
-            var ends = next.Where(each => !each.Value.Any(next.ContainsKey)).Select(each => each.Key).ToArray();
-            foreach (var end in ends) next.Remove(end);
-            hasEnds = ends.Length > 0;
+            var deadEnds = successors.Where(each => !each.Value.Any(successors.ContainsKey)).Select(each => each.Key).ToArray();
+            foreach (var deadEnd in deadEnds) successors.Remove(deadEnd);
+            hasDeadEnds = deadEnds.Length > 0;
         }
 
-        return next.Count > 0;
+        return successors.Count > 0;
     }
 
     /// <summary>Finds a cycle by following the waits from the first lock until one repeats.</summary>
-    private static List<ProgramCall> CycleIn(SortedDictionary<ProgramCall, SortedSet<ProgramCall>> next)
+    private static List<ProgramCall> FindCycle(SortedDictionary<ProgramCall, SortedSet<ProgramCall>> successors)
     {
-        var way = new List<ProgramCall>();
-        for (var at = next.First().Key; ; at = next[at].First(next.ContainsKey))
+        var path = new List<ProgramCall>();
+        for (var current = successors.First().Key; ; current = successors[current].First(successors.ContainsKey))
         {
-            var before = way.IndexOf(at);
-            if (before >= 0)
+            var firstVisit = path.IndexOf(current);
+            if (firstVisit >= 0)
             {
-                var cycle = way[before..];
+                var cycle = path[firstVisit..];
                 cycle.Sort();
                 return cycle;
             }
 
-            way.Add(at);
-            Invariant.That(way.Count <= next.Count);
+            path.Add(current);
+            Invariant.That(path.Count <= successors.Count);
         }
     }
 
-    private TimeSpan AgeOf(string owner) => _locks.Values.Where(each => each.Owner == owner).Max(each => each.Age);
+    private TimeSpan GetTransactionAge(string owner) => _locks.Values.Where(each => each.Owner == owner).Max(each => each.Age);
 
-    private ulong TurnOf(ProgramCall id) => _locks.TryGetValue(id, out var known) ? known.Turn : 0;
+    private ulong GetRequestNumber(ProgramCall id) => _locks.TryGetValue(id, out var reported) ? reported.Turn : 0;
 }
 
 /// <summary>A deadlock: locks that wait for each other.</summary>
@@ -138,7 +138,7 @@ internal sealed class WaitGraph
 /// </param>
 internal sealed record WaitCycle(ProgramCall Victim, IReadOnlyList<(ProgramCall Id, ulong Turn)> Locks)
 {
-    public ulong Turn => Locks.First(each => each.Id == Victim).Turn;
+    public ulong VictimRequestNumber => Locks.First(each => each.Id == Victim).Turn;
 
-    public bool IsSameAs(WaitCycle other) => Locks.SequenceEqual(other.Locks);
+    public bool IsSameAs(WaitCycle blocker) => Locks.SequenceEqual(blocker.Locks);
 }

@@ -10,14 +10,14 @@ namespace Ocf.Locks;
 /// <param name="Stale">How many of these names have a value that may be stale.</param>
 /// <param name="Witnessed">
 /// How many have a value that is known to be the newest only because a holder was its witness; see
-/// <see cref="Witnesses"/>.
+/// <see cref="ValueWitnesses"/>.
 /// </param>
 public sealed record LockMasterOpened(ViewId View, int Names, int Stale, int Witnessed) : TopicNews
 {
     internal override string TopicName => Topics.Locks;
 
-    internal override Announcement Announce(ComponentContext node) =>
-        Announcement.By(node, TopicName, "recovery", $"recovered={View} names={Names} stale={Stale}");
+    internal override Announcement ToAnnouncement(ComponentContext node) =>
+        Announcement.CreateFromNode(node, TopicName, "recovery", $"recovered={View} names={Names} stale={Stale}");
 }
 
 /// <summary>A client on this node has opened or closed a lockspace.</summary>
@@ -25,7 +25,7 @@ public sealed record LockspaceUsed(string Name, bool IsOpen) : TopicNews
 {
     internal override string TopicName => Topics.Locks;
 
-    internal override Announcement Announce(ComponentContext node) => Announcement.By(
+    internal override Announcement ToAnnouncement(ComponentContext node) => Announcement.CreateFromNode(
         node, TopicName, "lockspace", $"lockspace={StateTopic.Quote(Name)} change={(IsOpen ? "opened" : "closed")}");
 }
 
@@ -34,6 +34,6 @@ public sealed record DeadlockEnded(string Cycle) : TopicNews
 {
     internal override string TopicName => Topics.Locks;
 
-    internal override Announcement Announce(ComponentContext node) =>
-        Announcement.By(node, TopicName, "deadlock", $"deadlock={StateTopic.Quote(Cycle)}");
+    internal override Announcement ToAnnouncement(ComponentContext node) =>
+        Announcement.CreateFromNode(node, TopicName, "deadlock", $"deadlock={StateTopic.Quote(Cycle)}");
 }

@@ -56,12 +56,12 @@ public enum LockFlags : uint
 }
 
 /// <summary>Helpers for reading the flags of a lock request.</summary>
-internal static class LockFlagSets
+internal static class LockFlagsExtensions
 {
-    public static bool HasAny(this LockFlags flags, LockFlags some) => (flags & some) != 0;
+    public static bool HasAny(this LockFlags flags, LockFlags mask) => (flags & mask) != 0;
 
     /// <summary>Returns the mode that the request also accepts; the requested mode if it has no alternative.</summary>
-    public static LockMode AlternativeTo(this LockFlags flags, LockMode mode)
+    public static LockMode GetAlternativeMode(this LockFlags flags, LockMode mode)
     {
         if (flags.HasAny(LockFlags.OrProtectedRead)) return LockMode.ProtectedRead;
         return flags.HasAny(LockFlags.OrConcurrentWrite) ? LockMode.ConcurrentWrite : mode;

@@ -63,7 +63,7 @@ public sealed partial record LocksBrought(
     [Max(LockLimits.Parts)] IReadOnlyList<BroughtValue> Values,
     ulong LastSpoilt) : LockMessage
 {
-    internal override bool IsPlausible => (IsLast || Next > From) && Values.All(each => LockKey.IsKey(each.Name))
+    internal override bool IsPlausible => (IsLast || Next > From) && Values.All(each => LockKey.IsValidKey(each.Name))
         && Locks.All(each => each.IsPlausible) && Locks.DistinctBy(each => each.Number).Count() == Locks.Count;
 }
 
@@ -83,7 +83,7 @@ public readonly partial record struct BroughtLock(
     bool IsWitness,
     [Max(LockLimits.Flags)] uint Flags)
 {
-    internal bool IsPlausible => LockKey.IsKey(Name) && Token > 0
+    internal bool IsPlausible => LockKey.IsValidKey(Name) && Token > 0
         && (!IsWitness || (Range is null && Mode <= LockMode.ConcurrentRead));
 }
 
@@ -147,10 +147,10 @@ public readonly partial record struct LockOrder(
     {
         get
         {
-            if (!LockKey.IsKey(Name)) return false;
-            var opensLockspace = Kind == LockOrderKind.Ask && LockKey.IsSpace(Name);
+            if (!LockKey.IsValidKey(Name)) return false;
+            var opensLockspace = Kind == LockOrderKind.Ask && LockKey.IsLockspace(Name);
             if (!opensLockspace) return true;
-            return Mode == LockMode.Null && (Value is not { } terms || new SpaceTerms(terms).IsPlausible);
+            return Mode == LockMode.Null && (Value is not { } terms || new EncodedLockspaceRules(terms).IsPlausible);
         }
     }
 }
@@ -161,7 +161,7 @@ public sealed partial record LocksDecided(
     ViewId View, [Max(LockLimits.Parts)] IReadOnlyList<LockNews> News, ulong Serial = 0) : PostedMessage
 {
     internal override bool IsPlausible => base.IsPlausible && News.All(
-        each => each.Delegated == "" || (each.Outcome == LockOutcome.Granted && LockKey.IsKey(each.Delegated)));
+        each => each.Delegated == "" || (each.Outcome == LockOutcome.Granted && LockKey.IsValidKey(each.Delegated)));
 }
 
 /// <summary>One decision or notification from a master about a lock.</summary>

@@ -28,26 +28,26 @@ public enum LockMode
 public static class LockModes
 {
     /// <summary>The compatibility matrix. For each held mode, bit n is set if others may hold mode n too.</summary>
-    private static readonly byte[] Beside = [0b111111, 0b011111, 0b000111, 0b001011, 0b000011, 0b000001];
+    private static readonly byte[] CompatibleModes = [0b111111, 0b011111, 0b000111, 0b001011, 0b000011, 0b000001];
 
     /// <summary>Whether another client may hold <paramref name="other"/> while this mode is held.</summary>
-    public static bool Allows(this LockMode held, LockMode other) => (Beside[(int)held] >> (int)other & 1) != 0;
+    public static bool Allows(this LockMode held, LockMode other) => (CompatibleModes[(int)held] >> (int)other & 1) != 0;
 
     /// <summary>Whether the mode is no stronger than the other, so that a conversion to it never waits.</summary>
-    internal static bool IsWithin(this LockMode mode, LockMode other) => Common(mode, other) == mode;
+    internal static bool IsNoStrongerThan(this LockMode mode, LockMode other) => StrongestCommon(mode, other) == mode;
 
     /// <summary>Whether the mode makes its holder the only writer, which alone may set the lock's value.</summary>
-    internal static bool IsWriting(this LockMode mode) => mode >= LockMode.ProtectedWrite;
+    internal static bool IsSoleWriter(this LockMode mode) => mode >= LockMode.ProtectedWrite;
 
     /// <summary>
     /// Returns the strongest mode within both modes. A client may rely on that during a conversion, whichever of the
     /// two it holds.
     /// </summary>
-    internal static LockMode Common(LockMode left, LockMode right)
+    internal static LockMode StrongestCommon(LockMode left, LockMode right)
     {
-        var (less, more) = left < right ? (left, right) : (right, left);
+        var (weaker, stronger) = left < right ? (left, right) : (right, left);
 
         // ConcurrentWrite and ProtectedRead are the only two modes of which neither includes the other.
-        return (less, more) is (LockMode.ConcurrentWrite, LockMode.ProtectedRead) ? LockMode.ConcurrentRead : less;
+        return (weaker, stronger) is (LockMode.ConcurrentWrite, LockMode.ProtectedRead) ? LockMode.ConcurrentRead : weaker;
     }
 }

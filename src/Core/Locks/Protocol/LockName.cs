@@ -20,7 +20,7 @@ public static class LockName
         var text = Utf8.IsValid(bytes) ? Encoding.UTF8.GetString(bytes) : "";
 
         // A name that itself begins with the prefix is encoded too, or it could equal the encoding of other bytes.
-        return LockKey.IsName(text, LockLimits.Name) && !text.StartsWith(Prefix, StringComparison.Ordinal)
+        return LockKey.IsValidName(text, LockLimits.Name) && !text.StartsWith(Prefix, StringComparison.Ordinal)
             ? text
             : Prefix + Convert.ToBase64String(bytes);
     }

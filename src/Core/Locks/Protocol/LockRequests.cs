@@ -198,6 +198,6 @@ public sealed partial record LockTold(
 {
     internal override bool IsRevocation => Outcome == LockOutcome.Lost;
 
-    internal static LockTold Of(LockOutcome outcome, string why = "") =>
-        new(outcome, LockMode.Null, Token: 0, LockValue.None, Why: why);
+    internal static LockTold ForOutcome(LockOutcome outcome, string reason = "") =>
+        new(outcome, LockMode.Null, Token: 0, LockValue.None, Why: reason);
 }

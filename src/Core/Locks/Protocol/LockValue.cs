@@ -22,7 +22,7 @@ public readonly partial record struct LockValue(
 
     /// <summary>The value after a conversion by the writer that has this token.</summary>
     /// <param name="content">The new content; null keeps the current content.</param>
-    internal LockValue After(Payload? content, LockFlags flags, ulong token)
+    internal LockValue AfterConversion(Payload? content, LockFlags flags, ulong token)
     {
         var isStale = flags.HasAny(LockFlags.InvalidateValue);
         Invariant.That(token > 0);
@@ -30,7 +30,7 @@ public readonly partial record struct LockValue(
     }
 
     /// <summary>Returns the newer of two copies. Of two with the same version, the one marked stale is newer.</summary>
-    internal static LockValue Newer(LockValue left, LockValue right)
+    internal static LockValue PickNewer(LockValue left, LockValue right)
     {
         if (left.Version != right.Version) return left.Version > right.Version ? left : right;
         return left.IsStale ? left : right;

@@ -21,14 +21,14 @@ public sealed partial record PurgeLocks(
     [Max(255)] string Node,
     [Max(LockLimits.Text)] string Text) : LockRequest
 {
-    internal override string Audited => $"lock purge {Name}".TrimEnd();
+    internal override string AuditText => $"lock purge {Name}".TrimEnd();
 }
 
 /// <summary>The answer to <c>PurgeLocks</c>: the number of orphans that the members have released.</summary>
 [Wire(13, 26), Since(2)]
 public sealed partial record LocksPurged([Max(int.MaxValue)] int Count) : ClientAnswer
 {
-    internal override string Audited => $"done: {Count} released";
+    internal override string AuditOutcome => $"done: {Count} released";
 }
 
 /// <summary>A member asks another member to release its orphans with the given key or below that key.</summary>

@@ -9,7 +9,7 @@ namespace Ocf.Monitoring;
 /// </summary>
 internal sealed class AttributeRecorder(ChangeHistory history)
 {
-    private readonly SortedDictionary<string, AttributeValue> _known = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, AttributeValue> _attributes = new(StringComparer.Ordinal);
     private (NodeSet Standby, NodeSet Maintenance) _modes;
 
     // Whether the attributes have been up to date at least once. Only later differences are recorded.
@@ -19,50 +19,50 @@ internal sealed class AttributeRecorder(ChangeHistory history)
     /// Records standby and maintenance mode as attribute changes. They are attributes in Pacemaker, so its alert agents
     /// select them as such.
     /// </summary>
-    public void OnModes(NodeSet standby, NodeSet maintenance)
+    public void OnNodeModes(NodeSet standby, NodeSet maintenance)
     {
-        Compare("standby", _modes.Standby, standby);
-        Compare("maintenance", _modes.Maintenance, maintenance);
+        RecordModeChanges("standby", _modes.Standby, standby);
+        RecordModeChanges("maintenance", _modes.Maintenance, maintenance);
         _modes = (standby, maintenance);
     }
 
-    public void OnChanged(AttributesChanged changed)
+    public void OnAttributesChanged(AttributesChanged changed)
     {
         if (changed.IsWhole)
         {
             // This is a full snapshot, so every known attribute that it lacks has been removed.
-            var kept = new SortedSet<string>(changed.Changes.Select(each => each.Name.Key), StringComparer.Ordinal);
-            foreach (var (_, gone) in _known.Where(each => !kept.Contains(each.Key)).ToArray()) Set(gone.Name, null);
+            var presentKeys = new SortedSet<string>(changed.Changes.Select(each => each.Name.Key), StringComparer.Ordinal);
+            foreach (var (_, removed) in _attributes.Where(each => !presentKeys.Contains(each.Key)).ToArray()) UpdateAttribute(removed.Name, null);
         }
 
         // Only node attributes count, except for those that store the failures of a resource.
         foreach (var (name, value) in changed.Changes)
             if (name.Scope is AttributeName.Transient or AttributeName.Permanent
-                && FailureMemory.ResourceOf(name) is null)
-                Set(name, value);
+                && FailureMemory.FindResourceId(name) is null)
+                UpdateAttribute(name, value);
         _wasCurrent |= changed.IsCurrent;
     }
 
-    private void Compare(string mode, NodeSet before, NodeSet now)
+    private void RecordModeChanges(string mode, NodeSet previous, NodeSet current)
     {
         if (!_wasCurrent) return;
 
         // Each node that is in exactly one of the two sets has entered or left the mode.
-        foreach (var node in ((before - now) | (now - before)) & history.Configuration.AllNodes)
+        foreach (var node in ((previous - current) | (current - previous)) & history.Configuration.AllNodes)
         {
             var name = history.Configuration.NameOf(node);
-            var value = now.Contains(node) ? "on" : "off";
+            var value = current.Contains(node) ? "on" : "off";
             history.Add(new(
                 ChangeKind.AttributeChanged, name, mode, "set", $"{mode} of {name} is {value}", Value: value));
         }
     }
 
-    private void Set(AttributeName name, string? value)
+    private void UpdateAttribute(AttributeName name, string? value)
     {
         var key = name.Key;
-        if (_known.GetValueOrDefault(key).Value == value) return;
-        if (value is null) _known.Remove(key);
-        else _known[key] = new AttributeValue(name, value);
+        if (_attributes.GetValueOrDefault(key).Value == value) return;
+        if (value is null) _attributes.Remove(key);
+        else _attributes[key] = new AttributeValue(name, value);
         if (!_wasCurrent) return;
         var state = value is null ? "removed" : "set";
         history.Add(new(

@@ -9,13 +9,13 @@ namespace Ocf.Monitoring;
 /// A ring buffer of the last changes that this node has observed, numbered from 1 within this incarnation. The
 /// recorders add to it, and the monitoring service reads it. It is kept in memory only.
 /// </summary>
-/// <param name="date">Reads the wall clock, in milliseconds since 1970.</param>
-internal sealed class ChangeHistory(ComponentContext node, Func<long> date)
+/// <param name="readWallClock">Reads the wall clock, in milliseconds since 1970.</param>
+internal sealed class ChangeHistory(ComponentContext context, Func<long> readWallClock)
 {
     public const int Capacity = 10_000;
 
-    private readonly List<Change> _ring = [];
-    private readonly long[] _counts = new long[Enum.GetValues<ChangeKind>().Length];
+    private readonly List<Change> _ringBuffer = [];
+    private readonly long[] _countsByKind = new long[Enum.GetValues<ChangeKind>().Length];
 
     /// <summary>Called after each change is added.</summary>
     public Action? Added { get; set; }
@@ -28,36 +28,36 @@ internal sealed class ChangeHistory(ComponentContext node, Func<long> date)
     public Standing Standing { get; set; }
 
     /// <summary>The sequence number of the newest change; zero if there is none.</summary>
-    public long Last { get; private set; }
+    public long LastSequence { get; private set; }
 
-    public long Date => date();
+    public long WallClockMilliseconds => readWallClock();
 
-    public ClusterConfiguration Configuration => node.Configuration;
+    public ClusterConfiguration Configuration => context.Configuration;
 
-    public string Self => node.Configuration.NameOf(node.Self);
+    public string SelfName => context.Configuration.NameOf(context.Self);
 
     /// <summary>How often each kind has occurred. Gaps and the kinds that only monitors add are left out.</summary>
     public IEnumerable<EventCount> Counts =>
         from kind in Enum.GetValues<ChangeKind>()
         where kind is >= ChangeKind.DaemonStarted and <= ChangeKind.ConfigurationChanged
-        select new EventCount(kind, _counts[(int)kind]);
+        select new EventCount(kind, _countsByKind[(int)kind]);
 
     /// <summary>Stamps a change with the time, the view and the next sequence number, and stores it.</summary>
     public void Add(Change change)
     {
-        var place = (int)(Last % Capacity);
-        Last++;
+        var slot = (int)(LastSequence % Capacity);
+        LastSequence++;
         var stamped = change with
         {
-            Text = Shortened(change.Text).ReplaceLineEndings(" "),
-            Value = change.Value is { } value ? Shortened(value) : null,
-            At = Date, Incarnation = Incarnation, NodeSequence = Last,
+            Text = Truncate(change.Text).ReplaceLineEndings(" "),
+            Value = change.Value is { } value ? Truncate(value) : null,
+            At = WallClockMilliseconds, Incarnation = Incarnation, NodeSequence = LastSequence,
             View = Standing.View, IsQuorate = Standing.IsQuorate,
             NodeNumber = Configuration.FindNode(change.Node)?.Index,
         };
-        if (place == _ring.Count) _ring.Add(stamped);
-        else _ring[place] = stamped;
-        _counts[(int)change.Kind]++;
+        if (slot == _ringBuffer.Count) _ringBuffer.Add(stamped);
+        else _ringBuffer[slot] = stamped;
+        _countsByKind[(int)change.Kind]++;
         Added?.Invoke();
     }
 
@@ -66,20 +66,20 @@ internal sealed class ChangeHistory(ComponentContext node, Func<long> date)
     /// </summary>
     public ChangeBatch Read(long after, bool withAttributes)
     {
-        Invariant.That(after >= 0 && after <= Last);
+        Invariant.That(after >= 0 && after <= LastSequence);
 
         // Changes that have been overwritten are skipped, and the batch reports their number as missed.
-        var first = Math.Max(after, Last - _ring.Count);
-        var last = Math.Min(Last, first + ChangeBatch.MaxChanges);
-        var changes = new List<Change>((int)(last - first));
-        for (var before = first; before < last; before++)
+        var startAfter = Math.Max(after, LastSequence - _ringBuffer.Count);
+        var last = Math.Min(LastSequence, startAfter + ChangeBatch.MaxChanges);
+        var changes = new List<Change>((int)(last - startAfter));
+        for (var index = startAfter; index < last; index++)
         {
-            var change = _ring[(int)(before % Capacity)];
+            var change = _ringBuffer[(int)(index % Capacity)];
             if (withAttributes || change.Kind != ChangeKind.AttributeChanged) changes.Add(change);
         }
 
-        return new ChangeBatch(Self, node.Self.Index, Incarnation, PreviousIncarnation, first - after, last, changes);
+        return new ChangeBatch(SelfName, context.Self.Index, Incarnation, PreviousIncarnation, startAfter - after, last, changes);
     }
 
-    private static string Shortened(string text) => text.Length <= WireBounds.Text ? text : text[..WireBounds.Text];
+    private static string Truncate(string text) => text.Length <= WireBounds.Text ? text : text[..WireBounds.Text];
 }

@@ -13,33 +13,33 @@ namespace Ocf.Monitoring;
 /// <para>
 /// This folder records what a node observes, for monitors. <c>ChangeRecorder</c> passes events to a recorder for each
 /// subject, such as <c>ViewRecorder</c>, <c>InstanceRecorder</c> and <c>FencingRecorder</c>. <c>ChangeHistory</c> keeps
-/// the results, and <c>TopicTail</c> picks the new events of a topic.
+/// the results, and <c>TopicFollower</c> picks the new events of a topic.
 /// </para>
 /// </remarks>
 internal sealed class ChangeRecorder : IHostObserver
 {
-    private const int AgedSeconds = 60;
+    private const int InDoubtReportAgeSeconds = 60;
 
     private readonly Stack _stack;
-    private readonly IHostObserver? _next;
+    private readonly IHostObserver? _nextObserver;
     private readonly LinkRecorder _links;
     private readonly AttributeRecorder _attributes;
     private readonly IManager _manager;
 
     // The names of the transactions that have already been reported as in doubt for too long.
-    private SortedSet<string> _aged = new(StringComparer.Ordinal);
+    private SortedSet<string> _reportedInDoubt = new(StringComparer.Ordinal);
 
     // Whether the previous step was the manager's. OnStep reads the node modes only after such a step.
     private bool _hasManagerStepped;
     private ulong _revision;
     private Instant _now;
 
-    /// <param name="next">Receives all events too.</param>
-    public ChangeRecorder(Stack stack, ChangeHistory history, IAgentRunner agents, IClock clock, IHostObserver? next)
+    /// <param name="nextObserver">Receives all events too.</param>
+    public ChangeRecorder(Stack stack, ChangeHistory history, IAgentRunner agents, IClock clock, IHostObserver? nextObserver)
     {
         _stack = stack;
         History = history;
-        _next = next;
+        _nextObserver = nextObserver;
         _revision = history.Configuration.Agreed.Number;
         _links = new(history);
         _attributes = new(history);
@@ -48,7 +48,7 @@ internal sealed class ChangeRecorder : IHostObserver
         Fencing = new(history);
         Actions = new(history);
         Instances = new InstanceRecorder(history, agents, clock);
-        foreach (var executor in stack.Components.OfType<Executor>()) executor.ReportInstanceChanges();
+        foreach (var executor in stack.Components.OfType<Executor>()) executor.EnableInstanceChangeEvents();
     }
 
     public ChangeHistory History { get; }
@@ -67,18 +67,18 @@ internal sealed class ChangeRecorder : IHostObserver
 
     public void OnStep(NodeId node, int component, in Input input)
     {
-        _next?.OnStep(node, component, input);
-        if (_hasManagerStepped) _attributes.OnModes(_manager.Standby, _manager.Decisions.Maintenance);
+        _nextObserver?.OnStep(node, component, input);
+        if (_hasManagerStepped) _attributes.OnNodeModes(_manager.Standby, _manager.Decisions.Maintenance);
         _now = input.Now;
         _hasManagerStepped = ReferenceEquals(_stack.Components[component], _manager);
         switch (input.Event)
         {
             case Started started when History.Incarnation == 0:
                 History.Incarnation = started.Incarnation;
-                StartedAt = History.Date;
-                Views.Began = _now;
+                StartedAt = History.WallClockMilliseconds;
+                Views.StartedAt = _now;
                 History.Add(
-                    new(ChangeKind.DaemonStarted, History.Self, Subject: "", "started", $"{History.Self} has started"));
+                    new(ChangeKind.DaemonStarted, History.SelfName, Subject: "", "started", $"{History.SelfName} has started"));
                 break;
             case AgentReply reply:
                 Instances.OnReply(reply);
@@ -95,76 +95,76 @@ internal sealed class ChangeRecorder : IHostObserver
                 Instances.OnReconfigured();
                 Fencing.OnReconfigured();
                 History.Add(new(
-                    ChangeKind.ConfigurationChanged, History.Self, Subject: "", "applied",
-                    $"{History.Self} has applied revision {revision} of the configuration", Count: (long)revision));
+                    ChangeKind.ConfigurationChanged, History.SelfName, Subject: "", "applied",
+                    $"{History.SelfName} has applied revision {revision} of the configuration", Count: (long)revision));
                 break;
         }
     }
 
     public void OnRaised(NodeId node, int component, Event raised)
     {
-        _next?.OnRaised(node, component, raised);
+        _nextObserver?.OnRaised(node, component, raised);
         switch (raised)
         {
             case QuorumDecided decided:
-                Views.OnDecided(decided);
+                Views.OnQuorumDecided(decided);
                 break;
             case PeerJudged judged:
-                _links.OnJudged(judged.Peer, judged.Evidence);
+                _links.OnPeerJudged(judged.Peer, judged.Evidence);
                 break;
             case InstanceChanged changed:
-                Instances.OnChanged(changed);
+                Instances.OnInstanceChanged(changed);
                 break;
             case FenceWanted or FenceBegun or FenceEnded or DeviceDoubted or DeviceCheckEnded:
                 Fencing.OnRaised(_now, raised);
                 break;
             case MirroredEntriesChanged mirrored:
-                Fencing.OnWritten(mirrored.Written);
-                Actions.OnWritten(mirrored.Written);
+                Fencing.OnEntriesWritten(mirrored.Written);
+                Actions.OnEntriesWritten(mirrored.Written);
                 break;
             case StateCurrent:
-                Actions.Topic.WasCurrent = true;
-                Fencing.Topic.WasCurrent = true;
+                Actions.Topic.HasCaughtUp = true;
+                Fencing.Topic.HasCaughtUp = true;
                 break;
             case AttributesChanged changed:
-                _attributes.OnChanged(changed);
+                _attributes.OnAttributesChanged(changed);
                 break;
             case GroupSizeChanged(var group, var members):
                 History.Add(new(
-                    ChangeKind.GroupChanged, History.Self, group, members == 0 ? "empty" : "changed",
+                    ChangeKind.GroupChanged, History.SelfName, group, members == 0 ? "empty" : "changed",
                     $"group {group} has {members} member{(members == 1 ? "" : "s")}", Count: members));
                 break;
             case LeftCluster left:
-                var how = left.Detaches ? "detached" : "left";
-                History.Add(new(ChangeKind.DaemonStopped, History.Self, Subject: "", how, $"{History.Self} has {how}"));
+                var departure = left.Detaches ? "detached" : "left";
+                History.Add(new(ChangeKind.DaemonStopped, History.SelfName, Subject: "", departure, $"{History.SelfName} has {departure}"));
                 break;
         }
     }
 
     /// <summary>Returns the transactions in doubt: the oldest first, and those of unknown age last.</summary>
-    public IEnumerable<TransactionSummary> InDoubt() =>
+    public IEnumerable<TransactionSummary> ListInDoubtTransactions() =>
         from monitor in _stack.Components.OfType<TransactionMonitor>()
-        from each in monitor.InDoubt.Take(Inventory.MaxRows)
-        let began = each.BeganAt is null ? null : Resources.Scheduling.DateText.ReadDate(each.BeganAt)
+        from transaction in monitor.InDoubt.Take(Inventory.MaxRows)
+        let beganAtSeconds = transaction.BeganAt is null ? null : Resources.Scheduling.DateConditionSyntax.ParseDateTime(transaction.BeganAt)
         select new TransactionSummary(
-            each.Name, each.IsPrepared, began is { } at ? Math.Max(0, History.Date / 1000 - at) : null);
+            transaction.Name, transaction.IsPrepared, beganAtSeconds is { } at ? Math.Max(0, History.WallClockMilliseconds / 1000 - at) : null);
 
     /// <summary>
     /// Records the changes that result from elapsed time alone: no first quorum yet, and transactions that stay in
     /// doubt.
     /// </summary>
-    public void CheckAges(Instant now)
+    public void RecordOverdueConditions(Instant now)
     {
         Views.CheckFirstQuorum(now);
-        var aged = new SortedSet<string>(StringComparer.Ordinal);
-        foreach (var (name, isPrepared, seconds) in InDoubt())
+        var overdue = new SortedSet<string>(StringComparer.Ordinal);
+        foreach (var (name, isPrepared, seconds) in ListInDoubtTransactions())
         {
-            if (seconds is not { } age || age < AgedSeconds) continue;
-            if (!aged.Add(name) || _aged.Contains(name)) continue; // Already reported.
+            if (seconds is not { } age || age < InDoubtReportAgeSeconds) continue;
+            if (!overdue.Add(name) || _reportedInDoubt.Contains(name)) continue; // Already reported.
             History.Add(new(
-                ChangeKind.TransactionAged, History.Self, name, isPrepared ? "prepared" : "committed",
+                ChangeKind.TransactionAged, History.SelfName, name, isPrepared ? "prepared" : "committed",
                 $"transaction {name} is in doubt, {age} s after it began", Count: age));
         }
-        _aged = aged;
+        _reportedInDoubt = overdue;
     }
 }

@@ -12,24 +12,24 @@ namespace Ocf.Monitoring;
 internal sealed class FencingRecorder(ChangeHistory history)
 {
     // The ids of the attempts that were recorded before the replicated history had them.
-    private readonly List<string> _early = [];
-    private readonly SortedDictionary<string, (Instant At, bool HasPassed)> _checks = new(StringComparer.Ordinal);
+    private readonly List<string> _recordedAttemptIds = [];
+    private readonly SortedDictionary<string, (Instant At, bool HasPassed)> _lastChecks = new(StringComparer.Ordinal);
 
     // The pairs of device and checker that have a result in the history.
-    private readonly SortedSet<string> _reported = new(StringComparer.Ordinal);
-    private string _why = "";
+    private readonly SortedSet<string> _reportedChecks = new(StringComparer.Ordinal);
+    private string _fencingReason = "";
 
-    public TopicTail Topic { get; } = new(Topics.Fencing, history);
+    public TopicFollower Topic { get; } = new(Topics.Fencing, history);
 
-    public IEnumerable<DeviceCheck> ChecksAt(Instant now) =>
-        from check in _checks
+    public IEnumerable<DeviceCheck> GetDeviceChecks(Instant now) =>
+        from check in _lastChecks
         select new DeviceCheck(
             check.Key, (now - check.Value.At).Ticks / TimeSpan.TicksPerSecond, check.Value.HasPassed);
 
     /// <summary>
     /// Discards the check results, because a device may have new parameters and all devices are checked again.
     /// </summary>
-    public void OnReconfigured() => _checks.Clear();
+    public void OnReconfigured() => _lastChecks.Clear();
 
     public void OnRaised(Instant now, Event raised)
     {
@@ -37,54 +37,54 @@ internal sealed class FencingRecorder(ChangeHistory history)
         switch (raised)
         {
             case FenceWanted wanted:
-                _why = wanted.Targets.IsEmpty ? "" : wanted.Reason;
+                _fencingReason = wanted.Targets.IsEmpty ? "" : wanted.Reason;
                 break;
             case FenceBegun begun:
-                Add(new FenceLine(
-                    cluster.NameOf(begun.Target), history.Self, cluster.NameOf(begun.Executor), begun.Device,
-                    begun.Attempt, FenceLine.Pending, Text: "", _why, At: 0));
+                RecordAttempt(new FenceLine(
+                    cluster.NameOf(begun.Target), history.SelfName, cluster.NameOf(begun.Executor), begun.Device,
+                    begun.Attempt, FenceLine.Pending, Text: "", _fencingReason, At: 0));
                 break;
             case FenceEnded ended:
-                var update = FenceAnnouncements.Of(ended.Entry, cluster);
-                if (_early.Count > FenceHistory.Shown) _early.RemoveAt(0);
-                _early.Add(update.Id);
-                foreach (var line in FenceHistory.Read(update.Text)) Add(line);
+                var announcement = FenceHistoryWriter.CreateEvent(ended.Entry, cluster);
+                if (_recordedAttemptIds.Count > FenceHistory.Shown) _recordedAttemptIds.RemoveAt(0);
+                _recordedAttemptIds.Add(announcement.Id);
+                foreach (var line in FenceHistory.ParseLine(announcement.Text)) RecordAttempt(line);
                 break;
             case DeviceCheckEnded check:
-                _checks[check.Device] = (now, check.Works);
+                _lastChecks[check.Device] = (now, check.Works);
                 // Record each first result after a restart: the previous incarnation may have reported a failure.
-                if (history.PreviousIncarnation != 0 && !_reported.Contains(KeyOf(check.Device, check.By)))
-                    AddCheck(check.Device, check.By, !check.Works);
+                if (history.PreviousIncarnation != 0 && !_reportedChecks.Contains(MakeCheckKey(check.Device, check.By)))
+                    RecordCheck(check.Device, check.By, !check.Works);
                 break;
             case DeviceDoubted(var index, var doubters, var checker):
-                AddCheck(cluster.Fencing[index].Id, checker, doubters.Contains(checker));
+                RecordCheck(cluster.Fencing[index].Id, checker, doubters.Contains(checker));
                 break;
         }
     }
 
     /// <summary>Records the attempts in the replicated history that this node has not recorded already.</summary>
-    public void OnWritten(IReadOnlyList<StateEntry> written)
+    public void OnEntriesWritten(IReadOnlyList<StateEntry> written)
     {
-        foreach (var entry in Topic.NewIn(written))
+        foreach (var entry in Topic.ExtractNewEvents(written))
         {
-            var wasRecordedEarly = _early.Remove(entry.Data.Unpack<EventHeader>().Publisher);
-            if (wasRecordedEarly || !Topic.WasCurrent) continue;
-            foreach (var line in FenceHistory.Read(entry.Value)) Add(line);
+            var wasRecordedEarly = _recordedAttemptIds.Remove(entry.Data.Unpack<EventHeader>().Publisher);
+            if (wasRecordedEarly || !Topic.HasCaughtUp) continue;
+            foreach (var line in FenceHistory.ParseLine(entry.Value)) RecordAttempt(line);
         }
     }
 
-    private static string KeyOf(string device, NodeId checker) => $"{checker.Index} {device}";
+    private static string MakeCheckKey(string device, NodeId checker) => $"{checker.Index} {device}";
 
-    private void AddCheck(string device, NodeId checker, bool fails)
+    private void RecordCheck(string device, NodeId checker, bool hasFailed)
     {
-        var by = history.Configuration.NameOf(checker);
-        _reported.Add(KeyOf(device, checker));
+        var checkerName = history.Configuration.NameOf(checker);
+        _reportedChecks.Add(MakeCheckKey(device, checker));
         history.Add(new(
-            ChangeKind.DeviceChanged, by, device, fails ? "failed" : "ok",
-            $"fence device {device} has {(fails ? "failed" : "passed")} its check on {by}"));
+            ChangeKind.DeviceChanged, checkerName, device, hasFailed ? "failed" : "ok",
+            $"fence device {device} has {(hasFailed ? "failed" : "passed")} its check on {checkerName}"));
     }
 
-    private void Add(FenceLine line)
+    private void RecordAttempt(FenceLine line)
     {
         var (kind, result) = line.Outcome switch
         {

@@ -11,66 +11,66 @@ namespace Ocf.Monitoring;
 internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agents, IClock clock) : IAgentRunner
 {
     // By call id: the agent calls in progress, each with its start time and its expected exit code.
-    private readonly SortedDictionary<long, (AgentCall Call, Instant At, int Expected)> _running = [];
+    private readonly SortedDictionary<long, (AgentCall Call, Instant At, int Expected)> _runningCalls = [];
 
     // Stopped resources are omitted, because most resources are stopped on any one node.
     private readonly SortedDictionary<string, ResourceState> _states = new(StringComparer.Ordinal);
 
     // By resource and interval: the last result of each recurring monitor in the present state.
-    private readonly SortedDictionary<string, SortedDictionary<TimeSpan, (AgentOutcome, int)>> _monitors =
+    private readonly SortedDictionary<string, SortedDictionary<TimeSpan, (AgentOutcome, int)>> _lastMonitorResults =
         new(StringComparer.Ordinal);
 
     public void Ask(int component, AgentCall call)
     {
         // A monitor is expected to confirm the resource's last known state, and any other action to succeed.
-        var expected = call.Action != AgentAction.Monitor ? AgentVerdict.Success : StateOf(call.Definition.Id) switch
+        var expectedExitCode = call.Action != AgentAction.Monitor ? AgentVerdict.Success : GetState(call.Definition.Id) switch
         {
             ResourceState.Started => AgentVerdict.Success,
             ResourceState.Promoted => AgentVerdict.RunningPromoted,
             _ => AgentVerdict.NotRunning,
         };
-        _running[call.Id] = (call, clock.Now, expected);
+        _runningCalls[call.Id] = (call, clock.Now, expectedExitCode);
         agents.Ask(component, call);
     }
 
     public void OnReply(AgentReply reply)
     {
-        if (!_running.Remove(reply.Id, out var run)) return;
-        var shouldRecord = HasChanged(run.Call, reply, run.Expected);
+        if (!_runningCalls.Remove(reply.Id, out var runningCall)) return;
+        var shouldRecord = ShouldRecordResult(runningCall.Call, reply, runningCall.Expected);
         if (!shouldRecord) return;
-        var (call, began, expected) = run;
+        var (call, startedAt, expectedExitCode) = runningCall;
         var id = call.Definition.Id;
         var isProbe = call is { Action: AgentAction.Monitor, Interval.Ticks: 0 };
-        var isOk = AgentVerdict.Exited(reply, expected) || (isProbe && AgentVerdict.IsRunning(reply));
+        var isOk = AgentVerdict.Exited(reply, expectedExitCode) || (isProbe && AgentVerdict.IsRunning(reply));
         var result = DescribeResult(call.Action, reply, isOk, isProbe);
         history.Add(new(
-            ChangeKind.OperationEnded, history.Self, id, isOk ? "ok" : "failed", $"{id} on {history.Self}: {result}",
+            ChangeKind.OperationEnded, history.SelfName, id, isOk ? "ok" : "failed", $"{id} on {history.SelfName}: {result}",
             Operation: new OperationResult(
-                call.Action, call.Interval, reply.Outcome, reply.ExitCode, expected, clock.Now - began, reply.Reason)));
+                call.Action, call.Interval, reply.Outcome, reply.ExitCode, expectedExitCode, clock.Now - startedAt, reply.Reason)));
     }
 
     /// <summary>
     /// Records a resource's new state. A probe that confirms the last state does not count as a change.
     /// </summary>
-    public void OnChanged(InstanceChanged changed)
+    public void OnInstanceChanged(InstanceChanged changed)
     {
         var (id, state, failures, reason) = changed;
-        if (state == ResourceState.Unknown || state == StateOf(id)) return;
-        var isDemoted = state == ResourceState.Started && StateOf(id) == ResourceState.Demoting;
+        if (state == ResourceState.Unknown || state == GetState(id)) return;
+        var isDemoted = state == ResourceState.Started && GetState(id) == ResourceState.Demoting;
         if (state == ResourceState.Stopped) _states.Remove(id);
         else _states[id] = state;
-        _monitors.Remove(id);
-        var word = state == ResourceState.StopFailed ? "stop-failed" : state.ToString().ToLowerInvariant();
+        _lastMonitorResults.Remove(id);
+        var stateName = state == ResourceState.StopFailed ? "stop-failed" : state.ToString().ToLowerInvariant();
         var text = state is ResourceState.Failed or ResourceState.StopFailed
-            ? $"{id} has failed on {history.Self}: {reason}"
-            : $"{id} is {(isDemoted ? "demoted" : word)} on {history.Self}";
-        history.Add(new(ChangeKind.ResourceChanged, history.Self, id, word, text, Count: failures));
+            ? $"{id} has failed on {history.SelfName}: {reason}"
+            : $"{id} is {(isDemoted ? "demoted" : stateName)} on {history.SelfName}";
+        history.Add(new(ChangeKind.ResourceChanged, history.SelfName, id, stateName, text, Count: failures));
     }
 
     public void OnReconfigured()
     {
-        foreach (var id in _monitors.Keys.Where(id => history.Configuration.FindResource(id) < 0).ToArray())
-            _monitors.Remove(id);
+        foreach (var id in _lastMonitorResults.Keys.Where(id => history.Configuration.FindResource(id) < 0).ToArray())
+            _lastMonitorResults.Remove(id);
     }
 
     private static string DescribeResult(AgentAction action, AgentReply reply, bool isOk, bool isProbe)
@@ -80,24 +80,24 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
         return AgentVerdict.Describe(action, reply);
     }
 
-    private ResourceState StateOf(string id) => _states.GetValueOrDefault(id, ResourceState.Stopped);
+    private ResourceState GetState(string id) => _states.GetValueOrDefault(id, ResourceState.Stopped);
 
     /// <summary>
     /// Returns whether a result is worth recording, and remembers the result of a recurring monitor. A recurring
     /// monitor is recorded only if its result has changed, and a probe or notification only if its result is
     /// unexpected.
     /// </summary>
-    private bool HasChanged(AgentCall call, AgentReply reply, int expected)
+    private bool ShouldRecordResult(AgentCall call, AgentReply reply, int expectedExitCode)
     {
         // A call with a previous definition is a reload. "Unimplemented" means that the node refused it without running
         // the agent.
         if (call.Former is not null) return !AgentVerdict.Exited(reply, AgentVerdict.Unimplemented);
         if (call.Action is not (AgentAction.Monitor or AgentAction.Notify)) return true;
-        if (call.Interval == TimeSpan.Zero) return !AgentVerdict.Exited(reply, expected);
-        if (!_monitors.TryGetValue(call.Definition.Id, out var results))
+        if (call.Interval == TimeSpan.Zero) return !AgentVerdict.Exited(reply, expectedExitCode);
+        if (!_lastMonitorResults.TryGetValue(call.Definition.Id, out var results))
         {
             results = [];
-            _monitors[call.Definition.Id] = results;
+            _lastMonitorResults[call.Definition.Id] = results;
         }
         if (results.TryGetValue(call.Interval, out var last) && last == (reply.Outcome, reply.ExitCode)) return false;
         results[call.Interval] = (reply.Outcome, reply.ExitCode);

@@ -12,48 +12,48 @@ internal sealed class LinkRecorder(ChangeHistory history)
     // that of one network.
     private readonly SortedDictionary<string, string> _states = new(StringComparer.Ordinal);
 
-    public void OnJudged(NodeId node, PeerEvidence peer)
+    public void OnPeerJudged(NodeId node, PeerEvidence evidence)
     {
-        var state = peer switch
+        var state = evidence switch
         {
             { Condition: PeerCondition.Suspect } => Suspect,
             { Condition: not PeerCondition.Alive } or { IsOneWay: true } => Down,
-            _ => peer.IsLossy || peer.IsLossyThere ? Lossy : Up,
+            _ => evidence.IsLossy || evidence.IsLossyThere ? Lossy : Up,
         };
-        var link = $"the link from {history.Self} to {peer.Node}";
-        if (TryChange($"{node.Index}", state, initial: Down))
+        var linkDescription = $"the link from {history.SelfName} to {evidence.Node}";
+        if (TryUpdateState($"{node.Index}", state, initial: Down))
         {
             var kind = state == Suspect ? ChangeKind.NodeSuspected : ChangeKind.LinkChanged;
             var text = state switch
             {
-                Suspect => $"{peer.Node} is {peer.Verdict}",
-                Up => $"{link} is up",
-                _ => $"{link} is {state} ({peer.Verdict})",
+                Suspect => $"{evidence.Node} is {evidence.Verdict}",
+                Up => $"{linkDescription} is up",
+                _ => $"{linkDescription} is {state} ({evidence.Verdict})",
             };
-            var silenceMilliseconds = peer.Silence.Ticks / TimeSpan.TicksPerMillisecond;
-            history.Add(new(kind, peer.Node, Subject: "", state, text, Count: silenceMilliseconds));
+            var silenceMilliseconds = evidence.Silence.Ticks / TimeSpan.TicksPerMillisecond;
+            history.Add(new(kind, evidence.Node, Subject: "", state, text, Count: silenceMilliseconds));
         }
 
-        foreach (var each in peer.Networks)
+        foreach (var network in evidence.Networks)
         {
-            var now = Down;
-            if (each.Condition != NetworkCondition.Down) now = each.Complaint is null ? Up : Lossy;
+            var networkState = Down;
+            if (network.Condition != NetworkCondition.Down) networkState = network.Complaint is null ? Up : Lossy;
 
             // The previous incarnation may have reported the network as down. An empty initial state differs from every
             // real state, so the first state is then always recorded.
-            var initial = history.PreviousIncarnation != 0 && peer.Condition == PeerCondition.Alive ? "" : Up;
-            if (TryChange($"{node.Index} {each.Network}", now, initial))
+            var initial = history.PreviousIncarnation != 0 && evidence.Condition == PeerCondition.Alive ? "" : Up;
+            if (TryUpdateState($"{node.Index} {network.Network}", networkState, initial))
                 history.Add(new(
-                    ChangeKind.LinkChanged, peer.Node, each.Network, now, $"{link} is {now} on {each.Network}"));
+                    ChangeKind.LinkChanged, evidence.Node, network.Network, networkState, $"{linkDescription} is {networkState} on {network.Network}"));
         }
     }
 
     /// <summary>Stores the state of a link and returns true, unless the link already has that state.</summary>
     /// <param name="initial">The state to assume for a link that has none yet.</param>
-    private bool TryChange(string link, string state, string initial)
+    private bool TryUpdateState(string key, string state, string initial)
     {
-        if (_states.GetValueOrDefault(link, initial) == state) return false;
-        _states[link] = state;
+        if (_states.GetValueOrDefault(key, initial) == state) return false;
+        _states[key] = state;
         return true;
     }
 }

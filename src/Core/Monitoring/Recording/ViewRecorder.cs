@@ -21,18 +21,18 @@ internal sealed class ViewRecorder(ChangeHistory history)
     private readonly SortedSet<string> _quorateScopes = new(StringComparer.Ordinal);
 
     // By node index: the last incarnation that has announced its departure.
-    private readonly ulong[] _departed = new ulong[NodeSet.Capacity];
+    private readonly ulong[] _departedIncarnations = new ulong[NodeSet.Capacity];
     private View? _view;
     private bool _hasReportedQuorum;
 
-    public Instant Began { get; set; }
+    public Instant StartedAt { get; set; }
 
     public IReadOnlyList<ViewSummary> Recent => _recent;
 
     public void OnGoodbye(NodeId node, ulong incarnation) =>
-        _departed[node.Index] = Math.Max(_departed[node.Index], incarnation);
+        _departedIncarnations[node.Index] = Math.Max(_departedIncarnations[node.Index], incarnation);
 
-    public void OnDecided(QuorumDecided decided)
+    public void OnQuorumDecided(QuorumDecided decided)
     {
         var view = decided.View;
         if (view.Id.Epoch == 0) return; // A remote node that has yet to attach.
@@ -40,57 +40,57 @@ internal sealed class ViewRecorder(ChangeHistory history)
         // While the decision is pending, the previous quorum state stays in force.
         var isQuorate = decided.IsPending ? history.Standing.IsQuorate : decided.Quorate;
         history.Standing = new Standing(view.Id.Packed, isQuorate);
-        if (view.Id != _view?.Id) OnInstalled(view.WithRemotes());
+        if (view.Id != _view?.Id) OnViewInstalled(view.WithRemotes());
         _recent[^1] = _recent[^1] with { IsQuorate = decided.Quorate };
         if (decided.IsPending) return;
-        var zones = ZoneQuorum.Of(history.Configuration);
-        foreach (var scope in ZoneTree.PathsOf(history.Configuration.Nodes).Prepend(""))
+        var zones = ZoneQuorum.GetOrCreate(history.Configuration);
+        foreach (var scope in ZoneTree.GetZonePaths(history.Configuration.Nodes).Prepend(""))
         {
-            var has = zones.IsQuorate(scope, view.Nodes & history.Configuration.AllNodes, isQuorate);
-            var hasChanged = has ? _quorateScopes.Add(scope) : _quorateScopes.Remove(scope);
-            if (hasChanged) AddQuorum(scope, has);
+            var hasQuorum = zones.IsQuorate(scope, view.Nodes & history.Configuration.AllNodes, isQuorate);
+            var hasChanged = hasQuorum ? _quorateScopes.Add(scope) : _quorateScopes.Remove(scope);
+            if (hasChanged) RecordQuorumChange(scope, hasQuorum);
         }
     }
 
     /// <summary>Records the lack of quorum if this incarnation has not had any within the timeout.</summary>
     public void CheckFirstQuorum(Instant now)
     {
-        if (!_hasReportedQuorum && now - Began >= FirstQuorumTimeout) AddQuorum(scope: "", has: false);
+        if (!_hasReportedQuorum && now - StartedAt >= FirstQuorumTimeout) RecordQuorumChange(scope: "", hasQuorum: false);
     }
 
-    private void AddQuorum(string scope, bool has)
+    private void RecordQuorumChange(string scope, bool hasQuorum)
     {
         _hasReportedQuorum |= scope == "";
         history.Add(new(
-            has ? ChangeKind.QuorumGained : ChangeKind.QuorumLost, history.Self, scope, has ? "quorate" : "inquorate",
-            $"{history.Self} has {(has ? "quorum" : "no quorum")}{(scope == "" ? "" : $" in zone {scope}")}"));
+            hasQuorum ? ChangeKind.QuorumGained : ChangeKind.QuorumLost, history.SelfName, scope, hasQuorum ? "quorate" : "inquorate",
+            $"{history.SelfName} has {(hasQuorum ? "quorum" : "no quorum")}{(scope == "" ? "" : $" in zone {scope}")}"));
     }
 
     /// <summary>Records a new view, and then the members that it has lost and gained.</summary>
-    private void OnInstalled(View view)
+    private void OnViewInstalled(View view)
     {
         string[] names = [.. view.Members.Select(member => history.Configuration.NameOf(member.Node))];
         history.Add(new(
             ChangeKind.ViewInstalled, names[0], Subject: "", "installed", $"view {view.Id}: {string.Join(", ", names)}",
             Count: names.Length));
-        foreach (var (place, member) in (_view?.Members ?? []).Index())
+        foreach (var (index, member) in (_view?.Members ?? []).Index())
         {
             if (view.IncarnationOf(member.Node) == member.Incarnation) continue;
-            var name = _recent[^1].Members[place];
-            var isClean = _departed[member.Node.Index] == member.Incarnation;
+            var name = _recent[^1].Members[index];
+            var hasLeftCleanly = _departedIncarnations[member.Node.Index] == member.Incarnation;
             history.Add(new(
                 ChangeKind.NodeLeft,
                 name,
                 Subject: "",
-                isClean ? "left" : "lost",
-                name + (isClean ? " has left" : " is lost")));
+                hasLeftCleanly ? "left" : "lost",
+                name + (hasLeftCleanly ? " has left" : " is lost")));
         }
 
         foreach (var (member, name) in view.Members.Zip(names))
             if (_view?.IncarnationOf(member.Node) != member.Incarnation)
                 history.Add(new(ChangeKind.NodeJoined, name, Subject: "", "member", $"{name} is a member"));
         if (_recent.Count == Inventory.MaxViews) _recent.RemoveAt(0);
-        _recent.Add(new ViewSummary(view.Id.Packed, history.Date, IsQuorate: false, names));
+        _recent.Add(new ViewSummary(view.Id.Packed, history.WallClockMilliseconds, IsQuorate: false, names));
         _view = view;
     }
 }

@@ -19,11 +19,11 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
     private ChangeRecorder? _recorder;
     private InventoryReader? _inventory;
     private bool _isTimerSet;
-    private bool _isWoken;
+    private bool _isWakeUpPosted;
 
-    public int Watchers => _watchers.Count;
+    public int WatcherCount => _watchers.Count;
 
-    public static ComponentKind With(Func<ComponentKind, bool> isBuiltIn) => new("monitoring", "local", Family: 44)
+    public static ComponentKind CreateKind(Func<ComponentKind, bool> isBuiltIn) => new("monitoring", "local", Family: 44)
     {
         Interface = typeof(IMonitoring),
         RunsOnRemoteNodes = true,
@@ -43,8 +43,8 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
         _inventory = new InventoryReader(recorder, syncLatency, isBuiltIn);
         recorder.History.Added += () =>
         {
-            if (_watchers.Count == 0 || _isWoken) return;
-            _isWoken = true;
+            if (_watchers.Count == 0 || _isWakeUpPosted) return;
+            _isWakeUpPosted = true;
             post(new ChangesRecorded());
         };
     }
@@ -63,7 +63,7 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
                 OnWatch(request, effects);
                 break;
             case CallEnded ended when _watchers.Count > 0:
-                OnEnded(ended.Call);
+                OnCallEnded(ended.Call);
                 break;
             case ChangesRecorded:
                 OnChangesRecorded(effects);
@@ -84,7 +84,7 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
         effects.After(WatchChanges.HeartbeatInterval, new WatchHeartbeatDue());
     }
 
-    public void Describe(StateText state) => state.Add("clients that watch", Watchers);
+    public void Describe(StateText state) => state.Add("clients that watch", WatcherCount);
 
     private void OnGetInventory(GetInventory request, Instant now, Effects effects)
     {
@@ -95,18 +95,18 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
 
     private void OnChangesRecorded(Effects effects)
     {
-        _isWoken = false;
-        foreach (var watcher in _watchers) Send(watcher, ends: false, effects);
+        _isWakeUpPosted = false;
+        foreach (var watcher in _watchers) SendNewChanges(watcher, endsCall: false, effects);
     }
 
     private void OnHeartbeatDue(Instant now, Effects effects)
     {
         _isTimerSet = false;
-        _recorder?.CheckAges(now);
-        foreach (var watcher in _watchers) Send(watcher, ends: false, effects);
+        _recorder?.RecordOverdueConditions(now);
+        foreach (var watcher in _watchers) SendNewChanges(watcher, endsCall: false, effects);
     }
 
-    private void OnEnded(ClientCall call) => _watchers.RemoveAll(watcher => watcher.Request.Call == call);
+    private void OnCallEnded(ClientCall call) => _watchers.RemoveAll(watcher => watcher.Request.Call == call);
 
     private void OnWatch(WatchChanges request, Effects effects)
     {
@@ -117,27 +117,27 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
             return;
         }
 
-        var after = request.Incarnation == history.Incarnation ? Math.Clamp(request.After, 0, history.Last) : 0;
-        var watcher = new Watcher(request) { After = after };
+        var after = request.Incarnation == history.Incarnation ? Math.Clamp(request.After, 0, history.LastSequence) : 0;
+        var watcher = new Watcher(request) { LastSentSequence = after };
 
         // A client beyond the limit gets the history once, and then its call ends.
         var isFull = _watchers.Count == MaxWatchers;
         if (!isFull) _watchers.Add(watcher);
-        Send(watcher, ends: isFull, effects);
+        SendNewChanges(watcher, endsCall: isFull, effects);
     }
 
     /// <summary>Sends a client all changes that it lacks, or an empty batch as a heartbeat if there are none.</summary>
-    private void Send(Watcher watcher, bool ends, Effects effects)
+    private void SendNewChanges(Watcher watcher, bool endsCall, Effects effects)
     {
         Invariant.That(_recorder is not null);
         var history = _recorder.History;
         do
         {
-            var batch = history.Read(watcher.After, withAttributes: !watcher.Request.IsRestricted);
-            watcher.After = batch.Last;
-            effects.Answer(watcher.Request.Call, batch, isLast: ends && batch.Last == history.Last);
+            var batch = history.Read(watcher.LastSentSequence, withAttributes: !watcher.Request.IsRestricted);
+            watcher.LastSentSequence = batch.Last;
+            effects.Answer(watcher.Request.Call, batch, isLast: endsCall && batch.Last == history.LastSequence);
         }
-        while (watcher.After < history.Last);
+        while (watcher.LastSentSequence < history.LastSequence);
     }
 
     private sealed record WatchHeartbeatDue : Alarm;
@@ -146,6 +146,6 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
     {
         /// <summary>The sequence number up to which changes have been sent to this client.</summary>
 
-        public long After { get; set; }
+        public long LastSentSequence { get; set; }
     }
 }

@@ -32,16 +32,16 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
     };
 
     /// <summary>How many unacknowledged messages may be in flight to one peer.</summary>
-    private const int Window = 32;
+    private const int WindowSize = 32;
 
     /// <summary>How many times the retransmission delay may double.</summary>
-    private const int MaxBackoff = 5;
+    private const int MaxBackoffExponent = 5;
 
     /// <summary>The number of retransmissions without progress at which <c>DeliveryStalled</c> is raised.</summary>
     private const int AttemptsToStall = 3;
 
-    private Outbox[] _out = Filled<Outbox>(boxes: [], members);
-    private Inbox[] _in = Filled<Inbox>(boxes: [], members);
+    private Outbox[] _outboxes = GrowToFit<Outbox>(boxes: [], members);
+    private Inbox[] _inboxes = GrowToFit<Inbox>(boxes: [], members);
     private ulong _incarnation;
     private NodeSet _reachable;
 
@@ -89,8 +89,8 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         foreach (var peer in members - self)
             state.Add(
                 $"to {state.NameOf(peer)}",
-                $"stream {_out[peer.Index].Stream}, {_out[peer.Index].Waiting.Count} unacknowledged, next in "
-                + $"{_in[peer.Index].Next}");
+                $"stream {_outboxes[peer.Index].Stream}, {_outboxes[peer.Index].Unacknowledged.Count} unacknowledged, next in "
+                + $"{_inboxes[peer.Index].NextSequence}");
     }
 
     private void OnReconfigured(Reconfigured changed)
@@ -98,8 +98,8 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         // The streams of a removed node are kept, because it may be added again in the same incarnation.
         timing = changed.Next.Timing;
         members |= changed.Next.AllNodes;
-        _out = Filled(_out, members);
-        _in = Filled(_in, members);
+        _outboxes = GrowToFit(_outboxes, members);
+        _inboxes = GrowToFit(_inboxes, members);
     }
 
     private void OnOutgoing(Outgoing outgoing, Effects effects)
@@ -110,90 +110,90 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         Invariant.That(outgoing.Message.Channel != Channel.Datagram);
         foreach (var peer in outgoing.To)
         {
-            var box = _out[peer.Index];
+            var outbox = _outboxes[peer.Index];
             // Drop the message: a peer that is not in contact is in no view that matters.
-            if (!_reachable.Contains(peer) || box.Peer == 0) continue;
+            if (!_reachable.Contains(peer) || outbox.PeerIncarnation == 0) continue;
 
             // The sender of such a message repeats it anyway, so one unsent copy is enough.
-            if (outgoing.Message.Channel == Channel.Repeated && box.HasYetToSend(outgoing.Message)) continue;
-            if (box.Waiting.Count >= MaxQueued)
+            if (outgoing.Message.Channel == Channel.Repeated && outbox.HasUnsentCopyOf(outgoing.Message)) continue;
+            if (outbox.Unacknowledged.Count >= MaxQueued)
             {
-                box.Reset(box.Peer);
+                outbox.Reset(outbox.PeerIncarnation);
                 effects.Raise(new PeerStuck(peer));
                 continue;
             }
 
-            box.Waiting.Add(outgoing.Message);
-            Invariant.That(box.Waiting.Count <= MaxQueued);
-            var position = box.Waiting.Count - 1;
-            if (position < Window) Transmit(peer, position, effects);
-            if (!box.IsArmed) effects.After(ResendDelay(0), new ResendDue(peer, box.Stream));
-            box.IsArmed = true;
+            outbox.Unacknowledged.Add(outgoing.Message);
+            Invariant.That(outbox.Unacknowledged.Count <= MaxQueued);
+            var position = outbox.Unacknowledged.Count - 1;
+            if (position < WindowSize) Transmit(peer, position, effects);
+            if (!outbox.IsTimerSet) effects.After(ResendDelay(0), new ResendDue(peer, outbox.Stream));
+            outbox.IsTimerSet = true;
         }
     }
 
     private void OnData(NodeId from, Data data, Effects effects)
     {
         if (data.To != _incarnation || !members.Contains(from)) return; // For an earlier incarnation of this node.
-        var box = _in[from.Index];
-        var isFromOldStream = data.From < box.Peer || (data.From == box.Peer && data.Stream < box.Stream);
+        var inbox = _inboxes[from.Index];
+        var isFromOldStream = data.From < inbox.PeerIncarnation || (data.From == inbox.PeerIncarnation && data.Stream < inbox.Stream);
         if (isFromOldStream) return;
-        if (data.From > box.Peer || data.Stream > box.Stream) box.Begin(data.From, data.Stream);
-        Invariant.That(box.Peer == data.From && box.Stream == data.Stream);
+        if (data.From > inbox.PeerIncarnation || data.Stream > inbox.Stream) inbox.StartStream(data.From, data.Stream);
+        Invariant.That(inbox.PeerIncarnation == data.From && inbox.Stream == data.Stream);
 
-        if (data.Sequence > box.Next && data.Sequence - box.Next < Window)
-            box.KeepEarly(data.Sequence, data.Payload);
+        if (data.Sequence > inbox.NextSequence && data.Sequence - inbox.NextSequence < WindowSize)
+            inbox.BufferOutOfOrder(data.Sequence, data.Payload);
 
         // If this is the expected message, deliver it and then the buffered messages that directly follow it.
-        var next = data.Sequence == box.Next ? data.Payload : null;
+        var next = data.Sequence == inbox.NextSequence ? data.Payload : null;
         while (next is not null)
         {
-            box.Next++;
+            inbox.NextSequence++;
             effects.Raise(new Arrived(from, next));
-            next = box.TakeEarly();
+            next = inbox.DequeueBuffered();
         }
 
-        effects.Send(from, new Acknowledge(_incarnation, data.From, data.Stream, box.Next - 1));
+        effects.Send(from, new Acknowledge(_incarnation, data.From, data.Stream, inbox.NextSequence - 1));
     }
 
     private void OnAcknowledge(NodeId from, Acknowledge acknowledge, Effects effects)
     {
         if (!members.Contains(from)) return;
-        var box = _out[from.Index];
-        if (acknowledge.To != _incarnation || acknowledge.From != box.Peer || acknowledge.Stream != box.Stream) return;
-        if (acknowledge.Sequence < box.First) return;
-        Invariant.That(box.IsArmed || box.Waiting.Count == 0);
-        var taken = (int)Math.Min(acknowledge.Sequence - box.First + 1, (ulong)box.Waiting.Count);
-        box.Waiting.RemoveRange(0, taken);
-        box.First += (ulong)taken;
-        Invariant.That(box.First > acknowledge.Sequence || box.Waiting.Count == 0);
-        box.Attempt = 0;
+        var outbox = _outboxes[from.Index];
+        if (acknowledge.To != _incarnation || acknowledge.From != outbox.PeerIncarnation || acknowledge.Stream != outbox.Stream) return;
+        if (acknowledge.Sequence < outbox.FirstSequence) return;
+        Invariant.That(outbox.IsTimerSet || outbox.Unacknowledged.Count == 0);
+        var acknowledgedCount = (int)Math.Min(acknowledge.Sequence - outbox.FirstSequence + 1, (ulong)outbox.Unacknowledged.Count);
+        outbox.Unacknowledged.RemoveRange(0, acknowledgedCount);
+        outbox.FirstSequence += (ulong)acknowledgedCount;
+        Invariant.That(outbox.FirstSequence > acknowledge.Sequence || outbox.Unacknowledged.Count == 0);
+        outbox.RetryCount = 0;
 
         // Send the messages that have just moved into the window.
-        var ready = Math.Min(Window, box.Waiting.Count);
-        for (var i = Math.Max(0, Window - taken); i < ready; i++) Transmit(from, i, effects);
+        var windowEnd = Math.Min(WindowSize, outbox.Unacknowledged.Count);
+        for (var i = Math.Max(0, WindowSize - acknowledgedCount); i < windowEnd; i++) Transmit(from, i, effects);
     }
 
-    private void OnResendDue(ResendDue due, Effects effects)
+    private void OnResendDue(ResendDue timer, Effects effects)
     {
-        Invariant.That(due.Peer != self);
-        var box = _out[due.Peer.Index];
-        Invariant.That(due.Stream <= box.Stream); // Otherwise the timer of an ended stream would become valid again.
-        if (due.Stream != box.Stream) return;
-        box.IsArmed = box.Waiting.Count > 0;
-        if (!box.IsArmed) return;
-        Invariant.That(box.ResendFrom <= box.First);
+        Invariant.That(timer.Peer != self);
+        var outbox = _outboxes[timer.Peer.Index];
+        Invariant.That(timer.Stream <= outbox.Stream); // Otherwise the timer of an ended stream would become valid again.
+        if (timer.Stream != outbox.Stream) return;
+        outbox.IsTimerSet = outbox.Unacknowledged.Count > 0;
+        if (!outbox.IsTimerSet) return;
+        Invariant.That(outbox.FirstSequenceAtLastTimer <= outbox.FirstSequence);
 
         // Only what has waited for a whole period is sent again; an acknowledgement in between restarts the count.
-        if (box.ResendFrom == box.First)
+        if (outbox.FirstSequenceAtLastTimer == outbox.FirstSequence)
         {
-            box.Attempt = Math.Min(box.Attempt + 1, MaxBackoff);
-            if (box.Attempt >= AttemptsToStall) effects.Raise(new DeliveryStalled(NodeSet.Of(due.Peer)));
-            for (var i = 0; i < Math.Min(Window, box.Waiting.Count); i++) Transmit(due.Peer, i, effects);
+            outbox.RetryCount = Math.Min(outbox.RetryCount + 1, MaxBackoffExponent);
+            if (outbox.RetryCount >= AttemptsToStall) effects.Raise(new DeliveryStalled(NodeSet.Of(timer.Peer)));
+            for (var i = 0; i < Math.Min(WindowSize, outbox.Unacknowledged.Count); i++) Transmit(timer.Peer, i, effects);
         }
 
-        box.ResendFrom = box.First;
-        effects.After(ResendDelay(box.Attempt), due);
+        outbox.FirstSequenceAtLastTimer = outbox.FirstSequence;
+        effects.After(ResendDelay(outbox.RetryCount), timer);
     }
 
     private void OnContactsChanged(ContactsChanged contacts)
@@ -202,10 +202,10 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         {
             var incarnation = contacts.LifeOf(peer);
             Invariant.That(incarnation > 0 || !contacts.Reachable.Contains(peer));
-            var box = _out[peer.Index];
-            var lost = _reachable.Contains(peer) && !contacts.Reachable.Contains(peer);
-            if (lost || incarnation != box.Peer) box.Reset(incarnation);
-            Invariant.That(contacts.Reachable.Contains(peer) || box.Waiting.Count == 0);
+            var outbox = _outboxes[peer.Index];
+            var hasLostContact = _reachable.Contains(peer) && !contacts.Reachable.Contains(peer);
+            if (hasLostContact || incarnation != outbox.PeerIncarnation) outbox.Reset(incarnation);
+            Invariant.That(contacts.Reachable.Contains(peer) || outbox.Unacknowledged.Count == 0);
         }
 
         _reachable = contacts.Reachable;
@@ -214,21 +214,21 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
 
     private void Transmit(NodeId peer, int position, Effects effects)
     {
-        var box = _out[peer.Index];
-        Invariant.That(_reachable.Contains(peer) && box.Peer > 0);
-        Invariant.That(position < Math.Min(Window, box.Waiting.Count));
-        var sequence = box.First + (ulong)position;
-        effects.Send(peer, new Data(_incarnation, box.Peer, box.Stream, sequence, box.Waiting[position]));
+        var outbox = _outboxes[peer.Index];
+        Invariant.That(_reachable.Contains(peer) && outbox.PeerIncarnation > 0);
+        Invariant.That(position < Math.Min(WindowSize, outbox.Unacknowledged.Count));
+        var sequence = outbox.FirstSequence + (ulong)position;
+        effects.Send(peer, new Data(_incarnation, outbox.PeerIncarnation, outbox.Stream, sequence, outbox.Unacknowledged[position]));
     }
 
     private TimeSpan ResendDelay(int attempt)
     {
-        Invariant.That(attempt is >= 0 and <= MaxBackoff);
+        Invariant.That(attempt is >= 0 and <= MaxBackoffExponent);
         return new TimeSpan(timing.Join.Ticks << attempt);
     }
 
     /// <summary>Grows an array that is indexed by node to cover the members, and fills its empty slots.</summary>
-    private static T[] Filled<T>(T[] boxes, NodeSet members)
+    private static T[] GrowToFit<T>(T[] boxes, NodeSet members)
         where T : class, new()
     {
         members.MakeRoomIn(ref boxes);
@@ -240,77 +240,77 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
     private sealed class Outbox
     {
         /// <summary>The unacknowledged messages, oldest first. Only those within the window have been sent.</summary>
-        public readonly List<Message> Waiting = [];
+        public readonly List<Message> Unacknowledged = [];
 
         /// <summary>The peer's incarnation; zero until the peer has been heard.</summary>
-        public ulong Peer;
+        public ulong PeerIncarnation;
         public ulong Stream;
 
         /// <summary>The sequence number of the oldest unacknowledged message.</summary>
-        public ulong First = 1;
+        public ulong FirstSequence = 1;
 
         /// <summary>
         /// The oldest unacknowledged sequence number when the resend timer last fired. If it is the same at the next
         /// timer, the stream has made no progress.
         /// </summary>
-        public ulong ResendFrom;
+        public ulong FirstSequenceAtLastTimer;
 
         /// <summary>The number of retransmissions since the last progress.</summary>
-        public int Attempt;
-        public bool IsArmed;
+        public int RetryCount;
+        public bool IsTimerSet;
 
         /// <summary>
         /// Whether an equal message is already queued beyond the window, and so has not been sent yet.
         /// </summary>
-        public bool HasYetToSend(Message message) =>
-            Waiting.Count > Window && Waiting.IndexOf(message, Window) >= 0;
+        public bool HasUnsentCopyOf(Message message) =>
+            Unacknowledged.Count > WindowSize && Unacknowledged.IndexOf(message, WindowSize) >= 0;
 
-        public void Reset(ulong peer)
+        public void Reset(ulong peerIncarnation)
         {
-            Invariant.That(peer >= Peer);
-            IsArmed = false;
-            Waiting.Clear();
-            Peer = peer;
+            Invariant.That(peerIncarnation >= PeerIncarnation);
+            IsTimerSet = false;
+            Unacknowledged.Clear();
+            PeerIncarnation = peerIncarnation;
             Stream++;
-            First = 1;
-            ResendFrom = 0;
-            Attempt = 0;
+            FirstSequence = 1;
+            FirstSequenceAtLastTimer = 0;
+            RetryCount = 0;
         }
     }
 
     /// <summary>The receiving side of the stream from one peer.</summary>
     private sealed class Inbox
     {
-        private Message?[]? _early;
-        public ulong Peer;
+        private Message?[]? _outOfOrder;
+        public ulong PeerIncarnation;
         public ulong Stream;
-        public ulong Next = 1;
+        public ulong NextSequence = 1;
 
-        public void Begin(ulong peer, ulong stream)
+        public void StartStream(ulong peerIncarnation, ulong stream)
         {
-            Invariant.That(peer > Peer || (peer == Peer && stream > Stream));
-            _early = null;
-            Peer = peer;
+            Invariant.That(peerIncarnation > PeerIncarnation || (peerIncarnation == PeerIncarnation && stream > Stream));
+            _outOfOrder = null;
+            PeerIncarnation = peerIncarnation;
             Stream = stream;
-            Next = 1;
+            NextSequence = 1;
         }
 
         /// <summary>Buffers a message that has arrived out of order.</summary>
-        public void KeepEarly(ulong sequence, Message message)
+        public void BufferOutOfOrder(ulong sequence, Message message)
         {
             // A sequence number outside the window could take the slot of the message that is due.
-            Invariant.That(sequence > Next && sequence - Next < Window);
-            _early ??= new Message?[Window];
-            _early[(int)(sequence % Window)] = message;
+            Invariant.That(sequence > NextSequence && sequence - NextSequence < WindowSize);
+            _outOfOrder ??= new Message?[WindowSize];
+            _outOfOrder[(int)(sequence % WindowSize)] = message;
         }
 
         /// <summary>Removes and returns the next message in order; null if it has not arrived yet.</summary>
-        public Message? TakeEarly()
+        public Message? DequeueBuffered()
         {
-            if (_early is null) return null;
-            var place = (int)(Next % Window);
-            var message = _early[place];
-            _early[place] = null;
+            if (_outOfOrder is null) return null;
+            var slot = (int)(NextSequence % WindowSize);
+            var message = _outOfOrder[slot];
+            _outOfOrder[slot] = null;
             return message;
         }
     }

@@ -53,8 +53,8 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
             case Reconfigured changed:
                 OnReconfigured(changed);
                 break;
-            case SettingsWanted wanted:
-                OnSettingsWanted(input.From, wanted, effects);
+            case SettingsWanted request:
+                OnSettingsWanted(input.From, request, effects);
                 break;
             case SettingsTold response:
                 OnSettingsReceived(input.From, response, effects);
@@ -92,17 +92,17 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         {
             var result = new ConfigurationDiffers(
                 differs.Node, differs.IsKeptOut, differs.Release, differs.Release != "");
-            comparison = new Comparison(differs.Incarnation, Compared: 0, result);
+            comparison = new Comparison(differs.Incarnation, ComparedCount: 0, result);
             effects.Raise(result);
         }
 
-        if (comparison.Result.Difference == "") effects.Send(differs.Node, new SettingsWanted(comparison.Compared));
+        if (comparison.Result.Difference == "") effects.Send(differs.Node, new SettingsWanted(comparison.ComparedCount));
     }
 
-    private void OnSettingsWanted(NodeId from, SettingsWanted wanted, Effects effects)
+    private void OnSettingsWanted(NodeId from, SettingsWanted request, Effects effects)
     {
-        var page = Settings.Skip(wanted.First).Take(SettingsTold.MaxSettings);
-        effects.Send(from, new SettingsTold(configuration.Revision, wanted.First, Settings.Count, [.. page]));
+        var page = Settings.Skip(request.First).Take(SettingsTold.MaxSettings);
+        effects.Send(from, new SettingsTold(configuration.Revision, request.First, Settings.Count, [.. page]));
     }
 
     private void OnSettingsReceived(NodeId from, SettingsTold response, Effects effects)
@@ -110,27 +110,27 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         if (_comparisons[from.Index] is not { Result.Difference: "" } comparison) return;
         Invariant.That(comparison.Result.Node == from);
         Invariant.That(!comparison.Result.IsRelease); // A differing release is known as the difference from the start.
-        if (response.First != comparison.Compared) return; // An answer that came twice.
+        if (response.First != comparison.ComparedCount) return; // An answer that came twice.
 
         // Count the settings at the start of the page that equal ours.
-        var at = 0;
-        while (at < response.Settings.Count && response.First + at < Settings.Count
-            && response.Settings[at] == Settings[response.First + at]) at++;
-        var compared = response.First + at;
-        Invariant.That(compared <= Settings.Count);
-        Setting? here = compared < Settings.Count ? Settings[compared] : null;
-        Setting? there = at < response.Settings.Count ? response.Settings[at] : null;
-        var needsNextPage = there is null && compared < response.Total;
-        var haveBothListsEnded = here is null && there is null;
+        var equalCount = 0;
+        while (equalCount < response.Settings.Count && response.First + equalCount < Settings.Count
+            && response.Settings[equalCount] == Settings[response.First + equalCount]) equalCount++;
+        var comparedCount = response.First + equalCount;
+        Invariant.That(comparedCount <= Settings.Count);
+        Setting? localSetting = comparedCount < Settings.Count ? Settings[comparedCount] : null;
+        Setting? remoteSetting = equalCount < response.Settings.Count ? response.Settings[equalCount] : null;
+        var needsNextPage = remoteSetting is null && comparedCount < response.Total;
+        var haveBothListsEnded = localSetting is null && remoteSetting is null;
         if (needsNextPage || haveBothListsEnded)
         {
-            _comparisons[from.Index] = comparison with { Compared = compared };
+            _comparisons[from.Index] = comparison with { ComparedCount = comparedCount };
             // Ask for the next page at once. At one page per heartbeat, 5,000 resources would take minutes.
-            if (at > 0 && compared < response.Total) effects.Send(from, new SettingsWanted(compared));
+            if (equalCount > 0 && comparedCount < response.Total) effects.Send(from, new SettingsWanted(comparedCount));
             return;
         }
 
-        var difference = Describe(here, there, configuration.NameOf(from));
+        var difference = Describe(localSetting, remoteSetting, configuration.NameOf(from));
         // An empty difference means "not known yet", so the other node would be asked for ever.
         Invariant.That(difference != "");
         if (response.Revision != configuration.Revision)
@@ -144,21 +144,21 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
     /// Describes the first difference. Both lists are sorted, so if the paths differ, the one that sorts first is
     /// missing from the other list.
     /// </summary>
-    private static string Describe(Setting? here, Setting? there, string name)
+    private static string Describe(Setting? localSetting, Setting? remoteSetting, string peerName)
     {
-        Invariant.That(here is not null || there is not null);
+        Invariant.That(localSetting is not null || remoteSetting is not null);
 
         // Positive if only the other node has the setting, negative if only this node has it, and zero if both do.
-        var order = (here, there) switch
+        var order = (localSetting, remoteSetting) switch
         {
             ({ } local, { } remote) => local.CompareTo(remote),
             (null, _) => 1,
             _ => -1,
         };
-        var path = (order > 0 ? there : here)?.Path;
-        var valueHere = order > 0 ? "not set" : here?.ShownToReaders;
-        var valueThere = order < 0 ? "not set" : there?.ShownToReaders;
-        return $"{path}: {valueHere} here, {valueThere} at {name}";
+        var path = (order > 0 ? remoteSetting : localSetting)?.Path;
+        var valueHere = order > 0 ? "not set" : localSetting?.ValueForStatus;
+        var valueThere = order < 0 ? "not set" : remoteSetting?.ValueForStatus;
+        return $"{path}: {valueHere} here, {valueThere} at {peerName}";
     }
 
     /// <summary>
@@ -174,6 +174,6 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
     }
 
     /// <summary>The progress of the comparison with one incarnation of a peer.</summary>
-    /// <param name="Compared">The number of leading settings that are known to be equal on both nodes.</param>
-    private sealed record Comparison(ulong Incarnation, int Compared, ConfigurationDiffers Result);
+    /// <param name="ComparedCount">The number of leading settings that are known to be equal on both nodes.</param>
+    private sealed record Comparison(ulong Incarnation, int ComparedCount, ConfigurationDiffers Result);
 }

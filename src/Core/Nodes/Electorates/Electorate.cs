@@ -41,7 +41,7 @@ public sealed partial record Electorate(
     /// Whether the electorate has no rule but the majority. Such an electorate is a placeholder: when a view is judged,
     /// it is replaced by the votes of that view's configuration.
     /// </summary>
-    internal bool IsPlain => Zones.Count == 0 && !Shrinks && !BreaksTies;
+    internal bool IsMajorityOnly => Zones.Count == 0 && !Shrinks && !BreaksTies;
 
     private bool BreaksTies => PlugIn != "" || !TieBreaker.IsEmpty || Witness != WitnessScope.None;
 
@@ -49,18 +49,18 @@ public sealed partial record Electorate(
     /// Returns the electorate that the cluster file asks for in a view of these members, before any shrinking or
     /// enrolment.
     /// </summary>
-    internal static Electorate Of(ClusterConfiguration cluster, NodeSet members)
+    internal static Electorate FromConfiguration(ClusterConfiguration cluster, NodeSet members)
     {
-        var plain = PlainOf(cluster);
+        var majorityOnly = CreateMajorityOnly(cluster);
         var options = cluster.Quorum;
 
         // Choose the tie-breaker among the voting members if possible, and otherwise among all configured nodes.
-        var tieBreaker = options.AutoTieBreaker?.Among(members & plain.Voters, cluster)
-            ?? options.AutoTieBreaker?.Among(cluster.MemberNodes, cluster);
-        return plain with
+        var tieBreaker = options.AutoTieBreaker?.SelectNode(members & majorityOnly.Voters, cluster)
+            ?? options.AutoTieBreaker?.SelectNode(cluster.MemberNodes, cluster);
+        return majorityOnly with
         {
-            Zones = ZoneTree.Of(cluster.Nodes),
-            PlugIn = PlugInOf(cluster)?.Name ?? "",
+            Zones = ZoneTree.GetZoneNodeSets(cluster.Nodes),
+            PlugIn = FindPlugIn(cluster)?.Name ?? "",
             TieBreaker = tieBreaker is { } node ? NodeSet.Of(node) : NodeSet.Empty,
             Shrinks = options.LastManStanding is not null,
             Witness = GetWitnessScope(cluster),
@@ -68,7 +68,7 @@ public sealed partial record Electorate(
     }
 
     /// <summary>Returns the electorate with the cluster file's votes, and no rule but the majority.</summary>
-    internal static Electorate PlainOf(ClusterConfiguration cluster)
+    internal static Electorate CreateMajorityOnly(ClusterConfiguration cluster)
     {
         var voters = cluster.MemberNodes.Where(node => cluster.Nodes[node.Index].Votes > 0);
         var isWeighted = cluster.Nodes.Any(node => node.Votes > 1);
@@ -76,10 +76,10 @@ public sealed partial record Electorate(
     }
 
     /// <summary>Whether the cluster file has quorum rules beyond a plain majority or <c>two-node</c>.</summary>
-    internal static bool IsUsedBy(ClusterConfiguration cluster) =>
-        cluster.Quorum.HasRules || cluster.Nodes.Any(node => node.Zone != "") || PlugInOf(cluster) is not null;
+    internal static bool IsNeededBy(ClusterConfiguration cluster) =>
+        cluster.Quorum.HasRules || cluster.Nodes.Any(node => node.Zone != "") || FindPlugIn(cluster) is not null;
 
-    internal int VotesOf(NodeSet nodes)
+    internal int CountVotes(NodeSet nodes)
     {
         var votes = 0;
         foreach (var node in nodes & Voters) votes += node.Index < Votes.Count ? Votes[node.Index] : 1;
@@ -87,59 +87,59 @@ public sealed partial record Electorate(
     }
 
     /// <summary>Returns 1 if the nodes are a strict majority, 0 for a tie, and -1 for a minority.</summary>
-    internal int Weigh(NodeSet nodes)
+    internal int CompareToHalf(NodeSet nodes)
     {
         if (!nodes.Overlaps(Voters)) return -1;
-        if (Zones.Count == 0) return Math.Sign(2 * VotesOf(nodes) - VotesOf(Voters));
-        return ZoneTree.Weigh(Zones, Voters, nodes, VotesOf);
+        if (Zones.Count == 0) return Math.Sign(2 * CountVotes(nodes) - CountVotes(Voters));
+        return ZoneTree.Weigh(Zones, Voters, nodes, CountVotes);
     }
 
     /// <summary>Runs the chain of rules for a set of nodes.</summary>
     /// <param name="cluster">Supplies the plug-in. A node that lacks it wins no tie.</param>
-    internal Ruling Decide(NodeSet nodes, ClusterConfiguration cluster)
+    internal QuorumVerdict Decide(NodeSet nodes, ClusterConfiguration cluster)
     {
         // An enrolled witness with the scope All decides whenever some voters are absent, even against a majority.
         var lacksSomeVoters = nodes.Overlaps(Voters) && !nodes.Contains(Voters);
         if (Witness == WitnessScope.All && Identity != 0 && lacksSomeVoters)
-            return new Ruling(QuorumOutcome.NeedsWitness, DecidingRule.Witness);
-        var weight = Weigh(nodes);
-        if (weight != 0) return Ruling.Of(weight > 0, DecidingRule.Majority);
+            return new QuorumVerdict(QuorumOutcome.NeedsWitness, DecidingRule.Witness);
+        var comparison = CompareToHalf(nodes);
+        if (comparison != 0) return QuorumVerdict.FromResult(comparison > 0, DecidingRule.Majority);
 
         // The nodes have exactly half of the votes, so the remaining rules break the tie.
-        var answer = PlugIn == "" ? 0 : AskPlugIn(nodes, cluster);
-        if (answer != 0) return Ruling.Of(answer > 0, DecidingRule.PlugIn);
-        if (!TieBreaker.IsEmpty) return Ruling.Of(nodes.Contains(TieBreaker), DecidingRule.AutoTieBreaker);
+        var preference = PlugIn == "" ? 0 : AskPlugIn(nodes, cluster);
+        if (preference != 0) return QuorumVerdict.FromResult(preference > 0, DecidingRule.PlugIn);
+        if (!TieBreaker.IsEmpty) return QuorumVerdict.FromResult(nodes.Contains(TieBreaker), DecidingRule.AutoTieBreaker);
         return Witness == WitnessScope.None
-            ? Ruling.Of(isWon: false, DecidingRule.Majority)
-            : new Ruling(Identity == 0 ? QuorumOutcome.Lost : QuorumOutcome.NeedsWitness, DecidingRule.Witness);
+            ? QuorumVerdict.FromResult(isWon: false, DecidingRule.Majority)
+            : new QuorumVerdict(Identity == 0 ? QuorumOutcome.Lost : QuorumOutcome.NeedsWitness, DecidingRule.Witness);
     }
 
     /// <summary>
     /// Adapts this electorate to succeed the previous one: current members vote at once, and the witness stays
     /// enrolled.
     /// </summary>
-    internal Electorate Succeeding(Electorate last, NodeSet members)
+    internal Electorate AsSuccessorOf(Electorate previous, NodeSet members)
     {
         var next = this with
         {
-            Voters = Shrinks ? Voters & (last.Voters | members) : Voters,
-            Identity = Witness == WitnessScope.None ? 0 : last.Identity,
-            Address = Witness == WitnessScope.None ? "" : last.Address,
+            Voters = Shrinks ? Voters & (previous.Voters | members) : Voters,
+            Identity = Witness == WitnessScope.None ? 0 : previous.Identity,
+            Address = Witness == WitnessScope.None ? "" : previous.Address,
         };
 
         // Keep the handed-over tie-breaker while the file names only nodes that have left. The remaining members would
         // lose the tie under the file's rule, and so be refused every change.
-        var kept = next with { TieBreaker = last.TieBreaker, HandedOverIn = last.HandedOverIn };
-        var isOtherwiseUnchanged = last.HandedOverIn != 0 && kept == last;
-        var keepsHandover = isOtherwiseUnchanged && !members.Contains(TieBreaker) && next.Weigh(members) == 0;
-        return keepsHandover ? kept : next;
+        var withHandover = next with { TieBreaker = previous.TieBreaker, HandedOverIn = previous.HandedOverIn };
+        var isOtherwiseUnchanged = previous.HandedOverIn != 0 && withHandover == previous;
+        var keepsHandover = isOtherwiseUnchanged && !members.Contains(TieBreaker) && next.CompareToHalf(members) == 0;
+        return keepsHandover ? withHandover : next;
     }
 
     /// <summary>
     /// Returns the electorate with its voters reduced to the members (<c>last-man-standing</c>). Without a tie-breaker
     /// it never shrinks to two or fewer: two voters survive no loss, so keeping a third can only help.
     /// </summary>
-    internal Electorate ShrunkTo(NodeSet members) =>
+    internal Electorate ShrinkTo(NodeSet members) =>
         Shrinks && (BreaksTies || (Voters & members).Count > 2) ? this with { Voters = Voters & members } : this;
 
     /// <summary>
@@ -147,15 +147,15 @@ public sealed partial record Electorate(
     /// a tie-breaker changes no majority, and under <c>lms</c> all members write, whoever votes.
     /// </summary>
     /// <returns>Null if there is no deciding vote, or if it would not give these members quorum.</returns>
-    internal Electorate? HandedTo(NodeSet heirs, ClusterConfiguration cluster)
+    internal Electorate? TryHandOverTo(NodeSet remainingMembers, ClusterConfiguration cluster)
     {
-        var voters = heirs & Voters;
+        var voters = remainingMembers & Voters;
         if (voters.IsEmpty || (TieBreaker.IsEmpty && Witness == WitnessScope.None)) return null;
-        var heir = cluster.Quorum.AutoTieBreaker?.Among(voters, cluster) ?? voters.Lowest;
+        var newTieBreaker = cluster.Quorum.AutoTieBreaker?.SelectNode(voters, cluster) ?? voters.Lowest;
         var next = Witness == WitnessScope.All
             ? this with { Voters = voters }
-            : this with { TieBreaker = NodeSet.Of(heir) };
-        return next.Decide(heirs, cluster).Outcome == QuorumOutcome.Won ? next : null;
+            : this with { TieBreaker = NodeSet.Of(newTieBreaker) };
+        return next.Decide(remainingMembers, cluster).Outcome == QuorumOutcome.Won ? next : null;
     }
 
     private static WitnessScope GetWitnessScope(ClusterConfiguration cluster)
@@ -165,7 +165,7 @@ public sealed partial record Electorate(
         return options.Device?.Algorithm == DeviceAlgorithm.Lms ? WitnessScope.All : WitnessScope.Ties;
     }
 
-    private static ComponentKind? PlugInOf(ClusterConfiguration cluster) =>
+    private static ComponentKind? FindPlugIn(ClusterConfiguration cluster) =>
         cluster.Components.OfType<ComponentKind>().FirstOrDefault(kind => kind.TieBreaker is not null);
 
     /// <summary>
@@ -173,7 +173,7 @@ public sealed partial record Electorate(
     /// prefers the others or this node lacks the plug-in, and zero if it has no preference.
     /// </summary>
     private int AskPlugIn(NodeSet nodes, ClusterConfiguration cluster) =>
-        PlugInOf(cluster) is { TieBreaker: { } rule } kind && kind.Name == PlugIn
+        FindPlugIn(cluster) is { TieBreaker: { } rule } kind && kind.Name == PlugIn
             ? rule.Decide(nodes & Voters, Voters - nodes) - rule.Decide(Voters - nodes, nodes & Voters)
             : -1;
 }

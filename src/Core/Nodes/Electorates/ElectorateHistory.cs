@@ -8,7 +8,7 @@ namespace Ocf.Nodes;
 [Wire, Since(FeatureLevel.Electorates)]
 public sealed partial record ElectorateAttempt(ulong View, uint Number, Electorate Electorate)
 {
-    internal (ulong, uint) Stamp => (View, Number);
+    internal (ulong, uint) SortKey => (View, Number);
 }
 
 /// <summary>
@@ -31,7 +31,7 @@ public sealed partial record ElectorateHistory(
 
     internal Electorate Newest => Attempts[^1].Electorate;
 
-    internal bool HasPlain => Attempts.Any(attempt => attempt.Electorate.IsPlain);
+    internal bool HasMajorityOnlyElectorate => Attempts.Any(attempt => attempt.Electorate.IsMajorityOnly);
 
     public bool IsWellFormed() => Attempts.Count > 0;
 
@@ -42,10 +42,10 @@ public sealed partial record ElectorateHistory(
     /// </summary>
     internal ElectorateHistory Merge(ElectorateHistory other)
     {
-        var settled = Attempts[0].Stamp.CompareTo(other.Attempts[0].Stamp) >= 0 ? this : other;
-        var newest = Attempts[^1].Stamp.CompareTo(other.Attempts[^1].Stamp) >= 0 ? this : other;
-        var first = settled.Attempts[0];
-        return new([first, .. newest.Attempts.Where(each => each.Stamp.CompareTo(first.Stamp) > 0)], settled.Informed);
+        var withLaterEstablished = Attempts[0].SortKey.CompareTo(other.Attempts[0].SortKey) >= 0 ? this : other;
+        var withNewestAttempt = Attempts[^1].SortKey.CompareTo(other.Attempts[^1].SortKey) >= 0 ? this : other;
+        var established = withLaterEstablished.Attempts[0];
+        return new([established, .. withNewestAttempt.Attempts.Where(attempt => attempt.SortKey.CompareTo(established.SortKey) > 0)], withLaterEstablished.Informed);
     }
 
     /// <summary>
@@ -53,18 +53,18 @@ public sealed partial record ElectorateHistory(
     /// established.
     /// </summary>
     /// <returns>Null if the wanted electorate is already the only one in force.</returns>
-    internal Electorate? NextTowards(Electorate wanted)
+    internal Electorate? ChooseNextAttempt(Electorate target)
     {
         if (Attempts.Count == MaxAttempts) return Newest;
-        var isAlreadyInForce = Attempts.Count == 1 && Newest == wanted;
-        return isAlreadyInForce ? null : wanted;
+        var isAlreadyInForce = Attempts.Count == 1 && Newest == target;
+        return isAlreadyInForce ? null : target;
     }
 
     /// <summary>Appends an attempt, and drops any earlier unestablished attempt at the same electorate.</summary>
-    internal ElectorateHistory With(ElectorateAttempt attempt)
+    internal ElectorateHistory WithAttempt(ElectorateAttempt attempt)
     {
         ElectorateAttempt[] attempts =
-            [Attempts[0], .. Attempts.Skip(1).Where(each => each.Electorate != attempt.Electorate), attempt];
+            [Attempts[0], .. Attempts.Skip(1).Where(earlier => earlier.Electorate != attempt.Electorate), attempt];
         Invariant.That(attempts.Length <= MaxAttempts, attempts.Length);
         return this with { Attempts = attempts };
     }
@@ -72,6 +72,6 @@ public sealed partial record ElectorateHistory(
     /// <summary>
     /// Returns the history in which the newest attempt is established, because all these members have stored it.
     /// </summary>
-    internal ElectorateHistory EstablishedBy(NodeSet members) =>
-        new([Attempts[^1]], Newest.IsPlain ? NodeSet.Empty : Informed | members);
+    internal ElectorateHistory MarkEstablished(NodeSet members) =>
+        new([Attempts[^1]], Newest.IsMajorityOnly ? NodeSet.Empty : Informed | members);
 }

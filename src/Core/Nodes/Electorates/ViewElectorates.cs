@@ -26,45 +26,45 @@ public sealed partial record ViewElectorates(
     ElectorateHistory History, Electorate? Target, NodeSet Configured, ulong Known, NodeSet Keepers, bool Inherits)
 {
     /// <summary>Combines the reports of a view's members.</summary>
-    /// <param name="votes">The configuration whose nodes and votes the members have promised.</param>
-    /// <param name="reportOf">Returns a member's report; null if it neither has nor wants an electorate.</param>
-    internal static ViewElectorates Of(
-        NodeSet members, ClusterConfiguration votes, Func<NodeId, ElectorateReport?> reportOf, bool inherits)
+    /// <param name="configuration">The configuration whose nodes and votes the members have promised.</param>
+    /// <param name="getReport">Returns a member's report; null if it neither has nor wants an electorate.</param>
+    internal static ViewElectorates Combine(
+        NodeSet members, ClusterConfiguration configuration, Func<NodeId, ElectorateReport?> getReport, bool inherits)
     {
-        var plain = Electorate.PlainOf(votes);
+        var majorityOnly = Electorate.CreateMajorityOnly(configuration);
         var history = ElectorateHistory.Initial;
-        var known = 0UL;
-        var keepers = NodeSet.Empty;
+        var newestKnownView = 0UL;
+        var caughtUpMembers = NodeSet.Empty;
         var informed = NodeSet.Empty;
         foreach (var node in members)
         {
-            if (reportOf(node) is not { } report) continue;
+            if (getReport(node) is not { } report) continue;
             history = history.Merge(report.History);
-            known = Math.Max(known, report.Known);
-            if (report.Known > 0) keepers += node;
-            if (!report.History.HasPlain) informed += node;
+            newestKnownView = Math.Max(newestKnownView, report.Known);
+            if (report.Known > 0) caughtUpMembers += node;
+            if (!report.History.HasMajorityOnlyElectorate) informed += node;
         }
 
         // An electorate without rules is a placeholder for the votes of the promised configuration.
         history = new ElectorateHistory(
-            [.. history.Attempts.Select(each => each.Electorate.IsPlain ? each with { Electorate = plain } : each)],
-            history.HasPlain ? NodeSet.Empty : history.Informed | informed);
+            [.. history.Attempts.Select(each => each.Electorate.IsMajorityOnly ? each with { Electorate = majorityOnly } : each)],
+            history.HasMajorityOnlyElectorate ? NodeSet.Empty : history.Informed | informed);
 
         // The view has a target only if all members want the same electorate.
-        var wanted = members.Select(node => reportOf(node)?.Wanted ?? plain);
-        var target = wanted.All(each => each == wanted[0]) ? wanted[0].Succeeding(history.Newest, members) : null;
-        return new ViewElectorates(history, target, votes.MemberNodes, known, keepers, inherits);
+        var wantedByMember = members.Select(node => getReport(node)?.Wanted ?? majorityOnly);
+        var target = wantedByMember.All(each => each == wantedByMember[0]) ? wantedByMember[0].AsSuccessorOf(history.Newest, members) : null;
+        return new ViewElectorates(history, target, configuration.MemberNodes, newestKnownView, caughtUpMembers, inherits);
     }
 
     /// <summary>
     /// Applies the zone rules from the first view of a cluster or generation, if that view wins under them. Otherwise a
     /// plain majority within one zone would have quorum until the members have established the zones.
     /// </summary>
-    internal ViewElectorates WithZonesFromTheStart(ulong view, NodeSet members, ClusterConfiguration votes)
+    internal ViewElectorates WithInitialZones(ulong view, NodeSet members, ClusterConfiguration configuration)
     {
         // A history that holds only the attempt of view zero is the initial one.
         if (this is not { History.Attempts: [{ View: 0 }], Target: { Zones.Count: > 0 } target }) return this;
-        if (target.Decide(members, votes).Outcome != QuorumOutcome.Won) return this;
-        return this with { History = History.With(new ElectorateAttempt(view, Number: 0, target)) };
+        if (target.Decide(members, configuration).Outcome != QuorumOutcome.Won) return this;
+        return this with { History = History.WithAttempt(new ElectorateAttempt(view, Number: 0, target)) };
     }
 }

@@ -20,22 +20,22 @@ namespace Ocf.Nodes;
 /// </remarks>
 internal sealed class ClientLease(NodeId self, ClusterConfiguration configuration) : IComponent
 {
-    private const int Tokens = 3;
+    private const int LeaseLengthInTokens = 3;
     private const int RequestsPerLease = 8;
 
     private readonly Peer[] _peers = new Peer[NodeSet.Capacity];
     private readonly Authority _authority = new(configuration);
-    private QuorumDecided? _decided;
+    private QuorumDecided? _quorumDecision;
     private ConnectivityChanged? _contacts;
 
     // The nodes outside the view whose leases a write quorum has reported as expired.
-    private NodeSet _expired;
+    private NodeSet _expiredNodes;
 
     // This node's current lease; null while it has none.
     private ClientLeaseRenewed? _lease;
 
     // The last view in which a majority has renewed the lease.
-    private ViewId _confirmedIn;
+    private ViewId _lastConfirmedView;
 
     // Whether the current configuration needs leases.
     private bool _isNeeded = IsNeededIn(configuration);
@@ -52,7 +52,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         HearsLate = true,
         Create = node => new ClientLease(node.Self, node.Configuration),
         Messages = [ClientLeaseWanted.Wire, ClientLeaseGranted.Wire],
-        Hears = [.. Authority.Events, typeof(Reconfigured), typeof(ConnectivityChanged)],
+        Hears = [.. Authority.SubscribedEvents, typeof(Reconfigured), typeof(ConnectivityChanged)],
         Raises =
         [
             typeof(ClientLeaseRenewed), typeof(ClientLeaseEnded), typeof(ClientLeaseWaived), typeof(PeerLeasesExpired),
@@ -61,7 +61,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
 
     private NodeSet Members => _authority.Votes.MemberNodes;
 
-    private TimeSpan Length => new(configuration.Timing.Token.Ticks * Tokens);
+    private TimeSpan LeaseLength => new(configuration.Timing.Token.Ticks * LeaseLengthInTokens);
 
     /// <summary>Whether a lost member may keep running.</summary>
     public static bool IsNeededIn(ClusterConfiguration cluster) => !cluster.Properties.FencingEnabled
@@ -72,13 +72,13 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         var now = input.Now;
         var wasContested = _authority.IsContested;
         _authority.Handle(input.Event);
-        if (now >= _lease?.Until) End(effects);
+        if (now >= _lease?.Until) EndLease(effects);
         switch (input.Event)
         {
-            case ClientLeaseWanted wanted when wanted.View.CompareTo(_decided?.View.Id ?? ViewId.None) >= 0:
-                OnClientLeaseWanted(now, input.From, wanted, effects);
+            case ClientLeaseWanted request when request.View.CompareTo(_quorumDecision?.View.Id ?? ViewId.None) >= 0:
+                OnClientLeaseWanted(now, input.From, request, effects);
                 break;
-            case ClientLeaseGranted granted when granted.View == _decided?.View.Id && _isInUse:
+            case ClientLeaseGranted granted when granted.View == _quorumDecision?.View.Id && _isInUse:
                 OnLeaseGranted(now, input.From, granted, effects);
                 break;
             case LeaseRenewalDue due:
@@ -91,17 +91,17 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
                 _contacts = contacts;
                 break;
             case NodesKnownOff when wasContested && _authority.IsHeld:
-                Request(now, effects);
+                RequestRenewal(now, effects);
                 break;
             case VotesChanged:
                 // A sole member's endless lease gets a normal length if there are now other members.
-                if (_lease is { Until.Ticks: long.MaxValue } endless) Renew(now, endless.View, now + Length, effects);
+                if (_lease is { Until.Ticks: long.MaxValue } endless) Renew(now, endless.View, now + LeaseLength, effects);
                 break;
             case Reconfigured changed:
                 OnReconfigured(now, changed.Next, effects);
                 break;
             case Started when _isNeeded:
-                Begin(now, effects);
+                StartUsingLeases(now, effects);
                 break;
             case NodesKnownOff:
                 // Outdated or irrelevant: the conditions above do not hold.
@@ -115,25 +115,25 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         }
     }
 
-    private void OnClientLeaseWanted(Instant now, NodeId from, ClientLeaseWanted wanted, Effects effects)
+    private void OnClientLeaseWanted(Instant now, NodeId from, ClientLeaseWanted request, Effects effects)
     {
-        _peers[from.Index].Request = wanted;
-        Grant(now, from, effects);
+        _peers[from.Index].LastRequest = request;
+        GrantRequestedLease(now, from, effects);
     }
 
     private void OnLeaseGranted(Instant now, NodeId from, ClientLeaseGranted granted, Effects effects)
     {
         // End the lease if others saw it expire, which the clock of a suspended machine would have missed.
-        if (granted.ExpiredIn.CompareTo(_confirmedIn) > 0) End(effects);
+        if (granted.ExpiredIn.CompareTo(_lastConfirmedView) > 0) EndLease(effects);
         if (granted.WaitsForFencing) _waitingForFencing += from;
-        OnGranted(now, from, new Instant(granted.Until), effects);
+        RecordGrant(now, from, new Instant(granted.Until), effects);
     }
 
     private void OnRenewalDue(Instant now, LeaseRenewalDue due, Effects effects)
     {
         _isTimerSet = _isInUse;
-        if (_isInUse) effects.After(new TimeSpan(Length.Ticks / RequestsPerLease), due);
-        Request(now, effects);
+        if (_isInUse) effects.After(new TimeSpan(LeaseLength.Ticks / RequestsPerLease), due);
+        RequestRenewal(now, effects);
     }
 
     private void OnReconfigured(Instant now, ClusterConfiguration next, Effects effects)
@@ -142,19 +142,19 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         var wasNeeded = _isNeeded;
         _isNeeded = IsNeededIn(next);
         _waitingForFencing = NodeSet.Empty;
-        if (_isNeeded && !wasNeeded) Begin(now, effects);
+        if (_isNeeded && !wasNeeded) StartUsingLeases(now, effects);
     }
 
-    private void Begin(Instant now, Effects effects)
+    private void StartUsingLeases(Instant now, Effects effects)
     {
         // Assume that all nodes hold leases: the previous incarnation may have granted some just before it ended, and
         // after a configuration change each node starts with one.
-        foreach (var node in Members) Promise(now, node, Length);
+        foreach (var node in Members) RecordPromise(now, node, LeaseLength);
         if (_isInUse) return;
-        if (_decided is { Quorate: true, View.Id: var view })
+        if (_quorumDecision is { Quorate: true, View.Id: var view })
         {
-            _confirmedIn = view;
-            Renew(now, view, now + Length, effects);
+            _lastConfirmedView = view;
+            Renew(now, view, now + LeaseLength, effects);
         }
         else
         {
@@ -168,24 +168,24 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
     {
         var view = decided.View;
-        var before = _decided?.View;
-        _decided = decided;
-        if (view.Id != before?.Id)
+        var previousView = _quorumDecision?.View;
+        _quorumDecision = decided;
+        if (view.Id != previousView?.Id)
         {
-            if (view.Electorates is not null) PromiseUnknownLeases(now, view, before);
-            _expired = NodeSet.Empty;
+            if (view.Electorates is not null) PromiseUnknownLeases(now, view, previousView);
+            _expiredNodes = NodeSet.Empty;
             _waitingForFencing = NodeSet.Empty;
             foreach (var node in view.Nodes) _peers[node.Index].GrantedUntil = null;
             // In these cases a lost node may have renewed its lease without this node's grant.
-            if (before is not null && (IsOldLevel(before) || !_authority.ExcludesRivals))
-                foreach (var node in before.Nodes - view.Nodes)
-                    Promise(now, node, Length);
+            if (previousView is not null && (IsBelowLeaseLevel(previousView) || !_authority.ExcludesRivals))
+                foreach (var node in previousView.Nodes - view.Nodes)
+                    RecordPromise(now, node, LeaseLength);
         }
 
-        if (IsOldLevel(view) && !decided.Quorate) End(effects);
-        Request(now, effects);
+        if (IsBelowLeaseLevel(view) && !decided.Quorate) EndLease(effects);
+        RequestRenewal(now, effects);
         // Answer the requests that arrived before this view was installed.
-        foreach (var node in view.Nodes - self) Grant(now, node, effects);
+        foreach (var node in view.Nodes - self) GrantRequestedLease(now, node, effects);
     }
 
     /// <summary>
@@ -193,13 +193,13 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     /// successive quorums share a member, so they can account for a lease only if it was renewed in the directly
     /// preceding view, or had expired there (a-long-absence-does-not-shorten-the-wait-for-a-lock).
     /// </summary>
-    private void PromiseUnknownLeases(Instant now, View view, View? before)
+    private void PromiseUnknownLeases(Instant now, View view, View? previousView)
     {
         foreach (var node in Members - view.Nodes)
         {
-            var isAccountedFor = before is not null && view.After == before.Id.Packed
-                && (_expired.Contains(node) || _peers[node.Index].Request?.View == before.Id);
-            if (!isAccountedFor) Promise(now, node, Length);
+            var isAccountedFor = previousView is not null && view.After == previousView.Id.Packed
+                && (_expiredNodes.Contains(node) || _peers[node.Index].LastRequest?.View == previousView.Id);
+            if (!isAccountedFor) RecordPromise(now, node, LeaseLength);
         }
     }
 
@@ -207,13 +207,13 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     /// Asks the members to renew this node's lease, and reports to them which absent nodes' promises have run out.
     /// Stops using leases once they are not needed and a write quorum waits for fencing instead.
     /// </summary>
-    private void Request(Instant now, Effects effects)
+    private void RequestRenewal(Instant now, Effects effects)
     {
-        if (!_isInUse || _decided is not { Quorate: true, View: var view }) return;
+        if (!_isInUse || _quorumDecision is not { Quorate: true, View: var view }) return;
 
         // Wait while the halves of a pair compete, unless fencing is off: then nothing would ever decide between them.
         if (_authority.IsContested && configuration.Properties.FencingEnabled) return;
-        if (IsOldLevel(view) && !IsBackedByContacts(view)) return;
+        if (IsBelowLeaseLevel(view) && !IsBackedByContacts(view)) return;
         if (!_isNeeded && IsWriteQuorum(_waitingForFencing + self, view))
         {
             _isInUse = false;
@@ -230,10 +230,10 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             _peers[node.Index].ExpiredIn = view.Id;
         }
 
-        var wanted = new ClientLeaseWanted(view.Id, (now + Length).Ticks, Length, expired);
-        _peers[self.Index].Request = wanted;
-        if (!IsOldLevel(view)) effects.Send(view.Nodes - self, wanted);
-        OnGranted(now, self, now + Length, effects);
+        var request = new ClientLeaseWanted(view.Id, (now + LeaseLength).Ticks, LeaseLength, expired);
+        _peers[self.Index].LastRequest = request;
+        if (!IsBelowLeaseLevel(view)) effects.Send(view.Nodes - self, request);
+        RecordGrant(now, self, now + LeaseLength, effects);
         ReportExpired(view, effects);
     }
 
@@ -253,21 +253,21 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     }
 
     /// <summary>Grants a member's last request for a lease, if it was made in the current view.</summary>
-    private void Grant(Instant now, NodeId to, Effects effects)
+    private void GrantRequestedLease(Instant now, NodeId to, Effects effects)
     {
-        if (_peers[to.Index].Request is not { } wanted || wanted.View != _decided?.View.Id) return;
+        if (_peers[to.Index].LastRequest is not { } request || request.View != _quorumDecision?.View.Id) return;
         // After starting on an empty disk, this node may reuse the id of a view that the peer is still in.
-        if (!_decided.View.Contains(to)) return;
-        Promise(now, to, wanted.Length);
-        effects.Send(to, new ClientLeaseGranted(wanted.View, wanted.Until, _peers[to.Index].ExpiredIn, !_isNeeded));
-        ReportExpired(_decided.View, effects);
+        if (!_quorumDecision.View.Contains(to)) return;
+        RecordPromise(now, to, request.Length);
+        effects.Send(to, new ClientLeaseGranted(request.View, request.Until, _peers[to.Index].ExpiredIn, !_isNeeded));
+        ReportExpired(_quorumDecision.View, effects);
     }
 
     /// <summary>
     /// Records that a node may rely on a lease for the given length from now, plus a quarter as a margin. A promise is
     /// never shortened.
     /// </summary>
-    private void Promise(Instant now, NodeId to, TimeSpan length)
+    private void RecordPromise(Instant now, NodeId to, TimeSpan length)
     {
         var until = now + new TimeSpan(length.Ticks + length.Ticks / 4);
 
@@ -278,19 +278,19 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     /// <summary>
     /// Records one member's grant, and renews the lease once a write quorum has granted it until that time.
     /// </summary>
-    private void OnGranted(Instant now, NodeId by, Instant until, Effects effects)
+    private void RecordGrant(Instant now, NodeId grantor, Instant until, Effects effects)
     {
-        Invariant.That(_decided is not null);
-        var view = _decided.View;
+        Invariant.That(_quorumDecision is not null);
+        var view = _quorumDecision.View;
         var grantors = NodeSet.Empty;
-        if (until <= now || until <= _peers[by.Index].GrantedUntil) return;
-        _peers[by.Index].GrantedUntil = until;
+        if (until <= now || until <= _peers[grantor.Index].GrantedUntil) return;
+        _peers[grantor.Index].GrantedUntil = until;
         if (_lease?.View == view.Id && until <= _lease.Until) return;
         foreach (var node in view.Nodes)
             if (_peers[node.Index].GrantedUntil >= until)
                 grantors += node;
         if (!IsWriteQuorum(grantors, view)) return;
-        if (_authority.ExcludesRivals) _confirmedIn = view.Id;
+        if (_authority.ExcludesRivals) _lastConfirmedView = view.Id;
         Renew(now, view.Id, until, effects);
     }
 
@@ -306,18 +306,18 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     /// <summary>Announces the absent nodes whose leases a write quorum has newly reported as expired.</summary>
     private void ReportExpired(View view, Effects effects)
     {
-        var before = _expired;
-        foreach (var lost in Members - view.Nodes - before)
+        var previouslyExpired = _expiredNodes;
+        foreach (var lost in Members - view.Nodes - previouslyExpired)
         {
             var reporters = view.Nodes.Where(node =>
-                _peers[node.Index].Request is { } last && last.View == view.Id && last.Expired.Contains(lost));
-            if (IsWriteQuorum(reporters, view)) _expired += lost;
+                _peers[node.Index].LastRequest is { } lastRequest && lastRequest.View == view.Id && lastRequest.Expired.Contains(lost));
+            if (IsWriteQuorum(reporters, view)) _expiredNodes += lost;
         }
 
-        if (_expired != before) effects.Raise(new PeerLeasesExpired(view.Id, _expired));
+        if (_expiredNodes != previouslyExpired) effects.Raise(new PeerLeasesExpired(view.Id, _expiredNodes));
     }
 
-    private void End(Effects effects)
+    private void EndLease(Effects effects)
     {
         if (_lease is not null) effects.Raise(new ClientLeaseEnded());
         _lease = null;
@@ -326,20 +326,20 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private bool IsWriteQuorum(NodeSet nodes, View view)
     {
         if (_authority.Quorum is { } quorum) return quorum.IsWriteQuorum(nodes);
-        if (IsOldLevel(view)) return nodes.Contains(self);
+        if (IsBelowLeaseLevel(view)) return nodes.Contains(self);
         return nodes == view.Nodes || _authority.IsMajority(nodes);
     }
 
     /// <summary>
     /// Whether the view runs at a protocol level without leases. A node then relies on its contacts instead of grants.
     /// </summary>
-    private static bool IsOldLevel(View view) => view.Level < FeatureLevel.ClientLeases;
+    private static bool IsBelowLeaseLevel(View view) => view.Level < FeatureLevel.ClientLeases;
 
     /// <summary>The lease state of one node.</summary>
-    /// <param name="Request">That node's last request for a lease.</param>
+    /// <param name="LastRequest">That node's last request for a lease.</param>
     /// <param name="GrantedUntil">The end of the lease that it has granted to this node in this view.</param>
     /// <param name="PromisedUntil">The time until which it may rely on a grant from this node.</param>
     /// <param name="ExpiredIn">See <see cref="ClientLeaseGranted.ExpiredIn"/>.</param>
     private record struct Peer(
-        ClientLeaseWanted? Request, Instant? GrantedUntil, Instant? PromisedUntil, ViewId ExpiredIn);
+        ClientLeaseWanted? LastRequest, Instant? GrantedUntil, Instant? PromisedUntil, ViewId ExpiredIn);
 }

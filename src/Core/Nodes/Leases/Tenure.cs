@@ -10,13 +10,13 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class Tenure(ComponentContext context)
 {
-    private readonly KnownStandings _standings = new();
+    private readonly AbsentNodeTracker _standings = new();
 
     // In a cluster that starts with leases, this is set before the first view.
     private bool _needsLease;
     private ClientLeaseRenewed? _lease;
     private ViewId _view;
-    private NodeSet _expired;
+    private NodeSet _expiredNodes;
 
     /// <summary>The event types that a component using this class must subscribe to.</summary>
     public static IReadOnlyList<Type> Events { get; } =
@@ -41,60 +41,60 @@ internal sealed class Tenure(ComponentContext context)
     /// Returns whether the clients of a node outside the view have ended, or have been notified that they lost what
     /// they held.
     /// </summary>
-    public bool IsOverFor(NodeId node)
+    public bool HasOwnershipEnded(NodeId node)
     {
         // A node revokes everything before it leaves, and is removed only when it is off.
-        var left = _standings.Current.Gone - _standings.Current.Fenced;
-        if (left.Contains(node) || !context.Configuration.MemberNodes.Contains(node)) return true;
+        var leftCleanly = _standings.Current.WithoutDaemon - _standings.Current.Fenced;
+        if (leftCleanly.Contains(node) || !context.Configuration.MemberNodes.Contains(node)) return true;
         var isFencedIfRequired = Fenced.Contains(node) || !context.Configuration.Properties.FencingEnabled;
-        return isFencedIfRequired && (_expired.Contains(node) || !ClientLease.IsNeededIn(context.Configuration));
+        return isFencedIfRequired && (_expiredNodes.Contains(node) || !ClientLease.IsNeededIn(context.Configuration));
     }
 
     /// <summary>Updates the state from an input, and returns how that affects what this node's clients hold.</summary>
-    public TenureChange Handle(in Input input)
+    public ClientLeaseChange Handle(in Input input)
     {
         // After the process was frozen, other inputs can arrive before the lease timer fires.
-        var hasEnded = input.Now >= _lease?.Until;
-        if (hasEnded) _lease = null;
+        var hasExpired = input.Now >= _lease?.Until;
+        if (hasExpired) _lease = null;
         switch (input.Event)
         {
             case ClientLeaseEnded when IsValid:
                 _lease = null;
                 _needsLease = true;
-                return TenureChange.Ended;
+                return ClientLeaseChange.Ended;
             case QuorumDecided { View: var view } when view.Id != _view:
                 _view = view.Id;
-                _expired = NodeSet.Empty;
+                _expiredNodes = NodeSet.Empty;
                 _standings.OnView(view);
                 break;
             case NodesKnownOff off:
                 _standings.OnReport(off);
                 break;
             case PeerLeasesExpired expired when expired.View == _view:
-                _expired = expired.Nodes;
+                _expiredNodes = expired.Nodes;
                 break;
             case ClientLeaseWaived:
                 var wasConfirmed = IsConfirmed;
                 _lease = null;
                 _needsLease = false;
-                if (!hasEnded && !wasConfirmed) return TenureChange.Confirmed;
+                if (!hasExpired && !wasConfirmed) return ClientLeaseChange.Confirmed;
                 break;
-            case ClientLeaseRenewed first when !_needsLease:
-                _lease = first;
+            case ClientLeaseRenewed firstLease when !_needsLease:
+                _lease = firstLease;
                 _needsLease = true;
                 break;
-            case ClientLeaseRenewed renewed when !hasEnded && input.Now < renewed.Until:
-                var isNew = renewed.View != _lease?.View;
+            case ClientLeaseRenewed renewed when !hasExpired && input.Now < renewed.Until:
+                var isFirstInView = renewed.View != _lease?.View;
                 _lease = renewed;
-                return isNew ? TenureChange.Confirmed : TenureChange.None;
+                return isFirstInView ? ClientLeaseChange.Confirmed : ClientLeaseChange.None;
         }
 
-        return hasEnded ? TenureChange.Ended : TenureChange.None;
+        return hasExpired ? ClientLeaseChange.Ended : ClientLeaseChange.None;
     }
 }
 
 /// <summary>How an input changed the right of this node's clients to hold things exclusively.</summary>
-internal enum TenureChange
+internal enum ClientLeaseChange
 {
     None,
 

@@ -14,7 +14,7 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
     public NodeSet Hears => Said[Self.Index].Hears;
 
     /// <summary>The nodes in contact with the owner in both directions, and the owner.</summary>
-    public NodeSet Reachable { get; } = BothWays(Self, Said);
+    public NodeSet Reachable { get; } = FindReachable(Self, Said);
 
     /// <summary>The nodes that report their own disk as slow, among the owner and the nodes that it hears.</summary>
     public NodeSet SlowDisks
@@ -59,11 +59,11 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
     public NodeSet BadLinksOf(NodeId node, NodeSet peers, NodeSet witnesses)
     {
         Invariant.That(peers.Contains(witnesses));
-        var ends = Said[node.Index].Doubts & peers;
+        var linkedPeers = Said[node.Index].Doubts & peers;
         foreach (var peer in witnesses)
             if (Said[peer.Index].Doubts.Contains(node))
-                ends += peer;
-        return ends - node;
+                linkedPeers += peer;
+        return linkedPeers - node;
     }
 
     /// <summary>
@@ -84,11 +84,11 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
     /// </summary>
     public NodeSet NarrowLinksOf(NodeId node, NodeSet peers)
     {
-        var ends = Said[node.Index].Narrow & peers;
+        var linkedPeers = Said[node.Index].Narrow & peers;
         foreach (var peer in peers & Reachable)
             if (Said[peer.Index].Narrow.Contains(node))
-                ends += peer;
-        return ends - node;
+                linkedPeers += peer;
+        return linkedPeers - node;
     }
 
     /// <summary>
@@ -109,18 +109,18 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
     /// Returns the nodes that one of the given peers may have removed or not yet added: the peer runs a different
     /// configuration and does not hear them.
     /// </summary>
-    internal NodeSet UnknownTo(NodeSet peers, ClusterConfiguration own)
+    internal NodeSet FindUnknownTo(NodeSet peers, ClusterConfiguration configuration)
     {
         var unknown = NodeSet.Empty;
-        foreach (var peer in Differing(peers & Reachable, own)) unknown |= own.AllNodes - Said[peer.Index].Hears - peer;
+        foreach (var peer in FindDifferingPeers(peers & Reachable, configuration)) unknown |= configuration.AllNodes - Said[peer.Index].Hears - peer;
         return unknown;
     }
 
     /// <summary>Returns the peers whose last heartbeat showed vital settings that differ from ours.</summary>
-    internal NodeSet Differing(NodeSet peers, ClusterConfiguration own)
+    internal NodeSet FindDifferingPeers(NodeSet peers, ClusterConfiguration configuration)
     {
         foreach (var peer in (peers - Self) & NodeSet.FirstNodes(Said.Length))
-            if (SettingList.AgreeOnVital(Said[peer.Index].Configuration, SettingList.Of(own).Hash))
+            if (SettingList.AgreeOnVital(Said[peer.Index].Configuration, SettingList.Of(configuration).Hash))
                 peers -= peer;
         return peers - Self;
     }
@@ -133,7 +133,7 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
         return new Connectivity(Self, [.. heartbeats]) { Returning = Returning & nodes, Flapping = Flapping & nodes };
     }
 
-    private static NodeSet BothWays(NodeId self, ImmutableArray<Heartbeat> heartbeats)
+    private static NodeSet FindReachable(NodeId self, ImmutableArray<Heartbeat> heartbeats)
     {
         var reachable = NodeSet.Of(self);
         foreach (var peer in heartbeats[self.Index].Hears)

@@ -8,11 +8,11 @@ namespace Ocf.Nodes;
 /// dead after a token, and lossy if many heartbeats are missing. An optional per-link detector may shorten these
 /// timeouts.
 /// </summary>
-internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func<NodeId, ILinkDetector?>? detectors)
+internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func<NodeId, ILinkDetector?>? createLinkDetector)
 {
     private PeerState[] _peers = new PeerState[others.IndexLimit];
 
-    public Pace Pace { get; } = new(timing);
+    public HeartbeatTiming Pace { get; } = new(timing);
 
     /// <summary>The peers that count as heard.</summary>
     public NodeSet Hears { get; set; }
@@ -42,13 +42,13 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     /// <summary>Whether this node's network interface has a carrier signal.</summary>
     public bool HasCarrier { get; set; } = true;
 
-    /// <inheritdoc cref="TimingOptions.DetectsFast"/>
-    public bool IsFast { get; set; } = timing.DetectsFast;
+    /// <inheritdoc cref="TimingOptions.UsesFastDetection"/>
+    public bool IsFast { get; set; } = timing.UsesFastDetection;
 
-    public ProcessorWatch Processor { get; } = new(timing);
+    public ProcessorMonitor Processor { get; } = new(timing);
 
     /// <summary>The shortest timeout that any peer can have: 1.25 heartbeat intervals.</summary>
-    private TimeSpan Shortest => new(Pace.Heartbeat.Ticks + Pace.Heartbeat.Ticks / 4);
+    private TimeSpan MinimumTimeout => new(Pace.Heartbeat.Ticks + Pace.Heartbeat.Ticks / 4);
 
     public ref PeerState this[NodeId peer] => ref _peers[peer.Index];
 
@@ -70,45 +70,45 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     /// Returns how long a peer may be silent before it counts as dead. With fast detection, this is only 1.25 heartbeat
     /// intervals after a hint that no more heartbeats will come.
     /// </summary>
-    public TimeSpan LimitOf(NodeId peer) =>
-        IsFast && (this[peer].IsClosed || this[peer].IsCutOff) ? Shortest : DefaultLimitOf(peer);
+    public TimeSpan GetTimeout(NodeId peer) =>
+        IsFast && (this[peer].IsPortClosed || this[peer].IsCutOffByCarrierLoss) ? MinimumTimeout : GetBaseTimeout(peer);
 
     /// <summary>Records a heartbeat. Returns false if it is stale, because a later one has already arrived.</summary>
     public bool Receive(Instant now, NodeId from, Heartbeat heartbeat)
     {
         ref var peer = ref this[from];
         Invariant.That(peer.Incarnation == heartbeat.Incarnation);
-        var wasHeard = peer.IsHeard;
-        var before = peer.LastHeard;
+        var wasHeard = peer.WasEverHeard;
+        var previousHeardAt = peer.LastHeard;
         Invariant.That(wasHeard || peer.Detector is null); // Each incarnation of a peer gets a new detector.
         if (!peer.Receive(now, heartbeat.Round, Pace.Token, forgivesOutage: !IsFast)) return false;
         peer.HasSlowProcessor = heartbeat.HasSlowProcessor;
-        if (wasHeard) peer.Detector?.Hear(before < now ? now - before : TimeSpan.Zero);
-        else peer.Detector = detectors?.Invoke(from);
+        if (wasHeard) peer.Detector?.Hear(previousHeardAt < now ? now - previousHeardAt : TimeSpan.Zero);
+        else peer.Detector = createLinkDetector?.Invoke(from);
         return true;
     }
 
     /// <summary>Records a keep-alive message from a peer that counts as heard.</summary>
-    public void Receive(Instant now, NodeId from, KeepAlive sign)
+    public void Receive(Instant now, NodeId from, KeepAlive keepAlive)
     {
-        if (!Hears.Contains(from) || this[from].Incarnation != sign.Incarnation) return;
+        if (!Hears.Contains(from) || this[from].Incarnation != keepAlive.Incarnation) return;
 
         // While keep-alives arrive, the link detector does not shorten the timeout.
-        var shortening = Pace.Token - DefaultLimitOf(from);
-        this[from].KeepAlive(now, shortening > Shortest ? shortening : Shortest);
+        var shortening = Pace.Token - GetBaseTimeout(from);
+        this[from].RecordKeepAlive(now, shortening > MinimumTimeout ? shortening : MinimumTimeout);
     }
 
     /// <summary>
     /// Returns the peers that have missed a heartbeat, and that their link detector would declare dead in less than a
     /// token.
     /// </summary>
-    public NodeSet FindToAsk(Instant now)
+    public NodeSet FindKeepAliveTargets(Instant now)
     {
         var peers = NodeSet.Empty;
 
         // A heartbeat counts as missed once it is an eighth of an interval overdue.
-        foreach (var peer in detectors is null ? NodeSet.Empty : Hears)
-            if (now - this[peer].LastHeard > Pace.Heartbeat + Pace.Heartbeat / 8 && DefaultLimitOf(peer) < Pace.Token)
+        foreach (var peer in createLinkDetector is null ? NodeSet.Empty : Hears)
+            if (now - this[peer].LastHeard > Pace.Heartbeat + Pace.Heartbeat / 8 && GetBaseTimeout(peer) < Pace.Token)
                 peers += peer;
         return peers;
     }
@@ -117,24 +117,24 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     /// Discounts a time for which this node was stalled, because the heartbeats sent meanwhile are still waiting to be
     /// read.
     /// </summary>
-    public void DiscountStall(TimeSpan late)
+    public void DiscountStall(TimeSpan stallDuration)
     {
-        Invariant.That(late > TimeSpan.Zero);
-        foreach (var peer in others) this[peer].LastHeard += late;
+        Invariant.That(stallDuration > TimeSpan.Zero);
+        foreach (var peer in others) this[peer].LastHeard += stallDuration;
     }
 
     /// <summary>Updates which links count as lossy. Called once for each heartbeat of this node.</summary>
-    public void JudgeLinks(Instant now)
+    public void UpdateLossyLinks(Instant now)
     {
-        if (Pace.IsUneven)
+        if (Pace.IsInTransition)
         {
-            AwaitEvenPace(now);
+            ResetWhileIntervalChanges(now);
             return;
         }
 
         // Without a verdict (null), a link keeps its previous state.
         foreach (var peer in others)
-            if (this[peer].IsBad(now, Pace.Token) is { } isBad)
+            if (this[peer].UpdateLossVerdict(now, Pace.Token) is { } isBad)
                 Lossy = isBad ? Lossy + peer : Lossy - peer;
         Invariant.That(others.Contains(Lossy));
     }
@@ -153,8 +153,8 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         var late = NodeSet.Empty;
         foreach (var peer in Hears)
         {
-            if (now - this[peer].SilentSince > LimitOf(peer)) silent += peer;
-            else if (this[peer].IsLate(now, DefaultLimitOf(peer))) late += peer;
+            if (now - this[peer].SilentSince > GetTimeout(peer)) silent += peer;
+            else if (this[peer].IsLate(now, GetBaseTimeout(peer))) late += peer;
         }
 
         Suspects = late;
@@ -165,47 +165,47 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     /// Sets a timer for the earliest silence timeout, if it would expire before the next heartbeat, so that it is not
     /// noticed late.
     /// </summary>
-    public void ArmSilence(Instant now, Effects effects)
+    public void ScheduleSilenceCheck(Instant now, Effects effects)
     {
         Invariant.That(others.Contains(Hears));
-        var first = now + Pace.Heartbeat;
+        var earliestDeadline = now + Pace.Heartbeat;
         foreach (var peer in Hears)
         {
-            var deadline = this[peer].SilentSince + DefaultLimitOf(peer);
-            if (deadline < first) first = deadline;
+            var deadline = this[peer].SilentSince + GetBaseTimeout(peer);
+            if (deadline < earliestDeadline) earliestDeadline = deadline;
         }
 
         // Add one tick, because a silence must exceed the timeout to count.
-        var wait = first - now + new TimeSpan(1);
+        var wait = earliestDeadline - now + new TimeSpan(1);
         if (wait <= Pace.Heartbeat) effects.After(wait, new SilenceDue(now + wait));
     }
 
-    public PeerCondition ConditionOf(NodeId peer) => this[peer] switch
+    public PeerCondition GetCondition(NodeId peer) => this[peer] switch
     {
         { HasDeparted: true } => PeerCondition.Left,
-        { IsHeard: false } => PeerCondition.Unknown,
+        { WasEverHeard: false } => PeerCondition.Unknown,
         _ when Hears.Contains(peer) => Suspects.Contains(peer) ? PeerCondition.Suspect : PeerCondition.Alive,
         _ => Returning.Contains(peer) ? PeerCondition.Returning : PeerCondition.Dead,
     };
 
     /// <summary>How much of the time between a missed heartbeat and the limit has passed, in percent.</summary>
-    public int SuspicionOf(NodeId peer, TimeSpan silence) => (int)Math.Clamp(
-        100 * (silence - Pace.Heartbeat).Ticks / (LimitOf(peer) - Pace.Heartbeat).Ticks, 0, 100);
+    public int GetSuspicionPercent(NodeId peer, TimeSpan silence) => (int)Math.Clamp(
+        100 * (silence - Pace.Heartbeat).Ticks / (GetTimeout(peer) - Pace.Heartbeat).Ticks, 0, 100);
 
     /// <summary>
     /// Discards the link statistics while the heartbeat interval is changing, because they were learned at the old
     /// interval. No link counts as lossy meanwhile, because none could show that it has recovered.
     /// </summary>
-    private void AwaitEvenPace(Instant now)
+    private void ResetWhileIntervalChanges(Instant now)
     {
-        Invariant.That(Pace.IsUneven);
-        Pace.Advance(now);
-        Processor.Heartbeat = Pace.Heartbeat;
+        Invariant.That(Pace.IsInTransition);
+        Pace.AdvanceTransition(now);
+        Processor.HeartbeatInterval = Pace.Heartbeat;
         Lossy = NodeSet.Empty;
         foreach (var peer in others)
         {
             this[peer].ForgetLosses();
-            this[peer].Detector = !Pace.IsUneven && this[peer].IsHeard ? detectors?.Invoke(peer) : null;
+            this[peer].Detector = !Pace.IsInTransition && this[peer].WasEverHeard ? createLinkDetector?.Invoke(peer) : null;
         }
     }
 
@@ -213,8 +213,8 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     /// Returns the link detector's timeout for a peer. Returns a full token if there is no detector, or if either end
     /// is under load, because the link's history then predicts little.
     /// </summary>
-    private TimeSpan DefaultLimitOf(NodeId peer) =>
-        this[peer].Detector is { } detector && !this[peer].HasSlowProcessor && !Processor.WasLate
-            ? new TimeSpan(Math.Clamp(detector.Limit.Ticks, Shortest.Ticks, Pace.Token.Ticks))
+    private TimeSpan GetBaseTimeout(NodeId peer) =>
+        this[peer].Detector is { } detector && !this[peer].HasSlowProcessor && !Processor.WasRecentlyLate
+            ? new TimeSpan(Math.Clamp(detector.Limit.Ticks, MinimumTimeout.Ticks, Pace.Token.Ticks))
             : Pace.Token;
 }

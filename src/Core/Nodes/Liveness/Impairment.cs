@@ -24,12 +24,12 @@ internal sealed record ImpairmentChanged(Impairment Impairment) : Event;
 /// Determines for <see cref="HeartbeatLiveness"/> whether this node is impaired, and reports changes. The purpose is
 /// that an impaired node lets a healthy one win every race, such as the race to fence each other.
 /// </summary>
-internal sealed class ImpairmentWatch
+internal sealed class ImpairmentMonitor
 {
     private Impairment _reported;
 
     /// <summary>Raises <see cref="ImpairmentChanged"/> if the impairment differs from the last one reported.</summary>
-    public void Judge(Connectivity connectivity, bool hasCarrier, Effects effects)
+    public void Update(Connectivity connectivity, bool hasCarrier, Effects effects)
     {
         var impairment = DetectImpairment(connectivity, hasCarrier);
         if (impairment == _reported) return;
@@ -53,7 +53,7 @@ internal sealed class ImpairmentWatch
         var ownHeartbeat = connectivity.Said[connectivity.Self.Index];
         var lossyPeers = ownHeartbeat.Doubts - connectivity.Self;
         var peers = connectivity.Hears | lossyPeers;
-        var badLinks = connectivity.BadLinksOf(connectivity.Self, peers, connectivity.Hears).Count;
-        return badLinks > 1 && 2 * badLinks > peers.Count;
+        var badLinkCount = connectivity.BadLinksOf(connectivity.Self, peers, connectivity.Hears).Count;
+        return badLinkCount > 1 && 2 * badLinkCount > peers.Count;
     }
 }

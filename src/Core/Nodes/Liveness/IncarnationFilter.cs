@@ -17,42 +17,42 @@ internal sealed class IncarnationFilter
         "set its clock and restart it, or upgrade it");
 
     // By node index: the highest incarnation that the cluster remembers.
-    private ulong[] _last = [];
+    private ulong[] _highestIncarnations = [];
 
     // Rejected peers whose release is too old to be sent the higher number.
-    private NodeSet _stuck;
+    private NodeSet _rejectedOldReleases;
 
     /// <summary>Merges in a list of incarnations by node index, keeping the higher number for each node.</summary>
-    public void Learn(IReadOnlyList<ulong> last)
+    public void MergeIncarnations(IReadOnlyList<ulong> incarnations)
     {
-        if (last.Count > _last.Length) Array.Resize(ref _last, last.Count);
-        for (var i = 0; i < last.Count; i++) _last[i] = Math.Max(_last[i], last[i]);
+        if (incarnations.Count > _highestIncarnations.Length) Array.Resize(ref _highestIncarnations, incarnations.Count);
+        for (var i = 0; i < incarnations.Count; i++) _highestIncarnations[i] = Math.Max(_highestIncarnations[i], incarnations[i]);
     }
 
     /// <summary>
     /// Returns whether a heartbeat's incarnation is high enough, and sends a rejection if not. A delayed packet of an
-    /// earlier incarnation is rejected too, but later incarnations ignore that rejection. <paramref name="heard"/> is
+    /// earlier incarnation is rejected too, but later incarnations ignore that rejection. <paramref name="highestHeard"/> is
     /// the highest incarnation of the peer that this node has heard, and <paramref name="isHeard"/> is true if that
     /// incarnation is still running.
     /// </summary>
-    public bool Admits(NodeId from, Heartbeat beat, ulong heard, bool isHeard, Effects effects)
+    public bool TryAdmit(NodeId from, Heartbeat heartbeat, ulong highestHeard, bool isHeard, Effects effects)
     {
-        var last = Math.Max(heard, from.Index < _last.Length ? _last[from.Index] : 0);
-        _stuck -= from;
-        if (beat.Incarnation >= last) return true;
-        if (beat.Newest < FeatureLevel.IncarnationFloors)
+        var minIncarnation = Math.Max(highestHeard, from.Index < _highestIncarnations.Length ? _highestIncarnations[from.Index] : 0);
+        _rejectedOldReleases -= from;
+        if (heartbeat.Incarnation >= minIncarnation) return true;
+        if (heartbeat.Newest < FeatureLevel.IncarnationFloors)
         {
             // The peer's release does not understand the rejection, so only the administrator can help.
-            if (!isHeard) _stuck |= NodeSet.Of(from);
+            if (!isHeard) _rejectedOldReleases |= NodeSet.Of(from);
         }
-        else if (last <= Incarnations.Max)
+        else if (minIncarnation <= Incarnations.MaxReported)
         {
-            effects.Send(from, new IncarnationTooLow(beat.Incarnation, last));
+            effects.Send(from, new IncarnationTooLow(heartbeat.Incarnation, minIncarnation));
         }
 
         return false;
     }
 
     public IEnumerable<Finding> FindingsAbout(NodeSet others, Func<NodeId, string> nameOf) =>
-        (_stuck & others).Select(node => TooLow.About(nameOf(node)));
+        (_rejectedOldReleases & others).Select(node => TooLow.About(nameOf(node)));
 }

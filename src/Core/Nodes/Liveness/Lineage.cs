@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>How another node's history is related to this node's.</summary>
-internal enum Kinship
+internal enum HistoryRelation
 {
     Same,
     Ancestor,
@@ -21,33 +21,33 @@ internal enum Kinship
 /// are ordered by ancestry and not by generation number, because the later of two independent recoveries may have the
 /// lower number.
 /// </summary>
-/// <param name="Cluster">The cluster's id, or zero while the node knows none.</param>
+/// <param name="ClusterId">The cluster's id, or zero while the node knows none.</param>
 /// <param name="Generation">Null if the cluster was never recovered or restored.</param>
 /// <param name="Level">The protocol level in force at the node.</param>
-internal readonly record struct Lineage(ulong Cluster, ClusterGeneration? Generation, int Level)
+internal readonly record struct Lineage(ulong ClusterId, ClusterGeneration? Generation, int Level)
 {
-    private ulong Number => Generation?.Number ?? 0;
+    private ulong GenerationNumber => Generation?.Number ?? 0;
 
     /// <summary>
     /// Whether the ancestors are known. Nodes below protocol level 4 send none, and an empty store has none.
     /// </summary>
-    private bool HasAncestry => Level >= FeatureLevel.Ancestry && (Cluster != 0 || Generation is not null);
+    private bool HasAncestry => Level >= FeatureLevel.Ancestry && (ClusterId != 0 || Generation is not null);
 
-    public static Lineage Of(Heartbeat beat) => new(beat.History?.Cluster ?? 0, beat.Generation, beat.Level);
+    public static Lineage FromHeartbeat(Heartbeat heartbeat) => new(heartbeat.History?.Cluster ?? 0, heartbeat.Generation, heartbeat.Level);
 
     /// <summary>
     /// Returns how the other history is related to this one. The generation numbers decide only if ancestry cannot.
     /// </summary>
-    public Kinship To(Lineage other)
+    public HistoryRelation GetRelationOf(Lineage other)
     {
-        if (Cluster != 0 && other.Cluster != 0 && Cluster != other.Cluster) return Kinship.Foreign;
-        if (Number == other.Number) return Kinship.Same;
+        if (ClusterId != 0 && other.ClusterId != 0 && ClusterId != other.ClusterId) return HistoryRelation.Foreign;
+        if (GenerationNumber == other.GenerationNumber) return HistoryRelation.Same;
 
         // Twins come from the same recovery command, run on two survivors. The one with the higher number wins.
-        var comparesByNumber = !HasAncestry || !other.HasAncestry || Generation?.IsTwinOf(other.Generation) == true;
-        if (comparesByNumber) return other.Number > Number ? Kinship.Descendant : Kinship.Ancestor;
-        if (other.Generation?.Ancestors.Contains(Number) == true) return Kinship.Descendant;
-        if (Generation?.Ancestors.Contains(other.Number) == true) return Kinship.Ancestor;
-        return Kinship.Sibling;
+        var comparesByNumber = !HasAncestry || !other.HasAncestry || Generation?.IsFromSameRecoveryAs(other.Generation) == true;
+        if (comparesByNumber) return other.GenerationNumber > GenerationNumber ? HistoryRelation.Descendant : HistoryRelation.Ancestor;
+        if (other.Generation?.Ancestors.Contains(GenerationNumber) == true) return HistoryRelation.Descendant;
+        if (Generation?.Ancestors.Contains(other.GenerationNumber) == true) return HistoryRelation.Ancestor;
+        return HistoryRelation.Sibling;
     }
 }

@@ -61,22 +61,22 @@ public sealed partial record Heartbeat(
     /// <summary>
     /// Restricts an array of heartbeats, indexed by node, to the given nodes, and pads it to have an entry for each.
     /// </summary>
-    internal static Heartbeat[] Among(Heartbeat[] heartbeats, NodeSet nodes) =>
+    internal static Heartbeat[] RestrictTo(Heartbeat[] heartbeats, NodeSet nodes) =>
     [
-        .. heartbeats.Select(each => each.Among(nodes)),
+        .. heartbeats.Select(each => each.RestrictTo(nodes)),
         .. Enumerable.Repeat(None, Math.Max(0, nodes.IndexLimit - heartbeats.Length)),
     ];
 
     /// <summary>Returns this heartbeat with <see cref="Hears"/> restricted to the given nodes.</summary>
-    internal Heartbeat Among(NodeSet nodes) => nodes.Contains(Hears) ? this : this with { Hears = Hears & nodes };
+    internal Heartbeat RestrictTo(NodeSet nodes) => nodes.Contains(Hears) ? this : this with { Hears = Hears & nodes };
 
     /// <summary>Returns whether another heartbeat reports the same state, ignoring its round and echo.</summary>
     public bool SaysTheSameAs(Heartbeat other) => Incarnation == other.Incarnation && Hears == other.Hears
-        && Beacon == other.Beacon && Newest == other.Newest && Refuses == other.Refuses && JudgesAs(other)
+        && Beacon == other.Beacon && Newest == other.Newest && Refuses == other.Refuses && ReportsSameFaultsAs(other)
         && Configuration == other.Configuration;
 
     /// <summary>Returns whether another heartbeat reports the same link, disk and processor faults.</summary>
-    internal bool JudgesAs(Heartbeat other) =>
+    internal bool ReportsSameFaultsAs(Heartbeat other) =>
         Doubts == other.Doubts && HasSlowProcessor == other.HasSlowProcessor && Narrow == other.Narrow
         && HasStalled == other.HasStalled;
 
@@ -249,6 +249,6 @@ internal sealed record DifferencesExpected : Event;
 /// </param>
 internal sealed record PeersIgnored(NodeSet Peers, bool OnlyWithQuorum) : Event
 {
-    public bool Covers(NodeId peer, Heartbeat heartbeat) =>
+    public bool AppliesTo(NodeId peer, Heartbeat heartbeat) =>
         Peers.Contains(peer) && (!OnlyWithQuorum || heartbeat.History?.State == ServiceState.Serving);
 }

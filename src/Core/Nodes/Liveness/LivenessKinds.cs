@@ -14,7 +14,7 @@ public static class LivenessKinds
     public static ComponentKind Fixed { get; } = new("liveness", "heartbeat", Family: 1)
     {
         RunsOnRemoteNodes = true,
-        Create = node => Make(node, detectors: null),
+        Create = node => CreateComponent(node, createDetector: null),
         Messages =
         [
             Heartbeat.Wire, Goodbye.Wire, GetLiveness.Wire, LivenessTold.Wire, NetworkBeat.Wire, ProbesAsked.Wire,
@@ -39,25 +39,25 @@ public static class LivenessKinds
 
     /// <summary>The variant that declares a peer dead sooner if its heartbeats have been arriving steadily.</summary>
     public static ComponentKind Adaptive { get; } =
-        With("adaptive", (node, _) => new RhythmDetector(node.Configuration.Timing));
+        With("adaptive", (node, _) => new AdaptiveLinkDetector(node.Configuration.Timing));
 
     /// <summary>Creates a liveness kind with custom link detectors, for a plug-in to export.</summary>
     /// <param name="detectorOf">
     /// Creates the detector for the link from a peer. If it returns null, that link's timeout is a token.
     /// </param>
     public static ComponentKind With(string name, Func<ComponentContext, NodeId, ILinkDetector?> detectorOf) =>
-        Fixed with { Name = name, Create = node => Make(node, peer => detectorOf(node, peer)) };
+        Fixed with { Name = name, Create = node => CreateComponent(node, peer => detectorOf(node, peer)) };
 
-    private static HeartbeatLiveness Make(ComponentContext node, Func<NodeId, ILinkDetector?>? detectors) => new(
+    private static HeartbeatLiveness CreateComponent(ComponentContext node, Func<NodeId, ILinkDetector?>? createDetector) => new(
         node.Self, node.Configuration.AllNodes, node.Configuration.Timing, SettingList.Of(node.Configuration).Hash,
-        peer => node.Configuration.NameOf(peer), detectors, node.Configuration.Networks)
+        peer => node.Configuration.NameOf(peer), createDetector, node.Configuration.Networks)
     {
-        MayActAlone = LetsActAlone(node.Configuration),
-        Watchdog = node.Configuration.WatchdogKeyOf(node.Self),
+        MayActAlone = AllowsActingWithoutMajority(node.Configuration),
+        Watchdog = node.Configuration.GetWatchdogKey(node.Self),
     };
 
     /// <summary>Whether a partition without a majority of the configured votes can act.</summary>
-    internal static bool LetsActAlone(ClusterConfiguration configuration) =>
+    internal static bool AllowsActingWithoutMajority(ClusterConfiguration configuration) =>
         PairRules.HalfHasQuorum(configuration) || configuration.Quorum.HasRules
         || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
 }

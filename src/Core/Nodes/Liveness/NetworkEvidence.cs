@@ -36,7 +36,7 @@ public sealed partial record NetworkEvidence(
     [Max(63)] string Network,
     NetworkCondition Condition,
     TimeSpan? Silence,
-    [Max(BeatHistory.KeptBeats)] int Missed,
+    [Max(HeartbeatHistory.WindowLength)] int Missed,
     TimeSpan Lag,
     bool IsImpairedThere)
 {

@@ -55,7 +55,7 @@ public sealed partial record PeerEvidence(
     PeerCondition Condition,
     TimeSpan Silence,
     [Max(100)] int Suspicion,
-    [Max(BeatHistory.KeptBeats)] int Missed,
+    [Max(HeartbeatHistory.WindowLength)] int Missed,
     bool IsPortClosed,
     bool IsLossy,
     bool IsLossyThere,
@@ -83,19 +83,19 @@ public sealed partial record PeerEvidence(
         get
         {
             var reasons = new List<string>();
-            var sign = IsRouter ? "answer to a ping" : "heartbeat";
+            var signOfActivity = IsRouter ? "answer to a ping" : "heartbeat";
             if (Condition is PeerCondition.Suspect or PeerCondition.Dead)
-                reasons.Add($"no {sign} within {Silence.Ticks / TimeSpan.TicksPerMillisecond} ms");
+                reasons.Add($"no {signOfActivity} within {Silence.Ticks / TimeSpan.TicksPerMillisecond} ms");
             if (IsPortClosed) reasons.Add("its machine reports that the process has ended");
             if (LacksCarrier) reasons.Add("the link of this node is down");
-            if (IsLossy) reasons.Add($"{Missed} of its last {BeatHistory.KeptBeats} heartbeats were lost or late");
+            if (IsLossy) reasons.Add($"{Missed} of its last {HeartbeatHistory.WindowLength} heartbeats were lost or late");
             if (IsLossyThere) reasons.Add("it misses many heartbeats of this node");
             if (IsOneWay) reasons.Add("it receives nothing from this node");
             reasons.AddRange(Networks.Select(network => network.Complaint).OfType<string>());
             if (HasSlowDisk) reasons.Add("its disk is slow");
             if (HasSlowProcessor) reasons.Add("its processor is slow");
-            var word = Condition.ToString().ToLowerInvariant();
-            return reasons.Count == 0 ? word : $"{word}: {string.Join("; ", reasons)}";
+            var conditionText = Condition.ToString().ToLowerInvariant();
+            return reasons.Count == 0 ? conditionText : $"{conditionText}: {string.Join("; ", reasons)}";
         }
     }
 }

@@ -14,41 +14,41 @@ internal struct PeerState
     private const int MaxFlaps = 4;
 
     // After this many tokens without a flap, the flap count is reset.
-    private const int CalmTokens = 60;
+    private const int TokensToResetFlaps = 60;
     private const int MaxFlapsAfterRestart = 2;
 
     // A link becomes lossy at five of the last twenty heartbeats missed, and good again at one or none.
-    private const int MissedToDoubt = 5;
-    private const int MissedToTrust = 1;
+    private const int MissedToBecomeLossy = 5;
+    private const int MissedToRecover = 1;
 
     // An outage is forgiven only if the previous one has left the window of twenty heartbeats.
     private const int TokensBetweenOutages = 4;
 
-    private BeatHistory _beats;
+    private HeartbeatHistory _beats;
 
     // The time from the last heartbeat to the last keep-alive.
-    private TimeSpan _keptAlive;
+    private TimeSpan _keepAliveExtension;
 
     // When the losses of an outage were last discounted, and since when the link has been up without a flap.
-    private Instant? _forgivenAt;
-    private Instant _heardSince;
-    private int _flaps;
+    private Instant? _outageForgivenAt;
+    private Instant _upSince;
+    private int _flapCount;
 
     public ulong Incarnation { get; private init; }
 
     public Instant LastHeard { get; set; }
 
     /// <summary>The time of the peer's last heartbeat, or of a later keep-alive.</summary>
-    public readonly Instant SilentSince => LastHeard + _keptAlive;
+    public readonly Instant SilentSince => LastHeard + _keepAliveExtension;
 
     /// <summary>Whether this incarnation has ever been heard.</summary>
-    public bool IsHeard { get; private set; }
+    public bool WasEverHeard { get; private set; }
 
     /// <summary>Whether the peer's machine has reported a closed port, and nothing was heard since.</summary>
-    public bool IsClosed { get; set; }
+    public bool IsPortClosed { get; set; }
 
     /// <summary>Whether this node has lost its carrier, and has heard nothing from the peer since.</summary>
-    public bool IsCutOff { get; set; }
+    public bool IsCutOffByCarrierLoss { get; set; }
 
     public bool HasDeparted { get; set; }
 
@@ -59,23 +59,23 @@ internal struct PeerState
     public ILinkDetector? Detector { get; set; }
 
     /// <summary>Whether the link has gone down and up, and has not been stable for long since.</summary>
-    public readonly bool IsFlapping => _flaps > 0;
+    public readonly bool IsFlapping => _flapCount > 0;
 
     /// <summary>How many of its last twenty heartbeats were lost or late. Extra heartbeats make up for some.</summary>
-    public readonly int Missed => IsHeard ? Math.Max(0, _beats.Missed) : 0;
+    public readonly int MissedHeartbeats => WasEverHeard ? Math.Max(0, _beats.MissedCount) : 0;
 
     /// <summary>
     /// Returns the state for the peer's next incarnation. A reboot fixes no cable, so a link that was lossy or flapping
     /// must still prove that it is good.
     /// </summary>
-    public readonly PeerState Next(ulong incarnation, bool wasBad)
+    public readonly PeerState ForNextIncarnation(ulong incarnation, bool wasLossy)
     {
         Invariant.That(incarnation > Incarnation);
         return new PeerState
         {
             Incarnation = incarnation,
-            _beats = wasBad ? BeatHistory.Bad : BeatHistory.Good,
-            _flaps = Math.Min(_flaps, MaxFlapsAfterRestart),
+            _beats = wasLossy ? HeartbeatHistory.AllLost : HeartbeatHistory.AllReceived,
+            _flapCount = Math.Min(_flapCount, MaxFlapsAfterRestart),
         };
     }
 
@@ -86,29 +86,29 @@ internal struct PeerState
     public bool Receive(Instant now, ulong round, TimeSpan token, bool forgivesOutage = false)
     {
         Invariant.That(Incarnation > 0 && !HasDeparted);
-        if (forgivesOutage && IsHeard && IsLate(now, token)) Forgive(now, token);
-        if (!_beats.Add(round)) return false;
-        if (!IsHeard || now - SilentSince > token)
+        if (forgivesOutage && WasEverHeard && IsLate(now, token)) ForgiveOutage(now, token);
+        if (!_beats.TryRecord(round)) return false;
+        if (!WasEverHeard || now - SilentSince > token)
         {
-            _heardSince = now;
-            if (IsHeard) _flaps = Math.Min(_flaps + 1, MaxFlaps);
+            _upSince = now;
+            if (WasEverHeard) _flapCount = Math.Min(_flapCount + 1, MaxFlaps);
         }
 
         LastHeard = now;
-        _keptAlive = TimeSpan.Zero;
-        IsHeard = true;
-        IsClosed = false;
-        IsCutOff = false;
-        Invariant.That(_heardSince <= now);
+        _keepAliveExtension = TimeSpan.Zero;
+        WasEverHeard = true;
+        IsPortClosed = false;
+        IsCutOffByCarrierLoss = false;
+        Invariant.That(_upSince <= now);
         return true;
     }
 
     /// <summary>
     /// Records a keep-alive, which moves the start of the silence forward. It moves by at most
-    /// <paramref name="most"/>, so that keep-alives alone cannot keep a peer alive.
+    /// <paramref name="maxExtension"/>, so that keep-alives alone cannot keep a peer alive.
     /// </summary>
-    public void KeepAlive(Instant now, TimeSpan most) =>
-        _keptAlive = new TimeSpan(Math.Clamp((now - LastHeard).Ticks, 0, most.Ticks));
+    public void RecordKeepAlive(Instant now, TimeSpan maxExtension) =>
+        _keepAliveExtension = new TimeSpan(Math.Clamp((now - LastHeard).Ticks, 0, maxExtension.Ticks));
 
     public void ForgetLosses() => _beats.ForgetLosses();
 
@@ -119,45 +119,45 @@ internal struct PeerState
 
     /// <summary>
     /// Whether the link has been up for long enough since it last flapped. The required time doubles with each flap.
-    /// If <paramref name="isNeeded"/> is true, because the members are not a majority, one token is always enough.
+    /// If <paramref name="isNeededForMajority"/> is true, because the members are not a majority, one token is always enough.
     /// </summary>
-    public readonly bool HasHeld(Instant now, TimeSpan token, bool isNeeded)
+    public readonly bool HasStabilized(Instant now, TimeSpan token, bool isNeededForMajority)
     {
-        if (_flaps == 0) return true;
-        var doublings = isNeeded ? 0 : _flaps - 1;
-        return (now - _heardSince).Ticks >= token.Ticks << doublings;
+        if (_flapCount == 0) return true;
+        var doublings = isNeededForMajority ? 0 : _flapCount - 1;
+        return (now - _upSince).Ticks >= token.Ticks << doublings;
     }
 
     /// <summary>
     /// Reassesses the link at each heartbeat of this node. Returns true if it loses many heartbeats, false if almost
     /// none, and null to keep the previous verdict.
     /// </summary>
-    public bool? IsBad(Instant now, TimeSpan token)
+    public bool? UpdateLossVerdict(Instant now, TimeSpan token)
     {
-        if (!IsHeard) return null;
+        if (!WasEverHeard) return null;
         if (now - LastHeard > token)
         {
             _beats.ForgetSilence();
             return null;
         }
 
-        if ((now - _heardSince).Ticks > token.Ticks * CalmTokens) _flaps = 0;
-        _beats.NextInterval();
-        if (_beats.Missed <= MissedToTrust) return false;
+        if ((now - _upSince).Ticks > token.Ticks * TokensToResetFlaps) _flapCount = 0;
+        _beats.AdvanceInterval();
+        if (_beats.MissedCount <= MissedToRecover) return false;
         // The first heartbeats lost to a partition say nothing about the link's quality. Counting them would exclude a
         // member as lossy at the start of a partition (scenario a-node-that-reaches-both-partitions-is-not-fenced).
-        return _beats.Missed >= MissedToDoubt && !IsLate(now, token) ? true : null;
+        return _beats.MissedCount >= MissedToBecomeLossy && !IsLate(now, token) ? true : null;
     }
 
     /// <summary>
     /// Removes the latest outage from the loss statistics, unless the link had other losses or another recent outage.
     /// </summary>
-    private void Forgive(Instant now, TimeSpan token)
+    private void ForgiveOutage(Instant now, TimeSpan token)
     {
-        var without = _beats;
-        without.ForgetSilence();
-        if (without.Missed > MissedToTrust || now - _forgivenAt < TokensBetweenOutages * token) return;
-        _beats = without;
-        _forgivenAt = now;
+        var withoutOutage = _beats;
+        withoutOutage.ForgetSilence();
+        if (withoutOutage.MissedCount > MissedToRecover || now - _outageForgivenAt < TokensBetweenOutages * token) return;
+        _beats = withoutOutage;
+        _outageForgivenAt = now;
     }
 }

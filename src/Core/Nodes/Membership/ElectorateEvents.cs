@@ -4,7 +4,7 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// The base of the messages by which the members of one view replace their electorate (the voters and quorum rules).
-/// <see cref="ElectorateChange"/> describes the protocol. An attempt is one proposed electorate.
+/// <see cref="ElectorateParticipant"/> describes the protocol. An attempt is one proposed electorate.
 /// </summary>
 internal abstract record ElectorateMessage : Message
 {
@@ -59,7 +59,7 @@ internal sealed partial record ElectorateRecord(ulong Generation, ElectorateHist
 
 /// <summary>
 /// Raised on each member when the given electorate has become the only one in force; see
-/// <see cref="ViewQuorum.After"/>.
+/// <see cref="ViewQuorum.WithEstablished"/>.
 /// </summary>
 internal sealed record ElectorateEstablished(ViewId View, Electorate Electorate) : Event;
 

@@ -34,17 +34,17 @@ internal static class EpochGaps
     /// <summary>One configuration revision is skipped per this many epochs.</summary>
     public const ulong EpochsPerChange = 10;
 
-    private const long Day = 24 * 60 * 60;
+    private const long SecondsPerDay = 24 * 60 * 60;
 
     /// <summary>
     /// Returns an upper bound on the views that a cluster forms in the given time: one per second for the first day,
     /// then one per minute.
     /// </summary>
-    public static ulong Within(long seconds)
+    public static ulong MaxViewsWithin(long seconds)
     {
         if (seconds <= 0) return 0;
-        var secondsInFirstDay = Math.Min(seconds, Day);
-        var laterMinutes = Math.Max(0, seconds - Day) / 60;
+        var secondsInFirstDay = Math.Min(seconds, SecondsPerDay);
+        var laterMinutes = Math.Max(0, seconds - SecondsPerDay) / 60;
         return (ulong)(secondsInFirstDay + laterMinutes);
     }
 
@@ -54,7 +54,7 @@ internal static class EpochGaps
     /// <paramref name="seconds"/> is negative. Without the extra day, two recoveries would then repeat each other's
     /// fencing tokens (scenario two-recoveries-differ-although-the-founders-clock-was-ahead).
     /// </summary>
-    public static ulong SinceFounding(long seconds) => Within(Math.Min(seconds, 0) + Day) + Within(seconds);
+    public static ulong MaxViewsSinceFounding(long seconds) => MaxViewsWithin(Math.Min(seconds, 0) + SecondsPerDay) + MaxViewsWithin(seconds);
 
     /// <summary>Returns the epoch at which a generation begins. A generation's number is a packed view id.</summary>
     public static ulong FirstEpochOf(ClusterGeneration? generation) => ViewId.FromPacked(generation?.Number ?? 0).Epoch;
@@ -63,7 +63,7 @@ internal static class EpochGaps
     /// Returns the node's generation if the node is a survivor of a recovery and has yet to promise a view in that
     /// generation; otherwise null.
     /// </summary>
-    public static ClusterGeneration? Recovering(this Started started)
+    public static ClusterGeneration? GetPendingRecovery(this Started started)
     {
         if (started.Generation is not { Role: GenerationRole.Founder, Lost.IsEmpty: false } generation) return null;
         return started.History?.Epoch < FirstEpochOf(generation) ? generation : null;

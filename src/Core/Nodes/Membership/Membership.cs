@@ -14,14 +14,14 @@ namespace Ocf.Nodes;
 /// both facts survive a crash. So two different member lists never share a view id, even if messages are lost, delayed
 /// or duplicated.
 /// <para>
-/// This folder turns connectivity into an agreed <c>View</c>. <see cref="Contacts"/> decides which nodes can form one,
-/// <see cref="Grace"/> decides when, and <see cref="Agreement"/> runs the protocol with each node's
-/// <see cref="Promise"/>.
-/// <c>BrokenLinks</c>, <c>BadLinks</c> and <c>LossyNodes</c> choose whom to leave out when links fail.
-/// <c>ElectorateChange</c> replaces the electorates by which <c>ViewQuorum</c> judges a view.
+/// This folder turns connectivity into an agreed <c>View</c>. <see cref="ContactGraph"/> decides which nodes can form one,
+/// <see cref="ViewChangeGracePeriod"/> decides when, and <see cref="AgreementProtocol"/> runs the protocol with each node's
+/// <see cref="AcceptorState"/>.
+/// <c>BrokenLinkTracker</c>, <c>BadLinkAnalyzer</c> and <c>LossyNodeSelector</c> choose whom to leave out when links fail.
+/// <c>ElectorateParticipant</c> replaces the electorates by which <c>ViewQuorum</c> judges a view.
 /// </para>
 /// </remarks>
-public sealed class Membership : IMembership, IDescribed, IInspected
+public sealed class Membership : IMembership, IDescribed, IFindingSource
 {
     private static readonly FindingKind LevelHeldBack = new(
         "protocol-level-held-back",
@@ -57,13 +57,13 @@ public sealed class Membership : IMembership, IDescribed, IInspected
     };
 
     private readonly MembershipState _state;
-    private readonly Promise _promise;
-    private readonly Agreement _agreement;
-    private readonly Grace _grace;
-    private readonly Changeover _changeover = new();
+    private readonly AcceptorState _promise;
+    private readonly AgreementProtocol _agreement;
+    private readonly ViewChangeGracePeriod _gracePeriod;
+    private readonly RollingRestartWindow _restartWindow = new();
 
     // The leader whose proposal this node waits for, since when, and for how long. Null if it waits for none.
-    private (NodeId Leader, Instant Since, TimeSpan Deadline)? _awaited;
+    private (NodeId Leader, Instant Since, TimeSpan Deadline)? _leaderWait;
 
     // The joiners last reported with JoinersPromised.
     private NodeSet _joiners;
@@ -71,24 +71,24 @@ public sealed class Membership : IMembership, IDescribed, IInspected
     public Membership(NodeId self, ClusterConfiguration configuration)
     {
         _state = new MembershipState(self, configuration);
-        _promise = new Promise(configuration.AllNodes);
-        _agreement = new Agreement(_state, _promise);
-        _grace = new Grace(_state);
+        _promise = new AcceptorState(configuration.AllNodes);
+        _agreement = new AgreementProtocol(_state, _promise);
+        _gracePeriod = new ViewChangeGracePeriod(_state);
     }
 
     public MembershipPhase Phase => _state.Phase;
 
     public View? View => _state.View;
 
-    public IEnumerable<string> Warnings => this.Texts();
+    public IEnumerable<string> Warnings => this.GetFindingTexts();
 
-    IEnumerable<Finding> IInspected.Findings => _state.Complaints.Findings.Concat(OfLevel);
+    IEnumerable<Finding> IFindingSource.Findings => _state.Complaints.Findings.Concat(LevelFindings);
 
-    private IEnumerable<Finding> OfLevel
+    private IEnumerable<Finding> LevelFindings
     {
         get
         {
-            if (View is not { } view || view.Level >= _state.Speaks.Newest || view.Nodes == _state.Configured)
+            if (View is not { } view || view.Level >= _state.SupportedLevels.Newest || view.Nodes == _state.EligibleMembers)
                 return [];
             var missingFeatures = view.Level < FeatureLevel.ReplicatedState
                 ? "; locks, groups and the replicated state need level 2"
@@ -100,9 +100,9 @@ public sealed class Membership : IMembership, IDescribed, IInspected
     public void Step(in Input input, Effects effects)
     {
         var mustReconsider = StepEvent(input, effects);
-        if (mustReconsider) Consider(input.Now, effects);
-        if (Phase == MembershipPhase.Promised || _agreement.Proposal is not null) _awaited = null;
-        if (Phase == MembershipPhase.Promised) _grace.OnPromised();
+        if (mustReconsider) ReconsiderView(input.Now, effects);
+        if (Phase == MembershipPhase.Promised || _agreement.Proposal is not null) _leaderWait = null;
+        if (Phase == MembershipPhase.Promised) _gracePeriod.OnPromised();
         if (_agreement.Joiners != _joiners)
         {
             _joiners = _agreement.Joiners;
@@ -119,18 +119,18 @@ public sealed class Membership : IMembership, IDescribed, IInspected
         state.Add("view", View?.ToString() ?? "none");
         state.Add("promised epoch", _promise.Epoch);
         state.Add("protocol level", _promise.Level);
-        state.Add("may have forgotten older promises", _promise.IsNew);
-        state.Add("highest epoch", Math.Max(_promise.Epoch, _promise.Highest));
-        if (!_state.Refusals.Nodes.IsEmpty) state.Add("refuses for a while", _state.Refusals.Nodes);
-        if (!_state.KeptOut.IsEmpty) state.Add("keeps out until fencing is over", _state.KeptOut);
-        if (_awaited is { } awaited) state.Add("awaits a view from", awaited.Leader);
+        state.Add("may have forgotten older promises", _promise.HasNewStore);
+        state.Add("highest epoch", Math.Max(_promise.Epoch, _promise.HighestSeenEpoch));
+        if (!_state.Refusals.RefusedNodes.IsEmpty) state.Add("refuses for a while", _state.Refusals.RefusedNodes);
+        if (!_state.KeptOutNodes.IsEmpty) state.Add("keeps out until fencing is over", _state.KeptOutNodes);
+        if (_leaderWait is { } wait) state.Add("awaits a view from", wait.Leader);
         if (_agreement.Proposal is { } proposal)
         {
             state.Add("proposal", proposal.Propose.Members);
-            state.Add("not accepted by", proposal.Missing);
+            state.Add("not accepted by", proposal.AwaitedMembers);
         }
 
-        foreach (var node in _state.Configured)
+        foreach (var node in _state.EligibleMembers)
             state.Add($"last life of {state.NameOf(node)}", _promise.LastSeen[node.Index]);
     }
 
@@ -145,10 +145,10 @@ public sealed class Membership : IMembership, IDescribed, IInspected
                 return TryAdoptLevel(peer.Level, effects);
             case PeerStuck stuck:
                 // The link has dropped its queued messages, as when contact is lost.
-                _state.IsSpent |= View?.Contains(stuck.Node) == true;
+                _state.HasLostMessages |= View?.Contains(stuck.Node) == true;
                 return true;
-            case PeerMisbehaved wrong:
-                _state.Complaints.Handle(input.Now, wrong, effects);
+            case PeerMisbehaved misbehavior:
+                _state.Complaints.Handle(input.Now, misbehavior, effects);
                 return true;
             case RemotesWanted wanted:
                 _state.Apply(wanted);
@@ -156,7 +156,7 @@ public sealed class Membership : IMembership, IDescribed, IInspected
             case NodesBarred barred:
                 return OnNodesBarred(barred);
             case RestartAnnounced:
-                _changeover.OnAnnounced(input.Now, _state.Timing, effects);
+                _restartWindow.OnRestartAnnounced(input.Now, _state.Timing, effects);
                 return false;
             case NodesDismissed dismissed:
                 _state.Apply(dismissed);
@@ -166,8 +166,8 @@ public sealed class Membership : IMembership, IDescribed, IInspected
                 _state.Apply(changed.Next);
                 return true;
             case TakeoverBegun takeover:
-                _promise.Note(takeover.Epoch);
-                _state.IsSpent = true;
+                _promise.ObserveEpoch(takeover.Epoch);
+                _state.HasLostMessages = true;
                 return true;
             case LookDue:
                 return true;
@@ -177,19 +177,19 @@ public sealed class Membership : IMembership, IDescribed, IInspected
             case Message or HeldTooLong:
                 return StepMessage(input, effects);
             case RepeatDue due:
-                _agreement.OnRepeatDue(input.Now, due, effects);
-                return !_agreement.Overdue(input.Now).IsEmpty; // A deadline may have grown since its timer was set.
+                _agreement.OnRetransmitTimer(input.Now, due, effects);
+                return !_agreement.FindOverdueNodes(input.Now).IsEmpty; // A deadline may have grown since its timer was set.
             case MemoryDue:
-                _promise.Write(effects);
+                _promise.Persist(effects);
                 return false;
             case DiskAsked:
-                _promise.TryDisk(effects);
+                _promise.WriteDiskProbe(effects);
                 return false;
             case ListenDue when Phase == MembershipPhase.Listening:
                 _state.Phase = MembershipPhase.Stable;
                 return true;
             case Departing:
-                _agreement.GiveUp(effects);
+                _agreement.WithdrawProposal(effects);
                 _state.Phase = MembershipPhase.Departed;
                 return false;
             case Started started:
@@ -206,15 +206,15 @@ public sealed class Membership : IMembership, IDescribed, IInspected
 
     private bool OnNodesBarred(NodesBarred barred)
     {
-        var keptOut = _state.KeptOut;
-        _state.Barred = barred.Nodes;
-        return _state.KeptOut != keptOut;
+        var keptOut = _state.KeptOutNodes;
+        _state.BarredNodes = barred.Nodes;
+        return _state.KeptOutNodes != keptOut;
     }
 
     private bool OnQuorumEvent(in Input input, Effects effects)
     {
         var needsView = StepQuorum(input, effects);
-        var hasWeighingChanged = _state.CountByElectorates();
+        var hasWeighingChanged = _state.UpdateVoteCounting();
         return hasWeighingChanged || needsView;
     }
 
@@ -226,21 +226,21 @@ public sealed class Membership : IMembership, IDescribed, IInspected
             // In two cases a new node gets its vote as soon as its view has quorum, without waiting for its log. If all
             // members are new, they are founders and have nothing to catch up with. And below level 4 a new node stores
             // no evidence of its cluster, so without a vote it could help to found another one.
-            case PastIsKnown known when known.View == View?.Id && _promise.IsNew
+            case PastIsKnown known when known.View == View?.Id && _promise.HasNewStore
                 && (View.Level < FeatureLevel.NewDisks || View.Newcomers == View.Nodes):
-                _state.Electorates.OnPastKnown(effects);
-                _promise.CatchUp(effects);
+                _state.Electorates.OnQuorumConfirmed(effects);
+                _promise.MarkCaughtUp(effects);
                 return false;
             case LogCaughtUp done when done.View == View?.Id:
-                if (done.View == _promise.View) _state.Pair.OnCaughtUp(View, effects);
+                if (done.View == _promise.PromisedView) _state.Pair.OnCaughtUp(View, effects);
                 if (View.Electorates is not null)
                 {
                     // A later quorum may share no node with an earlier one, and learns its incarnations through this.
-                    _promise.Write(effects);
+                    _promise.Persist(effects);
                     _state.Electorates.OnCaughtUp(effects);
                 }
 
-                if (_promise.IsNew) _promise.CatchUp(effects);
+                if (_promise.HasNewStore) _promise.MarkCaughtUp(effects);
                 return false;
             default:
                 _state.Electorates.Step(input, effects);
@@ -258,18 +258,18 @@ public sealed class Membership : IMembership, IDescribed, IInspected
             case Accept accept:
                 return _agreement.OnAccept(input.Now, input.From, accept, effects);
             case HeldTooLong { Held: Accept accept } held:
-                _agreement.OnAcceptHeld(accept, held.To, effects);
+                _agreement.OnAcceptDelayed(accept, held.To, effects);
                 return false;
             case Reject reject:
                 return _agreement.OnReject(input.Now, input.From, reject, effects);
-            case Install install when _agreement.Contradicts(install.View):
+            case Install install when _agreement.ContradictsPromise(install.View):
                 // Any member repeats the view that it has installed, and the founder may have misled either node.
-                if (input.From == install.View.Id.Founder) effects.Reject(input.From, install);
-                else effects.Dispute(input.From, install);
+                if (input.From == install.View.Id.Founder) effects.ReportInvalid(input.From, install);
+                else effects.ReportInconsistent(input.From, install);
                 return false;
             case Install install:
                 if (!_agreement.OnInstall(install.View, effects)) return false;
-                _grace.Forget();
+                _gracePeriod.Reset();
                 return true;
             case PeerAccused accused:
                 _state.Complaints.Handle(input.Now, input.From, accused, effects);
@@ -277,7 +277,7 @@ public sealed class Membership : IMembership, IDescribed, IInspected
             case Withdraw withdraw:
                 return _agreement.OnWithdraw(input.From, withdraw);
             case Renew renew when renew.View == _state.Beacon:
-                _state.IsSpent = true;
+                _state.HasLostMessages = true;
                 return true;
             default:
                 return false;
@@ -292,9 +292,9 @@ public sealed class Membership : IMembership, IDescribed, IInspected
     private bool TryAdoptLevel(int level, Effects effects)
     {
         var isAlone = View is null ? Phase == MembershipPhase.Listening : View.Members.Count == 1;
-        if (!_promise.IsNew || !isAlone || level <= _promise.Level || !_state.Speaks.Contains(level)) return false;
+        if (!_promise.HasNewStore || !isAlone || level <= _promise.Level || !_state.SupportedLevels.Contains(level)) return false;
         // Keep the level while a promise is pending, because the promise includes it.
-        if (View is not null && View.Id != _promise.View) return false;
+        if (View is not null && View.Id != _promise.PromisedView) return false;
         _promise.RaiseLevel(level, effects);
         effects.Raise(new LevelAdopted(level));
         return true;
@@ -304,7 +304,7 @@ public sealed class Membership : IMembership, IDescribed, IInspected
     {
         _state.UpdateConnectivity(changed.Connectivity);
         foreach (var peer in changed.Connectivity.Reachable - _state.Self)
-            _promise.Note(ViewId.FromPacked(changed.Connectivity.Said[peer.Index].Beacon).Epoch);
+            _promise.ObserveEpoch(ViewId.FromPacked(changed.Connectivity.Said[peer.Index].Beacon).Epoch);
         return true;
     }
 
@@ -312,12 +312,12 @@ public sealed class Membership : IMembership, IDescribed, IInspected
     {
         Invariant.That(View is null, View);
         _state.Incarnation = started.Incarnation;
-        _state.Speaks = started.Speaks;
+        _state.SupportedLevels = started.Speaks;
         _promise.Restore(started, _state.Configuration.Properties.IsFounded);
 
         // A new node that knows that its cluster exists needs this level to tell its peers not to found another one.
         // Raising the level is safe, because the evidence of the cluster shows that the cluster already has it.
-        if (_promise is { OnlyJoins: true, Level: < FeatureLevel.Identity }
+        if (_promise is { MustNotFoundCluster: true, Level: < FeatureLevel.Identity }
             && started.Speaks.Contains(FeatureLevel.Identity))
         {
             _promise.RaiseLevel(FeatureLevel.Identity, effects);
@@ -327,60 +327,60 @@ public sealed class Membership : IMembership, IDescribed, IInspected
         _state.Pair.Restore(started, _state.Configuration);
         _state.Electorates.Restore(started);
         effects.After(_state.Timing.Heartbeat + _state.Timing.Join, ListenDue.Instance);
-        _changeover.OnStarted(now, _state.Configuration, effects);
+        _restartWindow.OnStarted(now, _state.Configuration, effects);
     }
 
     /// <summary>
     /// Compares the group that this node should be in with its view, and proposes or awaits a new view if one is
     /// needed.
     /// </summary>
-    private void Consider(Instant now, Effects effects)
+    private void ReconsiderView(Instant now, Effects effects)
     {
         if (_state.IsListeningOrDeparted) return;
-        _state.Complaints.Review(now, effects);
-        if (_agreement.MustProposeAgain(now)) _agreement.GiveUp(effects);
-        Refuse(_agreement.Overdue(now), now, effects);
-        var group = _state.Group(now, effects, out var isLeftOver);
-        _state.Report(_promise.Level, effects);
+        _state.Complaints.CheckTimeouts(now, effects);
+        if (_agreement.MustProposeAgain(now)) _agreement.WithdrawProposal(effects);
+        Refuse(_agreement.FindOverdueNodes(now), now, effects);
+        var group = _state.ComputeGroup(now, effects, out var isOutsideBestGroup);
+        _state.PublishBeacon(_promise.Level, effects);
         if (_agreement.Proposal is { } proposal)
         {
             // A proposal cannot complete if one of its nodes is gone or has restarted. An extra node joins the next
             // view.
-            var canComplete = group.Contains(proposal.Propose.Members) && _state.AreCurrent(proposal.Propose);
-            if (canComplete && _state.Contacts.Leader(group) == _state.Self) return;
-            _agreement.GiveUp(effects);
+            var canComplete = group.Contains(proposal.Propose.Members) && _state.IsProposalCurrent(proposal.Propose);
+            if (canComplete && _state.Contacts.ChooseLeader(group) == _state.Self) return;
+            _agreement.WithdrawProposal(effects);
         }
 
         if (Phase == MembershipPhase.Promised)
         {
-            if (ShouldWaitForFounder(group, isLeftOver)) return;
+            if (ShouldWaitForFounder(group, isOutsideBestGroup)) return;
             _state.Phase = MembershipPhase.Stable;
         }
 
-        if (!IsViewDue(group) || (_changeover.IsUnderWay(now) && !_state.Contacts.WinsOutright(group)))
+        if (!IsNewViewNeeded(group) || (_restartWindow.IsUnderWay(now) && !_state.Contacts.HasOutrightQuorum(group)))
         {
-            _awaited = null;
-            _grace.Forget();
+            _leaderWait = null;
+            _gracePeriod.Reset();
         }
-        else if (_grace.IsOver(now, group, isLeftOver, effects))
+        else if (_gracePeriod.CheckExpired(now, group, isOutsideBestGroup, effects))
         {
-            var leader = _state.Contacts.Leader(group);
-            if (leader != _state.Self) Await(leader, group, now, effects);
-            else if (_agreement.MayProposeAt(now) && !WaitsForLink(group)) _agreement.Begin(group & Reachable, effects);
+            var leader = _state.Contacts.ChooseLeader(group);
+            if (leader != _state.Self) AwaitLeader(leader, group, now, effects);
+            else if (_agreement.MayProposeAt(now) && !ShouldWaitForBrokenLink(group)) _agreement.BeginProposal(group & Reachable, effects);
         }
     }
 
     /// <summary>Whether the view that this node has promised can still be expected from its founder.</summary>
-    private bool ShouldWaitForFounder(NodeSet group, bool isLeftOver)
+    private bool ShouldWaitForFounder(NodeSet group, bool isOutsideBestGroup)
     {
         var founder = _promise.Founder;
-        var waits = _agreement.CanInstall && (Reachable - _state.Refusals.Nodes).Contains(founder);
+        var isViewExpected = _agreement.CanInstall && (Reachable - _state.Refusals.RefusedNodes).Contains(founder);
 
         // Do not wait for a founder whose links lose large packets, because its view would not arrive
         // (scenario a-node-that-loses-large-packets-stays-out-after-a-reboot).
-        waits &= isLeftOver || group.Contains(founder)
+        isViewExpected &= isOutsideBestGroup || group.Contains(founder)
             || _state.Connectivity?.NarrowAmong(group + founder).Contains(founder) != true;
-        return waits && _state.IncarnationOf(founder) == _promise.FounderIncarnation;
+        return isViewExpected && _state.IncarnationOf(founder) == _promise.FounderIncarnation;
     }
 
     private NodeSet Reachable => (_state.Connectivity?.Reachable ?? NodeSet.Empty) + _state.Self;
@@ -389,21 +389,21 @@ public sealed class Membership : IMembership, IDescribed, IInspected
     /// Whether to delay a proposal for a member behind a link that may heal. Such a member is not dropped merely to
     /// admit a newcomer, nor if the view needs its votes (scenario a-slow-disk-is-kept-when-two-members-are-lost).
     /// </summary>
-    private bool WaitsForLink(NodeSet group)
+    private bool ShouldWaitForBrokenLink(NodeSet group)
     {
         if (Reachable.Contains(group)) return false;
         if (!_state.Contacts.HasLostMember) return true;
-        return _state.Contacts.WinsOutright(group) && !_state.Contacts.WinsOutright(group & Reachable);
+        return _state.Contacts.HasOutrightQuorum(group) && !_state.Contacts.HasOutrightQuorum(group & Reachable);
     }
 
-    private bool IsViewDue(NodeSet group) =>
-        !_state.IsView(group) || _state.IsRenewalDue || _state.HasMemberBehind() || IsHandOverDue;
+    private bool IsNewViewNeeded(NodeSet group) =>
+        !_state.MatchesView(group) || _state.NeedsViewRenewal || _state.HasMemberBehind() || IsHandoverNeeded;
 
     /// <summary>
     /// Whether an unfit coordinator should hand over, by becoming the youngest member of the next view. This requires a
     /// fit successor, or each view would call for another (scenario a-slow-disk-without-a-successor-keeps-its-view).
     /// </summary>
-    private bool IsHandOverDue
+    private bool IsHandoverNeeded
     {
         get
         {
@@ -417,38 +417,38 @@ public sealed class Membership : IMembership, IDescribed, IInspected
     /// Waits for the leader's proposal. A leader that does not propose in time is refused, and the next oldest member
     /// leads.
     /// </summary>
-    private void Await(NodeId leader, NodeSet group, Instant now, Effects effects)
+    private void AwaitLeader(NodeId leader, NodeSet group, Instant now, Effects effects)
     {
         Invariant.That(leader != _state.Self && group.Contains(leader), leader, _state.Self, group);
         // Allow extra time. The leader may wait for a broken link, and then spend its whole deadline on a proposal that
         // fails (a-leader-that-waits-for-a-stalled-disk-is-not-refused). And behind such a link the leader may know of
         // a member that this node considers gone.
-        var deadline = _state.Deadline(group);
-        if (deadline > _state.Timing.Consensus || !Reachable.Contains(group)) deadline += _state.Timing.Patience;
+        var timeout = _state.GetAgreementTimeout(group);
+        if (timeout > _state.Timing.Consensus || !Reachable.Contains(group)) timeout += _state.Timing.Patience;
 
         // Restart the wait if the deadline shrinks, because the leader may have had no reason to propose before.
-        if (_awaited is not { } awaited || awaited.Leader != leader || deadline < awaited.Deadline)
+        if (_leaderWait is not { } wait || wait.Leader != leader || timeout < wait.Deadline)
         {
-            _awaited = (leader, now, deadline);
-            effects.After(deadline, LookDue.Instance);
+            _leaderWait = (leader, now, timeout);
+            effects.After(timeout, LookDue.Instance);
         }
-        else if (now - awaited.Since >= deadline)
+        else if (now - wait.Since >= timeout)
         {
-            _awaited = null;
+            _leaderWait = null;
             Refuse(NodeSet.Of(leader), now, effects);
-            Consider(now, effects);
+            ReconsiderView(now, effects);
         }
-        else if (now - awaited.Since >= awaited.Deadline)
+        else if (now - wait.Since >= wait.Deadline)
         {
             // The deadline has grown since its timer was set.
-            _awaited = awaited with { Deadline = deadline };
-            effects.After(awaited.Since + deadline - now, LookDue.Instance);
+            _leaderWait = wait with { Deadline = timeout };
+            effects.After(wait.Since + timeout - now, LookDue.Instance);
         }
     }
 
     private void Refuse(NodeSet nodes, Instant now, Effects effects)
     {
         Invariant.That(!nodes.Contains(_state.Self), nodes, _state.Self);
-        foreach (var node in nodes) _state.Refusals.Add(node, now, effects);
+        foreach (var node in nodes) _state.Refusals.Refuse(node, now, effects);
     }
 }

@@ -23,13 +23,13 @@ public sealed partial record Propose(
     public ulong LifeOf(NodeId node) => node.Index < Lives.Count ? Lives[node.Index] : 0;
 
     /// <summary>Returns the members and the remote nodes in this proposal.</summary>
-    internal NodeSet Named()
+    internal NodeSet GetNodesWithRemotes()
     {
-        var named = Members;
+        var nodes = Members;
         for (var i = 0; i < Lives.Count; i++)
             if (Lives[i] > 0)
-                named += new NodeId((byte)i);
-        return named;
+                nodes += new NodeId((byte)i);
+        return nodes;
     }
 
     internal override bool IsPlausible => Epoch < ViewId.EpochLimit && Members.Select(LifeOf).All(each => each > 0)
@@ -191,9 +191,9 @@ public sealed record RepeatDue(ulong Epoch) : Alarm;
 internal static class IncarnationList
 {
     /// <summary>Merges one list into another, keeping the higher incarnation of each node.</summary>
-    public static void Merge(ulong[] into, IReadOnlyList<ulong> from)
+    public static void Merge(ulong[] target, IReadOnlyList<ulong> source)
     {
-        for (var i = 0; i < Math.Min(into.Length, from.Count); i++) into[i] = Math.Max(into[i], from[i]);
+        for (var i = 0; i < Math.Min(target.Length, source.Count); i++) target[i] = Math.Max(target[i], source[i]);
     }
 }
 

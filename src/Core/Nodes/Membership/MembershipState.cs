@@ -13,24 +13,24 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     private (ulong, int, NodeSet, bool) _reportedBeacon;
 
     // The last snapshot from liveness, which still includes remote and dismissed nodes.
-    private Connectivity? _withRemotes;
+    private Connectivity? _unfilteredConnectivity;
 
     // The remote nodes that this node should include when it proposes a view.
-    private NodeSet _remotes;
+    private NodeSet _requestedRemotes;
 
     // A new configuration whose timeouts are not in force yet; see ApplyTimeouts.
-    private ClusterConfiguration? _next;
-    private NodeSet _members = configuration.MemberNodes;
+    private ClusterConfiguration? _pendingConfiguration;
+    private NodeSet _configuredMembers = configuration.MemberNodes;
 
     // The nodes that are about to be removed from the configuration, and those added to it that have not joined yet.
     private NodeSet _dismissed;
     private NodeSet _added;
 
     // Whether the barred nodes are admitted after all, because there would be no majority without them.
-    private bool _needsBarred;
+    private bool _admitsBarredNodes;
 
     // The members with which this node has had no contact since it installed the view.
-    private NodeSet _unreached;
+    private NodeSet _unreachedMembers;
 
     public NodeId Self => self;
 
@@ -40,28 +40,28 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public PairTransition Pair { get; } = new();
 
-    public ElectorateChange Electorates { get; } = new(self, configuration);
+    public ElectorateParticipant Electorates { get; } = new(self, configuration);
 
-    private ClusterConfiguration Latest => _next ?? configuration;
+    private ClusterConfiguration LatestConfiguration => _pendingConfiguration ?? configuration;
 
     /// <summary>Whether all members have applied votes that differ from those of the view.</summary>
-    private bool AreVotesDue => View is { } view && Votes.AreDue(view.Nodes - self, Connectivity);
+    private bool AreNewVotesReady => View is { } view && Votes.AreNewVotesApplied(view.Nodes - self, Connectivity);
 
     /// <summary>The nodes with which this one may agree on a view.</summary>
-    public NodeSet Configured => _members - _dismissed;
+    public NodeSet EligibleMembers => _configuredMembers - _dismissed;
 
     public TimingOptions Timing => configuration.Timing;
 
     public ulong Incarnation { get; set; }
 
     /// <summary>Members and remote nodes.</summary>
-    public NodeSet AllNodes => Latest.AllNodes;
+    public NodeSet AllNodes => LatestConfiguration.AllNodes;
 
     /// <summary>The members and remote nodes that this node's views may include.</summary>
-    public NodeSet Admitted => AllNodes - _dismissed;
+    public NodeSet EligibleNodes => AllNodes - _dismissed;
 
     /// <summary>The protocol levels that this node speaks.</summary>
-    public LevelRange Speaks { get; set; }
+    public LevelRange SupportedLevels { get; set; }
 
     public MembershipPhase Phase { get; set; }
 
@@ -75,10 +75,10 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// a view is called spent: the layers above must start over in a new view, even if the member is back. A takeover
     /// and a change of the remote nodes also set this flag, to force a new view.
     /// </summary>
-    public bool IsSpent { get; set; }
+    public bool HasLostMessages { get; set; }
 
     /// <summary>
-    /// Whether a change, such as one of the configuration, needs a new view. Unlike <see cref="IsSpent"/>, this is no
+    /// Whether a change, such as one of the configuration, needs a new view. Unlike <see cref="HasLostMessages"/>, this is no
     /// reason to leave out a member with bad links (scenario a-change-evicts-no-member-with-bad-links).
     /// </summary>
     public bool IsOutdated { get => field || Electorates.NeedsNewView; private set; }
@@ -87,46 +87,46 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// Whether the view must be replaced by one with the same members: it is spent or outdated, and all members can
     /// reach each other.
     /// </summary>
-    public bool IsRenewalDue =>
-        (IsSpent || IsOutdated || HasMemberAhead() || AreVotesDue) && Contacts.WithOpenBreaks.IsEmpty;
+    public bool NeedsViewRenewal =>
+        (HasLostMessages || IsOutdated || HasMemberAhead() || AreNewVotesReady) && Contacts.MembersWithPendingBreaks.IsEmpty;
 
-    public Refusals Refusals { get; } = new(configuration.AllNodes, configuration.Timing.Consensus);
+    public RefusalTracker Refusals { get; } = new(configuration.AllNodes, configuration.Timing.Consensus);
 
-    public Complaints Complaints => field ??= new(this);
+    public ComplaintTracker Complaints => field ??= new(this);
 
     /// <summary>The nodes that a fence device is fencing.</summary>
-    public NodeSet Barred { get; set; }
+    public NodeSet BarredNodes { get; set; }
 
     /// <summary>
     /// The barred nodes that would join now, and are refused instead. Empty if the members have no majority, because
     /// they may then need those nodes or, in a two-node cluster, be fenced by them in turn.
     /// </summary>
-    public NodeSet KeptOut
+    public NodeSet KeptOutNodes
     {
         get
         {
-            if (Barred.IsEmpty || View is not { Level: >= FeatureLevel.BadLinks } view) return NodeSet.Empty;
+            if (BarredNodes.IsEmpty || View is not { Level: >= FeatureLevel.BadLinks } view) return NodeSet.Empty;
             if (Connectivity is not { } connectivity) return NodeSet.Empty;
-            var hasMajority = Contacts.WinsOutright(view.Nodes & connectivity.Reachable);
-            if (!hasMajority || _needsBarred) return NodeSet.Empty;
-            return (Barred & connectivity.HeardBy(view.Nodes)) - view.Nodes;
+            var hasMajority = Contacts.HasOutrightQuorum(view.Nodes & connectivity.Reachable);
+            if (!hasMajority || _admitsBarredNodes) return NodeSet.Empty;
+            return (BarredNodes & connectivity.HeardBy(view.Nodes)) - view.Nodes;
         }
     }
 
     /// <inheritdoc cref="RemotesWanted.Yielding"/>
-    public NodeSet Yielding { get; private set; }
+    public NodeSet DemotedNodes { get; private set; }
 
-    public Contacts Contacts { get; } = new(self, configuration);
+    public ContactGraph Contacts { get; } = new(self, configuration);
 
     /// <summary>The packed id of the installed view, which heartbeats announce; zero without a view.</summary>
     public ulong Beacon => View?.Id.Packed ?? 0;
 
     public bool IsListeningOrDeparted => Phase is MembershipPhase.Listening or MembershipPhase.Departed;
 
-    private NodeSet Refused => Refusals.Nodes | KeptOut | Complaints.Excluded;
+    private NodeSet RefusedNodes => Refusals.RefusedNodes | KeptOutNodes | Complaints.ExcludedNodes;
 
     /// <summary>Requests a new view by setting <see cref="IsOutdated"/>, if a view is installed.</summary>
-    public void Outdate() => IsOutdated |= View is not null;
+    public void MarkViewOutdated() => IsOutdated |= View is not null;
 
     public void UpdateConnectivity(Connectivity connectivity)
     {
@@ -134,54 +134,54 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(
             connectivity.Said[self.Index].Incarnation == Incarnation,
             connectivity.Said[self.Index].Incarnation, Incarnation);
-        _withRemotes = connectivity;
+        _unfilteredConnectivity = connectivity;
         // Remote nodes must not influence who is a member, and liveness may not know of a removal yet.
-        var hasOthers = !Latest.RemoteNodes.IsEmpty || !Configured.Contains(connectivity.HeardBy(Configured));
+        var hasIneligibleNodes = !LatestConfiguration.RemoteNodes.IsEmpty || !EligibleMembers.Contains(connectivity.HeardBy(EligibleMembers));
         // A remote node rejects a view with a member that it has not added yet, and would be fenced for that.
-        var early = _added & UnknownTo(View?.Remotes ?? NodeSet.Empty);
-        Connectivity = hasOthers ? connectivity.Among(Configured - early) : connectivity;
-        IsSpent |= View is { } view && !Connectivity.Reachable.Contains(view.Nodes);
-        _unreached -= Connectivity.Reachable;
+        var unknownToRemotes = _added & FindNodesUnknownTo(View?.Remotes ?? NodeSet.Empty);
+        Connectivity = hasIneligibleNodes ? connectivity.Among(EligibleMembers - unknownToRemotes) : connectivity;
+        HasLostMessages |= View is { } view && !Connectivity.Reachable.Contains(view.Nodes);
+        _unreachedMembers -= Connectivity.Reachable;
         Refusals.UpdateConnectivity(Connectivity);
-        if (_next is not null) ApplyTimeouts();
+        if (_pendingConfiguration is not null) ApplyTimeouts();
     }
 
     /// <summary>Returns the nodes outside the view that one of these peers may not have in its configuration.</summary>
-    private NodeSet UnknownTo(NodeSet peers)
+    private NodeSet FindNodesUnknownTo(NodeSet peers)
     {
-        var unknown = _withRemotes?.UnknownTo(peers, Latest) ?? NodeSet.Empty;
+        var unknown = _unfilteredConnectivity?.FindUnknownTo(peers, LatestConfiguration) ?? NodeSet.Empty;
         var inView = (View?.Nodes | View?.Remotes) ?? NodeSet.Empty;
         return unknown - inView;
     }
 
     /// <summary>The remote nodes that a view of these members could name.</summary>
-    private NodeSet RemotesFor(NodeSet members) =>
-        Latest.RemoteNodes.IsEmpty ? NodeSet.Empty : (Latest.RemoteNodes & Admitted) - UnknownTo(members);
+    private NodeSet FindEligibleRemotes(NodeSet members) =>
+        LatestConfiguration.RemoteNodes.IsEmpty ? NodeSet.Empty : (LatestConfiguration.RemoteNodes & EligibleNodes) - FindNodesUnknownTo(members);
 
     public void Apply(NodesDismissed dismissed)
     {
         Invariant.That(!dismissed.Nodes.Contains(self), dismissed.Nodes, self);
         _dismissed = dismissed.Nodes;
-        if (_withRemotes is { } connectivity) UpdateConnectivity(connectivity);
+        if (_unfilteredConnectivity is { } connectivity) UpdateConnectivity(connectivity);
     }
 
     public void Apply(ClusterConfiguration next)
     {
         Invariant.That(next.MemberNodes.Contains((View?.Nodes ?? NodeSet.Empty) + self), next.MemberNodes, View, self);
-        var last = Latest;
-        Pair.OnReconfigured(last, next);
-        _added |= next.AllNodes - last.AllNodes;
-        IsOutdated |= View is { } view && (view.Level < FeatureLevel.ChangesInView || ChangesMembership(last, next));
-        _next = next;
-        _members = next.MemberNodes;
+        var previous = LatestConfiguration;
+        Pair.OnReconfigured(previous, next);
+        _added |= next.AllNodes - previous.AllNodes;
+        IsOutdated |= View is { } view && (view.Level < FeatureLevel.ChangesInView || ChangesMembership(previous, next));
+        _pendingConfiguration = next;
+        _configuredMembers = next.MemberNodes;
         Votes.ApplyConfiguration(next);
-        Refusals.MakeRoomFor(_members);
-        if (_withRemotes is { } seen) UpdateConnectivity(seen);
+        Refusals.MakeRoomFor(_configuredMembers);
+        if (_unfilteredConnectivity is { } connectivity) UpdateConnectivity(connectivity);
         else ApplyTimeouts();
     }
 
-    private bool ChangesMembership(ClusterConfiguration last, ClusterConfiguration next) =>
-        next.Quorum != last.Quorum || next.AllNodes != last.AllNodes || VoteChange.IsBetween(last, next)
+    private bool ChangesMembership(ClusterConfiguration previous, ClusterConfiguration next) =>
+        next.Quorum != previous.Quorum || next.AllNodes != previous.AllNodes || VoteChange.IsBetween(previous, next)
         || Electorates.IsOutdatedBy(next);
 
     /// <summary>
@@ -190,31 +190,31 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// </summary>
     private void ApplyTimeouts()
     {
-        Invariant.That(_next is not null);
+        Invariant.That(_pendingConfiguration is not null);
         if (View is { } view && Connectivity is { } connectivity)
             foreach (var peer in (view.Nodes & connectivity.Reachable) - self)
-                if (connectivity.Said[peer.Index].Configuration != SettingList.Of(_next).Hash)
+                if (connectivity.Said[peer.Index].Configuration != SettingList.Of(_pendingConfiguration).Hash)
                     return;
-        Contacts.ApplyConfiguration(_next);
-        configuration = _next;
-        Refusals.First = _next.Timing.Consensus;
-        _next = null;
+        Contacts.ApplyConfiguration(_pendingConfiguration);
+        configuration = _pendingConfiguration;
+        Refusals.InitialDuration = _pendingConfiguration.Timing.Consensus;
+        _pendingConfiguration = null;
     }
 
     public void Apply(RemotesWanted wanted)
     {
-        Invariant.That(Latest.RemoteNodes.Contains(wanted.Nodes), Latest.RemoteNodes, wanted.Nodes);
+        Invariant.That(LatestConfiguration.RemoteNodes.Contains(wanted.Nodes), LatestConfiguration.RemoteNodes, wanted.Nodes);
         // This node is the coordinator that requests the handover, so it is among the members that must not coordinate.
         Invariant.That(wanted.Yielding.IsEmpty || wanted.Yielding.Contains(self), wanted.Yielding, self);
-        _remotes = wanted.Nodes;
-        Yielding = wanted.Yielding;
-        IsSpent |= wanted.Outdated == View?.Id;
+        _requestedRemotes = wanted.Nodes;
+        DemotedNodes = wanted.Yielding;
+        HasLostMessages |= wanted.Outdated == View?.Id;
     }
 
     /// <summary>
     /// By node index: the incarnations of these members, and of the remote nodes that could work for them.
     /// </summary>
-    public ulong[] IncarnationsWith(NodeSet members)
+    public ulong[] GetProposalIncarnations(NodeSet members)
     {
         var incarnations = new ulong[AllNodes.IndexLimit];
         foreach (var member in members)
@@ -223,19 +223,19 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
             Invariant.That(incarnations[member.Index] > 0, member); // Zero stands for a node that is no member.
         }
 
-        var mayHaveQuorum = PairRules.HalfHasQuorum(Latest) || Contacts.WinsOutright(members)
-            || Contacts.CanFound(members) || Electorates.Quorum?.Decide(members).IsLost == false;
+        var mayHaveQuorum = PairRules.HalfHasQuorum(LatestConfiguration) || Contacts.HasOutrightQuorum(members)
+            || Contacts.CanFoundCluster(members) || Electorates.Quorum?.Decide(members).IsLost == false;
         if (mayHaveQuorum)
-            foreach (var remote in _remotes & RemotesFor(members))
-                incarnations[remote.Index] = _withRemotes?.Said[remote.Index].Incarnation ?? 0;
+            foreach (var remote in _requestedRemotes & FindEligibleRemotes(members))
+                incarnations[remote.Index] = _unfilteredConnectivity?.Said[remote.Index].Incarnation ?? 0;
         return incarnations;
     }
 
     /// <summary>Makes the choice of groups use the current electorates.</summary>
     /// <returns>True if that changes how nodes are weighed.</returns>
-    public bool CountByElectorates() => Contacts.CountBy(Electorates.Quorum, Electorates.HasWon ? View?.Nodes : null);
+    public bool UpdateVoteCounting() => Contacts.UseVotes(Electorates.Quorum, Electorates.HasWonQuorum ? View?.Nodes : null);
 
-    public void Adopt(View view)
+    public void InstallView(View view)
     {
         Invariant.That(!IsListeningOrDeparted, Phase);
         Invariant.That(
@@ -244,39 +244,39 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(View is null || view.Id.CompareTo(View.Id) > 0, view, View);
         View = view;
         Phase = MembershipPhase.Stable;
-        IsOutdated = Votes.IsPromiseOutdated || Electorates.IsOutdatedBy(Latest);
+        IsOutdated = Votes.IsPromiseOutdated || Electorates.IsOutdatedBy(LatestConfiguration);
         Electorates.OnInstalled(view);
-        CountByElectorates();
+        UpdateVoteCounting();
         _added -= view.Nodes;
-        _unreached = view.Nodes - (Connectivity?.Reachable ?? view.Nodes);
-        IsSpent = !_unreached.IsEmpty;
-        Refusals.Forgive(view.Nodes);
+        _unreachedMembers = view.Nodes - (Connectivity?.Reachable ?? view.Nodes);
+        HasLostMessages = !_unreachedMembers.IsEmpty;
+        Refusals.Reset(view.Nodes);
     }
 
     /// <summary>Recomputes the contacts, and returns the nodes with which this one should be in a view.</summary>
-    /// <param name="isLeftOver">True if better connected nodes form a group without this one.</param>
-    public NodeSet Group(Instant now, Effects effects, out bool isLeftOver)
+    /// <param name="isOutsideBestGroup">True if better connected nodes form a group without this one.</param>
+    public NodeSet ComputeGroup(Instant now, Effects effects, out bool isOutsideBestGroup)
     {
-        Refusals.Expire(now);
-        _needsBarred = false;
-        var group = Check(now, effects, out isLeftOver);
+        Refusals.RemoveExpired(now);
+        _admitsBarredNodes = false;
+        var group = UpdateContactsAndFindGroup(now, effects, out isOutsideBestGroup);
         // Try again with the barred nodes if there is no majority without them. That can be so even if this node
         // reaches a majority, because the others may have lost a member
         // (scenario a-kept-out-node-joins-to-save-the-quorum).
-        _needsBarred = !KeptOut.IsEmpty && !Contacts.HasMajority;
-        return _needsBarred ? Check(now, effects, out isLeftOver) : group;
+        _admitsBarredNodes = !KeptOutNodes.IsEmpty && !Contacts.HasMajority;
+        return _admitsBarredNodes ? UpdateContactsAndFindGroup(now, effects, out isOutsideBestGroup) : group;
     }
 
-    private NodeSet Check(Instant now, Effects effects, out bool isLeftOver)
+    private NodeSet UpdateContactsAndFindGroup(Instant now, Effects effects, out bool isOutsideBestGroup)
     {
         if (Connectivity is { } connectivity)
         {
-            Contacts.DueVotes = Votes.DueIn(connectivity);
-            Contacts.Update(now, connectivity, View, Refused, IsSpent, effects);
+            Contacts.PendingVotes = Votes.GetPendingVotes(connectivity);
+            Contacts.Update(now, connectivity, View, RefusedNodes, HasLostMessages, effects);
         }
 
-        var group = Contacts.OwnGroup(out isLeftOver);
-        Invariant.That(group.Contains(self) && Configured.Contains(group), group, self, Configured);
+        var group = Contacts.FindOwnGroup(out isOutsideBestGroup);
+        Invariant.That(group.Contains(self) && EligibleMembers.Contains(group), group, self, EligibleMembers);
         return group;
     }
 
@@ -288,19 +288,19 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// accept. A newcomer may have skipped votes that have since been replaced. It would then not answer, and be
     /// refused and fenced (scenario a-burst-of-changes-keeps-no-restarted-node-out).
     /// </summary>
-    public bool AreCurrent(Propose propose)
+    public bool IsProposalCurrent(Propose propose)
     {
         foreach (var member in propose.Members)
             if (propose.LifeOf(member) != IncarnationOf(member))
                 return false;
         var addsNodes = View?.Nodes.Contains(propose.Members) != true;
-        if (propose.Votes != 0 && addsNodes && propose.Votes != Votes.For(propose.Members - self, Connectivity))
+        if (propose.Votes != 0 && addsNodes && propose.Votes != Votes.GetHashToPropose(propose.Members - self, Connectivity))
             return false;
-        return RemotesFor(propose.Members).Contains(propose.Named() - propose.Members);
+        return FindEligibleRemotes(propose.Members).Contains(propose.GetNodesWithRemotes() - propose.Members);
     }
 
     /// <summary>Whether these are the nodes of the view, in their present incarnations.</summary>
-    public bool IsView(NodeSet group)
+    public bool MatchesView(NodeSet group)
     {
         Invariant.That(group.Contains(self), group, self);
         if (View is not { } view || view.Nodes != group) return false;
@@ -315,24 +315,24 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// nodes are only being added, keeping a member whose disk stalls matters more than adding them. A node that
     /// reports a slow disk is in the group only if it is needed, or if nothing is urgent.
     /// </summary>
-    public TimeSpan Deadline(NodeSet group)
+    public TimeSpan GetAgreementTimeout(NodeSet group)
     {
-        var members = View?.Nodes ?? Contacts.Members;
-        var onlyAdds = !members.IsEmpty && group != members && group.Contains(members) && !IsSpent;
+        var members = View?.Nodes ?? Contacts.QuorateMembers;
+        var onlyAdds = !members.IsEmpty && group != members && group.Contains(members) && !HasLostMessages;
         // While no member is gone nothing is urgent either: members notice a broken link one after the other, and the
         // leader may be the last.
-        var isUrgent = !onlyAdds && !Contacts.SlowDisks.Overlaps(group) && Contacts.HasGoneMember;
+        var isUrgent = !onlyAdds && !Contacts.SlowDisks.Overlaps(group) && Contacts.HasSilentMember;
         return isUrgent ? Timing.Consensus : 10 * Timing.Consensus;
     }
 
     /// <summary>Whether a member reports a newer view, or reports that this one is spent.</summary>
-    private bool HasMemberAhead() => HasMember(static (its, own) => its > own);
+    private bool HasMemberAhead() => AnyMemberBeacon(static (peerBeacon, ownBeacon) => peerBeacon > ownBeacon);
 
     /// <summary>Whether a member reports an older view.</summary>
-    public bool HasMemberBehind() => HasMember(static (its, own) => its < own);
+    public bool HasMemberBehind() => AnyMemberBeacon(static (peerBeacon, ownBeacon) => peerBeacon < ownBeacon);
 
     /// <summary>The peers in contact that say that they have installed this view.</summary>
-    public NodeSet PeersIn(ViewId view)
+    public NodeSet FindPeersInView(ViewId view)
     {
         Invariant.That(view != ViewId.None, view);
         var peers = NodeSet.Empty;
@@ -344,11 +344,11 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     }
 
     /// <summary>Whether the condition holds for some other member's beacon and this node's, in that order.</summary>
-    private bool HasMember(Func<ulong, ulong, bool> isSo)
+    private bool AnyMemberBeacon(Func<ulong, ulong, bool> condition)
     {
         if (View is not { } view || Connectivity is not { } connectivity) return false;
         foreach (var node in view.Nodes - self)
-            if (isSo(connectivity.Said[node.Index].Beacon, Beacon))
+            if (condition(connectivity.Said[node.Index].Beacon, Beacon))
                 return true;
         return false;
     }
@@ -357,43 +357,43 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// Returns the newest protocol level that all these members speak, if they include every configured node. Otherwise
     /// returns the oldest, because an absent node may come back with its old release.
     /// </summary>
-    /// <param name="strangers">
+    /// <param name="neverJoined">
     /// Nodes that were never part of this cluster. Their absence does not hold the level back.
     /// </param>
-    public int CommonLevel(NodeSet members, NodeSet strangers = default)
+    public int GetCommonLevel(NodeSet members, NodeSet neverJoined = default)
     {
         // A configuration with remote nodes implies their protocol level, because no earlier release can read it.
-        var least = Latest.RemoteNodes.IsEmpty ? Speaks.Oldest : Math.Max(Speaks.Oldest, FeatureLevel.RemoteNodes);
-        if (!(members | strangers).Contains(_members)) return Math.Min(least, Speaks.Newest);
-        var newest = Speaks.Newest;
-        foreach (var remote in Latest.RemoteNodes - strangers)
+        var minLevel = LatestConfiguration.RemoteNodes.IsEmpty ? SupportedLevels.Oldest : Math.Max(SupportedLevels.Oldest, FeatureLevel.RemoteNodes);
+        if (!(members | neverJoined).Contains(_configuredMembers)) return Math.Min(minLevel, SupportedLevels.Newest);
+        var newest = SupportedLevels.Newest;
+        foreach (var remote in LatestConfiguration.RemoteNodes - neverJoined)
         {
-            var remoteNewest = _withRemotes?.Said.ElementAtOrDefault(remote.Index)?.Newest ?? 0;
-            newest = Math.Min(newest, Math.Max(least, remoteNewest));
+            var remoteNewest = _unfilteredConnectivity?.Said.ElementAtOrDefault(remote.Index)?.Newest ?? 0;
+            newest = Math.Min(newest, Math.Max(minLevel, remoteNewest));
         }
 
         foreach (var peer in members - self) newest = Math.Min(newest, Connectivity?.Said[peer.Index].Newest ?? 0);
-        return Math.Max(newest, Speaks.Oldest);
+        return Math.Max(newest, SupportedLevels.Oldest);
     }
 
     /// <summary>
     /// Updates what this node's heartbeats report: its view, whether that is spent, the protocol level, and the refused
     /// nodes.
     /// </summary>
-    public void Report(int level, Effects effects)
+    public void PublishBeacon(int level, Effects effects)
     {
-        Invariant.That(Speaks.Contains(level), Speaks, level);
+        Invariant.That(SupportedLevels.Contains(level), SupportedLevels, level);
         Invariant.That((Beacon & ViewId.Spent) == 0, Beacon); // No founder's index uses that bit.
         // Ask for no view while a link is broken. A leader that has not learned of the break would renew it in vain at
         // every round trip (scenario a-member-that-loses-packets-is-excluded-alone,
         // a-view-is-not-renewed-again-while-a-link-stays-broken).
-        var asksForView = (IsSpent && (Contacts.WithOpenBreaks | _unreached).IsEmpty) || IsOutdated;
-        var isMajority = View is not null && Contacts.WinsOutright(View.Nodes);
+        var asksForView = (HasLostMessages && (Contacts.MembersWithPendingBreaks | _unreachedMembers).IsEmpty) || IsOutdated;
+        var isMajority = View is not null && Contacts.HasOutrightQuorum(View.Nodes);
         var beacon = Beacon | (asksForView ? ViewId.Spent : 0);
-        var telling = (beacon, level, Refused, isMajority);
-        if (telling == _reportedBeacon) return;
-        _reportedBeacon = telling;
-        effects.Raise(new BeaconSet(beacon, level, Refused, isMajority));
-        if (!KeptOut.IsEmpty) effects.Raise(new NodesKeptOut(KeptOut));
+        var announcement = (beacon, level, RefusedNodes, isMajority);
+        if (announcement == _reportedBeacon) return;
+        _reportedBeacon = announcement;
+        effects.Raise(new BeaconSet(beacon, level, RefusedNodes, isMajority));
+        if (!KeptOutNodes.IsEmpty) effects.Raise(new NodesKeptOut(KeptOutNodes));
     }
 }

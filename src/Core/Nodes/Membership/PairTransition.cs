@@ -6,7 +6,7 @@ namespace Ocf.Nodes;
 /// <summary>
 /// Keeps quorum safe while a cluster changes to or from <c>two-node</c>, like the joint consensus of Raft (paper
 /// 4.2.4). One node of a pair is a quorum by itself, which need not overlap with a majority under other votes. So after
-/// such a change both nodes of the pair are <see cref="Required"/>: a view has quorum only if it includes them. That
+/// such a change both nodes of the pair are <see cref="RequiredNodes"/>: a view has quorum only if it includes them. That
 /// lasts until this node's log has caught up in such a view. By then both have the new votes on disk, and this node has
 /// everything that either committed alone.
 /// </summary>
@@ -25,20 +25,20 @@ internal sealed class PairTransition
 
     // Whether some revision of the configuration may have had two-node since this node last caught up in a view with
     // its peer, and whether the latest revision has it.
-    private bool _mayHaveBeenPair = true;
-    private bool _latestIsPair;
+    private bool _mayHaveHadTwoNode = true;
+    private bool _latestHasTwoNode;
 
     // The packed id of the last view of both nodes in which this node had everything that either had committed alone.
-    private ulong _inStep;
+    private ulong _lastSyncedView;
 
     /// <inheritdoc cref="PairRecord.LastPairView"/>
     public ulong LastPairView { get; private set; }
 
     /// <inheritdoc cref="Accept.PairEndedAfter"/>
-    public ulong EndedAfter { get; private set; }
+    public ulong PairEndedAfterView { get; private set; }
 
     /// <inheritdoc cref="PairRecord.Required"/>
-    public NodeSet Required { get; private set; }
+    public NodeSet RequiredNodes { get; private set; }
 
     /// <summary>
     /// Restores the state from the store. A cluster file that was edited by hand applies at once, because that is how
@@ -48,27 +48,27 @@ internal sealed class PairTransition
     {
         _stored = started.Records.OfType<PairRecord>().SingleOrDefault() ?? _stored;
         _halfHasQuorum = PairRules.HalfHasQuorum(configuration);
-        _latestIsPair = _halfHasQuorum;
+        _latestHasTwoNode = _halfHasQuorum;
         var hasNoAgreedRevision = configuration.Agreed.Text == "";
-        if (started.Level < FeatureLevel.PairTransitions || hasNoAgreedRevision) _pair = PairOf(configuration);
-        else (_pair, Required, LastPairView) = _stored;
+        if (started.Level < FeatureLevel.PairTransitions || hasNoAgreedRevision) _pair = GetPairNodes(configuration);
+        else (_pair, RequiredNodes, LastPairView) = _stored;
 
         // A new generation requires all its founders in the same way, because any of them may have the longest log.
         if (started.Generation is { Role: GenerationRole.Founder } generation
-            && (started.Recovering() is not null || started.History is { IsNew: true }))
+            && (started.GetPendingRecovery() is not null || started.History is { IsNew: true }))
         {
-            _pair = PairOf(configuration);
-            Required = generation.Founders;
+            _pair = GetPairNodes(configuration);
+            RequiredNodes = generation.Founders;
             LastPairView = 0;
         }
     }
 
     public void OnReconfigured(ClusterConfiguration previous, ClusterConfiguration next)
     {
-        _latestIsPair = PairRules.HalfHasQuorum(next);
+        _latestHasTwoNode = PairRules.HalfHasQuorum(next);
 
         // A revision that this node has skipped may have had two-node.
-        _mayHaveBeenPair |= _latestIsPair || next.Agreed.Number != previous.Agreed.Number + 1;
+        _mayHaveHadTwoNode |= _latestHasTwoNode || next.Agreed.Number != previous.Agreed.Number + 1;
     }
 
     /// <summary>Called when this node has promised a view under the votes of the given configuration.</summary>
@@ -78,19 +78,19 @@ internal sealed class PairTransition
         var halfHasQuorum = PairRules.HalfHasQuorum(votes);
         // Two nodes that needed each other for a quorum have committed nothing alone
         // (scenario a-survivor-with-most-of-the-new-votes-has-quorum).
-        var endsPlainPair = !_mayHaveBeenPair && PairOf(votes).IsEmpty;
-        if (!endsPlainPair && (PairOf(votes) != _pair || halfHasQuorum != _halfHasQuorum))
+        var endsPairWithoutTwoNode = !_mayHaveHadTwoNode && GetPairNodes(votes).IsEmpty;
+        if (!endsPairWithoutTwoNode && (GetPairNodes(votes) != _pair || halfHasQuorum != _halfHasQuorum))
         {
-            var endsPair = level >= FeatureLevel.PairProofs && Required.IsEmpty && PairOf(votes).IsEmpty;
-            LastPairView = endsPair ? _inStep : 0;
-            _inStep = 0;
-            Required |= _pair | PairOf(votes);
+            var endsPair = level >= FeatureLevel.PairProofs && RequiredNodes.IsEmpty && GetPairNodes(votes).IsEmpty;
+            LastPairView = endsPair ? _lastSyncedView : 0;
+            _lastSyncedView = 0;
+            RequiredNodes |= _pair | GetPairNodes(votes);
         }
 
-        _pair = PairOf(votes);
+        _pair = GetPairNodes(votes);
         _halfHasQuorum = halfHasQuorum;
-        Required &= votes.MemberNodes;
-        Store(effects);
+        RequiredNodes &= votes.MemberNodes;
+        PersistIfChanged(effects);
     }
 
     /// <summary>
@@ -101,43 +101,43 @@ internal sealed class PairTransition
         if (view.Level < FeatureLevel.PairProofs) return;
 
         // The pair stays in sync through a view of both that directly follows the last one.
-        if (view.After != 0 && view.After == _inStep && view.Nodes == _pair) _inStep = view.Id.Packed;
+        if (view.After != 0 && view.After == _lastSyncedView && view.Nodes == _pair) _lastSyncedView = view.Id.Packed;
         var hasBothUnderNewVotes = _pair.IsEmpty && !view.Required.IsEmpty && view.Nodes.Contains(view.Required);
-        if (hasBothUnderNewVotes && view.After != 0) EndedAfter = view.After;
+        if (hasBothUnderNewVotes && view.After != 0) PairEndedAfterView = view.After;
 
         // Without electorates, only another member's proof can have emptied the view's required nodes.
         var isProvedByPeer = view is { Required.IsEmpty: true, Electorates: null };
-        if (LastPairView != 0 && (LastPairView == EndedAfter || isProvedByPeer)) Complete(effects);
+        if (LastPairView != 0 && (LastPairView == PairEndedAfterView || isProvedByPeer)) CompleteTransition(effects);
     }
 
     /// <summary>Ends the transition, because the log has caught up in the view that this node promised last.</summary>
     public void OnCaughtUp(View view, Effects effects)
     {
-        if (view.Nodes == _pair) _inStep = view.Id.Packed;
-        _mayHaveBeenPair = view.Nodes != _pair || _halfHasQuorum || _latestIsPair;
-        Complete(effects);
+        if (view.Nodes == _pair) _lastSyncedView = view.Id.Packed;
+        _mayHaveHadTwoNode = view.Nodes != _pair || _halfHasQuorum || _latestHasTwoNode;
+        CompleteTransition(effects);
     }
 
-    private void Complete(Effects effects)
+    private void CompleteTransition(Effects effects)
     {
-        Required = NodeSet.Empty;
+        RequiredNodes = NodeSet.Empty;
         LastPairView = 0;
-        Store(effects);
+        PersistIfChanged(effects);
     }
 
     /// <summary>
     /// Returns the members if there are two with one vote each, otherwise none. It ignores <c>two-node</c>, because a
     /// view does not show whether the peer has that enabled.
     /// </summary>
-    private static NodeSet PairOf(ClusterConfiguration cluster) =>
+    private static NodeSet GetPairNodes(ClusterConfiguration cluster) =>
         cluster.MemberNodes.Count == 2 && cluster.Nodes.Count(node => node.Votes == 1) == 2
             ? cluster.MemberNodes
             : NodeSet.Empty;
 
-    private void Store(Effects effects)
+    private void PersistIfChanged(Effects effects)
     {
-        if ((_pair, Required, LastPairView) == (_stored.Pair, _stored.Required, _stored.LastPairView)) return;
-        _stored = new(_pair, Required, LastPairView);
+        if ((_pair, RequiredNodes, LastPairView) == (_stored.Pair, _stored.Required, _stored.LastPairView)) return;
+        _stored = new(_pair, RequiredNodes, LastPairView);
         effects.Write(_stored);
     }
 }

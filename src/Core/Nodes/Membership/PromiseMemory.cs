@@ -20,23 +20,23 @@ public readonly partial record struct PromiseMark(ulong Incarnation, ulong Epoch
 /// <param name="Peers">By node index: that node's promise of the last view that was installed here with it.</param>
 [Wire, Since(FeatureLevel.NewDisks)]
 public sealed partial record PromiseMemory(
-    [Max(PromiseMemory.MaxOwn)] IReadOnlyList<PromiseMark> Own,
+    [Max(PromiseMemory.MaxOwnMarks)] IReadOnlyList<PromiseMark> Own,
     [Max(NodeSet.Capacity)] IReadOnlyList<PromiseMark> Peers)
 {
-    internal const int MaxOwn = 8;
+    internal const int MaxOwnMarks = 8;
 
     /// <summary>
     /// Returns the memory of a new store, which is responsible only for incarnations after the given one. The earlier
     /// ones had another disk.
     /// </summary>
-    internal static PromiseMemory After(ulong incarnation) =>
+    internal static PromiseMemory ForNewStore(ulong incarnation) =>
         new([new PromiseMark(incarnation, ulong.MaxValue)], Peers: []);
 
     /// <summary>
     /// Whether this store lacks a promise that a peer remembers, which proves a rollback. A promise from before the
     /// oldest recorded incarnation cannot be checked.
     /// </summary>
-    internal bool Lacks(PromiseMark mark)
+    internal bool LacksPromise(PromiseMark mark)
     {
         if (Own.Count == 0 || mark.Incarnation < Own[0].Incarnation) return false;
         return !Own.Any(own => own.Incarnation == mark.Incarnation && own.Epoch >= mark.Epoch);
@@ -47,24 +47,24 @@ public sealed partial record PromiseMemory(
     /// member before. Otherwise a restart of this node would hide that the newcomer's old disk has come back
     /// (scenario the-snapshot-of-a-replaced-disk-continues-no-primary).
     /// </summary>
-    internal bool KnowsIncarnationsOf(View view, NodeId self) => view.Members.All(each =>
+    internal bool KnowsIncarnationsOf(View view, NodeId self) => view.Members.All(member =>
     {
-        if (each.Node == self) return true;
-        var recorded = IncarnationOf(each.Node);
-        if (recorded == each.Incarnation) return true;
-        return each.IsNew && (recorded == 0 || view.WentBack.Contains(each.Node));
+        if (member.Node == self) return true;
+        var recorded = IncarnationOf(member.Node);
+        if (recorded == member.Incarnation) return true;
+        return member.IsNew && (recorded == 0 || view.WentBack.Contains(member.Node));
     });
 
     /// <summary>Records this node's promise. It replaces that of the same incarnation, or the oldest if full.</summary>
     internal PromiseMemory With(PromiseMark promised) => this with
     {
-        Own = [.. Own.Where(each => each.Incarnation != promised.Incarnation).TakeLast(MaxOwn - 1), promised],
+        Own = [.. Own.Where(each => each.Incarnation != promised.Incarnation).TakeLast(MaxOwnMarks - 1), promised],
     };
 
     /// <summary>
     /// Drops all earlier promises. They need no check, because the node has caught up or knows that it has lost them.
     /// </summary>
-    internal PromiseMemory Since(PromiseMark promised) => this with { Own = [promised] };
+    internal PromiseMemory ResetTo(PromiseMark promised) => this with { Own = [promised] };
 
     /// <summary>
     /// Records the members of an installed view. A rolled-back member keeps its old mark, because it may miss this

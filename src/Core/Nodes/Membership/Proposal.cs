@@ -13,21 +13,21 @@ internal sealed class Proposal(Propose propose)
     public ulong Epoch => propose.Epoch;
 
     /// <summary>The members that have not answered yet.</summary>
-    public NodeSet Missing { get; private set; } = propose.Members;
+    public NodeSet AwaitedMembers { get; private set; } = propose.Members;
 
     /// <summary>
     /// When the proposal left this node; the maximum instant until then. The timeouts for the answers count from this
     /// time.
     /// </summary>
-    public Instant AskedAt { get; set; } = new(long.MaxValue);
+    public Instant SentAt { get; set; } = new(long.MaxValue);
 
-    public void Add(NodeId from, Accept accept)
+    public void AddAcceptance(NodeId from, Accept accept)
     {
         Invariant.That(
-            Missing.Contains(from) && accept.Epoch == Epoch && accept.Level == propose.Level,
-            Missing, from, (accept.Epoch, accept.Level), (Epoch, propose.Level));
+            AwaitedMembers.Contains(from) && accept.Epoch == Epoch && accept.Level == propose.Level,
+            AwaitedMembers, from, (accept.Epoch, accept.Level), (Epoch, propose.Level));
         _accepts[from.Index] = accept;
-        Missing -= from;
+        AwaitedMembers -= from;
     }
 
     /// <summary>
@@ -36,19 +36,19 @@ internal sealed class Proposal(Propose propose)
     /// working. The founder can lack a view only alongside an earlier release; the members of the newest view then keep
     /// their age.
     /// </summary>
-    /// <param name="yielding">Members that would be poor coordinators now, and so count as the youngest.</param>
+    /// <param name="demoted">Members that would be poor coordinators now, and so count as the youngest.</param>
     /// <param name="votes">The configuration with the promised votes.</param>
-    /// <param name="won">The founder's view, if it has quorum under its electorates; otherwise null.</param>
-    public View ToView(NodeId founder, NodeSet yielding, ClusterConfiguration votes, View? won)
+    /// <param name="quorateView">The founder's view, if it has quorum under its electorates; otherwise null.</param>
+    public View BuildView(NodeId founder, NodeSet demoted, ClusterConfiguration votes, View? quorateView)
     {
-        Invariant.That(Missing.IsEmpty && propose.Members.Contains(founder), Missing, propose.Members, founder);
-        var kept = _accepts[founder.Index]?.View ?? 0;
-        if (kept == 0) kept = _accepts.Max(accept => accept?.View ?? 0);
+        Invariant.That(AwaitedMembers.IsEmpty && propose.Members.Contains(founder), AwaitedMembers, propose.Members, founder);
+        var continuedView = _accepts[founder.Index]?.View ?? 0;
+        if (continuedView == 0) continuedView = _accepts.Max(accept => accept?.View ?? 0);
 
         // Stays true if no member has promised another view since the one that this view continues.
-        var isNext = true;
+        var followsDirectly = true;
         var required = NodeSet.Empty;
-        var wentBack = FindWentBack();
+        var rolledBack = FindRolledBackNodes();
         var lastSeen = new ulong[_accepts[founder.Index]?.LastSeen.Count ?? 0];
         // A view that lacks the last incarnation of a node would let an old confirmation that it is off count again.
         Invariant.That(lastSeen.Length >= propose.Members.IndexLimit, lastSeen.Length, propose.Members.IndexLimit);
@@ -56,34 +56,34 @@ internal sealed class Proposal(Propose propose)
         foreach (var node in propose.Members)
         {
             var accept = _accepts[node.Index];
-            Invariant.That(accept is not null, propose.Members, Missing);
+            Invariant.That(accept is not null, propose.Members, AwaitedMembers);
             IncarnationList.Merge(lastSeen, accept.LastSeen);
-            isNext &= accept.Before <= kept;
+            followsDirectly &= accept.Before <= continuedView;
             if (!HasPairEnded(accept)) required |= accept.Required;
-            var stays = accept.View == kept && accept.Born > 0 && !yielding.Contains(node);
-            var isNew = accept.IsNew || wentBack.Contains(node);
-            ordered.Add(new Member(node, accept.Incarnation, stays ? accept.Born : Epoch, isNew));
+            var keepsAge = accept.View == continuedView && accept.Born > 0 && !demoted.Contains(node);
+            var isNew = accept.IsNew || rolledBack.Contains(node);
+            ordered.Add(new Member(node, accept.Incarnation, keepsAge ? accept.Born : Epoch, isNew));
         }
 
         ordered.Sort(static (a, b) => a.Born != b.Born ? a.Born.CompareTo(b.Born) : a.Node.CompareTo(b.Node));
         var id = new ViewId(Epoch, founder);
         var areAllNew = ordered.TrueForAll(member => member.IsNew);
-        var electorates = ToElectorates(votes, won, wentBack);
+        var electorates = BuildElectorates(votes, quorateView, rolledBack);
 
         // A view that founds a cluster, or has required nodes, applies the zone rules at once if it wins under them.
         if (propose.Level >= FeatureLevel.FoundingZones && (areAllNew || !required.IsEmpty))
-            electorates = electorates?.WithZonesFromTheStart(id.Packed, propose.Members, votes);
+            electorates = electorates?.WithInitialZones(id.Packed, propose.Members, votes);
 
         // New members must not found a cluster if one of them shows that it already exists, unless no node is missing
         // and so there is no absent data to wait for.
         var onlyJoins = areAllNew && !propose.Members.Contains(votes.MemberNodes)
-            && (wentBack.Overlaps(FindVoters()) || _accepts.Any(accept => accept?.OnlyJoins == true));
+            && (rolledBack.Overlaps(FindVoters()) || _accepts.Any(accept => accept?.OnlyJoins == true));
 
         // Where only electorates with rules are in force, no node of a pair can be a quorum by 'two-node'.
-        if (electorates?.History.HasPlain == false) required = NodeSet.Empty;
+        if (electorates?.History.HasMajorityOnlyElectorate == false) required = NodeSet.Empty;
         return new View(
-            id, ordered, lastSeen, propose.Level, isNext ? kept : 0, RemotesIn(lastSeen), propose.Votes, required,
-            electorates, wentBack, onlyJoins);
+            id, ordered, lastSeen, propose.Level, followsDirectly ? continuedView : 0, FindRemoteNodes(lastSeen), propose.Votes, required,
+            electorates, rolledBack, onlyJoins);
     }
 
     /// <summary>
@@ -97,38 +97,38 @@ internal sealed class Proposal(Propose propose)
     public NodeSet FindVoters() => propose.Members.Where(node => _accepts[node.Index] is { IsNew: false });
 
     /// <summary>Returns the members whose stores lack a promise that another member remembers.</summary>
-    private NodeSet FindWentBack()
+    private NodeSet FindRolledBackNodes()
     {
-        var wentBack = NodeSet.Empty;
+        var rolledBack = NodeSet.Empty;
         foreach (var node in propose.Members)
         {
-            if (_accepts[node.Index] is not { Memory: { } own }) continue;
+            if (_accepts[node.Index] is not { Memory: { } ownMemory }) continue;
             foreach (var peer in propose.Members - node)
                 if (_accepts[peer.Index]?.Memory?.Peers is { } marks && node.Index < marks.Count
-                    && marks[node.Index].Incarnation > 0 && own.Lacks(marks[node.Index]))
-                    wentBack += node;
+                    && marks[node.Index].Incarnation > 0 && ownMemory.LacksPromise(marks[node.Index]))
+                    rolledBack += node;
         }
 
-        return wentBack;
+        return rolledBack;
     }
 
     /// <summary>Combines the members' electorate reports. Returns null if no member has sent one.</summary>
-    private ViewElectorates? ToElectorates(ClusterConfiguration votes, View? won, NodeSet wentBack)
+    private ViewElectorates? BuildElectorates(ClusterConfiguration votes, View? quorateView, NodeSet rolledBack)
     {
         if (_accepts.All(accept => accept?.Electorates is null)) return null;
 
         // The view inherits the quorum of the previous one if it has all its members, and none of them has promised
         // another view in between.
-        var inherits = won is not null && propose.Members.Contains(won.Nodes) && won.Members.All(member =>
-            _accepts[member.Node.Index] is { } accept && accept.View == won.Id.Packed && accept.Before <= accept.View);
-        return ViewElectorates.Of(propose.Members, votes, ReportOf, inherits);
+        var inherits = quorateView is not null && propose.Members.Contains(quorateView.Nodes) && quorateView.Members.All(member =>
+            _accepts[member.Node.Index] is { } accept && accept.View == quorateView.Id.Packed && accept.Before <= accept.View);
+        return ViewElectorates.Combine(propose.Members, votes, ReportOf, inherits);
 
         ElectorateReport? ReportOf(NodeId node)
         {
             if (_accepts[node.Index] is not { Electorates: { } report } accept) return null;
 
             // A rolled-back store may have lost what it had when it caught up.
-            var mayHaveLostLog = wentBack.Contains(node) || accept.OnlyJoins;
+            var mayHaveLostLog = rolledBack.Contains(node) || accept.OnlyJoins;
             return report with { Known = mayHaveLostLog ? 0 : report.Known };
         }
     }
@@ -137,13 +137,13 @@ internal sealed class Proposal(Propose propose)
     /// Returns the remote nodes of the view. A remote node may work only in the proposed incarnation, which every
     /// member has persisted.
     /// </summary>
-    private NodeSet RemotesIn(ulong[] lastSeen)
+    private NodeSet FindRemoteNodes(ulong[] lastSeen)
     {
         Invariant.That(lastSeen.Length >= propose.Lives.Count, lastSeen.Length, propose.Lives.Count);
-        var named = NodeSet.Empty;
+        var proposedNodes = NodeSet.Empty;
         for (var i = 0; i < propose.Lives.Count && propose.Level >= FeatureLevel.RemoteNodes; i++)
             if (propose.Lives[i] > 0 && propose.Lives[i] == lastSeen[i])
-                named += new NodeId((byte)i);
-        return named - propose.Members;
+                proposedNodes += new NodeId((byte)i);
+        return proposedNodes - propose.Members;
     }
 }

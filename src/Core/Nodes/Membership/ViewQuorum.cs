@@ -11,22 +11,22 @@ namespace Ocf.Nodes;
 internal sealed class ViewQuorum
 {
     private readonly View _view;
-    private readonly ViewElectorates _given;
+    private readonly ViewElectorates _electorates;
     private readonly ClusterConfiguration _cluster;
 
-    private ViewQuorum(View view, ViewElectorates given, ClusterConfiguration cluster)
+    private ViewQuorum(View view, ViewElectorates electorates, ClusterConfiguration cluster)
     {
         _view = view;
-        _given = given;
+        _electorates = electorates;
         _cluster = cluster;
-        InForce = [.. given.History.Attempts.Select(attempt => attempt.Electorate)];
+        InForce = [.. electorates.History.Attempts.Select(attempt => attempt.Electorate)];
     }
 
     /// <summary>The established electorate, then the later attempts.</summary>
     public IReadOnlyList<Electorate> InForce { get; }
 
     /// <summary>The electorate that the members' configurations ask for, or null while they differ.</summary>
-    public Electorate? Target => _given.Target;
+    public Electorate? Target => _electorates.Target;
 
     /// <summary>
     /// The target, if the members would not lose under it; otherwise null. Members never establish an electorate under
@@ -37,41 +37,41 @@ internal sealed class ViewQuorum
     /// <summary>
     /// The nodes that may not have learnt that the plain majority is no longer in force, and may still count one.
     /// </summary>
-    public NodeSet Uninformed => _given.History.HasPlain ? NodeSet.Empty : _given.Configured - _given.History.Informed;
+    public NodeSet UninformedNodes => _electorates.History.HasMajorityOnlyElectorate ? NodeSet.Empty : _electorates.Configured - _electorates.History.Informed;
 
     /// <summary>
     /// The quorum ruling for this view. Members with empty disks count only if no node is missing, or if they are
     /// founding a cluster.
     /// </summary>
-    public Ruling Ruling
+    public QuorumVerdict Ruling
     {
         get
         {
-            if (Members.Contains(_given.Configured)) return Ruling.Of(isWon: true, DecidingRule.Majority);
+            if (Members.Contains(_electorates.Configured)) return QuorumVerdict.FromResult(isWon: true, DecidingRule.Majority);
 
             // A view founds a cluster if no member has data, and no earlier view has made an attempt.
-            var isFirst = InForce is [{ IsPlain: true }] || _given.History.Attempts[^1].View == _view.Id.Packed;
-            var isFounding = Remembering.IsEmpty && InForce[0].IsPlain && isFirst;
-            var ruling = Decide(isFounding ? Members : Remembering);
+            var isFirst = InForce is [{ IsMajorityOnly: true }] || _electorates.History.Attempts[^1].View == _view.Id.Packed;
+            var isFounding = MembersWithData.IsEmpty && InForce[0].IsMajorityOnly && isFirst;
+            var ruling = Decide(isFounding ? Members : MembersWithData);
             if (ruling.Outcome != QuorumOutcome.NeedsWitness) return ruling;
-            if (_given.Inherits) return Ruling.Of(isWon: true, DecidingRule.Witness);
+            if (_electorates.Inherits) return QuorumVerdict.FromResult(isWon: true, DecidingRule.Witness);
 
             // Ask the witness only if some member has caught up in or after the view of each undecided attempt. The
             // witness has no grant for the view that made an attempt, so it could not refuse an outdated half itself.
-            var isUpToDate = Undecided.All(each => each.View <= _given.Known);
-            return isUpToDate ? ruling : Ruling.Of(isWon: false, DecidingRule.Witness);
+            var isUpToDate = AttemptsNeedingWitness.All(attempt => attempt.View <= _electorates.Known);
+            return isUpToDate ? ruling : QuorumVerdict.FromResult(isWon: false, DecidingRule.Witness);
         }
     }
 
     /// <summary>The request for the witness's vote, or null unless the witness decides this view.</summary>
-    public VoteWanted? Claim
+    public VoteWanted? VoteRequest
     {
         get
         {
             if (Ruling.Outcome != QuorumOutcome.NeedsWitness) return null;
-            var identities = Undecided.Select(each => each.Electorate.Identity).Distinct();
-            var known = ViewId.FromPacked(_given.Known);
-            return new VoteWanted(_view.Id, [.. identities], known, _given.Keepers) { InForce = InForce };
+            var identities = AttemptsNeedingWitness.Select(attempt => attempt.Electorate.Identity).Distinct();
+            var known = ViewId.FromPacked(_electorates.Known);
+            return new VoteWanted(_view.Id, [.. identities], known, _electorates.Keepers) { InForce = InForce };
         }
     }
 
@@ -80,71 +80,71 @@ internal sealed class ViewQuorum
     /// needed only to bar a node that has left and forgotten the handover
     /// (scenario a-reverted-node-gets-no-vote-after-its-handover).
     /// </summary>
-    public VoteWanted? ClaimForRecord
+    public VoteWanted? VoteRequestAfterHandover
     {
         get
         {
             var hasWonByHandover = InForce[0].HandedOverIn != 0 && Ruling.Outcome == QuorumOutcome.Won;
             if (!hasWonByHandover) return null;
             if (Target is not { } target || !NeedsWitness(target, Members)) return null;
-            var known = ViewId.FromPacked(_given.Known);
-            return new VoteWanted(_view.Id, [target.Identity], known, _given.Keepers) { IsForRecord = true };
+            var known = ViewId.FromPacked(_electorates.Known);
+            return new VoteWanted(_view.Id, [target.Identity], known, _electorates.Keepers) { IsForRecord = true };
         }
     }
 
     /// <summary>Whether the absent nodes can never win by themselves, wherever the tie-breaker or vote goes.</summary>
-    public bool MeetsAllLaterQuorums => InForce.Append(Electorate.Of(_cluster, Members))
-        .All(each => Members.Contains(each.Voters & _given.Configured) || MeetsEveryWinner(each, Members));
+    public bool OverlapsAllLaterQuorums => InForce.Append(Electorate.FromConfiguration(_cluster, Members))
+        .All(electorate => Members.Contains(electorate.Voters & _electorates.Configured) || OverlapsEveryQuorum(electorate, Members));
 
     private NodeSet Members => _view.Nodes - _view.Remotes;
 
-    private NodeSet Remembering => Members - _view.Newcomers;
+    private NodeSet MembersWithData => Members - _view.Newcomers;
 
     /// <summary>The attempts under which the members with data need the witness's vote.</summary>
-    private IEnumerable<ElectorateAttempt> Undecided =>
-        _given.History.Attempts.Where(each => NeedsWitness(each.Electorate, Remembering));
+    private IEnumerable<ElectorateAttempt> AttemptsNeedingWitness =>
+        _electorates.History.Attempts.Where(attempt => NeedsWitness(attempt.Electorate, MembersWithData));
 
     /// <summary>
     /// Returns the quorum rules of a view, or null if only the plain majority or <c>two-node</c> applies.
     /// </summary>
     /// <param name="cluster">Supplies a plug-in's rule, and nothing else.</param>
-    public static ViewQuorum? Of(View view, ClusterConfiguration cluster) =>
-        view.Electorates is { } given ? Of(view, given, cluster) : null;
+    public static ViewQuorum? ForView(View view, ClusterConfiguration cluster) =>
+        view.Electorates is { } electorates ? ForView(view, electorates, cluster) : null;
 
     /// <summary>Returns this view's quorum rules after it has established the given electorate.</summary>
-    public ViewQuorum? After(Electorate established)
+    public ViewQuorum? WithEstablished(Electorate established)
     {
         var attempt = new ElectorateAttempt(_view.Id.Packed, Number: 0, established);
-        var history = new ElectorateHistory([attempt], _given.History.Informed).EstablishedBy(Members);
-        var enrolled = Target is null
+        var history = new ElectorateHistory([attempt], _electorates.History.Informed).MarkEstablished(Members);
+        var enrolledTarget = Target is null
             ? null
             : Target with { Identity = established.Identity, Address = established.Address };
-        var isReached = established == enrolled || established == enrolled?.ShrunkTo(Members)
+        var isTargetReached = established == enrolledTarget || established == enrolledTarget?.ShrinkTo(Members)
             || established.HandedOverIn == _view.Id.Packed;
-        var target = isReached ? established : Target;
-        return Of(_view, _given with { History = history, Target = target, Known = _view.Id.Packed }, _cluster);
+        var target = isTargetReached ? established : Target;
+        return ForView(_view, _electorates with { History = history, Target = target, Known = _view.Id.Packed }, _cluster);
     }
 
     /// <summary>
     /// Returns the worst ruling of the electorates in force. Among equal outcomes, the one that was decided latest in
     /// the chain of rules is returned.
     /// </summary>
-    public Ruling Decide(NodeSet nodes) => InForce.Select(each => each.Decide(nodes, _cluster))
+    public QuorumVerdict Decide(NodeSet nodes) => InForce.Select(electorate => electorate.Decide(nodes, _cluster))
         .MinBy(ruling => (ruling.Outcome, -(int)ruling.Rule));
 
     /// <summary>
     /// Predicts the ruling for these nodes in the next view. The target may or may not be established by then, so this
     /// is the worse of the two cases.
     /// </summary>
-    public Ruling Foresee(NodeSet nodes)
+    public QuorumVerdict PredictNextRuling(NodeSet nodes)
     {
-        var now = Decide(nodes);
-        return ReachableTarget?.Decide(nodes, _cluster) is { } then && then.Outcome < now.Outcome ? then : now;
+        var current = Decide(nodes);
+        return ReachableTarget?.Decide(nodes, _cluster) is { } underTarget && underTarget.Outcome < current.Outcome ? underTarget : current;
     }
 
     /// <summary>Whether this view can establish an electorate by which these members win, and ask no witness.</summary>
     public bool CanHandOverTo(NodeSet heirs) =>
-        _view.Level >= FeatureLevel.Handovers && Target?.HandedTo(heirs, _cluster) is not null;
+        _view.Level >= FeatureLevel.Handovers && Target?.TryHandOverTo(heirs, _cluster) is not null;
 
     /// <summary>
     /// Whether every later view with quorum must include one of these holders of a write. The target counts from the
@@ -154,36 +154,36 @@ internal sealed class ViewQuorum
     {
         if (holders.Contains(Members)) return true;
         for (var i = 0; i < InForce.Count; i++)
-            if (!MeetsEveryWinner(InForce[i], holders))
+            if (!OverlapsEveryQuorum(InForce[i], holders))
                 return false;
-        return Target is null || MeetsEveryWinner(Target, holders);
+        return Target is null || OverlapsEveryQuorum(Target, holders);
     }
 
     /// <summary>
-    /// Whether one of the <paramref name="asked"/> members of a quorate view must have every write of earlier views.
+    /// Whether one of the <paramref name="queried"/> members of a quorate view must have every write of earlier views.
     /// <paramref name="behind"/> are those of them that may have forgotten some writes.
     /// </summary>
-    public bool IsReadQuorum(NodeSet asked, NodeSet behind)
+    public bool IsReadQuorum(NodeSet queried, NodeSet behind)
     {
-        if (asked.Contains(_given.Configured)) return true;
-        var upToDate = asked - behind;
-        return InForce.All(each =>
+        if (queried.Contains(_electorates.Configured)) return true;
+        var upToDate = queried - behind;
+        return InForce.All(electorate =>
         {
-            if (each.Decide(upToDate, _cluster).Outcome == QuorumOutcome.Won) return true;
+            if (electorate.Decide(upToDate, _cluster).Outcome == QuorumOutcome.Won) return true;
 
             // The witness vouches only for all members together, and only if the view needed its vote.
-            return asked == Members && NeedsWitness(each, upToDate) && NeedsWitness(each, Remembering);
+            return queried == Members && NeedsWitness(electorate, upToDate) && NeedsWitness(electorate, MembersWithData);
         });
     }
 
-    private static ViewQuorum? Of(View view, ViewElectorates given, ClusterConfiguration cluster) =>
-        given is { History.Attempts: [{ Electorate.IsPlain: true }], Target: null or { IsPlain: true } }
+    private static ViewQuorum? ForView(View view, ViewElectorates electorates, ClusterConfiguration cluster) =>
+        electorates is { History.Attempts: [{ Electorate.IsMajorityOnly: true }], Target: null or { IsMajorityOnly: true } }
             ? null
-            : new ViewQuorum(view, given, cluster);
+            : new ViewQuorum(view, electorates, cluster);
 
     /// <summary>Whether these nodes overlap every set that can win under the electorate.</summary>
-    private static bool MeetsEveryWinner(Electorate electorate, NodeSet nodes) =>
-        electorate.Witness != WitnessScope.All && electorate.Weigh(nodes) > 0;
+    private static bool OverlapsEveryQuorum(Electorate electorate, NodeSet nodes) =>
+        electorate.Witness != WitnessScope.All && electorate.CompareToHalf(nodes) > 0;
 
     private bool NeedsWitness(Electorate electorate, NodeSet nodes) =>
         electorate.Decide(nodes, _cluster).Outcome == QuorumOutcome.NeedsWitness;

@@ -13,20 +13,20 @@ namespace Ocf.Nodes;
 /// set is refused until a view with quorum has the second, and the members of that view never agree to the first again.
 /// Adding or removing a node is such a change too, and a view contains only nodes that its votes know.
 /// </remarks>
-internal sealed class VotesInForce(ClusterConfiguration first)
+internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
 {
-    private Choice _inForce = new(first, VoteChange.HashOf(first));
+    private VoteSet _inForce = new(initialConfiguration, VoteChange.HashOf(initialConfiguration));
 
     // Votes that this node has applied and that no view here has yet, and the votes of the last promised proposal.
-    private Choice? _next;
-    private Choice? _promised;
+    private VoteSet? _pending;
+    private VoteSet? _promised;
 
     // Votes that were applied and replaced before the first promise of this incarnation. The members may still have
     // them in force, as this node would if it had started a moment later. Cleared when the first view is installed.
-    private Choice? _passed;
+    private VoteSet? _skipped;
 
     // Whether the installed view uses two-node.
-    private bool _isPair = PairRules.HalfHasQuorum(first);
+    private bool _isTwoNode = PairRules.HalfHasQuorum(initialConfiguration);
 
     /// <summary>
     /// Whether <c>two-node</c>, and nothing else, has changed since the last promise. The hash need not cover it,
@@ -37,8 +37,8 @@ internal sealed class VotesInForce(ClusterConfiguration first)
         get
         {
             if (_promised is not { } promised) return false;
-            var newest = _next ?? _inForce;
-            return promised.Hash == newest.Hash && promised.IsPair != newest.IsPair;
+            var newest = _pending ?? _inForce;
+            return promised.Hash == newest.Hash && promised.IsTwoNode != newest.IsTwoNode;
         }
     }
 
@@ -46,17 +46,17 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     {
         Invariant.That(next.MemberNodes.Overlaps(_inForce.Members), next.MemberNodes, _inForce.Members);
         var hash = VoteChange.HashOf(next);
-        if (_promised is null && _next is { } replaced && replaced.Hash != hash) _passed = replaced;
-        _next = hash == _inForce.Hash ? null : new Choice(next, hash);
-        if (_next is null) _inForce = new Choice(next, hash);
+        if (_promised is null && _pending is { } replaced && replaced.Hash != hash) _skipped = replaced;
+        _pending = hash == _inForce.Hash ? null : new VoteSet(next, hash);
+        if (_pending is null) _inForce = new VoteSet(next, hash);
     }
 
     /// <summary>
     /// Whether this node has applied votes that differ from those in force, and all these peers have applied them too.
     /// </summary>
-    public bool AreDue(NodeSet peers, Connectivity? connectivity)
+    public bool AreNewVotesApplied(NodeSet peers, Connectivity? connectivity)
     {
-        if (_next is not { } next) return false;
+        if (_pending is not { } next) return false;
         Invariant.That(next.Hash != _inForce.Hash, next.Hash, _inForce.Hash);
 
         // The only node of a cluster keeps its votes while it is alone, if the new ones would cost it the quorum.
@@ -70,21 +70,21 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     }
 
     /// <summary>The new votes, if all nodes in contact have applied them and no view here has them yet.</summary>
-    public Votes? DueIn(Connectivity connectivity)
+    public Votes? GetPendingVotes(Connectivity connectivity)
     {
-        if (_next is not { } next) return null;
+        if (_pending is not { } next) return null;
         var peers = connectivity.Reachable - connectivity.Self;
-        return AreDue(peers, connectivity) ? new Votes(next.Configuration.Nodes) : null;
+        return AreNewVotesApplied(peers, connectivity) ? new Votes(next.Configuration.Nodes) : null;
     }
 
     /// <summary>
     /// Returns the hash of the votes that this node proposes to these peers. These are the new votes if all peers have
     /// applied them, or if the old ones lack a peer.
     /// </summary>
-    public ulong For(NodeSet peers, Connectivity? connectivity)
+    public ulong GetHashToPropose(NodeSet peers, Connectivity? connectivity)
     {
-        if (_next is not { } next) return _inForce.Hash;
-        var usesNewVotes = AreDue(peers, connectivity) || !_inForce.Members.Contains(peers);
+        if (_pending is not { } next) return _inForce.Hash;
+        var usesNewVotes = AreNewVotesApplied(peers, connectivity) || !_inForce.Members.Contains(peers);
         return usesNewVotes ? next.Hash : _inForce.Hash;
     }
 
@@ -92,50 +92,50 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     /// Whether this node can agree to a proposal's votes. A proposal at protocol level 1 names none; votes cannot
     /// change at that level, so nodes in contact have the same ones.
     /// </summary>
-    public bool Knows(Propose propose)
+    public bool CanAccept(Propose propose)
     {
-        if (propose.Votes == 0 || propose.Votes == _next?.Hash) return true;
-        var earlier = EarlierFor(propose);
+        if (propose.Votes == 0 || propose.Votes == _pending?.Hash) return true;
+        var earlier = FindEarlierVotes(propose);
         return propose.Votes == earlier.Hash && earlier.Members.Contains(propose.Members);
     }
 
     /// <summary>Records the votes of a proposal that this node accepts, and returns their configuration.</summary>
-    public ClusterConfiguration Promise(Propose propose)
+    public ClusterConfiguration RecordPromise(Propose propose)
     {
-        Invariant.That(Knows(propose), propose.Epoch, propose.Members);
-        var namesNewestVotes = propose.Votes == 0 || propose.Votes == _next?.Hash;
-        _promised = namesNewestVotes ? (_next ?? _inForce) : EarlierFor(propose);
+        Invariant.That(CanAccept(propose), propose.Epoch, propose.Members);
+        var namesNewestVotes = propose.Votes == 0 || propose.Votes == _pending?.Hash;
+        _promised = namesNewestVotes ? (_pending ?? _inForce) : FindEarlierVotes(propose);
         Invariant.That(_promised.Value.Members.Contains(propose.Members), _promised.Value.Members, propose.Members);
         return _promised.Value.Configuration;
     }
 
     /// <summary>Puts the promised votes in force, when the promised view is installed.</summary>
     /// <returns>The configuration with these votes if they have changed; otherwise null.</returns>
-    public ClusterConfiguration? Install()
+    public ClusterConfiguration? InstallPromised()
     {
         Invariant.That(_promised is not null);
         var before = _inForce;
         var promised = _promised.Value;
-        var wasPair = _isPair;
-        _isPair = promised.IsPair;
-        _passed = null;
-        if (promised.Hash == before.Hash) return wasPair == _isPair ? null : promised.Configuration;
+        var wasTwoNode = _isTwoNode;
+        _isTwoNode = promised.IsTwoNode;
+        _skipped = null;
+        if (promised.Hash == before.Hash) return wasTwoNode == _isTwoNode ? null : promised.Configuration;
         // The node may have gone back to the old votes since its promise.
-        var newest = _next ?? before;
+        var newest = _pending ?? before;
         var isNewestPromised = newest.Hash == promised.Hash;
         _inForce = isNewestPromised ? newest : promised;
-        _next = isNewestPromised ? null : newest;
+        _pending = isNewestPromised ? null : newest;
         return promised.Configuration;
     }
 
-    private Choice EarlierFor(Propose propose) =>
-        _passed is { } passed && passed.Hash == propose.Votes ? passed : _inForce;
+    private VoteSet FindEarlierVotes(Propose propose) =>
+        _skipped is { } skipped && skipped.Hash == propose.Votes ? skipped : _inForce;
 
     /// <summary>One set of votes: a configuration that has them, and the hash by which proposals name them.</summary>
-    private readonly record struct Choice(ClusterConfiguration Configuration, ulong Hash)
+    private readonly record struct VoteSet(ClusterConfiguration Configuration, ulong Hash)
     {
         public NodeSet Members => Configuration.MemberNodes;
 
-        public bool IsPair => PairRules.HalfHasQuorum(Configuration);
+        public bool IsTwoNode => PairRules.HalfHasQuorum(Configuration);
     }
 }

@@ -18,7 +18,7 @@ internal sealed record VoteWanted(ViewId View, IReadOnlyList<ulong> Identities, 
 
     /// <summary>
     /// Whether the view has quorum without the vote, which only needs recording; see
-    /// <see cref="ViewQuorum.ClaimForRecord"/>.
+    /// <see cref="ViewQuorum.VoteRequestAfterHandover"/>.
     /// </summary>
     public bool IsForRecord { get; init; }
 }

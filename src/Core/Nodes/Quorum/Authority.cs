@@ -13,21 +13,21 @@ namespace Ocf.Nodes;
 /// Each component that needs the answer has its own instance, and passes each event to <see cref="Handle"/> first. That
 /// way the component's actions wait for the write that records the fencing.
 /// </remarks>
-internal sealed class Authority(ClusterConfiguration votes)
+internal sealed class Authority(ClusterConfiguration configuration)
 {
-    private readonly KnownStandings _standings = new();
-    private MajorityRule _majority = new(votes.Nodes);
-    private QuorumDecided? _decided;
+    private readonly AbsentNodeTracker _standings = new();
+    private MajorityRule _majority = new(configuration.Nodes);
+    private QuorumDecided? _lastDecision;
 
     // The nodes outside the view that are known to run no daemon.
-    private NodeSet _gone;
+    private NodeSet _nodesWithoutDaemon;
 
     /// <summary>The event types that a component using this class must subscribe to.</summary>
-    public static IReadOnlyList<Type> Events { get; } =
+    public static IReadOnlyList<Type> SubscribedEvents { get; } =
         [typeof(QuorumDecided), typeof(NodesKnownOff), typeof(VotesChanged)];
 
     /// <summary>The configuration whose votes are in force.</summary>
-    public ClusterConfiguration Votes => votes;
+    public ClusterConfiguration Votes => configuration;
 
     /// <summary>The electorates with which the view began, if it has any.</summary>
     public ViewQuorum? Quorum { get; private set; }
@@ -36,14 +36,14 @@ internal sealed class Authority(ClusterConfiguration votes)
     public bool IsLeaving { get; set; }
 
     /// <summary>Whether the view holds the authority: it has quorum, and no other view can act.</summary>
-    public bool IsHeld => _decided is { Quorate: true, View.Nodes: var members }
-        && (ExcludesRivals || (members | _gone).Contains(votes.MemberNodes));
+    public bool IsHeld => _lastDecision is { Quorate: true, View.Nodes: var members }
+        && (ExcludesRivals || (members | _nodesWithoutDaemon).Contains(configuration.MemberNodes));
 
     /// <summary>Whether the view has quorum, but the other half of its pair may have it too.</summary>
-    public bool IsContested => _decided is { Quorate: true } && !IsHeld;
+    public bool IsContested => _lastDecision is { Quorate: true } && !IsHeld;
 
     /// <summary>Whether the view's quorum rule guarantees that no disjoint view has quorum at the same time.</summary>
-    public bool ExcludesRivals => _decided is { View: var view } && (Quorum is not null || IsMajority(view.Nodes));
+    public bool ExcludesRivals => _lastDecision is { View: var view } && (Quorum is not null || IsMajority(view.Nodes));
 
     /// <summary>Whether the coordinator of that view may fence.</summary>
     public static bool MayFence(QuorumDecided decided) => decided.Quorate;
@@ -52,12 +52,12 @@ internal sealed class Authority(ClusterConfiguration votes)
     public static bool MayManage(bool isQuorate, ClusterConfiguration cluster) => isQuorate || IgnoresQuorum(cluster);
 
     /// <summary>Whether a view of just those members could manage resources.</summary>
-    public static bool WouldManage(NodeSet members, QuorumForecast quorum, ClusterConfiguration cluster) =>
-        IgnoresQuorum(cluster) ? members.Overlaps(cluster.MemberNodes) : quorum.WouldWin(cluster, members);
+    public static bool WouldManage(NodeSet members, QuorumForecast forecast, ClusterConfiguration cluster) =>
+        IgnoresQuorum(cluster) ? members.Overlaps(cluster.MemberNodes) : forecast.WouldHaveQuorum(cluster, members);
 
     /// <summary>Whether a node that starts and reaches no other one acts at once.</summary>
     public static bool MayStartAlone(ClusterConfiguration cluster) =>
-        PairRules.StartsAlone(cluster) || IgnoresQuorum(cluster);
+        PairRules.MayStartAlone(cluster) || IgnoresQuorum(cluster);
 
     /// <summary>Whether two disjoint partitions can manage resources at the same time.</summary>
     public static bool MayHaveRival(ClusterConfiguration cluster) =>
@@ -68,22 +68,22 @@ internal sealed class Authority(ClusterConfiguration votes)
         switch (@event)
         {
             case QuorumDecided decided:
-                if (decided.View.Id != _decided?.View.Id) Quorum = ViewQuorum.Of(decided.View, votes);
-                _decided = decided;
+                if (decided.View.Id != _lastDecision?.View.Id) Quorum = ViewQuorum.ForView(decided.View, configuration);
+                _lastDecision = decided;
                 _standings.OnView(decided.View);
-                _gone &= _standings.Current.Gone;
+                _nodesWithoutDaemon &= _standings.Current.WithoutDaemon;
                 break;
             case NodesKnownOff report:
                 _standings.OnReport(report);
                 // A leaving node of a pair ignores new proof that its peer is off, and so does not gain the authority.
                 // The peer may know that this node has left, and would later continue without what this node committed
                 // alone.
-                var learnsNothing = IsLeaving && PairRules.SurvivorCommitsAlone(votes);
-                _gone = learnsNothing ? _gone & _standings.Current.Gone : _standings.Current.Gone;
+                var ignoresNewProof = IsLeaving && PairRules.SurvivorCommitsAlone(configuration);
+                _nodesWithoutDaemon = ignoresNewProof ? _nodesWithoutDaemon & _standings.Current.WithoutDaemon : _standings.Current.WithoutDaemon;
                 break;
             case VotesChanged changed:
-                votes = changed.Configuration;
-                _majority = new MajorityRule(votes.Nodes);
+                configuration = changed.Configuration;
+                _majority = new MajorityRule(configuration.Nodes);
                 break;
         }
     }

@@ -7,36 +7,36 @@ namespace Ocf.Nodes;
 /// Produces the warnings that tell the operator what remains to be done after a recovery, a restore, or the loss of
 /// disks.
 /// </summary>
-/// <param name="Decided">The last quorum decision; null before the first.</param>
-/// <param name="OnlyJoins">True if all members have new disks, and must not found a cluster.</param>
+/// <param name="Decision">The last quorum decision; null before the first.</param>
+/// <param name="MustNotFoundCluster">True if all members have new disks, and must not found a cluster.</param>
 /// <param name="MayHaveLostWrites">
 /// True if the members with new disks had enough votes to commit by themselves before they lost their data.
 /// </param>
 internal readonly record struct HistoryFindings(
-    Started Started, ClusterConfiguration Cluster, QuorumDecided? Decided, RivalsChanged Rivals, bool OnlyJoins,
+    Started Started, ClusterConfiguration Cluster, QuorumDecided? Decision, RivalsChanged Rivals, bool MustNotFoundCluster,
     bool MayHaveLostWrites)
 {
-    private const string Save = "save what only it may have with 'ocf cluster backup --local FILE', then stop it, move "
+    private const string BackUpAndWipeRemedy = "save what only it may have with 'ocf cluster backup --local FILE', then stop it, move "
         + "its data directory away and start it again";
 
-    internal static readonly FindingKind Removed = new(
+    internal static readonly FindingKind NodeRemoved = new(
         "node-removed", "has stood down, because it was removed from the cluster, or has left for that: {remedy}",
         "if the others run without it, run 'ocf cluster destroy' here; if they are lost, see 'ocf cluster recover'");
 
-    private static readonly FindingKind GivenUp = new(
-        "node-given-up", "has stood down, because the cluster was recovered without it: {remedy}", Save);
+    private static readonly FindingKind RecoveredWithoutNode = new(
+        "node-given-up", "has stood down, because the cluster was recovered without it: {remedy}", BackUpAndWipeRemedy);
 
-    private static readonly FindingKind Yielded = new(
+    private static readonly FindingKind StoodDownForRival = new(
         "node-yielded", "has stood down, because {peers} ran the cluster with an unrelated history: {remedy}",
-        $"{Save}; or do that with the other side, if this node has the right data");
+        $"{BackUpAndWipeRemedy}; or do that with the other side, if this node has the right data");
 
     private static readonly FindingKind RivalServes = new(
         "rival-serves", "starts nothing, because {peers} also run the cluster, with an unrelated history: {remedy}",
-        HistoryFilter.Choose);
+        HistoryFilter.ChooseSideRemedy);
 
     private static readonly FindingKind RivalBarsQuorum = new(
         "rival-bars-quorum", "refuses quorum while it sees {peers}, whose history is unrelated to its own; {remedy}",
-        HistoryFilter.Choose);
+        HistoryFilter.ChooseSideRemedy);
 
     private static readonly FindingKind ChangesLost = new(
         "changes-may-be-lost",
@@ -44,11 +44,11 @@ internal readonly record struct HistoryFindings(
         + "node next joins or leaves",
         "check the configuration, and which resources are disabled or banned and which nodes are in standby");
 
-    private static readonly FindingKind WithoutVote = new(
+    private static readonly FindingKind VoteMissing = new(
         "vote-missing-since-recovery", "counts no vote for {peer} since the recovery; {remedy}",
         "run: ocf node votes {peer} 1");
 
-    private static readonly FindingKind WithoutData = new(
+    private static readonly FindingKind NodeWithoutData = new(
         "node-without-data",
         "has no data, and founds no cluster because this one exists already: {remedy}. To found an empty cluster, "
         + "{founding}",
@@ -65,42 +65,42 @@ internal readonly record struct HistoryFindings(
         "start them, or go on without them by 'ocf cluster recover'");
 
     /// <summary>
-    /// Returns the findings about the history, or <paramref name="others"/> where the history explains nothing.
+    /// Returns the findings about the history, or <paramref name="fallback"/> where the history explains nothing.
     /// </summary>
-    public IEnumerable<Finding> Or(IEnumerable<Finding> others)
+    public IEnumerable<Finding> CollectOr(IEnumerable<Finding> fallback)
     {
-        if (Started.IsRemoved) return [Removed.Of()];
-        if (Started.Generation?.Role == GenerationRole.StoodDown) return [GivenUp.Of()];
-        if (!Started.YieldsTo.IsEmpty) return [Yielded.Of(Names(Started.YieldsTo))];
-        if (Decided is null) return others;
-        if (Decided.Quorate) return [.. WithQuorum(Decided.View), .. Started.Generation is null ? others : []];
-        return WithoutQuorum(Decided.View) is { } why ? [why] : others;
+        if (Started.IsRemoved) return [NodeRemoved.Of()];
+        if (Started.Generation?.Role == GenerationRole.StoodDown) return [RecoveredWithoutNode.Of()];
+        if (!Started.StoodDownFor.IsEmpty) return [StoodDownForRival.Of(FormatNames(Started.StoodDownFor))];
+        if (Decision is null) return fallback;
+        if (Decision.Quorate) return [.. CollectForQuorateView(Decision.View), .. Started.Generation is null ? fallback : []];
+        return ExplainMissingQuorum(Decision.View) is { } finding ? [finding] : fallback;
     }
 
-    private IEnumerable<Finding> WithQuorum(View view)
+    private IEnumerable<Finding> CollectForQuorateView(View view)
     {
-        if (!Rivals.Serving.IsEmpty) yield return RivalServes.Of(Names(Rivals.Serving));
-        if (MayHaveLostWrites) yield return ChangesLost.Of(Names(view.Newcomers));
+        if (!Rivals.Serving.IsEmpty) yield return RivalServes.Of(FormatNames(Rivals.Serving));
+        if (MayHaveLostWrites) yield return ChangesLost.Of(FormatNames(view.Newcomers));
         if (Started.Generation is not { } generation) yield break;
         foreach (var node in view.Nodes - generation.Founders)
             if (Cluster.Nodes[node.Index] is { Votes: 0, Name: var name })
-                yield return WithoutVote.About(name);
+                yield return VoteMissing.About(name);
     }
 
-    private Finding? WithoutQuorum(View view)
+    private Finding? ExplainMissingQuorum(View view)
     {
-        if (Rivals.BarsQuorum) return RivalBarsQuorum.Of(Names(Rivals.Serving | Rivals.Contending));
-        if (OnlyJoins)
-            return WithoutData.Of(Cluster.Properties.IsFounded
+        if (Rivals.BarsQuorum) return RivalBarsQuorum.Of(FormatNames(Rivals.Serving | Rivals.Contending));
+        if (MustNotFoundCluster)
+            return NodeWithoutData.Of(Cluster.Properties.IsFounded
                 ? "remove 'initial-cluster-state' from the cluster file, and start all nodes"
                 : "start all nodes; or stop these, and delete their data directories and the file *.revision beside "
                     + "each cluster file");
-        if (!view.WentBack.IsEmpty) return RolledBack.Of(Names(view.WentBack));
+        if (!view.WentBack.IsEmpty) return RolledBack.Of(FormatNames(view.WentBack));
         var areAllNew = view.Newcomers == view.Nodes;
         var required = areAllNew ? Cluster.MemberNodes : view.Required;
         var awaited = required - view.Nodes;
-        return Started.Generation is null || awaited.IsEmpty ? null : AwaitsSurvivors.Of(Names(awaited));
+        return Started.Generation is null || awaited.IsEmpty ? null : AwaitsSurvivors.Of(FormatNames(awaited));
     }
 
-    private string Names(NodeSet nodes) => string.Join(", ", (nodes & Cluster.AllNodes).Select(Cluster.NameOf));
+    private string FormatNames(NodeSet nodes) => string.Join(", ", (nodes & Cluster.AllNodes).Select(Cluster.NameOf));
 }

@@ -12,11 +12,11 @@ public sealed class MajorityRule(IReadOnlyList<NodeConfiguration> nodes) : IQuor
     private readonly Votes _votes = new(nodes);
 
     /// <summary>The votes that a partition needs.</summary>
-    public int Needed => _votes.All / 2 + 1;
+    public int Needed => _votes.Total / 2 + 1;
 
     public bool IsQuorate(NodeSet members)
     {
-        var votes = _votes.Of(members);
+        var votes = _votes.SumOf(members);
         Invariant.That(votes < 2 * Needed, votes, Needed); // Else two disjoint sets could each have enough.
         return votes >= Needed;
     }

@@ -21,7 +21,7 @@ namespace Ocf.Nodes;
 /// nodes, and <c>Authority</c> says what the partition may do. <c>QuorumForecast</c> predicts quorum after a loss.
 /// </para>
 /// </remarks>
-public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
+public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
 {
     private static readonly FindingKind WaitsForAll = new(
         "waits-for-all", "has just started and waits until it has seen every node (wait-for-all)",
@@ -37,43 +37,43 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
         + "with quorum; {remedy}",
         "start the absent nodes");
 
-    public static ComponentKind Majority { get; } = Of(
+    public static ComponentKind Majority { get; } = CreateKind(
         "majority",
         cluster => PairRules.HalfHasQuorum(cluster) ? "'two-node' lets one node act without a majority" : null,
         configuration => new MajorityRule(configuration.Nodes),
         waitForAll: false);
 
-    public static ComponentKind TwoNode { get; } = Of(
+    public static ComponentKind TwoNode { get; } = CreateKind(
         "two-node",
         cluster => PairRules.HalfHasQuorum(cluster) ? null : "it needs 'two-node: true' under 'quorum'",
         _ => new TwoNodeRule(),
         waitForAll: true);
 
     // What fencing has proved about the nodes outside the view.
-    private readonly KnownStandings _standings = new();
+    private readonly AbsentNodeTracker _standings = new();
 
     // The identities of the witness stores whose votes the view still needs.
     private readonly List<ulong> _missingVotes = [];
-    private readonly VoteWait _wait = new();
-    private VoteWanted? _unsentClaim;
+    private readonly WitnessVoteWait _voteWait = new();
+    private VoteWanted? _unsentVoteRequest;
     private NodeSet _configured;
     private IQuorumRule _rule;
     private bool _waitForAll;
 
     // The newest view for which a member has announced that its wait-for-all has ended.
     private ViewId _allSeenIn;
-    private QuorumDecided? _decided;
+    private QuorumDecided? _lastDecision;
     private Started? _started;
     private RivalsChanged _rivals = RivalsChanged.None;
 
     // The last state raised with ServiceChanged.
-    private ServiceState? _service;
+    private ServiceState? _reportedService;
 
     // Whether the last writes may have been only on disks that were replaced. Used for a warning.
     private bool _mayHaveLostWrites;
 
     // Null if the component was created with the public constructor alone.
-    private ComponentContext? _node;
+    private ComponentContext? _context;
 
     public NodeQuorum(NodeSet configured, IQuorumRule rule, bool waitForAll)
     {
@@ -85,7 +85,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
 
     public View? View { get; private set; }
 
-    public bool IsQuorate => _decided?.Quorate ?? false;
+    public bool IsQuorate => _lastDecision?.Quorate ?? false;
 
     /// <summary>True while this node has yet to see every other one.</summary>
     public bool IsWaiting { get; private set; }
@@ -97,31 +97,31 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
     internal ViewQuorum? Quorum { get; private set; }
 
     /// <summary>How the electorates judged the view when it was installed.</summary>
-    internal Ruling? Ruling { get; private set; }
+    internal QuorumVerdict? Ruling { get; private set; }
 
     /// <summary>
     /// Whether a rival history, or the lack of any history, denies this node quorum. The warning about that gives the
     /// remedy.
     /// </summary>
-    private bool LacksHistory => HasRivalHistory || (!IsQuorate && OnlyJoins);
+    private bool IsBlockedByHistory => HasRivalHistory || (!IsQuorate && MustNotFoundCluster);
 
     /// <summary>
     /// Whether nodes with another history keep this one from quorum, so that starting absent nodes does not help.
     /// </summary>
     internal bool HasRivalHistory => HasStoodDown || (!IsQuorate && _rivals.BarsQuorum);
 
-    public IEnumerable<string> Warnings => this.Texts();
+    public IEnumerable<string> Warnings => this.GetFindingTexts();
 
-    IEnumerable<Finding> IInspected.Findings
+    IEnumerable<Finding> IFindingSource.Findings
     {
         get
         {
-            if (_node is null || _started is null) return Waits;
+            if (_context is null || _started is null) return WaitFindings;
             var history =
-                new HistoryFindings(_started, _node.Configuration, _decided, _rivals, OnlyJoins, _mayHaveLostWrites);
-            var findings = history.Or(Waits);
-            if (_decided is null || LacksHistory) return findings;
-            return findings.Concat(ElectorateFindings.Of(_decided, Quorum, _node.Configuration));
+                new HistoryFindings(_started, _context.Configuration, _lastDecision, _rivals, MustNotFoundCluster, _mayHaveLostWrites);
+            var findings = history.CollectOr(WaitFindings);
+            if (_lastDecision is null || IsBlockedByHistory) return findings;
+            return findings.Concat(ElectorateFindings.Collect(_lastDecision, Quorum, _context.Configuration));
         }
     }
 
@@ -130,16 +130,16 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
     /// still lists its members as new and may itself commit the property that forbids founding
     /// (scenario founders-that-forbid-another-founding-keep-their-quorum).
     /// </summary>
-    private bool OnlyJoins
+    private bool MustNotFoundCluster
     {
         get
         {
             if (View is not { } view) return false;
-            var hasQuorumInThisView = IsQuorate && _decided?.View.Id == view.Id;
+            var hasQuorumInThisView = IsQuorate && _lastDecision?.View.Id == view.Id;
             if (hasQuorumInThisView) return false;
             if (view.OnlyJoins) return true;
             var areAllNew = view.Newcomers == view.Nodes;
-            return areAllNew && _started?.Generation is null && _node?.Configuration.Properties.IsFounded == true;
+            return areAllNew && _started?.Generation is null && _context?.Configuration.Properties.IsFounded == true;
         }
     }
 
@@ -147,9 +147,9 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
     /// The nodes known to run no daemon. Only fencing's report for the current view counts, because wait-for-all never
     /// starts again once it has ended.
     /// </summary>
-    private NodeSet Gone => _standings.AreReported ? _standings.Current.Gone & _configured : NodeSet.Empty;
+    private NodeSet NodesWithoutDaemon => _standings.IsReported ? _standings.Current.WithoutDaemon & _configured : NodeSet.Empty;
 
-    private IEnumerable<Finding> Waits
+    private IEnumerable<Finding> WaitFindings
     {
         get
         {
@@ -199,7 +199,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
                 OnVotesChanged(votes);
                 break;
             case Reconfigured changed:
-                Apply(changed.Next.Quorum);
+                ApplyOptions(changed.Next.Quorum);
                 break;
             case VoteGranted vote when vote.View == View?.Id:
                 OnVoteGranted(vote, effects);
@@ -208,7 +208,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
                 OnVoteMissing(input, effects);
                 break;
             case ElectorateEstablished established when established.View == View?.Id:
-                Quorum = Quorum?.After(established.Electorate);
+                Quorum = Quorum?.WithEstablished(established.Electorate);
                 break;
             case AllSeen seen:
                 OnAllSeen(seen, effects);
@@ -230,47 +230,47 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
     private void OnRivalsChanged(RivalsChanged rivals, Effects effects)
     {
         _rivals = rivals;
-        Decide(effects);
+        DecideQuorum(effects);
     }
 
     private void OnVoteGranted(VoteGranted vote, Effects effects)
     {
         _missingVotes.Remove(vote.Identity);
-        Decide(effects);
+        DecideQuorum(effects);
     }
 
     private void OnVoteMissing(in Input input, Effects effects)
     {
-        _wait.Handle(input.Event, View?.Id);
-        Decide(effects);
+        _voteWait.Handle(input.Event, View?.Id);
+        DecideQuorum(effects);
     }
 
     private void OnAllSeen(AllSeen seen, Effects effects)
     {
         // AllSeen may arrive before the Install of the view that it refers to.
         if (seen.View.CompareTo(_allSeenIn) > 0) _allSeenIn = seen.View;
-        Decide(effects);
+        DecideQuorum(effects);
     }
 
     public void Describe(StateText state)
     {
         state.Add("quorate", IsQuorate);
         state.Add("waits for all", IsWaiting);
-        state.Add("known off", Gone);
+        state.Add("known off", NodesWithoutDaemon);
         if (Quorum is not null) state.Add("voters", Quorum.InForce[0].Voters);
     }
 
-    private static ComponentKind Of(
+    private static ComponentKind CreateKind(
         string name,
-        Func<ClusterConfiguration, string?> refuses,
-        Func<ClusterConfiguration, IQuorumRule> rule,
+        Func<ClusterConfiguration, string?> checkConfiguration,
+        Func<ClusterConfiguration, IQuorumRule> createRule,
         bool waitForAll) => new("quorum", name, Family: 4)
     {
         Interface = typeof(IQuorum),
         Create = node => new NodeQuorum(
             node.Configuration.MemberNodes,
-            rule(node.Configuration),
-            waitForAll || node.Configuration.Quorum.WaitForAll) { _node = node },
+            createRule(node.Configuration),
+            waitForAll || node.Configuration.Quorum.WaitForAll) { _context = node },
         Messages = [AllSeen.Wire],
         Hears =
         [
@@ -278,7 +278,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
             typeof(VoteGranted), typeof(VoteMissed), typeof(ElectorateEstablished), typeof(RivalsChanged),
         ],
         Raises = [typeof(QuorumDecided), typeof(PastIsKnown), typeof(VoteWanted), typeof(ServiceChanged)],
-        Refuses = refuses,
+        Refuses = checkConfiguration,
     };
 
     private void OnViewInstalled(ViewInstalled installed, Effects effects)
@@ -286,44 +286,44 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
         Invariant.That(View is null || installed.View.Id.CompareTo(View.Id) > 0, installed.View, View);
         View = installed.View;
         _standings.OnView(View);
-        Judge(View);
-        Decide(effects);
-        Announce(effects);
+        EvaluateElectorates(View);
+        DecideQuorum(effects);
+        AnnounceAllSeen(effects);
     }
 
     private void OnVotesChanged(ClusterConfiguration votes)
     {
         _configured = votes.MemberNodes;
         _rule = PairRules.HalfHasQuorum(votes) ? new TwoNodeRule() : new MajorityRule(votes.Nodes);
-        Apply(votes.Quorum);
+        ApplyOptions(votes.Quorum);
     }
 
     private void OnNodesKnownOff(NodesKnownOff off, Effects effects)
     {
         Invariant.That(off.Nodes.Contains(off.Fenced), off.Nodes, off.Fenced);
         _standings.OnReport(off);
-        Decide(effects);
+        DecideQuorum(effects);
     }
 
     /// <summary>
     /// Applies new quorum options. A node that has already had a view without waiting does not start to wait. One that
     /// merely started with an outdated file does, or it would end the wait of all others.
     /// </summary>
-    private void Apply(QuorumOptions options)
+    private void ApplyOptions(QuorumOptions options)
     {
         _waitForAll = PairRules.NeedsWaitForAll(options) || options.WaitForAll || _rule is TwoNodeRule;
         IsWaiting = _waitForAll && (IsWaiting || (View is null && options.WaitForAll));
     }
 
     /// <summary>Evaluates a new view's electorates, and prepares the request for any witness vote it needs.</summary>
-    private void Judge(View view)
+    private void EvaluateElectorates(View view)
     {
-        Quorum = _node is null ? null : ViewQuorum.Of(view, _node.Configuration);
+        Quorum = _context is null ? null : ViewQuorum.ForView(view, _context.Configuration);
         Ruling = Quorum?.Ruling;
-        _unsentClaim = Quorum?.Claim;
+        _unsentVoteRequest = Quorum?.VoteRequest;
         _missingVotes.Clear();
-        _missingVotes.AddRange(_unsentClaim?.Identities ?? []);
-        _unsentClaim ??= Quorum?.ClaimForRecord;
+        _missingVotes.AddRange(_unsentVoteRequest?.Identities ?? []);
+        _unsentVoteRequest ??= Quorum?.VoteRequestAfterHandover;
 
         // A node that has had quorum until now has every write. Otherwise, if the members with new disks are a quorum
         // by themselves, the last writes may have been only on their lost disks.
@@ -333,61 +333,61 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
                 : Quorum.Decide(view.Newcomers).Outcome == QuorumOutcome.Won);
 
         // In a pair this holds for every new disk, and only the peer knows whether it has had quorum until now.
-        if (_rule is TwoNodeRule && _node is not null && view.Newcomers.Contains(_node.Self))
+        if (_rule is TwoNodeRule && _context is not null && view.Newcomers.Contains(_context.Self))
             _mayHaveLostWrites = false;
     }
 
     /// <summary>
     /// Decides whether the view has quorum now, ends wait-for-all if possible, and raises whatever has changed.
     /// </summary>
-    private void Decide(Effects effects)
+    private void DecideQuorum(Effects effects)
     {
         if (View is null) return;
         Invariant.That(_configured.Contains(View.Nodes), _configured, View.Nodes);
 
         // First find whether the view has quorum, provided that it gets the witness votes that it needs.
         var hasEnoughVoters = Ruling is { } ruling
-            ? !ruling.IsLost && !Voters(View).IsEmpty
-            : _rule.IsQuorate(Voters(View));
-        var mayWin = hasEnoughVoters && View.Nodes.Contains(View.Required) && !HasStoodDown && !OnlyJoins;
+            ? !ruling.IsLost && !GetVoters(View).IsEmpty
+            : _rule.IsQuorate(GetVoters(View));
+        var mayWin = hasEnoughVoters && View.Nodes.Contains(View.Required) && !HasStoodDown && !MustNotFoundCluster;
 
         // Quorums of unrelated histories need not overlap, so no side gains quorum while it sees a rival. A side that
         // already has quorum keeps it, but starts nothing.
-        var isContending = mayWin && _rivals.BarsQuorum && _decided?.IsLost != false;
+        var isContending = mayWin && _rivals.BarsQuorum && _lastDecision?.IsLost != false;
         mayWin &= !isContending;
         var hasVotes = mayWin && _missingVotes.Count == 0;
-        if (hasVotes && PairRules.StartsAlone(_node?.Configuration.Quorum, View.Level)) IsWaiting = false;
+        if (hasVotes && PairRules.MayStartAlone(_context?.Configuration.Quorum, View.Level)) IsWaiting = false;
         // Known-off nodes end the wait only with enough votes. Fewer members may believe a node to be off that has
         // worked since.
-        if (View.Id == _allSeenIn || (hasVotes && (View.Nodes | Gone).Contains(_configured))) IsWaiting = false;
-        var witness = _node?.Configuration.Quorum.Witness;
-        var isPending = _wait.Continues(View.Id, IsQuorate, mayWin && !hasVotes, witness, effects);
-        Raise(new QuorumDecided(View, !IsWaiting && hasVotes) { IsPending = isPending }, effects);
+        if (View.Id == _allSeenIn || (hasVotes && (View.Nodes | NodesWithoutDaemon).Contains(_configured))) IsWaiting = false;
+        var witness = _context?.Configuration.Quorum.Witness;
+        var isPending = _voteWait.Update(View.Id, IsQuorate, mayWin && !hasVotes, witness, effects);
+        PublishDecision(new QuorumDecided(View, !IsWaiting && hasVotes) { IsPending = isPending }, effects);
         var service = ServiceState.Idle;
         if (IsQuorate || isPending) service = ServiceState.Serving;
-        else if (isContending && !MustWait(View)) service = ServiceState.Contending;
-        if (service != _service)
+        else if (isContending && !MustWaitForAll(View)) service = ServiceState.Contending;
+        if (service != _reportedService)
         {
-            _service = service;
+            _reportedService = service;
             effects.Raise(new ServiceChanged(service));
         }
 
         // Request the witness's vote only if this view can use it, because the grant bars the other side.
-        if (_unsentClaim is null || !mayWin || MustWait(View)) return;
-        effects.Raise(_unsentClaim);
-        _unsentClaim = null;
+        if (_unsentVoteRequest is null || !mayWin || MustWaitForAll(View)) return;
+        effects.Raise(_unsentVoteRequest);
+        _unsentVoteRequest = null;
     }
 
-    private bool MustWait(View view) => IsWaiting && !(view.Nodes | Gone).Contains(_configured)
-        && !PairRules.StartsAlone(_node?.Configuration.Quorum, view.Level);
+    private bool MustWaitForAll(View view) => IsWaiting && !(view.Nodes | NodesWithoutDaemon).Contains(_configured)
+        && !PairRules.MayStartAlone(_context?.Configuration.Quorum, view.Level);
 
-    private void Raise(QuorumDecided decided, Effects effects)
+    private void PublishDecision(QuorumDecided decided, Effects effects)
     {
         Invariant.That(View is not null);
-        if (decided == _decided) return;
+        if (decided == _lastDecision) return;
         // Waiting only ends, and the rule is pure: within a view quorum is gained and never lost.
-        Invariant.That(decided.Quorate || !IsQuorate || _decided?.View.Id != View.Id, _decided?.View, View);
-        _decided = decided;
+        Invariant.That(decided.Quorate || !IsQuorate || _lastDecision?.View.Id != View.Id, _lastDecision?.View, View);
+        _lastDecision = decided;
         if (decided.Quorate && !View.Newcomers.IsEmpty) effects.Raise(new PastIsKnown(View.Id));
         effects.Raise(decided);
     }
@@ -398,15 +398,15 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
     /// count if all are new and have no evidence of the cluster, which is then starting for the first time, or if no
     /// node is missing.
     /// </summary>
-    private NodeSet Voters(View view)
+    private NodeSet GetVoters(View view)
     {
-        var remembering = view.Nodes - view.Newcomers;
-        var mayFound = remembering.IsEmpty && _started?.Generation is null;
-        return mayFound || view.Nodes == _configured ? view.Nodes : remembering;
+        var membersWithData = view.Nodes - view.Newcomers;
+        var mayFoundCluster = membersWithData.IsEmpty && _started?.Generation is null;
+        return mayFoundCluster || view.Nodes == _configured ? view.Nodes : membersWithData;
     }
 
     /// <summary>Tells the members that this node has finished wait-for-all, which ends their wait too.</summary>
-    private void Announce(Effects effects)
+    private void AnnounceAllSeen(Effects effects)
     {
         Invariant.That(View is not null);
         if (_waitForAll && !IsWaiting) effects.Send(View.Nodes, new AllSeen(View.Id));

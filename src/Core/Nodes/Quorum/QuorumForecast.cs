@@ -8,44 +8,44 @@ namespace Ocf.Nodes;
 /// file, and assumes that its witness works.
 /// </summary>
 /// <param name="Rules">The electorates of the view; null if it has none.</param>
-/// <param name="Claimants">
+/// <param name="MembersReachingWitness">
 /// The members that reach the witness, and so could ask for its vote (<see cref="WitnessReached"/>). Null if that is
 /// not known here, in which case every member is assumed to reach it.
 /// </param>
-internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Claimants)
+internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? MembersReachingWitness)
 {
     /// <summary>
     /// Whether the present nodes would lose quorum through a configuration change. An added node has an empty disk, so
     /// its vote counts only if no node is missing.
     /// </summary>
     public static bool IsLostByChange(
-        ClusterConfiguration now, ClusterConfiguration next, ViewQuorum? rules, NodeSet present)
+        ClusterConfiguration current, ClusterConfiguration next, ViewQuorum? rules, NodeSet present)
     {
-        var staying = now.MemberNodes & next.MemberNodes;
+        var staying = current.MemberNodes & next.MemberNodes;
         var members = staying & present;
-        var last = rules?.InForce[^1] ?? Electorate.PlainOf(next);
+        var newestElectorate = rules?.InForce[^1] ?? Electorate.CreateMajorityOnly(next);
         if (members == staying) return false;
-        if (last.Decide(members, now).IsLost) return true;
-        var successor = Electorate.Of(next, members).Succeeding(last, members);
+        if (newestElectorate.Decide(members, current).IsLost) return true;
+        var successor = Electorate.FromConfiguration(next, members).AsSuccessorOf(newestElectorate, members);
         return successor.Decide(members, next).IsLost;
     }
 
     /// <summary>Whether a view of just these nodes would have quorum, if necessary with the witness's vote.</summary>
-    public bool WouldWin(ClusterConfiguration cluster, NodeSet nodes)
+    public bool WouldHaveQuorum(ClusterConfiguration cluster, NodeSet nodes)
     {
         if (Rules is null && PairRules.HalfHasQuorum(cluster)) return nodes.Overlaps(cluster.MemberNodes);
 
         // Without electorates, judge by the cluster file. Any nonzero identity makes its witness count as enrolled.
-        var ruling = Rules?.Foresee(nodes)
-            ?? (Electorate.Of(cluster, cluster.MemberNodes) with { Identity = 1 }).Decide(nodes, cluster);
+        var ruling = Rules?.PredictNextRuling(nodes)
+            ?? (Electorate.FromConfiguration(cluster, cluster.MemberNodes) with { Identity = 1 }).Decide(nodes, cluster);
         if (ruling.Outcome == QuorumOutcome.Won) return true;
-        return !ruling.IsLost && Claimants?.Overlaps(nodes) != false;
+        return !ruling.IsLost && MembersReachingWitness?.Overlaps(nodes) != false;
     }
 
     /// <summary>
     /// Whether the staying members would have quorum if the others leave cleanly, and so hand over the tie-breaker or
     /// the witness's vote.
     /// </summary>
-    public bool WouldWinAfterLeave(ClusterConfiguration cluster, NodeSet staying) =>
-        WouldWin(cluster, staying) || Rules?.CanHandOverTo(staying) == true;
+    public bool WouldHaveQuorumAfterLeave(ClusterConfiguration cluster, NodeSet staying) =>
+        WouldHaveQuorum(cluster, staying) || Rules?.CanHandOverTo(staying) == true;
 }

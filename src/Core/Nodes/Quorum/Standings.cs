@@ -4,7 +4,7 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// What fencing has proved of the nodes outside one view (paper 4.4.3). Fencing computes it, and every other component
-/// reads it from a <see cref="KnownStandings"/>. A node in none of the sets may still be working.
+/// reads it from a <see cref="AbsentNodeTracker"/>. A node in none of the sets may still be working.
 /// </summary>
 /// <param name="Off">The nodes that were fenced or have left cleanly, and have been in no view since.</param>
 /// <param name="Fenced">Those of <paramref name="Off"/> that did not leave by themselves.</param>
@@ -12,15 +12,15 @@ namespace Ocf.Nodes;
 internal readonly record struct Standings(ViewId View, NodeSet Off, NodeSet Fenced, NodeSet Ended)
 {
     /// <summary>The nodes on which no daemon runs. They cannot vote, commit or grant anything.</summary>
-    public NodeSet Gone => Off | Ended;
+    public NodeSet WithoutDaemon => Off | Ended;
 
     /// <summary>
     /// Returns the standings that still hold in the next view: those of the nodes that have not returned since.
     /// </summary>
-    public Standings CarriedOver(View? last, View next)
+    public Standings CarryOver(View? previous, View next)
     {
         var present = next.Nodes | next.Remotes;
-        var returned = Gone.Where(node => present.Contains(node) || next.LastLifeOf(node) != last?.LastLifeOf(node));
+        var returned = WithoutDaemon.Where(node => present.Contains(node) || next.LastLifeOf(node) != previous?.LastLifeOf(node));
         return new Standings(next.Id, Off - returned, Fenced - returned, Ended - returned);
     }
 }
@@ -29,25 +29,25 @@ internal readonly record struct Standings(ViewId View, NodeSet Off, NodeSet Fenc
 /// A component's copy of the <see cref="Standings"/> of its current view, and the one place that decides when they are
 /// stale. Each component has its own copy, so that an action that relies on a proof waits until that proof is written.
 /// </summary>
-internal sealed class KnownStandings
+internal sealed class AbsentNodeTracker
 {
     private View? _view;
     private Standings _carriedOver;
     private Standings _report;
 
-    public Standings Current => AreReported ? _report : _carriedOver;
+    public Standings Current => IsReported ? _report : _carriedOver;
 
     /// <summary>
     /// Whether fencing has reported on the current view. False only between a new view and that report, which follows
     /// in the same instant.
     /// </summary>
-    public bool AreReported => _report.View == _view?.Id;
+    public bool IsReported => _report.View == _view?.Id;
 
     /// <summary>Updates the standings for a view. Callers may pass the same view more than once.</summary>
     public void OnView(View view)
     {
         if (view.Id == _view?.Id) return;
-        _carriedOver = Current.CarriedOver(_view, view);
+        _carriedOver = Current.CarryOver(_view, view);
         _view = view;
     }
 

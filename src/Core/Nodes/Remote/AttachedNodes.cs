@@ -18,25 +18,25 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     private const int MissesToGiveUp = 3;
 
     // By node index: how many views in a row a remote node has not accepted in time.
-    private readonly int[] _misses = new int[NodeSet.Capacity];
-    private readonly Refusals _refusals = new(configuration.AllNodes, configuration.Timing.Consensus);
-    private readonly RemoteReach _reach = new(configuration);
+    private readonly int[] _missedDeadlines = new int[NodeSet.Capacity];
+    private readonly RefusalTracker _refusals = new(configuration.AllNodes, configuration.Timing.Consensus);
+    private readonly RemoteHandoverPolicy _handoverPolicy = new(configuration);
     private readonly RivalAttachments _rivals = new(configuration);
 
     // The last request raised for membership.
-    private RemotesWanted _reported = new(NodeSet.Empty, ViewId.None);
+    private RemotesWanted _lastRequest = new(NodeSet.Empty, ViewId.None);
     private Connectivity? _connectivity;
-    private QuorumDecided? _decided;
+    private QuorumDecided? _lastDecision;
     private NodeSet _dismissed;
 
     // Whether the view must be replaced, because contact with one of its remote nodes or messages to it were lost.
-    private bool _isSpent;
+    private bool _needsNewView;
 
     // When the view's remote nodes must have accepted it; null until Attach has been sent.
-    private Instant? _deadline;
+    private Instant? _attachDeadline;
 
     // The earliest time at which this node may request another view.
-    private Instant _mayAskAt;
+    private Instant _nextViewRequestAt;
 
     public void Step(in Input input, Effects effects)
     {
@@ -53,16 +53,16 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 _dismissed = dismissed.Nodes;
                 break;
             case PeerStuck stuck:
-                _isSpent |= _decided?.View.Remotes.Contains(stuck.Node) == true;
+                _needsNewView |= _lastDecision?.View.Remotes.Contains(stuck.Node) == true;
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided, effects);
                 break;
-            case Attach attach when input.From == self && attach.View.Id == _decided?.View.Id:
+            case Attach attach when input.From == self && attach.View.Id == _lastDecision?.View.Id:
                 OnAttachSent(input.Now, attach, effects);
                 break;
-            case AttachDue due when _decided is { Quorate: true, View: var view } && view.Id == due.View:
-                Repeat(view, due, effects);
+            case AttachDue due when _lastDecision is { Quorate: true, View: var view } && view.Id == due.View:
+                ResendAttach(view, due, effects);
                 break;
             case AttachDue:
                 // Outdated or irrelevant: the conditions above do not hold.
@@ -78,23 +78,23 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 break;
         }
 
-        if (_connectivity is { } connectivity && !(configuration.RemoteNodes | _reported.Nodes).IsEmpty)
-            Check(input.Now, connectivity, effects);
+        if (_connectivity is { } connectivity && !(configuration.RemoteNodes | _lastRequest.Nodes).IsEmpty)
+            UpdateRequest(input.Now, connectivity, effects);
     }
 
     public void Describe(StateText state)
     {
         if (configuration.RemoteNodes.IsEmpty) return;
-        state.Add("remote nodes in contact", _reported.Nodes);
-        state.Add("refuses for a while", _refusals.Nodes);
+        state.Add("remote nodes in contact", _lastRequest.Nodes);
+        state.Add("refuses for a while", _refusals.RefusedNodes);
     }
 
     private void OnReconfigured(ClusterConfiguration next)
     {
         configuration = next;
-        _refusals.First = next.Timing.Consensus;
+        _refusals.InitialDuration = next.Timing.Consensus;
         _refusals.MakeRoomFor(next.AllNodes);
-        _reach.ApplyConfiguration(next);
+        _handoverPolicy.ApplyConfiguration(next);
     }
 
     /// <summary>
@@ -102,7 +102,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     /// </summary>
     private void OnAttachSent(Instant now, Attach attach, Effects effects)
     {
-        _deadline = now + configuration.Timing.Consensus;
+        _attachDeadline = now + configuration.Timing.Consensus;
         effects.After(configuration.Timing.Consensus, LookDue.Instance);
         effects.After(configuration.Timing.Join, new AttachDue(attach.View.Id));
     }
@@ -111,21 +111,21 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     {
         var view = decided.View;
         Invariant.That(view.Contains(self) && configuration.RemoteNodes.Contains(view.Remotes));
-        if (view.Id != _decided?.View.Id)
+        if (view.Id != _lastDecision?.View.Id)
         {
-            _isSpent = false;
-            _deadline = null;
+            _needsNewView = false;
+            _attachDeadline = null;
         }
-        _decided = decided;
+        _lastDecision = decided;
         // Send to this node too. Our disk may delay the message, and the timeout must start only once it has left.
         if (decided.Quorate && view.Coordinator == self && !view.Remotes.IsEmpty)
             effects.Send(view.Remotes + self, new Attach(view));
     }
 
     /// <summary>Resends <c>Attach</c> to the remote nodes whose heartbeats still report an older view.</summary>
-    private void Repeat(View view, AttachDue due, Effects effects)
+    private void ResendAttach(View view, AttachDue timer, Effects effects)
     {
-        Invariant.That(view.Coordinator == self && _deadline is not null);
+        Invariant.That(view.Coordinator == self && _attachDeadline is not null);
         var behind = NodeSet.Empty;
         foreach (var node in view.Remotes)
         {
@@ -134,58 +134,58 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         }
         if (behind.IsEmpty) return;
         effects.Send(behind, new Attach(view));
-        effects.After(configuration.Timing.Join, due);
+        effects.After(configuration.Timing.Join, timer);
     }
 
     /// <summary>
     /// Works out which remote nodes the next view should list and whether a new view is needed, and reports any change
     /// to membership.
     /// </summary>
-    private void Check(Instant now, Connectivity connectivity, Effects effects)
+    private void UpdateRequest(Instant now, Connectivity connectivity, Effects effects)
     {
         Invariant.That(connectivity.Self == self && !configuration.RemoteNodes.Contains(self));
-        _refusals.Expire(now);
-        var headed = _decided is { Quorate: true, View: var view } && view.Coordinator == self ? view : null;
-        if (headed is not null) Judge(now, connectivity, headed, effects);
-        var nodes = FindAttachableNodes(connectivity, headed);
-        var wanted =
-            _reported with { Nodes = nodes, Yielding = _reach.FindYielding(now, connectivity, headed, effects) };
-        var isOutdated = headed is { Level: >= FeatureLevel.RemoteNodes }
-            && (_isSpent || nodes != headed.Remotes || !wanted.Yielding.IsEmpty);
-        var outdated = isOutdated ? headed : FindViewWithLostRemote(connectivity);
-        if (outdated is not null && outdated.Id != _reported.Outdated && now >= _mayAskAt)
+        _refusals.RemoveExpired(now);
+        var coordinatedView = _lastDecision is { Quorate: true, View: var view } && view.Coordinator == self ? view : null;
+        if (coordinatedView is not null) CheckAttachments(now, connectivity, coordinatedView, effects);
+        var nodes = FindAttachableNodes(connectivity, coordinatedView);
+        var request =
+            _lastRequest with { Nodes = nodes, Yielding = _handoverPolicy.FindMembersToDemote(now, connectivity, coordinatedView, effects) };
+        var isOutdated = coordinatedView is { Level: >= FeatureLevel.RemoteNodes }
+            && (_needsNewView || nodes != coordinatedView.Remotes || !request.Yielding.IsEmpty);
+        var outdated = isOutdated ? coordinatedView : FindViewWithLostRemote(connectivity);
+        if (outdated is not null && outdated.Id != _lastRequest.Outdated && now >= _nextViewRequestAt)
         {
             // Request at most one view per heartbeat. The next view may be proposed by a member with other contacts,
             // and be outdated at once.
-            _mayAskAt = now + configuration.Timing.Heartbeat;
+            _nextViewRequestAt = now + configuration.Timing.Heartbeat;
             effects.After(configuration.Timing.Heartbeat, LookDue.Instance);
-            wanted = wanted with { Outdated = outdated.Id };
+            request = request with { Outdated = outdated.Id };
         }
 
-        if (wanted != _reported)
+        if (request != _lastRequest)
         {
-            _reported = wanted;
-            effects.Raise(wanted);
+            _lastRequest = request;
+            effects.Raise(request);
         }
-        Invariant.That(!_reported.Nodes.Overlaps(configuration.MemberNodes));
+        Invariant.That(!_lastRequest.Nodes.Overlaps(configuration.MemberNodes));
     }
 
     /// <summary>
-    /// Returns the remote nodes that the next view should list. <paramref name="headed"/> is the view with quorum that
+    /// Returns the remote nodes that the next view should list. <paramref name="coordinatedView"/> is the view with quorum that
     /// this node coordinates, or null.
     /// </summary>
-    private NodeSet FindAttachableNodes(Connectivity connectivity, View? headed)
+    private NodeSet FindAttachableNodes(Connectivity connectivity, View? coordinatedView)
     {
-        var nodes = (connectivity.Reachable & configuration.RemoteNodes) - _refusals.Nodes - _dismissed;
+        var nodes = (connectivity.Reachable & configuration.RemoteNodes) - _refusals.RefusedNodes - _dismissed;
 
         // Add no remote node that some node of the view does not have in its configuration yet.
-        if (_decided?.View is { } own)
-            nodes -= connectivity.UnknownTo(own.Nodes | own.Remotes, configuration) - own.Remotes;
-        if (headed is not null) nodes -= _rivals.FindTaken(nodes, connectivity, headed);
+        if (_lastDecision?.View is { } currentView)
+            nodes -= connectivity.FindUnknownTo(currentView.Nodes | currentView.Remotes, configuration) - currentView.Remotes;
+        if (coordinatedView is not null) nodes -= _rivals.FindAttachedToRival(nodes, connectivity, coordinatedView);
         foreach (var node in nodes)
         {
-            var isOldIncarnation = connectivity.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node);
-            if (isOldIncarnation || IsGivenUp(node, connectivity)) nodes -= node;
+            var isOldIncarnation = connectivity.Said[node.Index].Incarnation < _lastDecision?.View.LastLifeOf(node);
+            if (isOldIncarnation || IsPersistentlySlow(node, connectivity)) nodes -= node;
         }
 
         return nodes;
@@ -197,7 +197,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     /// or it could never count as off (scenario a-pair-meets-after-an-interrupted-removal-of-a-remote-node).
     /// </summary>
     private View? FindViewWithLostRemote(Connectivity connectivity) =>
-        _decided is { Quorate: false, View: var view } && view.Coordinator == self
+        _lastDecision is { Quorate: false, View: var view } && view.Coordinator == self
         && !connectivity.Reachable.Contains(view.Remotes)
             ? view
             : null;
@@ -206,7 +206,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     /// Checks that each remote node is in the view. One that does not report it in time is refused, because no plan is
     /// made until all have reported.
     /// </summary>
-    private void Judge(Instant now, Connectivity connectivity, View view, Effects effects)
+    private void CheckAttachments(Instant now, Connectivity connectivity, View view, Effects effects)
     {
         Invariant.That(view.Coordinator == self);
         foreach (var node in view.Remotes)
@@ -215,19 +215,19 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             var hasLostContact =
                 !connectivity.Reachable.Contains(node) || heartbeat.Incarnation != view.LastLifeOf(node);
             var asksForNewView = heartbeat.Beacon == (view.Id.Packed | ViewId.Spent);
-            if (hasLostContact || asksForNewView || _rivals.HasOvertaken(heartbeat, view))
+            if (hasLostContact || asksForNewView || _rivals.HasNewerRivalView(heartbeat, view))
             {
-                _isSpent = true;
+                _needsNewView = true;
             }
             else if (heartbeat.Beacon == view.Id.Packed)
             {
-                _refusals.Forgive(NodeSet.Of(node));
-                _misses[node.Index] = 0;
+                _refusals.Reset(NodeSet.Of(node));
+                _missedDeadlines[node.Index] = 0;
             }
-            else if (now >= _deadline && !_refusals.Nodes.Contains(node))
+            else if (now >= _attachDeadline && !_refusals.RefusedNodes.Contains(node))
             {
-                _refusals.Add(node, now, effects);
-                _misses[node.Index]++;
+                _refusals.Refuse(node, now, effects);
+                _missedDeadlines[node.Index]++;
             }
         }
     }
@@ -237,6 +237,6 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     /// each view that lists it cancels its fencing and blocks all plans until the deadline
     /// (scenario a-remote-node-with-a-slow-disk-holds-up-no-start).
     /// </summary>
-    private bool IsGivenUp(NodeId node, Connectivity connectivity) =>
-        _misses[node.Index] >= MissesToGiveUp && connectivity.SlowDisks.Contains(node);
+    private bool IsPersistentlySlow(NodeId node, Connectivity connectivity) =>
+        _missedDeadlines[node.Index] >= MissesToGiveUp && connectivity.SlowDisks.Contains(node);
 }

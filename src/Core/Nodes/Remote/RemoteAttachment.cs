@@ -14,12 +14,12 @@ namespace Ocf.Nodes;
 /// members fence it.
 /// <para>
 /// This folder attaches remote nodes, which run resources without voting. <c>RemoteAttachment</c> runs on the remote
-/// node, and <c>AttachedNodes</c> on the members. <c>RemoteReach</c> looks for a coordinator that reaches them better,
+/// node, and <c>AttachedNodes</c> on the members. <c>RemoteHandoverPolicy</c> looks for a coordinator that reaches them better,
 /// and <c>RivalAttachments</c> chooses between the halves of a split pair.
 /// </para>
 /// </remarks>
 public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configuration)
-    : IComponent, IDescribed, IInspected
+    : IComponent, IDescribed, IFindingSource
 {
     private static readonly FindingKind NotAttached = new(
         "remote-node-not-attached", "is a remote node, and is not connected to any cluster node that has quorum",
@@ -31,10 +31,10 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     private NodeSet _dismissed;
 
     // Whether this node needs a new view, which its heartbeats then report.
-    private bool _isSpent;
+    private bool _needsNewView;
 
     // Whether the timer is running after which this node gives up its view and its quorum.
-    private bool _isOver;
+    private bool _isDetachTimerRunning;
 
     public static ComponentKind Kind { get; } = new("attachment", "coordinator", Family: 29)
     {
@@ -46,7 +46,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         Records = [AttachedRecord.Wire],
         Hears =
         [
-            typeof(ConnectivityChanged), typeof(PeerStuck), .. Authority.Events, typeof(DiskAsked),
+            typeof(ConnectivityChanged), typeof(PeerStuck), .. Authority.SubscribedEvents, typeof(DiskAsked),
             typeof(Reconfigured),
             typeof(NodesDismissed),
         ],
@@ -63,25 +63,25 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     public IEnumerable<StatusValue> Status =>
         View is { } view ? [new("attached to", Text: configuration.NameOf(view.Coordinator))] : [];
 
-    public IEnumerable<string> Warnings => this.Texts();
+    public IEnumerable<string> Warnings => this.GetFindingTexts();
 
-    IEnumerable<Finding> IInspected.Findings
+    IEnumerable<Finding> IFindingSource.Findings
     {
         get
         {
-            if (_started is { IsRemoved: true }) return [HistoryFindings.Removed.Of()];
+            if (_started is { IsRemoved: true }) return [HistoryFindings.NodeRemoved.Of()];
             return View is null ? [NotAttached.Of()] : [];
         }
     }
 
     /// <summary>The last view that this node accepted; none before the first.</summary>
-    private ViewId Last { get; set; }
+    private ViewId LastViewId { get; set; }
 
     /// <summary>
     /// How long this node waits for a new coordinator before it gives up quorum. The members may need several views,
     /// and a witness's vote, after losing theirs.
     /// </summary>
-    private TimeSpan Timeout => 2 * configuration.Timing.Patience + 2 * configuration.Timing.Consensus
+    private TimeSpan DetachTimeout => 2 * configuration.Timing.Patience + 2 * configuration.Timing.Consensus
         + (configuration.Quorum.Witness?.Timeout ?? TimeSpan.Zero);
 
     public void Step(in Input input, Effects effects)
@@ -91,7 +91,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
             case Started started:
                 OnStarted(started, effects);
                 break;
-            case Attach attach when IsForThisIncarnation(input.From, attach.View):
+            case Attach attach when CanAcceptView(input.From, attach.View):
                 OnAttach(attach.View, effects);
                 break;
             case ConnectivityChanged changed:
@@ -101,7 +101,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
                 _dismissed = dismissed.Nodes;
                 break;
             case PeerStuck stuck when stuck.Node == View?.Coordinator:
-                Check(isStuck: true, effects);
+                CheckCoordinator(forcesNewView: true, effects);
                 break;
             case Reconfigured changed:
                 OnReconfigured(changed, effects);
@@ -123,13 +123,13 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
                 break;
         }
 
-        Invariant.That(View is null || (View.Id == Last && View.Remotes.Contains(self)));
+        Invariant.That(View is null || (View.Id == LastViewId && View.Remotes.Contains(self)));
     }
 
     private void OnConnectivityChanged(ConnectivityChanged changed, Effects effects)
     {
         _connectivity = changed.Connectivity;
-        Check(isStuck: false, effects);
+        CheckCoordinator(forcesNewView: false, effects);
     }
 
     private void OnReconfigured(Reconfigured changed, Effects effects)
@@ -137,7 +137,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         configuration = changed.Next;
 
         // Below that protocol level, every configuration change needs a new view.
-        Check(isStuck: View?.Level < FeatureLevel.ChangesInView, effects);
+        CheckCoordinator(forcesNewView: View?.Level < FeatureLevel.ChangesInView, effects);
     }
 
     private void OnDiskAsked(Effects effects)
@@ -151,7 +151,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     private void OnDetachedTooLong(View view, Effects effects)
     {
         View = null;
-        Report(isSpent: true, effects);
+        PublishBeacon(needsNewView: true, effects);
         effects.Raise(new QuorumDecided(view, Quorate: false));
     }
 
@@ -164,13 +164,13 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         Invariant.That(configuration.RemoteNodes.Contains(self) && _started is null);
         _started = started;
         _level = started.Level;
-        var alone = new View(
+        var singleNodeView = new View(
             new ViewId(Epoch: 0, self), [new Member(self, started.Incarnation, Born: 0)], LastSeen: [], _level);
-        effects.Raise(new QuorumDecided(alone, Quorate: false));
+        effects.Raise(new QuorumDecided(singleNodeView, Quorate: false));
     }
 
     /// <summary>Whether this node may accept a view that the given node has sent with <see cref="Attach"/>.</summary>
-    private bool IsForThisIncarnation(NodeId from, View view)
+    private bool CanAcceptView(NodeId from, View view)
     {
         if (from != view.Coordinator) return false;
         var hasOnlyKnownNodes = configuration.MemberNodes.Contains(view.Nodes)
@@ -179,48 +179,48 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         if (!hasOnlyKnownNodes || !view.Remotes.Contains(self)) return false;
         if (_started is null || view.LastLifeOf(self) != _started.Incarnation) return false;
         var isLevelSupported = _started.Speaks.Contains(view.Level) && view.Level >= FeatureLevel.RemoteNodes;
-        return isLevelSupported && view.Id.Epoch > 0 && view.Id.CompareTo(Last) > 0;
+        return isLevelSupported && view.Id.Epoch > 0 && view.Id.CompareTo(LastViewId) > 0;
     }
 
     private void OnAttach(View view, Effects effects)
     {
-        Invariant.That(view.Id.CompareTo(Last) > 0 && !view.Contains(self));
+        Invariant.That(view.Id.CompareTo(LastViewId) > 0 && !view.Contains(self));
         View = view;
-        Last = view.Id;
-        _isOver = false;
+        LastViewId = view.Id;
+        _isDetachTimerRunning = false;
         _level = Math.Max(_level, view.Level);
         // Write for every view, so that a node with a stalled disk fails to report and is dropped instead of awaited.
         effects.Write(new AttachedRecord(_level));
-        Report(isSpent: false, effects);
+        PublishBeacon(needsNewView: false, effects);
         effects.Raise(new ViewInstalled(view.WithRemotes()));
         effects.Raise(new QuorumDecided(view, Quorate: true));
-        Check(isStuck: false, effects);
+        CheckCoordinator(forcesNewView: false, effects);
     }
 
     /// <summary>
     /// Starts the detach timeout if messages to the coordinator were lost, or if the coordinator has restarted or is in
     /// a newer view.
     /// </summary>
-    private void Check(bool isStuck, Effects effects)
+    private void CheckCoordinator(bool forcesNewView, Effects effects)
     {
         if (View is not { } view) return;
-        Invariant.That(view.Id == Last);
-        if (!_isSpent && (isStuck || _connectivity?.Reachable.Contains(view.Coordinator) != true))
-            Report(isSpent: true, effects);
+        Invariant.That(view.Id == LastViewId);
+        if (!_needsNewView && (forcesNewView || _connectivity?.Reachable.Contains(view.Coordinator) != true))
+            PublishBeacon(needsNewView: true, effects);
         var heartbeat = _connectivity?.Said.ElementAtOrDefault(view.Coordinator.Index) ?? Heartbeat.None;
         var hasMovedOn = heartbeat.Incarnation > view.IncarnationOf(view.Coordinator)
             || ViewId.FromPacked(heartbeat.Beacon).CompareTo(view.Id) > 0;
-        if (_isOver || !(_isSpent || hasMovedOn)) return;
-        _isOver = true;
-        effects.After(Timeout, new DetachedTooLong(view.Id));
+        if (_isDetachTimerRunning || !(_needsNewView || hasMovedOn)) return;
+        _isDetachTimerRunning = true;
+        effects.After(DetachTimeout, new DetachedTooLong(view.Id));
     }
 
     /// <summary>Makes the heartbeats announce the last accepted view, and whether a new one is needed.</summary>
-    private void Report(bool isSpent, Effects effects)
+    private void PublishBeacon(bool needsNewView, Effects effects)
     {
-        Invariant.That(Last != ViewId.None && (isSpent || View?.Id == Last));
-        _isSpent = isSpent;
+        Invariant.That(LastViewId != ViewId.None && (needsNewView || View?.Id == LastViewId));
+        _needsNewView = needsNewView;
         effects.Raise(
-            new BeaconSet(Last.Packed | (isSpent ? ViewId.Spent : 0), _level, NodeSet.Empty, IsMajority: false));
+            new BeaconSet(LastViewId.Packed | (needsNewView ? ViewId.Spent : 0), _level, NodeSet.Empty, IsMajority: false));
     }
 }

@@ -16,32 +16,32 @@ internal sealed class RivalAttachments(ClusterConfiguration configuration)
     public void Handle(Event @event) => _authority.Handle(@event);
 
     /// <summary>Returns the remote nodes that this half must leave to the other half.</summary>
-    public NodeSet FindTaken(NodeSet remotes, Connectivity connectivity, View view)
+    public NodeSet FindAttachedToRival(NodeSet remotes, Connectivity connectivity, View view)
     {
         if (!_authority.IsContested) return NodeSet.Empty;
-        var taken = NodeSet.Empty;
+        var attachedToRival = NodeSet.Empty;
         foreach (var node in remotes)
         {
             var heartbeat = connectivity.Said[node.Index];
-            var worksForRival = (heartbeat.Beacon & ViewId.Spent) == 0 && IsWithRival(heartbeat, view);
+            var worksForRival = (heartbeat.Beacon & ViewId.Spent) == 0 && IsInRivalView(heartbeat, view);
 
             // A node that is in this view and reports an older one is about to accept this view.
-            var isAboutToAccept = view.Remotes.Contains(node) && !HasOvertaken(heartbeat, view);
-            if (worksForRival && !isAboutToAccept) taken += node;
+            var isAboutToAccept = view.Remotes.Contains(node) && !HasNewerRivalView(heartbeat, view);
+            if (worksForRival && !isAboutToAccept) attachedToRival += node;
         }
 
-        return taken;
+        return attachedToRival;
     }
 
     /// <summary>
     /// Whether a remote node has accepted a later view of the other half, so that it is not at fault for missing this
     /// one.
     /// </summary>
-    public bool HasOvertaken(Heartbeat heartbeat, View view) =>
-        !_authority.ExcludesRivals && IsWithRival(heartbeat, view)
+    public bool HasNewerRivalView(Heartbeat heartbeat, View view) =>
+        !_authority.ExcludesRivals && IsInRivalView(heartbeat, view)
             && ViewId.FromPacked(heartbeat.Beacon).CompareTo(view.Id) > 0;
 
     /// <summary>Whether the heartbeat reports a view that was founded by a node outside the given view.</summary>
-    private static bool IsWithRival(Heartbeat heartbeat, View view) =>
+    private static bool IsInRivalView(Heartbeat heartbeat, View view) =>
         ViewId.FromPacked(heartbeat.Beacon) is { Epoch: > 0, Founder: var founder } && !view.Contains(founder);
 }

@@ -10,9 +10,9 @@ namespace Ocf.Nodes;
 /// </summary>
 /// <remarks>
 /// This folder checks whether this node reaches its routers. <c>RouterWatch</c> is the component, and keeps a
-/// <see cref="Router"/> with the ping results of each.
+/// <see cref="RouterState"/> with the ping results of each.
 /// </remarks>
-public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent, IDescribed, IInspected
+public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent, IDescribed, IFindingSource
 {
     private static readonly FindingKind Unreachable = new(
         "router-unreachable", "does not reach the router {router}{why}",
@@ -22,7 +22,7 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
     private const int MaxPingsInToken = 1 << 20;
 
     // Routers rate-limit their replies, so a short token must not speed up the pings.
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(1);
 
     public static ComponentKind Kind { get; } = new("routers", "ping", Family: 36)
     {
@@ -36,15 +36,15 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
     };
 
     private readonly SortedSet<ClientCall> _watchers = [];
-    private Router[] _routers = [];
-    private long _lastCall;
-    private bool _isArmed;
+    private RouterState[] _routers = [];
+    private long _lastPingId;
+    private bool _isTimerSet;
 
-    public IEnumerable<string> Warnings => this.Texts();
+    public IEnumerable<string> Warnings => this.GetFindingTexts();
 
-    IEnumerable<Finding> IInspected.Findings =>
+    IEnumerable<Finding> IFindingSource.Findings =>
         from router in _routers
-        where !router.IsReached && router.Condition != PeerCondition.Unknown
+        where !router.IsReachable && router.Condition != PeerCondition.Unknown
         select Unreachable.About(router.Address, router.Fault == "" ? "" : $": {router.Fault}");
 
     public void Step(in Input input, Effects effects)
@@ -58,7 +58,7 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
                 ApplyConfiguration(input.Now, changed.Next, effects);
                 break;
             case PingsDue:
-                Ping(input.Now, effects);
+                PingAll(input.Now, effects);
                 break;
             case PingReply reply:
                 OnPingReply(input.Now, reply, effects);
@@ -74,13 +74,13 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
                 break;
         }
 
-        Invariant.That(_isArmed || _routers.Length == 0);
+        Invariant.That(_isTimerSet || _routers.Length == 0);
     }
 
     private void OnWatchRouters(Instant now, WatchRouters watch, Effects effects)
     {
         _watchers.Add(watch.Call);
-        effects.Answer(watch.Call, All(now), isLast: false);
+        effects.Answer(watch.Call, AssessAllRouters(now), isLast: false);
     }
 
     public void Describe(StateText state)
@@ -88,7 +88,7 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
         foreach (var router in _routers) state.Add(router.Address, router.Condition.ToString());
     }
 
-    private RoutersTold All(Instant now) => new([.. _routers.Select(router => router.EvidenceAt(now))]);
+    private RoutersTold AssessAllRouters(Instant now) => new([.. _routers.Select(router => router.GetEvidence(now))]);
 
     private void OnPingReply(Instant now, PingReply reply, Effects effects)
     {
@@ -96,7 +96,7 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
         {
             var before = router.Condition;
             router.OnReply(now, reply);
-            if (router.Condition != before) Report(router.EvidenceAt(now), effects);
+            if (router.Condition != before) ReportChange(router.GetEvidence(now), effects);
         }
     }
 
@@ -107,36 +107,36 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
         Invariant.That(addresses.Count <= ClusterProperties.MaxRouters);
 
         // Keep the state of the routers that stay configured.
-        _routers = [.. addresses.Select(each => Array.Find(_routers, old => old.Address == each) ?? new(each, now))];
+        _routers = [.. addresses.Select(address => Array.Find(_routers, old => old.Address == address) ?? new(address, now))];
 
         // A router counts as dead only after more pings than fit in the token timeout. Otherwise an outage that a long
         // token tolerates would still move the resources that depend on the routers.
-        var pingsToOutlastToken = (timing.Token.Ticks - 1) / Interval.Ticks + 2;
-        var inToken = timing.DetectsFast ? 0 : (int)Math.Min(pingsToOutlastToken, MaxPingsInToken);
-        foreach (var router in _routers) router.MissedToDie = Math.Max(Router.LeastMissedToDie, inToken);
-        if (!_isArmed && _routers.Length > 0) Ping(now, effects);
+        var pingsToOutlastToken = (timing.Token.Ticks - 1) / PingInterval.Ticks + 2;
+        var missesPerToken = timing.UsesFastDetection ? 0 : (int)Math.Min(pingsToOutlastToken, MaxPingsInToken);
+        foreach (var router in _routers) router.MissesUntilDead = Math.Max(RouterState.MinMissesUntilDead, missesPerToken);
+        if (!_isTimerSet && _routers.Length > 0) PingAll(now, effects);
     }
 
-    private void Ping(Instant now, Effects effects)
+    private void PingAll(Instant now, Effects effects)
     {
-        Invariant.That(_isArmed || _routers.Length > 0);
+        Invariant.That(_isTimerSet || _routers.Length > 0);
         foreach (var router in _routers)
         {
             var before = router.Condition;
-            _lastCall++;
-            router.OnAsked(now, _lastCall);
-            if (router.Condition != before) Report(router.EvidenceAt(now), effects);
-            effects.Ask(new PingCall(_lastCall, router.Address, Interval));
+            _lastPingId++;
+            router.OnPingSent(now, _lastPingId);
+            if (router.Condition != before) ReportChange(router.GetEvidence(now), effects);
+            effects.Ask(new PingCall(_lastPingId, router.Address, PingInterval));
         }
 
-        _isArmed = _routers.Length > 0;
-        if (_isArmed) effects.After(Interval, new PingsDue());
+        _isTimerSet = _routers.Length > 0;
+        if (_isTimerSet) effects.After(PingInterval, new PingsDue());
         if (_routers.Any(router => router.Condition == PeerCondition.Unknown)) return;
-        int? reachableCount = _routers.Length > 0 ? _routers.Count(router => router.IsReached) : null;
+        int? reachableCount = _routers.Length > 0 ? _routers.Count(router => router.IsReachable) : null;
         effects.Raise(new RoutersCounted(reachableCount));
     }
 
-    private void Report(PeerEvidence evidence, Effects effects)
+    private void ReportChange(PeerEvidence evidence, Effects effects)
     {
         Invariant.That(evidence.Condition != PeerCondition.Unknown);
         effects.Raise(new RouterJudged(evidence));

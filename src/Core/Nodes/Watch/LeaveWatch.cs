@@ -7,13 +7,13 @@ namespace Ocf.Nodes;
 /// <summary>
 /// Consults clients before this node carries out a command to leave (paper 4.2.3): it first asks whether it may leave,
 /// and then asks them to finish their work. A client that dies or does not reply in time counts as agreeing. Without
-/// clients there is no delay. All clients of another member count as one watcher (<see cref="PeerLeaves"/>).
+/// clients there is no delay. All clients of another member count as one watcher (<see cref="PeerLeaveRelay"/>).
 /// </summary>
 /// <remarks>
 /// The step timeouts are fractions of the command's timeout: a tenth for the question and a half for the work. So a
 /// hanging client leaves half of the time for the resources to move, before a stop is abandoned and the node is fenced.
 /// </remarks>
-public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, IInspected
+public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, IFindingSource
 {
     private const int MaxWarnings = 10;
 
@@ -21,14 +21,14 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private const int ValidateTimeoutDivisor = 10;
     private const int StartTimeoutDivisor = 2;
 
-    internal static readonly FindingKind AsksClient = new(
+    internal static readonly FindingKind AsksClientFinding = new(
         "leave-asks-client", "asks {client} whether it may leave", "wait for the reply, or end that client");
 
-    internal static readonly FindingKind AwaitsClient = new(
+    internal static readonly FindingKind AwaitsClientFinding = new(
         "leave-awaits-client", "waits for {client} before it leaves", "wait for it, or end that client");
 
     // Caps each step, because a service manager allows half an hour for a stop, which a database may need.
-    private static readonly TimeSpan LongestStep = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan MaxStepTimeout = TimeSpan.FromMinutes(2);
 
     public static ComponentKind Kind { get; } = new("leave-watch", "local", Family: 35)
     {
@@ -46,15 +46,15 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private readonly SortedDictionary<Watcher, string> _watchers = [];
 
     // The watchers that have not finished the current step.
-    private readonly SortedSet<Watcher> _awaited = [];
+    private readonly SortedSet<Watcher> _pendingWatchers = [];
 
     // The last message of each kind from each peer that has installed a view before this node.
-    private SortedDictionary<(NodeId From, int Tag), (ViewId View, Message Said)>? _early;
+    private SortedDictionary<(NodeId From, int Tag), (ViewId View, Message Said)>? _earlyMessages;
 
     // Forwards the leave steps of other members; null until a local client asks for them.
-    private PeerLeaves? _others;
+    private PeerLeaveRelay? _peerLeaves;
     private View? _view;
-    private LeaveStepTold _current = new(LeaveStep.Staying, Number: 0);
+    private LeaveStepTold _currentStep = new(LeaveStep.Staying, Number: 0);
 
     // The shortest timeout of the pending commands; null while no command waits for clients.
     private TimeSpan? _timeout;
@@ -63,12 +63,12 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     /// <summary>How many clients watch.</summary>
     public int Watchers => _watchers.Count;
 
-    public IEnumerable<string> Warnings => this.Texts();
+    public IEnumerable<string> Warnings => this.GetFindingTexts();
 
-    IEnumerable<Finding> IInspected.Findings =>
-        from watcher in _awaited.Take(MaxWarnings)
-        let client = OneLine(NameOf(watcher))
-        select _current.Step == LeaveStep.Validate ? AsksClient.Of(client) : AwaitsClient.Of(client);
+    IEnumerable<Finding> IFindingSource.Findings =>
+        from watcher in _pendingWatchers.Take(MaxWarnings)
+        let client = ToSingleLine(DescribeWatcher(watcher))
+        select _currentStep.Step == LeaveStep.Validate ? AsksClientFinding.Of(client) : AwaitsClientFinding.Of(client);
 
     public void Step(in Input input, Effects effects)
     {
@@ -87,19 +87,19 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
                 OnCallEnded(ended, effects);
                 break;
             case LeaveWatched watched:
-                Receive(input.From, watched.View, watched, effects);
+                ReceivePeerMessage(input.From, watched.View, watched, effects);
                 break;
             case LeaveProgress progress:
-                Receive(input.From, progress.View, progress, effects);
+                ReceivePeerMessage(input.From, progress.View, progress, effects);
                 break;
-            case LeaveStepOverdue overdue when overdue.Number == _current.Number && _timeout is not null:
+            case LeaveStepOverdue overdue when overdue.Number == _currentStep.Number && _timeout is not null:
                 OnStepOverdue(effects);
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided, effects);
                 break;
             case Departing:
-                Send(LeaveStep.Completed, effects);
+                SendStep(LeaveStep.Completed, effects);
                 break;
             case LeaveStepOverdue:
                 // Outdated or irrelevant: the conditions above do not hold.
@@ -109,23 +109,23 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
                 break;
         }
 
-        Invariant.That((_timeout is null) == (_awaited.Count == 0));
+        Invariant.That((_timeout is null) == (_pendingWatchers.Count == 0));
     }
 
     private void OnCallEnded(CallEnded ended, Effects effects)
     {
-        _others?.Remove(ended.Call, effects);
-        Remove((node.Self, ended.Call), effects);
+        _peerLeaves?.RemoveClient(ended.Call, effects);
+        RemoveWatcher((node.Self, ended.Call), effects);
     }
 
     public void Describe(StateText state) => state.Add("programs that watch", Watchers);
 
     private void OnWatch(WatchLeave watch, Effects effects)
     {
-        Add((node.Self, watch.Call), watch.Program, effects);
+        AddWatcher((node.Self, watch.Call), watch.Program, effects);
         if (!watch.OfAllMembers) return;
-        _others ??= new PeerLeaves(node, _view);
-        _others.Add(watch, effects);
+        _peerLeaves ??= new PeerLeaveRelay(node, _view);
+        _peerLeaves.AddClient(watch, effects);
     }
 
     private void OnStepFinished(FinishLeaveStep finish, Effects effects)
@@ -133,16 +133,16 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         var call = finish.Call with { Number = finish.Watch };
 
         // An empty node name means that the step is one of this node's own leave.
-        if (finish.Node == "") Finish((node.Self, call), finish.Number, finish.Veto, effects);
-        else _others?.OnFinished(call, finish, effects);
-        effects.Answer(finish.Call, _current, isLast: true);
+        if (finish.Node == "") MarkFinished((node.Self, call), finish.Number, finish.Veto, effects);
+        else _peerLeaves?.OnFinished(call, finish, effects);
+        effects.Answer(finish.Call, _currentStep, isLast: true);
     }
 
     private void OnStepOverdue(Effects effects)
     {
-        foreach (var late in _awaited.Take(MaxWarnings))
-            effects.Raise(new LeaveHeldUp(OneLine($"waits no longer for {NameOf(late)}")));
-        _awaited.Clear();
+        foreach (var late in _pendingWatchers.Take(MaxWarnings))
+            effects.Raise(new LeaveHeldUp(ToSingleLine($"waits no longer for {DescribeWatcher(late)}")));
+        _pendingWatchers.Clear();
         AdvanceIfFinished(effects);
     }
 
@@ -152,19 +152,19 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
 
         // Without quorum a node may be powered off soon, unless it has left by then.
         _lacksQuorum = decided.IsLost;
-        var awaitsClientWork = _timeout is not null && _current.Step == LeaveStep.Start;
-        if (_lacksQuorum && awaitsClientWork) Decide(veto: "", effects);
+        var awaitsClientWork = _timeout is not null && _currentStep.Step == LeaveStep.Start;
+        if (_lacksQuorum && awaitsClientWork) RaiseDecision(veto: "", effects);
     }
 
     private void OnProposed(LeaveProposed proposed, Effects effects)
     {
         Invariant.That(proposed.Patience > TimeSpan.Zero);
-        if (_timeout is null && _current.Step != LeaveStep.Staying) return; // The node is already leaving.
+        if (_timeout is null && _currentStep.Step != LeaveStep.Staying) return; // The node is already leaving.
         var isShorter = _timeout is null || proposed.Patience < _timeout;
         if (isShorter) _timeout = proposed.Patience;
         var step = proposed.MayBeVetoed ? LeaveStep.Validate : LeaveStep.Start;
-        if (_current.Step < step) Begin(step, effects);
-        else if (isShorter) Supervise(effects);
+        if (_currentStep.Step < step) BeginStep(step, effects);
+        else if (isShorter) StartStepTimer(effects);
     }
 
     /// <summary>
@@ -174,148 +174,148 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private void OnView(View next, Effects effects)
     {
         Invariant.That(_view is null || next.Id.CompareTo(_view.Id) > 0);
-        var last = _view;
-        var early = _early;
+        var previousView = _view;
+        var earlyMessages = _earlyMessages;
         _view = next;
-        _early = null;
-        if (_others is null && early is null && _watchers.Count == 0) return;
-        var gone = NodeSet.Empty;
-        foreach (var member in last?.Members ?? [])
+        _earlyMessages = null;
+        if (_peerLeaves is null && earlyMessages is null && _watchers.Count == 0) return;
+        var departed = NodeSet.Empty;
+        foreach (var member in previousView?.Members ?? [])
             if (next.IncarnationOf(member.Node) != member.Incarnation)
-                gone += member.Node;
-        _others?.OnView(next, gone, effects);
-        foreach (var peer in gone) Remove((peer, default), effects);
+                departed += member.Node;
+        _peerLeaves?.OnView(next, departed, effects);
+        foreach (var peer in departed) RemoveWatcher((peer, default), effects);
         foreach (var peer in next.Nodes - node.Self)
             if (_watchers.ContainsKey((peer, default)))
-                Send((peer, default), effects);
-        foreach (var ((from, _), (view, message)) in early ?? []) Receive(from, view, message, effects);
+                SendStep((peer, default), effects);
+        foreach (var ((from, _), (view, message)) in earlyMessages ?? []) ReceivePeerMessage(from, view, message, effects);
     }
 
     /// <summary>
     /// Handles a peer's message for the current view. One for a later view is buffered, and one for an earlier view is
     /// dropped.
     /// </summary>
-    private void Receive(NodeId from, ViewId view, Message message, Effects effects)
+    private void ReceivePeerMessage(NodeId from, ViewId view, Message message, Effects effects)
     {
         Invariant.That(from != node.Self);
         if (view.CompareTo(_view?.Id ?? ViewId.None) > 0)
         {
-            _early ??= [];
-            _early[(from, message.Tag)] = (view, message);
+            _earlyMessages ??= [];
+            _earlyMessages[(from, message.Tag)] = (view, message);
         }
         if (view != _view?.Id || !_view.Contains(from)) return;
         switch (message)
         {
             case LeaveProgress progress:
-                _others?.OnProgress(from, progress, effects);
+                _peerLeaves?.OnProgress(from, progress, effects);
                 break;
             case LeaveWatched { IsWatched: true } watched:
-                Add((from, default), watched.Program, effects);
-                Finish((from, default), watched.Finished, watched.Veto, effects);
+                AddWatcher((from, default), watched.Program, effects);
+                MarkFinished((from, default), watched.Finished, watched.Veto, effects);
                 break;
             default:
-                Remove((from, default), effects);
+                RemoveWatcher((from, default), effects);
                 break;
         }
     }
 
-    private void Add(Watcher watcher, string client, Effects effects)
+    private void AddWatcher(Watcher watcher, string client, Effects effects)
     {
         var isKnown = _watchers.ContainsKey(watcher);
         Invariant.That(!isKnown || watcher.Node != node.Self);
         _watchers[watcher] = client;
         if (isKnown) return;
-        if (_timeout is not null) _awaited.Add(watcher);
-        Send(watcher, effects);
+        if (_timeout is not null) _pendingWatchers.Add(watcher);
+        SendStep(watcher, effects);
     }
 
-    private void Remove(Watcher watcher, Effects effects)
+    private void RemoveWatcher(Watcher watcher, Effects effects)
     {
-        if (_watchers.Remove(watcher) && _awaited.Remove(watcher)) AdvanceIfFinished(effects);
-        Invariant.That(!_awaited.Contains(watcher));
+        if (_watchers.Remove(watcher) && _pendingWatchers.Remove(watcher)) AdvanceIfFinished(effects);
+        Invariant.That(!_pendingWatchers.Contains(watcher));
     }
 
     /// <summary>
     /// Records that a watcher has finished the step with the given number. A non-empty veto aborts the leave, but only
     /// in the step <c>Validate</c>.
     /// </summary>
-    private void Finish(Watcher watcher, ulong number, string veto, Effects effects)
+    private void MarkFinished(Watcher watcher, ulong number, string veto, Effects effects)
     {
-        if (number != _current.Number || !_awaited.Remove(watcher)) return;
+        if (number != _currentStep.Number || !_pendingWatchers.Remove(watcher)) return;
         Invariant.That(_timeout is not null);
-        if (veto == "" || _current.Step != LeaveStep.Validate)
+        if (veto == "" || _currentStep.Step != LeaveStep.Validate)
         {
             AdvanceIfFinished(effects);
             return;
         }
 
-        Send(LeaveStep.Aborted, effects);
-        _current = _current with { Step = LeaveStep.Staying };
-        Decide(OneLine($"{NameOf(watcher)} objects: {veto}"), effects);
+        SendStep(LeaveStep.Aborted, effects);
+        _currentStep = _currentStep with { Step = LeaveStep.Staying };
+        RaiseDecision(ToSingleLine($"{DescribeWatcher(watcher)} objects: {veto}"), effects);
     }
 
-    private void Begin(LeaveStep step, Effects effects)
+    private void BeginStep(LeaveStep step, Effects effects)
     {
-        Invariant.That(step > _current.Step);
-        Send(step, effects);
-        _awaited.Clear();
-        if (step == LeaveStep.Validate || !_lacksQuorum) _awaited.UnionWith(_watchers.Keys);
+        Invariant.That(step > _currentStep.Step);
+        SendStep(step, effects);
+        _pendingWatchers.Clear();
+        if (step == LeaveStep.Validate || !_lacksQuorum) _pendingWatchers.UnionWith(_watchers.Keys);
         foreach (var warning in Warnings) effects.Raise(new LeaveHeldUp(warning));
-        if (_awaited.Count > 0) Supervise(effects);
+        if (_pendingWatchers.Count > 0) StartStepTimer(effects);
         else AdvanceIfFinished(effects);
     }
 
-    private void Supervise(Effects effects)
+    private void StartStepTimer(Effects effects)
     {
         Invariant.That(_timeout is not null);
-        var divisor = _current.Step == LeaveStep.Validate ? ValidateTimeoutDivisor : StartTimeoutDivisor;
+        var divisor = _currentStep.Step == LeaveStep.Validate ? ValidateTimeoutDivisor : StartTimeoutDivisor;
         var ticks = _timeout.GetValueOrDefault().Ticks / divisor;
-        effects.After(new TimeSpan(Math.Min(ticks, LongestStep.Ticks)), new LeaveStepOverdue(_current.Number));
+        effects.After(new TimeSpan(Math.Min(ticks, MaxStepTimeout.Ticks)), new LeaveStepOverdue(_currentStep.Number));
     }
 
     private void AdvanceIfFinished(Effects effects)
     {
-        Invariant.That(_current.Step is LeaveStep.Validate or LeaveStep.Start);
-        if (_awaited.Count > 0) return;
-        if (_current.Step == LeaveStep.Validate) Begin(LeaveStep.Start, effects);
-        else Decide(veto: "", effects);
+        Invariant.That(_currentStep.Step is LeaveStep.Validate or LeaveStep.Start);
+        if (_pendingWatchers.Count > 0) return;
+        if (_currentStep.Step == LeaveStep.Validate) BeginStep(LeaveStep.Start, effects);
+        else RaiseDecision(veto: "", effects);
     }
 
     /// <summary>Ends the consultation. An empty veto lets the node leave.</summary>
-    private void Decide(string veto, Effects effects)
+    private void RaiseDecision(string veto, Effects effects)
     {
-        Invariant.That((veto == "") == (_current.Step == LeaveStep.Start));
+        Invariant.That((veto == "") == (_currentStep.Step == LeaveStep.Start));
         _timeout = null;
-        _awaited.Clear();
+        _pendingWatchers.Clear();
         effects.Raise(new LeaveDecided(veto));
     }
 
     /// <summary>Makes the given step the current one, and sends it to all watchers.</summary>
-    private void Send(LeaveStep step, Effects effects)
+    private void SendStep(LeaveStep step, Effects effects)
     {
-        Invariant.That(_current.Step != LeaveStep.Completed);
-        _current = new LeaveStepTold(step, _current.Number + 1);
-        foreach (var watcher in _watchers.Keys) Send(watcher, effects);
+        Invariant.That(_currentStep.Step != LeaveStep.Completed);
+        _currentStep = new LeaveStepTold(step, _currentStep.Number + 1);
+        foreach (var watcher in _watchers.Keys) SendStep(watcher, effects);
     }
 
     /// <summary>
     /// Sends the current step to one watcher. Other members are not sent <c>Completed</c>, because the view without
     /// this node tells them that.
     /// </summary>
-    private void Send(Watcher watcher, Effects effects)
+    private void SendStep(Watcher watcher, Effects effects)
     {
         Invariant.That(_watchers.ContainsKey(watcher));
-        if (watcher.Node == node.Self) effects.Answer(watcher.Call, _current, isLast: false);
-        else if (_current is { Number: > 0, Step: not LeaveStep.Completed } && _view?.Contains(watcher.Node) == true)
-            effects.Send(watcher.Node, new LeaveProgress(_view.Id, _current.Step, _current.Number));
+        if (watcher.Node == node.Self) effects.Answer(watcher.Call, _currentStep, isLast: false);
+        else if (_currentStep is { Number: > 0, Step: not LeaveStep.Completed } && _view?.Contains(watcher.Node) == true)
+            effects.Send(watcher.Node, new LeaveProgress(_view.Id, _currentStep.Step, _currentStep.Number));
     }
 
-    private string NameOf(Watcher watcher) => $"the client '{_watchers[watcher]}'"
+    private string DescribeWatcher(Watcher watcher) => $"the client '{_watchers[watcher]}'"
         + (watcher.Node == node.Self ? "" : $" on {node.Configuration.NameOf(watcher.Node)}");
 
     /// <summary>
     /// Replaces control characters with spaces, because a client's text is shown in an administrator's terminal.
     /// </summary>
-    private static string OneLine(string text) =>
+    private static string ToSingleLine(string text) =>
         string.Concat(text.Select(static each => char.IsControl(each) ? ' ' : each));
 }

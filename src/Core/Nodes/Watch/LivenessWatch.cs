@@ -22,7 +22,7 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
     private readonly SortedSet<ClientCall> _watchers = [];
 
     // The latest assessment of each peer, by node index; null until the peer has been assessed.
-    private PeerEvidence?[] _last = new PeerEvidence?[node.Configuration.AllNodes.IndexLimit];
+    private PeerEvidence?[] _evidenceByNode = new PeerEvidence?[node.Configuration.AllNodes.IndexLimit];
 
     public IEnumerable<StatusValue> Status =>
         from peer in Peers where !peer.IsWell select new StatusValue(peer.Node, Text: peer.Verdict);
@@ -32,7 +32,7 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
     /// removed and added again has the same name and another number.
     /// </summary>
     internal IEnumerable<PeerEvidence> Peers =>
-        _last.Where((peer, index) => peer is not null && node.Configuration.FindNode(peer.Node)?.Index == index)
+        _evidenceByNode.Where((peer, index) => peer is not null && node.Configuration.FindNode(peer.Node)?.Index == index)
             .OfType<PeerEvidence>();
 
     public void Step(in Input input, Effects effects)
@@ -59,8 +59,8 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
     private void OnPeerJudged(PeerJudged judged, Effects effects)
     {
         Invariant.That(judged.Peer != node.Self);
-        NodeSet.Of(judged.Peer).MakeRoomIn(ref _last);
-        _last[judged.Peer.Index] = judged.Evidence;
+        NodeSet.Of(judged.Peer).MakeRoomIn(ref _evidenceByNode);
+        _evidenceByNode[judged.Peer.Index] = judged.Evidence;
         if (_watchers.Count == 0) return;
         foreach (var watcher in _watchers)
             effects.Answer(watcher, new LivenessTold([judged.Evidence]), isLast: false);

@@ -13,7 +13,7 @@ namespace Ocf.Nodes;
 /// <para>
 /// This folder tells local clients about the nodes of the cluster. <c>MembershipWatch</c> reports members,
 /// <c>LivenessWatch</c> reports the condition of peers, and <c>QuorumWatch</c> answers with the help of
-/// <c>QuorumExplanation</c>. <c>LeaveWatch</c> and <c>PeerLeaves</c> involve the clients when a node leaves.
+/// <c>QuorumReportBuilder</c>. <c>LeaveWatch</c> and <c>PeerLeaveRelay</c> involve the clients when a node leaves.
 /// </para>
 /// </remarks>
 public sealed class MembershipWatch(NodeId self, ClusterConfiguration configuration) : IStanding, IDescribed
@@ -22,7 +22,7 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
     {
         Create = node => new MembershipWatch(node.Self, node.Configuration),
         Messages = [WatchMembership.Wire, MembershipTold.Wire],
-        Hears = [.. Authority.Events, typeof(Departing), typeof(CallEnded)],
+        Hears = [.. Authority.SubscribedEvents, typeof(Departing), typeof(CallEnded)],
         Commands = [typeof(WatchMembership), typeof(CallEnded)],
     };
 
@@ -30,16 +30,16 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
     private readonly Authority _authority = new(configuration);
 
     // The answer that the watchers last received.
-    private MembershipTold _current = new(configuration.NameOf(self), View: 0, IsQuorate: false, Members: []);
+    private MembershipTold _lastResponse = new(configuration.NameOf(self), View: 0, IsQuorate: false, Members: []);
 
     // Null before the first view, and after this node has left.
-    private QuorumDecided? _decided;
+    private QuorumDecided? _lastDecision;
     private bool _hasLeft;
 
     /// <summary>How many clients watch.</summary>
     public int Watchers => _watchers.Count;
 
-    public Standing Standing => new(_current.View, _current.IsQuorate);
+    public Standing Standing => new(_lastResponse.View, _lastResponse.IsQuorate);
 
     public void Step(in Input input, Effects effects)
     {
@@ -59,7 +59,7 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
                 configuration = changed.Configuration;
                 break;
             case NodesKnownOff:
-                Report(effects);
+                NotifyIfChanged(effects);
                 break;
             case Departing:
                 OnDeparting(effects);
@@ -79,40 +79,40 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
     {
         Invariant.That(!_watchers.Contains(watch.Call));
         _watchers.Add(watch.Call);
-        effects.Answer(watch.Call, _current, isLast: false);
+        effects.Answer(watch.Call, _lastResponse, isLast: false);
     }
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
-        Invariant.That(decided.View.Contains(self) && decided.View.Id.Packed >= _current.View);
-        _decided = decided;
-        Report(effects);
+        Invariant.That(decided.View.Contains(self) && decided.View.Id.Packed >= _lastResponse.View);
+        _lastDecision = decided;
+        NotifyIfChanged(effects);
     }
 
     private void OnDeparting(Effects effects)
     {
         // A client must not act for a cluster that its node has left.
         _hasLeft = true;
-        _decided = null;
-        Report(effects);
+        _lastDecision = null;
+        NotifyIfChanged(effects);
     }
 
-    private void Report(Effects effects)
+    private void NotifyIfChanged(Effects effects)
     {
-        var response = _decided is { View: var view }
-            ? new MembershipTold(_current.Node, view.Id.Packed, _authority.IsHeld, MembersOf(view))
-            : _current with { IsQuorate = false, Members = [] };
+        var response = _lastDecision is { View: var view }
+            ? new MembershipTold(_lastResponse.Node, view.Id.Packed, _authority.IsHeld, ListMembers(view))
+            : _lastResponse with { IsQuorate = false, Members = [] };
         Invariant.That(response.Members.Count > 0 || !response.IsQuorate);
-        if (response == _current) return;
-        _current = response;
+        if (response == _lastResponse) return;
+        _lastResponse = response;
         foreach (var watcher in _watchers) effects.Answer(watcher, response, isLast: false);
     }
 
     /// <summary>Returns the members of a view, reusing the previous list if the view is unchanged.</summary>
-    private IReadOnlyList<MemberTold> MembersOf(View view)
+    private IReadOnlyList<MemberTold> ListMembers(View view)
     {
         Invariant.That(configuration.MemberNodes.Contains(view.Nodes));
-        if (view.Id.Packed == _current.View) return _current.Members;
+        if (view.Id.Packed == _lastResponse.View) return _lastResponse.Members;
         return
         [
             .. view.Members.Select(

@@ -13,17 +13,17 @@ internal sealed class QuorumWatch : IComponent
         Hears = [typeof(QuorumDecided)],
     };
 
-    private QuorumDecided? _decided;
+    private QuorumDecided? _lastDecision;
 
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
         {
             case QuorumDecided decided:
-                _decided = decided;
+                _lastDecision = decided;
                 break;
             case GetQuorum request:
-                effects.Answer(request.Call, new QuorumExplanation(request.Host.Stack, _decided).Report());
+                effects.Answer(request.Call, new QuorumReportBuilder(request.Host.Stack, _lastDecision).Build());
                 break;
             default:
                 Invariant.UnknownEvent(input.Event);

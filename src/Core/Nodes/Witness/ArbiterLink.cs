@@ -5,13 +5,13 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>Polls an arbiter. Polls overlap, so that a long round trip does not make this node look dead.</summary>
-internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCall) : IWitnessLink
+internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCallId) : IWitnessLink
 {
     private static readonly FindingKind Unreachable = new(
         "arbiter-unreachable", "does not reach {arbiter}: {why}",
         "check the network, and see 'ocf arbiter status' there");
 
-    private static readonly FindingKind TakenForClone = new(
+    private static readonly FindingKind MistakenForClone = new(
         "taken-for-clone",
         "gets no vote from {arbiter}, which takes it for a clone of a node that runs elsewhere; {remedy}",
         "stop this node or its duplicate");
@@ -27,38 +27,38 @@ internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCall) :
         "'ocf arbiter status' shows the addresses");
 
     // The calls that are neither answered nor superseded by the answer to a later one. Each call gets a reply.
-    private readonly List<long> _calls = [];
+    private readonly List<long> _pendingCallIds = [];
 
     // The arbiter's latest verdict; null before the first, and after a failed call.
-    private VoteVerdict? _verdict;
+    private VoteVerdict? _lastVerdict;
     private string _fault = "";
 
     public string Name => $"the arbiter {arbiter.Host}";
 
-    public ulong Identity => _verdict?.Identity ?? 0;
+    public ulong Identity => _lastVerdict?.Identity ?? 0;
 
-    public bool IsReached => _verdict is { Outcome: not VoteOutcome.Full };
+    public bool IsReached => _lastVerdict is { Outcome: not VoteOutcome.Full };
 
     public bool IsDegraded => false;
 
     public IEnumerable<Finding> Findings => _fault != "" ? [Unreachable.Of(Name, _fault)] : CloneFindings;
 
     /// <summary>Warnings about clones, and about other clusters of this name, that use the same arbiter.</summary>
-    private IEnumerable<Finding> CloneFindings => _verdict switch
+    private IEnumerable<Finding> CloneFindings => _lastVerdict switch
     {
-        { Outcome: VoteOutcome.Copy } => [TakenForClone.Of(Name)],
+        { Outcome: VoteOutcome.Copy } => [MistakenForClone.Of(Name)],
         { Namesakes: Namesakes.Copy } => [SharedWithClone.Of(Name)],
         { Namesakes: Namesakes.OtherCluster } => [SharedWithNamesake.Of(Name)],
         _ => [],
     };
 
-    public bool Serves(ulong identity) => identity != 0 && identity == Identity;
+    public bool CanVoteAs(ulong identity) => identity != 0 && identity == Identity;
 
     public void Poll(Instant now, VotePoll poll, Effects effects)
     {
         // An arbiter of release 0.2.0 shuts the original cluster out as soon as a restored one reports quorum. So a
         // restored cluster (a later generation without a parent) hides its quorum from an arbiter that may be that old.
-        var mayBeOldArbiter = _verdict is null or { Namesakes: Namesakes.Unknown };
+        var mayBeOldArbiter = _lastVerdict is null or { Namesakes: Namesakes.Unknown };
         var isRestoredAndQuorate =
             poll.Report is { State: PartitionState.Quorate, Generation: not 0, Provenance.Parent: null };
         if (mayBeOldArbiter && isRestoredAndQuorate)
@@ -67,18 +67,18 @@ internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCall) :
         // Echo the last verdict, which proves to the arbiter that this poll was sent after it.
         poll = poll with
         {
-            Rival = _verdict?.Rival ?? 0, WasSuperseded = _verdict?.Outcome == VoteOutcome.OlderGeneration,
+            Rival = _lastVerdict?.Rival ?? 0, WasSuperseded = _lastVerdict?.Outcome == VoteOutcome.OlderGeneration,
         };
-        _calls.Add(nextCall());
-        effects.Ask(new ArbiterCall(_calls[^1], arbiter, poll, TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs)));
+        _pendingCallIds.Add(nextCallId());
+        effects.Ask(new ArbiterCall(_pendingCallIds[^1], arbiter, poll, TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs)));
     }
 
     public VoteVerdict? OnReply(Instant now, Reply reply, Effects effects)
     {
-        if (reply is not ArbiterReply answered || !_calls.Contains(reply.Id)) return null;
-        _calls.RemoveAll(call => call <= reply.Id);
-        _fault = answered.Fault;
-        _verdict = answered.Answer as VoteVerdict;
-        return _verdict;
+        if (reply is not ArbiterReply arbiterReply || !_pendingCallIds.Contains(reply.Id)) return null;
+        _pendingCallIds.RemoveAll(call => call <= reply.Id);
+        _fault = arbiterReply.Fault;
+        _lastVerdict = arbiterReply.Answer as VoteVerdict;
+        return _lastVerdict;
     }
 }

@@ -27,7 +27,7 @@ internal sealed partial record GrantLedger(
     /// <summary>
     /// Returns the ledger for a generation. It is empty for a newer one, because a recovery voids the earlier history.
     /// </summary>
-    public GrantLedger In(ulong generation) => generation > Generation ? new GrantLedger(generation, Grants: []) : this;
+    public GrantLedger ForGeneration(ulong generation) => generation > Generation ? new GrantLedger(generation, Grants: []) : this;
 
     public bool HasGranted(PartitionReport report) =>
         report.Generation == Generation && Newest == new WitnessGrant(report.View, report.Members);
@@ -35,9 +35,9 @@ internal sealed partial record GrantLedger(
     /// <summary>
     /// Checks a claim against the earlier grants. The outcome is <see cref="VoteOutcome.Granted"/> if it is eligible.
     /// </summary>
-    public VoteVerdict Check(PartitionReport report, ulong identity)
+    public VoteVerdict CheckClaim(PartitionReport report, ulong identity)
     {
-        var ledger = In(report.Generation);
+        var ledger = ForGeneration(report.Generation);
         var verdict = new VoteVerdict(report.View, identity, VoteOutcome.Granted, Newest: ledger.Newest.View);
         if (report.Generation < Generation) return verdict with { Outcome = VoteOutcome.OlderGeneration };
         if (report.Claim is not { } claim) return verdict with { Outcome = VoteOutcome.Noted };
@@ -61,11 +61,11 @@ internal sealed partial record GrantLedger(
     /// Returns the ledger with a new grant for an eligible claim. Grants that include all of the new members are
     /// dropped, because they could refuse no claim that the new grant allows.
     /// </summary>
-    public GrantLedger With(PartitionReport report)
+    public GrantLedger WithGrant(PartitionReport report)
     {
         Invariant.That(report.Claim is not null && report.Generation >= Generation, report.Generation, Generation);
         if (HasGranted(report)) return this;
-        var grants = In(report.Generation).Grants.ToList();
+        var grants = ForGeneration(report.Generation).Grants.ToList();
 
         // Keep the grants older than the claim's Known view too. Only one member need have caught up to that view, and
         // the others may later claim without it.

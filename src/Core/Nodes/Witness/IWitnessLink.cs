@@ -23,7 +23,7 @@ internal interface IWitnessLink
     IEnumerable<Finding> Findings { get; }
 
     /// <summary>Whether the witness could now vote as the given enrolled store.</summary>
-    bool Serves(ulong identity);
+    bool CanVoteAs(ulong identity);
 
     /// <summary>Sends this node's report, with its claim if it has one. Replies go to <see cref="OnReply"/>.</summary>
     void Poll(Instant now, VotePoll poll, Effects effects);

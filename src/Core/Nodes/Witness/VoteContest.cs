@@ -15,11 +15,11 @@ internal sealed class VoteContest
     private const int NeutralScore = 1;
     private const int PassedScore = 2;
 
-    private Reporter[] _reporters = [];
+    private ReporterState[] _reporters = [];
     private NodeSet _connected;
 
     /// <summary>Returns the connected nodes whose lease has not expired.</summary>
-    public NodeSet LiveAt(Instant now) => Where(_connected, each => now < each.ExpiresAt);
+    public NodeSet GetLiveNodes(Instant now) => FilterNodes(_connected, each => now < each.ExpiresAt);
 
     public void OnReport(Instant now, NodeId node, PartitionReport report, VoteTerms terms)
     {
@@ -32,7 +32,7 @@ internal sealed class VoteContest
         // Trust a node only one lease after a silence. The cause may have silenced its rivals too, and a report that
         // waited in a queue may come from a dead node.
         var trustedAt = isKnown && now < last.ExpiresAt ? last.TrustedAt : expiresAt;
-        _reporters[node.Index] = new Reporter(report, expiresAt, trustedAt, isSameClaim ? last.ClaimedAt : now);
+        _reporters[node.Index] = new ReporterState(report, expiresAt, trustedAt, isSameClaim ? last.ClaimedAt : now);
         _connected += node;
     }
 
@@ -42,38 +42,38 @@ internal sealed class VoteContest
     /// Decides on the claim in the given node's last report. An eligible claim is granted if it beats every rival or
     /// has waited for the timeout, unless one of its members is already in a later view.
     /// </summary>
-    public VoteVerdict Judge(Instant now, NodeId node, GrantLedger ledger, ulong identity, VoteTerms terms)
+    public VoteVerdict JudgeClaim(Instant now, NodeId node, GrantLedger ledger, ulong identity, VoteTerms terms)
     {
         Invariant.That(_connected.Contains(node), _connected, node);
         var (report, _, trustedAt, claimedAt) = _reporters[node.Index];
-        var verdict = ledger.Check(report, identity);
+        var verdict = ledger.CheckClaim(report, identity);
         if (verdict.Outcome != VoteOutcome.Granted || ledger.HasGranted(report)) return verdict;
 
-        var live = Where(LiveAt(now), each => each.Report.Generation == report.Generation);
-        var isObsolete = !Where(live & report.Members, each => each.Report.View.Packed > report.View.Packed).IsEmpty;
+        var live = FilterNodes(GetLiveNodes(now), each => each.Report.Generation == report.Generation);
+        var isObsolete = !FilterNodes(live & report.Members, each => each.Report.View.Packed > report.View.Packed).IsEmpty;
         var isOverdue = now - claimedAt >= TimeSpan.FromMilliseconds(terms.TimeoutMs);
-        var own = SideOf(report.Members, Where(live, each => each.Report.View == report.View), pending: FailedScore);
-        var isBest = now >= trustedAt && RivalsOf(report, live, ledger, identity).All(rival => own.Beats(rival, terms));
+        var ownSide = BuildSide(report.Members, FilterNodes(live, each => each.Report.View == report.View), pendingScore: FailedScore);
+        var isBest = now >= trustedAt && EnumerateRivals(report, live, ledger, identity).All(rival => ownSide.Beats(rival, terms));
         return !isObsolete && (isBest || isOverdue) ? verdict : verdict with { Outcome = VoteOutcome.Deferred };
     }
 
     /// <summary>Returns the best case for each rival side.</summary>
-    private IEnumerable<Side> RivalsOf(PartitionReport own, NodeSet live, GrantLedger ledger, ulong identity)
+    private IEnumerable<Side> EnumerateRivals(PartitionReport claimant, NodeSet live, GrantLedger ledger, ulong identity)
     {
-        var others = Where(live - own.Members, each => !each.Report.Members.IsEmpty);
+        var others = FilterNodes(live - claimant.Members, each => !each.Report.Members.IsEmpty);
         foreach (var node in others)
         {
             var report = _reporters[node.Index].Report;
-            if (report.State == PartitionState.Changing || report.Members.Overlaps(own.Members))
+            if (report.State == PartitionState.Changing || report.Members.Overlaps(claimant.Members))
             {
                 // This rival's next view may contain all the other nodes, and will run the heuristics again.
                 var bestScore = report.Heuristics == HeuristicsResult.Off ? NeutralScore : PassedScore;
                 yield return new Side(
-                    (others | report.Members) - own.Members, others.Count, bestScore * others.Count, WeightOf(others));
+                    (others | report.Members) - claimant.Members, others.Count, bestScore * others.Count, SumWeights(others));
             }
-            else if (ledger.Check(report, identity).Outcome == VoteOutcome.Granted)
+            else if (ledger.CheckClaim(report, identity).Outcome == VoteOutcome.Granted)
             {
-                yield return SideOf(report.Members, others, pending: PassedScore);
+                yield return BuildSide(report.Members, others, pendingScore: PassedScore);
             }
         }
     }
@@ -82,8 +82,8 @@ internal sealed class VoteContest
     /// Builds a side. Its score is the number of connected members, plus those whose heuristics pass, minus those whose
     /// heuristics fail.
     /// </summary>
-    /// <param name="pending">The score of a member whose heuristics are still running.</param>
-    private Side SideOf(NodeSet members, NodeSet connected, int pending)
+    /// <param name="pendingScore">The score of a member whose heuristics are still running.</param>
+    private Side BuildSide(NodeSet members, NodeSet connected, int pendingScore)
     {
         var score = 0;
         foreach (var node in members & connected)
@@ -91,32 +91,32 @@ internal sealed class VoteContest
             {
                 HeuristicsResult.Passed => PassedScore,
                 HeuristicsResult.Failed => FailedScore,
-                HeuristicsResult.Pending => pending,
+                HeuristicsResult.Pending => pendingScore,
                 _ => NeutralScore,
             };
-        return new Side(members, (members & connected).Count, score, WeightOf(members & connected));
+        return new Side(members, (members & connected).Count, score, SumWeights(members & connected));
     }
 
-    private long WeightOf(NodeSet nodes) => nodes.Select(node => _reporters[node.Index].Report.Weight).Sum();
+    private long SumWeights(NodeSet nodes) => nodes.Select(node => _reporters[node.Index].Report.Weight).Sum();
 
-    private NodeSet Where(NodeSet nodes, Func<Reporter, bool> fits) =>
-        nodes.Where(node => fits(_reporters[node.Index]));
+    private NodeSet FilterNodes(NodeSet nodes, Func<ReporterState, bool> predicate) =>
+        nodes.Where(node => predicate(_reporters[node.Index]));
 
     /// <summary>The last report of one node.</summary>
     /// <param name="Report">What the node reported.</param>
     /// <param name="ExpiresAt">When the node's lease ends, and it stops counting as a rival.</param>
     /// <param name="TrustedAt">From when its claim may win without waiting for the timeout.</param>
     /// <param name="ClaimedAt">When it first claimed the vote for its current view.</param>
-    private readonly record struct Reporter(
+    private readonly record struct ReporterState(
         PartitionReport Report, Instant ExpiresAt, Instant TrustedAt, Instant ClaimedAt);
 
     /// <summary>A partition that competes for the vote, with the values by which it is ranked.</summary>
     private readonly record struct Side(NodeSet Members, int Connected, int Score, long Weight)
     {
-        public bool Beats(Side rival, VoteTerms terms) => RankBy(terms).CompareTo(rival.RankBy(terms)) > 0;
+        public bool Beats(Side rival, VoteTerms terms) => GetRank(terms).CompareTo(rival.GetRank(terms)) > 0;
 
         /// <summary>Returns the criteria in order of precedence. The higher tuple wins.</summary>
-        private (int, int, int, bool, long, int) RankBy(VoteTerms terms) => (
+        private (int, int, int, bool, long, int) GetRank(VoteTerms terms) => (
             Score, terms.PrefersLarger ? Members.Count : 0, Connected, Members.Overlaps(terms.TieBreaker), Weight,
             terms.PrefersHighest ? Members.IndexLimit : -Members.Lowest.Index);
     }

@@ -12,7 +12,7 @@ internal sealed record VoteOutlookChanged(bool IsRefused) : Event
     /// Whether a verdict shows that the next claim would be refused. A vote for a view later than our quorate one comes
     /// from another history, and outranks every claim.
     /// </summary>
-    public static bool Refuses(VoteVerdict verdict, bool isQuorate) =>
+    public static bool PredictsRefusal(VoteVerdict verdict, bool isQuorate) =>
         verdict.Outcome is VoteOutcome.Copy or VoteOutcome.OlderGeneration or VoteOutcome.Full
         || (verdict.Outcome == VoteOutcome.Noted && isQuorate && verdict.Newest.Packed > verdict.View.Packed);
 }

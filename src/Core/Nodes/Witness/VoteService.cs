@@ -24,24 +24,24 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
     /// </summary>
     public const int MaxHistories = 8;
 
-    private readonly SortedDictionary<string, List<ServedHistory>> _clusters = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, List<ArbiterHistory>> _clusters = new(StringComparer.Ordinal);
 
     public void Start(Instant now, IReadOnlyList<Record> records)
     {
-        foreach (var named in records.OfType<ArbiterVotesRecord>().GroupBy(each => each.Cluster))
-            _clusters.Add(named.Key, [.. named.Select(each => new ServedHistory(now, each))]);
+        foreach (var recordsOfCluster in records.OfType<ArbiterVotesRecord>().GroupBy(each => each.Cluster))
+            _clusters.Add(recordsOfCluster.Key, [.. recordsOfCluster.Select(each => new ArbiterHistory(now, each))]);
     }
 
     /// <summary>Answers a <see cref="VotePoll"/>. Returns null for any other request.</summary>
-    public Message? Answer(Instant now, ArbiterCaller caller, Message request, Effects effects)
+    public Message? HandleRequest(Instant now, ArbiterCaller caller, Message request, Effects effects)
     {
         if (request is not VotePoll poll) return null;
 
         // Only a member of a view may claim the vote for it.
         if (!poll.Report.Members.Contains(caller.Node)) poll = poll with { Report = poll.Report with { Claim = null } };
         var report = poll.Report;
-        var all = _clusters.GetValueOrDefault(caller.Cluster) ?? [];
-        var history = all.Find(each => each.Record.Identity == report.Claim?.Identity);
+        var histories = _clusters.GetValueOrDefault(caller.Cluster) ?? [];
+        var history = histories.Find(each => each.Record.Identity == report.Claim?.Identity);
 
         // A node that still waits for its cluster identity can neither be matched to a history nor create one.
         if (history is null && report.Provenance is { IsAwaited: true })
@@ -50,30 +50,30 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
             return new VoteVerdict(report.View, Identity: 0, outcome, Namesakes: Namesakes.None);
         }
 
-        history ??= all.Where(each => each.Has(report)).MaxBy(each => each.Record.Owner == report.Cluster)
-            ?? Add(now, caller.Cluster, all, poll, effects);
+        history ??= histories.Where(each => each.Matches(report)).MaxBy(each => each.Record.Owner == report.Cluster)
+            ?? TryAddHistory(now, caller.Cluster, histories, poll, effects);
         if (history is null)
             return new VoteVerdict(report.View, Identity: 0, VoteOutcome.Full, Namesakes: Namesakes.None);
 
         var wasNew = history.Record.Standing == VoteStanding.New;
-        var verdict = history.Answer(now, caller.Node, poll, effects);
+        var verdict = history.AnswerPoll(now, caller.Node, poll, effects);
         if (wasNew && history.Record.Standing == VoteStanding.Served)
-            foreach (var other in all.Where(each => each != history))
-                other.OnFounded(report, effects);
-        return verdict with { Namesakes = FindNamesakes(now, history, all) };
+            foreach (var other in histories.Where(each => each != history))
+                other.OnOtherHistoryFounded(report, effects);
+        return verdict with { Namesakes = FindNamesakes(now, history, histories) };
     }
 
     /// <summary>Reports whether clones, or else other clusters, poll under the same name as this history.</summary>
-    private static Namesakes FindNamesakes(Instant now, ServedHistory history, List<ServedHistory> all)
+    private static Namesakes FindNamesakes(Instant now, ArbiterHistory history, List<ArbiterHistory> histories)
     {
-        if (!history.CopiesAt(now).IsEmpty) return Namesakes.Copy;
-        return all.Exists(each => each != history && IsActive(each, now)) ? Namesakes.OtherCluster : Namesakes.None;
+        if (!history.GetClonedNodes(now).IsEmpty) return Namesakes.Copy;
+        return histories.Exists(each => each != history && IsActive(each, now)) ? Namesakes.OtherCluster : Namesakes.None;
     }
 
-    public void Forget(string cluster, Effects effects)
+    public void RemoveCluster(string cluster, Effects effects)
     {
-        if (!_clusters.Remove(cluster, out var all)) return;
-        foreach (var history in all) Delete(history, effects);
+        if (!_clusters.Remove(cluster, out var histories)) return;
+        foreach (var history in histories) DeleteRecord(history, effects);
     }
 
     public void OnDisconnected(ArbiterCaller caller)
@@ -81,44 +81,44 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
         foreach (var history in _clusters.GetValueOrDefault(caller.Cluster) ?? []) history.OnDisconnected(caller.Node);
     }
 
-    public IReadOnlyList<ServedCluster> StatusAt(Instant now) =>
-        [.. _clusters.Values.Select(all => Summarize(all, now))];
+    public IReadOnlyList<ServedCluster> GetStatus(Instant now) =>
+        [.. _clusters.Values.Select(histories => Summarize(histories, now))];
 
     /// <summary>
     /// Builds the status entry for one cluster name. It shows an active history, or else the one that polled last,
     /// preferring those that are not superseded.
     /// </summary>
-    private static ServedCluster Summarize(List<ServedHistory> all, Instant now)
+    private static ServedCluster Summarize(List<ArbiterHistory> histories, Instant now)
     {
-        var shown = all.Find(each => IsActive(each, now))
-            ?? all.OrderBy(each => (!each.IsSuperseded, each.HeardAt)).Last();
+        var shown = histories.Find(each => IsActive(each, now))
+            ?? histories.OrderBy(each => (!each.IsSuperseded, each.LastPollAt)).Last();
         var grant = shown.Record.Ledger.Newest;
-        var otherCount = all.Count(each => each != shown && !each.LiveAt(now).IsEmpty);
-        var clonedNodes = all.Aggregate(NodeSet.Empty, (copies, each) => copies | each.CopiesAt(now));
+        var otherCount = histories.Count(each => each != shown && !each.GetLiveNodes(now).IsEmpty);
+        var clonedNodes = histories.Aggregate(NodeSet.Empty, (copies, each) => copies | each.GetClonedNodes(now));
         return new ServedCluster(
-            shown.Record.Cluster, shown.Record.Identity, shown.LiveAt(now), grant.View, grant.Members, otherCount,
+            shown.Record.Cluster, shown.Record.Identity, shown.GetLiveNodes(now), grant.View, grant.Members, otherCount,
             clonedNodes);
     }
 
-    private static bool IsActive(ServedHistory history, Instant now) =>
-        !history.IsSuperseded && !history.LiveAt(now).IsEmpty;
+    private static bool IsActive(ArbiterHistory history, Instant now) =>
+        !history.IsSuperseded && !history.GetLiveNodes(now).IsEmpty;
 
-    private static void Delete(ServedHistory history, Effects effects) =>
+    private static void DeleteRecord(ArbiterHistory history, Effects effects) =>
         effects.Delete(new RecordRange(history.Record.Tag, history.Record.Key, history.Record.Key));
 
     /// <summary>Adds a history, evicting a silent one if necessary.</summary>
     /// <returns>Null if there is no room. A history that still polls is never evicted.</returns>
-    private ServedHistory? Add(Instant now, string name, List<ServedHistory> all, VotePoll poll, Effects effects)
+    private ArbiterHistory? TryAddHistory(Instant now, string name, List<ArbiterHistory> histories, VotePoll poll, Effects effects)
     {
-        if (all.Count == 0 && _clusters.Count >= MaxClusters) return null;
-        if (all.Count >= MaxHistories)
+        if (histories.Count == 0 && _clusters.Count >= MaxClusters) return null;
+        if (histories.Count >= MaxHistories)
         {
             // Evict the longest silent history, preferring those that never had quorum or are superseded.
-            var silent = all.Where(each => now - each.HeardAt > TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs));
-            if (silent.MinBy(each => (each.Record.Standing == VoteStanding.Served, each.HeardAt)) is not { } unused)
+            var silent = histories.Where(each => now - each.LastPollAt > TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs));
+            if (silent.MinBy(each => (each.Record.Standing == VoteStanding.Served, each.LastPollAt)) is not { } evicted)
                 return null;
-            all.Remove(unused);
-            Delete(unused, effects);
+            histories.Remove(evicted);
+            DeleteRecord(evicted, effects);
         }
 
         var report = poll.Report;
@@ -126,8 +126,8 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
             name, newIdentity(), new GrantLedger(report.Generation, Grants: []), report.Cluster,
             report.Provenance is { IsOriginal: true }, VoteStanding.New);
         effects.Write(record);
-        _clusters[name] = all;
-        all.Add(new ServedHistory(now, record));
-        return all[^1];
+        _clusters[name] = histories;
+        histories.Add(new ArbiterHistory(now, record));
+        return histories[^1];
     }
 }

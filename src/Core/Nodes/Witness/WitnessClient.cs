@@ -10,44 +10,44 @@ namespace Ocf.Nodes;
 /// </summary>
 /// <remarks>
 /// This folder holds both ends of the vote of a witness. On a node, <c>WitnessClient</c> claims the vote through an
-/// <c>IWitnessLink</c>, which is an <c>ArbiterLink</c> or <c>QuorumDisks</c>. On an arbiter, <c>VoteService</c>
+/// <c>IWitnessLink</c>, which is an <c>ArbiterLink</c> or <c>QuorumDiskLink</c>. On an arbiter, <c>VoteService</c>
 /// answers, and <c>VoteContest</c> chooses among the claims. <c>GrantLedger</c> decides whether a claim is safe.
 /// </remarks>
-internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescribed, IInspected
+internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescribed, IFindingSource
 {
-    private static readonly FindingKind Deferred = new(
+    private static readonly FindingKind VoteDeferredFinding = new(
         "vote-deferred", "waits for the vote of {witness}, which other nodes may claim too", "wait for the vote");
 
-    private static readonly FindingKind HeldByOthers = new(
+    private static readonly FindingKind VoteHeldByOthersFinding = new(
         "vote-held-by-others",
         "gets no vote from {witness}, because {nodes} had it and may have newer state; {remedy}",
         "start or reconnect {nodes}, or continue without them with 'ocf cluster recover'");
 
-    private static readonly FindingKind Behind = new(
+    private static readonly FindingKind AbsentNodesFinding = new(
         "vote-needs-absent-nodes", "gets no vote from {witness}, because absent nodes may have newer state; {remedy}",
         "start them, or go on without them by 'ocf cluster recover'");
 
-    private static readonly FindingKind NotEnrolled = new(
+    private static readonly FindingKind NotEnrolledFinding = new(
         "witness-is-new",
         "gets no vote from {witness}, which is new or has lost its store, until the cluster has had quorum without "
         + "it; {remedy}",
         "start the absent nodes, or run 'ocf cluster recover'");
 
-    private static readonly FindingKind OlderGeneration = new(
+    private static readonly FindingKind OlderGenerationFinding = new(
         "witness-knows-recovery", "is refused by {witness}, because the cluster was recovered or restored since",
         "stop that node, move its data directory away and start it again");
 
-    private static readonly FindingKind Full = new(
+    private static readonly FindingKind ArbiterFullFinding = new(
         "arbiter-full",
         "is refused by {witness}, which serves {clusters} other clusters, or {histories} of this name; {remedy}",
         "see 'ocf arbiter status' there");
 
-    private static readonly FindingKind LaterView = new(
+    private static readonly FindingKind LaterViewFinding = new(
         "witness-voted-later",
         "finds that {witness} has voted for a later view (membership) than this node knows; {remedy}",
         "if the cluster was set up anew, clear the old votes by '{command}'");
 
-    private static readonly FindingKind HeuristicsFail = new(
+    private static readonly FindingKind HeuristicsFailedFinding = new(
         "heuristics-fail", "fails its heuristics: {why}",
         "fix what the failing command of the quorum heuristics checks");
 
@@ -74,43 +74,43 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private bool _isQuorate;
 
     // When the open request for a vote counts as missed; null if no deadline is running.
-    private Instant? _missedAt;
+    private Instant? _voteDeadline;
 
     // When this node first needed a vote since it last had quorum.
-    private Instant? _wantedSince;
-    private VoteWanted? _wanted;
-    private VoteVerdict? _verdict;
+    private Instant? _voteNeededSince;
+    private VoteWanted? _voteRequest;
+    private VoteVerdict? _lastVerdict;
     private NodeSet _reachable;
     private Started _started = new(Incarnation: 0, Records: []);
     private Instant _startedAt;
     private ClusterIdentity? _cluster;
 
     // Whether the cluster has quorum at a protocol level that predates cluster identities.
-    private bool _isNameless;
-    private WitnessSeen _seen = new(0);
+    private bool _isLevelWithoutIdentities;
+    private WitnessSeen _lastWitnessSeen = new(0);
     private string _warning = "";
     private bool _expectsRefusal;
-    private long _lastCall;
-    private long _weight;
+    private long _lastCallId;
+    private long _serviceWeight;
     private bool _isImpaired;
     private bool _isPollArmed;
     private bool _isRetryArmed;
 
     public IEnumerable<StatusValue> Status => Link is null ? [] : [new("reached", Flag: Link.IsReached)];
 
-    public IEnumerable<Finding> Findings => Links.Voter is not { } voter
+    public IEnumerable<Finding> Findings => Links.VotingLink is not { } voter
         ? []
-        : Links.All.SelectMany(link => link.Findings).Append(OfVerdict(voter.Name))
-            .Append(Heuristics.Result == HeuristicsResult.Failed ? HeuristicsFail.Of(Heuristics.Fault) : null)
+        : Links.All.SelectMany(link => link.Findings).Append(GetVerdictFinding(voter.Name))
+            .Append(Heuristics.Result == HeuristicsResult.Failed ? HeuristicsFailedFinding.Of(Heuristics.Fault) : null)
             .OfType<Finding>();
 
     /// <summary>The link to the configured witness, for inspection only; null without a witness.</summary>
-    public IWitnessLink? Link => Links.Configured;
+    public IWitnessLink? Link => Links.ConfiguredLink;
 
     /// <summary>The state that a clone of this node's disk would start with, for inspection only.</summary>
-    public Started Stored => _started with { Cluster = _cluster };
+    public Started StoredState => _started with { Cluster = _cluster };
 
-    private WitnessLinks Links => field ??= new WitnessLinks(node.Self, () => _started.Incarnation, NextCall);
+    private WitnessLinks Links => field ??= new WitnessLinks(node.Self, () => _started.Incarnation, NextCallId);
 
     private TimeSpan Timeout => _options?.Timeout ?? WitnessOptions.DefaultTimeout;
 
@@ -118,11 +118,11 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private Provenance Provenance => new(
         Cluster: _cluster?.Id ?? 0,
         IsOriginal: _cluster is { IsOriginal: true },
-        IsAwaited: _cluster is null && !_isNameless,
+        IsAwaited: _cluster is null && !_isLevelWithoutIdentities,
         Parent: _started.Generation is { Lost.IsEmpty: false } recovery ? recovery.Parent : null,
         Process: _started.Entropy);
 
-    private HeuristicsRuns Heuristics => field ??= new HeuristicsRuns(NextCall);
+    private HeuristicsRunner Heuristics => field ??= new HeuristicsRunner(NextCallId);
 
     private TimingOptions Timing => node.Configuration.Timing;
 
@@ -130,18 +130,18 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     /// The polling interval. Even with a heartbeat of slack added, a dead node's lease ends before its peers declare it
     /// lost.
     /// </summary>
-    private TimeSpan Interval => new(Timing.Token.Ticks / 2);
+    private TimeSpan PollInterval => new(Timing.Token.Ticks / 2);
 
     private ViewId ViewId => _view?.Id ?? ViewId.None;
 
     private NodeSet Members => _view?.Nodes ?? NodeSet.Empty;
 
     /// <summary>Whether a member has become unreachable, so that another view will follow.</summary>
-    private bool IsChanging => !(_reachable + node.Self).Contains(Members);
+    private bool IsViewChanging => !(_reachable + node.Self).Contains(Members);
 
     /// <summary>Whether no vote can be expected: there is no witness, or its last verdict was a refusal.</summary>
-    private bool IsRefused => Links.Voter is null
-        || _verdict is { Outcome: not (VoteOutcome.Noted or VoteOutcome.Deferred or VoteOutcome.Granted) };
+    private bool IsRefused => Links.VotingLink is null
+        || _lastVerdict is { Outcome: not (VoteOutcome.Noted or VoteOutcome.Deferred or VoteOutcome.Granted) };
 
     public void Step(in Input input, Effects effects)
     {
@@ -163,10 +163,10 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 OnQuorumDecided(decided, effects);
                 break;
             case ServicesWeighed services:
-                _weight = services.Weight;
+                _serviceWeight = services.Weight;
                 break;
             case VoteWanted { IsForRecord: true } wanted:
-                _wanted = wanted;
+                _voteRequest = wanted;
                 break;
             case VoteWanted wanted:
                 OnVoteRequested(input.Now, wanted, effects);
@@ -177,7 +177,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
             case ImpairmentChanged changed:
                 _isImpaired = changed.Impairment != Impairment.None;
                 break;
-            case PortClosed closed when Timing.DetectsFast:
+            case PortClosed closed when Timing.UsesFastDetection:
                 OnPortClosed(input.Now, closed);
                 break;
             case WitnessPollDue:
@@ -187,7 +187,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 OnClaimRetryDue(input.Now, effects);
                 break;
             case HeuristicsDue due:
-                Heuristics.OnDue(due, effects);
+                Heuristics.OnTimer(due, effects);
                 break;
             case HeuristicsReply reply:
                 OnHeuristicsReply(input.Now, reply, effects);
@@ -206,13 +206,13 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 break;
         }
 
-        if (_missedAt is { } at && (input.Now >= at || IsRefused)) Miss(effects);
+        if (_voteDeadline is { } deadline && (input.Now >= deadline || IsRefused)) EndVoteWait(effects);
     }
 
     private void OnWitnessReply(Instant now, Reply reply, Effects effects)
     {
-        OnReply(now, reply, effects);
-        ReportWarning(effects);
+        ProcessLinkReply(now, reply, effects);
+        RaiseWarningChanges(effects);
     }
 
     private void OnClusterIdentified(ClusterIdentified identified, Effects effects)
@@ -237,53 +237,53 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     {
         if (Link is null) return;
         state.Add("reached", Link.IsReached);
-        state.Add("verdict", _verdict?.Outcome.ToString() ?? "none");
+        state.Add("verdict", _lastVerdict?.Outcome.ToString() ?? "none");
         state.Add("heuristics", Heuristics.Result.ToString());
     }
 
     /// <summary>Converts to milliseconds, capped so that sums of a few such values cannot overflow.</summary>
-    private static int MsOf(TimeSpan span) =>
+    private static int ToMilliseconds(TimeSpan span) =>
         (int)Math.Min(span.Ticks / TimeSpan.TicksPerMillisecond, int.MaxValue / 4);
 
-    private long NextCall() => ++_lastCall;
+    private long NextCallId() => ++_lastCallId;
 
     private void OnStarted(Instant now, Started started, Effects effects)
     {
         _started = started;
         _startedAt = now;
         _cluster = started.Cluster;
-        _isNameless = started is { Level: < FeatureLevel.Provenance, History.IsNew: false };
+        _isLevelWithoutIdentities = started is { Level: < FeatureLevel.Provenance, History.IsNew: false };
         Configure(now, effects);
     }
 
     private void OnVoteRequested(Instant now, VoteWanted request, Effects effects)
     {
-        _wanted = request;
-        _missedAt = now + Timeout;
-        _wantedSince ??= now;
-        Aim();
+        _voteRequest = request;
+        _voteDeadline = now + Timeout;
+        _voteNeededSince ??= now;
+        PrepareNextClaim();
         PollAfter(TimeSpan.Zero, effects);
     }
 
     private void OnConnectivityChanged(Instant now, ConnectivityChanged changed, Effects effects)
     {
-        var wasChanging = IsChanging;
+        var wasChanging = IsViewChanging;
         _reachable = changed.Reachable;
-        if (IsChanging != wasChanging) Poll(now, effects);
+        if (IsViewChanging != wasChanging) Poll(now, effects);
     }
 
     private void OnPortClosed(Instant now, PortClosed closed)
     {
-        foreach (var disks in Links.All.OfType<QuorumDisks>()) disks.OnDaemonEnded(closed.Node, now + Interval);
+        foreach (var disks in Links.All.OfType<QuorumDiskLink>()) disks.OnDaemonEnded(closed.Node, now + PollInterval);
     }
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         _isQuorate = decided.Quorate && decided.View.Id == ViewId;
-        if (_isQuorate) _wantedSince = null;
+        if (_isQuorate) _voteNeededSince = null;
         var isLevelWithoutIdentities = decided.View.Level < FeatureLevel.Provenance;
-        if (!decided.Quorate || _isNameless == isLevelWithoutIdentities) return;
-        _isNameless = isLevelWithoutIdentities;
+        if (!decided.Quorate || _isLevelWithoutIdentities == isLevelWithoutIdentities) return;
+        _isLevelWithoutIdentities = isLevelWithoutIdentities;
         PollAfter(TimeSpan.Zero, effects);
     }
 
@@ -292,10 +292,10 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         var next = node.Configuration.Quorum.Witness;
         if (next == _options) return;
         var isOtherWitness = Links.Configure(next);
-        if (isOtherWitness) Report(new WitnessSeen(0), effects);
+        if (isOtherWitness) RaiseIfChanged(new WitnessSeen(0), effects);
         _options = next;
-        _verdict = null;
-        Aim();
+        _lastVerdict = null;
+        PrepareNextClaim();
         Heuristics.Configure(next?.Heuristics ?? new HeuristicsOptions(), effects);
         if (!_isPollArmed) Poll(now, effects);
     }
@@ -304,13 +304,13 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     {
         _view = view;
         _isQuorate = false;
-        _verdict = null;
-        _missedAt = null;
+        _lastVerdict = null;
+        _voteDeadline = null;
         _votes.RemoveAll(vote => vote.View.Packed < ViewId.Packed);
         foreach (var vote in _votes)
             if (vote.View == ViewId)
                 effects.Raise(new VoteGranted(vote.View, vote.Identity));
-        if (Link is not null) Heuristics.Renew(effects);
+        if (Link is not null) Heuristics.Restart(effects);
 
         // Poll in a later step, because a report without the claim that may follow would let a worse rival win.
         PollAfter(TimeSpan.Zero, effects);
@@ -322,17 +322,17 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         Poll(now, effects);
     }
 
-    private void OnReply(Instant now, Reply reply, Effects effects)
+    private void ProcessLinkReply(Instant now, Reply reply, Effects effects)
     {
         // During a change of witness both links are polled, but only the verdict of the voting one counts.
-        if (Link != Links.Voter) Link?.OnReply(now, reply, effects);
-        var verdict = Links.Voter?.OnReply(now, reply, effects);
+        if (Link != Links.VotingLink) Link?.OnReply(now, reply, effects);
+        var verdict = Links.VotingLink?.OnReply(now, reply, effects);
 
         // Until the witness knows which cluster is asking, its answer may be about another cluster.
         if (Link is { } link && !Provenance.IsAwaited)
-            Report(new WitnessSeen(link.Identity, link.IsDegraded, Links.Address), effects);
+            RaiseIfChanged(new WitnessSeen(link.Identity, link.IsDegraded, Links.Address), effects);
         if (verdict is null || verdict.View != ViewId) return;
-        _verdict = verdict;
+        _lastVerdict = verdict;
         if (verdict.Outcome == VoteOutcome.Deferred) PollAfter(new TimeSpan(Timing.Heartbeat.Ticks / 4), effects);
         if (verdict.Outcome != VoteOutcome.Granted || HasVoteOf(verdict.Identity)) return;
 
@@ -342,25 +342,25 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         OnVote(vote, effects);
     }
 
-    private void Report(WitnessSeen seen, Effects effects)
+    private void RaiseIfChanged(WitnessSeen seen, Effects effects)
     {
-        if (seen == _seen) return;
-        _seen = seen;
+        if (seen == _lastWitnessSeen) return;
+        _lastWitnessSeen = seen;
         effects.Raise(seen);
     }
 
     /// <summary>Raises an event if the warning text has changed, and one if the expected refusal has.</summary>
-    private void ReportWarning(Effects effects)
+    private void RaiseWarningChanges(Effects effects)
     {
-        var warning = string.Join("; ", this.Texts());
+        var warning = string.Join("; ", this.GetFindingTexts());
         if (warning != _warning)
         {
             _warning = warning;
             effects.Raise(new WitnessWarningChanged(warning));
         }
 
-        if (_verdict is null) return;
-        var expectsRefusal = VoteOutlookChanged.Refuses(_verdict, _isQuorate && !IsChanging);
+        if (_lastVerdict is null) return;
+        var expectsRefusal = VoteOutlookChanged.PredictsRefusal(_lastVerdict, _isQuorate && !IsViewChanging);
         if (expectsRefusal == _expectsRefusal) return;
         _expectsRefusal = expectsRefusal;
         effects.Raise(new VoteOutlookChanged(expectsRefusal));
@@ -375,47 +375,47 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     }
 
     /// <summary>Ends the wait for a vote, and raises <see cref="VoteMissed"/> if one is still lacking.</summary>
-    private void Miss(Effects effects)
+    private void EndVoteWait(Effects effects)
     {
-        _missedAt = null;
-        if (_wanted?.View == ViewId && !_wanted.Identities.All(HasVoteOf)) effects.Raise(new VoteMissed(ViewId));
+        _voteDeadline = null;
+        if (_voteRequest?.View == ViewId && !_voteRequest.Identities.All(HasVoteOf)) effects.Raise(new VoteMissed(ViewId));
     }
 
     private bool HasVoteOf(ulong identity) => _votes.Contains(new VoteRelayed(ViewId, identity));
 
     private void PollAfter(TimeSpan delay, Effects effects)
     {
-        if (_isRetryArmed || Links.Voter is null) return;
+        if (_isRetryArmed || Links.VotingLink is null) return;
         _isRetryArmed = true;
         effects.After(delay, new ClaimRetryDue());
     }
 
     /// <summary>Chooses the next claim, and directs the links to the witness that must answer it.</summary>
     /// <returns>The claim, or null if the view needs no further vote.</returns>
-    private VoteClaim? Aim()
+    private VoteClaim? PrepareNextClaim()
     {
         var claim = FindNextClaim();
-        var enrolled = claim is null ? null : _wanted?.InForce.LastOrDefault(each => each.Identity == claim.Identity);
-        Links.Aim(claim?.Identity ?? 0, enrolled?.Address ?? "");
+        var enrolled = claim is null ? null : _voteRequest?.InForce.LastOrDefault(each => each.Identity == claim.Identity);
+        Links.SelectVoter(claim?.Identity ?? 0, enrolled?.Address ?? "");
         return claim;
     }
 
     private VoteClaim? FindNextClaim()
     {
-        if (_wanted?.View != ViewId) return null;
-        var identity = _wanted.Identities.FirstOrDefault(each => !HasVoteOf(each));
+        if (_voteRequest?.View != ViewId) return null;
+        var identity = _voteRequest.Identities.FirstOrDefault(each => !HasVoteOf(each));
         if (identity == 0) return null;
 
         // A claim "for the record" is made by a view that has quorum without the vote.
-        var shouldClaim = _wanted.IsForRecord ? Link?.Serves(identity) == true : !_isQuorate;
-        return shouldClaim ? new VoteClaim(identity, _wanted.Known, _wanted.Keepers) : null;
+        var shouldClaim = _voteRequest.IsForRecord ? Link?.CanVoteAs(identity) == true : !_isQuorate;
+        return shouldClaim ? new VoteClaim(identity, _voteRequest.Known, _voteRequest.Keepers) : null;
     }
 
     private void Poll(Instant now, Effects effects)
     {
-        var claim = Aim();
-        if (Links.Voter is not { } voter) return;
-        if (!_isPollArmed) effects.After(Interval, new WitnessPollDue());
+        var claim = PrepareNextClaim();
+        if (Links.VotingLink is not { } voter) return;
+        if (!_isPollArmed) effects.After(PollInterval, new WitnessPollDue());
         _isPollArmed = true;
         var state = GetPartitionState();
         var terms = BuildTerms();
@@ -425,7 +425,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         var health = _isImpaired ? HeuristicsResult.Failed : Heuristics.Result;
         var generation = _started.Generation?.Number ?? 0;
         // A node of an earlier release reports no services, and on a disk would rank the sides differently.
-        var weight = _view is { Level: >= FeatureLevel.ServiceWeights } ? _weight : 0;
+        var weight = _view is { Level: >= FeatureLevel.ServiceWeights } ? _serviceWeight : 0;
         var report = new PartitionReport(generation, ViewId, Members, state, health, Claim: null, Provenance, weight);
         var poll = new VotePoll(report, terms, (now - _startedAt).Ticks / TimeSpan.TicksPerMillisecond);
         if (Link != voter) Link?.Poll(now, poll, effects);
@@ -434,7 +434,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private PartitionState GetPartitionState()
     {
-        if (IsChanging) return PartitionState.Changing;
+        if (IsViewChanging) return PartitionState.Changing;
         return _isQuorate ? PartitionState.Quorate : PartitionState.Inquorate;
     }
 
@@ -442,8 +442,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     {
         var tieBreaker = _options?.TieBreaker ?? WitnessOptions.Lowest;
         return new VoteTerms(
-            LeaseMs: MsOf(Interval + Timing.Heartbeat),
-            TimeoutMs: MsOf(Timeout),
+            LeaseMs: ToMilliseconds(PollInterval + Timing.Heartbeat),
+            TimeoutMs: ToMilliseconds(Timeout),
             PrefersLarger: _options is QuorumDeviceOptions { Algorithm: DeviceAlgorithm.Lms },
             TieBreaker: node.Configuration.FindNode(tieBreaker) is { } named ? NodeSet.Of(named) : NodeSet.Empty,
             PrefersHighest: tieBreaker == WitnessOptions.Highest);
@@ -454,21 +454,21 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     /// as a last resort. Its vote could get a node fenced that is only restarting, and that the new rules wait for
     /// (a-majority-survives-a-restart-during-a-change-of-witness).
     /// </summary>
-    private bool MayClaim(Instant now) => !IsChanging && (!Links.AimsAtPrevious
-        || now >= _wantedSince + new TimeSpan(Math.Min(Timing.Token.Ticks, Timeout.Ticks / 2)));
+    private bool MayClaim(Instant now) => !IsViewChanging && (!Links.TargetsPreviousWitness
+        || now >= _voteNeededSince + new TimeSpan(Math.Min(Timing.Token.Ticks, Timeout.Ticks / 2)));
 
     /// <summary>Returns the warning for the last verdict; null if it needs none.</summary>
-    private Finding? OfVerdict(string witness) => _verdict?.Outcome switch
+    private Finding? GetVerdictFinding(string witness) => _lastVerdict?.Outcome switch
     {
-        VoteOutcome.Deferred when !_isQuorate => Deferred.Of(witness),
-        VoteOutcome.Behind when !_verdict.Needed.IsEmpty =>
-            HeldByOthers.Of(witness, string.Join(", ", _verdict.Needed.Select(node.Configuration.NameOf))),
-        VoteOutcome.Behind => Behind.Of(witness),
-        VoteOutcome.NotEnrolled => NotEnrolled.Of(witness),
-        VoteOutcome.OlderGeneration => OlderGeneration.Of(witness),
-        VoteOutcome.Full => Full.Of(witness, $"{VoteService.MaxClusters}", $"{VoteService.MaxHistories}"),
-        VoteOutcome.Noted when _verdict.Newest.Packed > ViewId.Packed && _isQuorate && !IsChanging =>
-            LaterView.Of(witness, Link is QuorumDisks ? "ocf quorum disk init --force" : "ocf arbiter remove"),
+        VoteOutcome.Deferred when !_isQuorate => VoteDeferredFinding.Of(witness),
+        VoteOutcome.Behind when !_lastVerdict.Needed.IsEmpty =>
+            VoteHeldByOthersFinding.Of(witness, string.Join(", ", _lastVerdict.Needed.Select(node.Configuration.NameOf))),
+        VoteOutcome.Behind => AbsentNodesFinding.Of(witness),
+        VoteOutcome.NotEnrolled => NotEnrolledFinding.Of(witness),
+        VoteOutcome.OlderGeneration => OlderGenerationFinding.Of(witness),
+        VoteOutcome.Full => ArbiterFullFinding.Of(witness, $"{VoteService.MaxClusters}", $"{VoteService.MaxHistories}"),
+        VoteOutcome.Noted when _lastVerdict.Newest.Packed > ViewId.Packed && _isQuorate && !IsViewChanging =>
+            LaterViewFinding.Of(witness, Link is QuorumDiskLink ? "ocf quorum disk init --force" : "ocf arbiter remove"),
         _ => null,
     };
 }

@@ -7,23 +7,23 @@ namespace Ocf.Nodes;
 /// Holds the links to the configured witness and to the witness that receives claims. They differ during a change of
 /// witness: until only the new one is enrolled, a view may need the vote of the previous one.
 /// </summary>
-internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<long> nextCall)
+internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<long> nextCallId)
 {
     private WitnessOptions? _options;
     private (string Address, IWitnessLink Link)? _previous;
 
-    public IWitnessLink? Configured { get; private set; }
+    public IWitnessLink? ConfiguredLink { get; private set; }
 
     /// <summary>The address of the configured witness.</summary>
     public string Address { get; private set; } = "";
 
     /// <summary>The link to which claims are sent.</summary>
-    public IWitnessLink? Voter => _previous?.Link ?? Configured;
+    public IWitnessLink? VotingLink => _previous?.Link ?? ConfiguredLink;
 
     /// <summary>Whether the claim is for a witness that the cluster file no longer names.</summary>
-    public bool AimsAtPrevious { get; private set; }
+    public bool TargetsPreviousWitness { get; private set; }
 
-    public IEnumerable<IWitnessLink> All => new[] { Configured, _previous?.Link }.OfType<IWitnessLink>();
+    public IEnumerable<IWitnessLink> All => new[] { ConfiguredLink, _previous?.Link }.OfType<IWitnessLink>();
 
     /// <summary>Applies new witness options.</summary>
     /// <returns>True if they name a different witness.</returns>
@@ -38,8 +38,8 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
         _options = next;
         if (!isSame)
         {
-            Configured = LinkTo(next);
-            Address = WitnessAddress.Of(next);
+            ConfiguredLink = CreateLink(next);
+            Address = WitnessAddress.Format(next);
             _previous = null;
         }
         return !isSame;
@@ -52,26 +52,26 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
     /// <param name="address">
     /// The address at which the store was enrolled; empty if that is unknown, or nothing is claimed.
     /// </param>
-    public void Aim(ulong identity, string address)
+    public void SelectVoter(ulong identity, string address)
     {
-        var usesConfigured = address == "" || address == Address || Configured?.Serves(identity) == true;
+        var usesConfigured = address == "" || address == Address || ConfiguredLink?.CanVoteAs(identity) == true;
         var previous = usesConfigured ? null : WitnessAddress.Parse(address);
-        AimsAtPrevious = previous is not null;
-        if (Configured is QuorumDisks disks)
+        TargetsPreviousWitness = previous is not null;
+        if (ConfiguredLink is QuorumDiskLink disks)
         {
             // Previous disks are served by the configured link, because the two sets of devices may overlap.
-            disks.Include((previous as QuorumDiskOptions)?.Devices ?? []);
+            disks.IncludePreviousDevices((previous as QuorumDiskOptions)?.Devices ?? []);
             if (previous is QuorumDiskOptions) previous = null;
         }
 
         if (previous is null || _previous?.Address != address)
-            _previous = LinkTo(previous) is { } link ? (address, link) : null;
+            _previous = CreateLink(previous) is { } link ? (address, link) : null;
     }
 
-    private IWitnessLink? LinkTo(WitnessOptions? witness) => witness switch
+    private IWitnessLink? CreateLink(WitnessOptions? witness) => witness switch
     {
-        QuorumDeviceOptions device => new ArbiterLink(device.Arbiter, nextCall),
-        QuorumDiskOptions disk => new QuorumDisks(self, incarnation(), disk.Devices, nextCall),
+        QuorumDeviceOptions device => new ArbiterLink(device.Arbiter, nextCallId),
+        QuorumDiskOptions disk => new QuorumDiskLink(self, incarnation(), disk.Devices, nextCallId),
         _ => null,
     };
 }

@@ -34,7 +34,7 @@ internal sealed partial record PartitionReport(
     /// Whether this report belongs to the given history. A missing identity matches only a cluster that got its
     /// identity after its founding.
     /// </summary>
-    public bool IsOf(ulong generation, ulong cluster, bool isOriginal)
+    public bool BelongsToHistory(ulong generation, ulong cluster, bool isOriginal)
     {
         if (generation != Generation) return false;
         if (cluster == Cluster) return true;

@@ -5,30 +5,30 @@ internal sealed class FailureLimits(ClusterState state)
 {
     public void Apply()
     {
-        foreach (var node in state.Nodes.Where(each => each.Failures.Count > 0))
+        foreach (var node in state.Nodes.Where(each => each.FailureAttributes.Count > 0))
             foreach (var instance in state.Primitives)
-                LeaveAfterFailures(instance, node);
+                BanIfThresholdReached(instance, node);
     }
 
-    private void LeaveAfterFailures(Instance instance, Node node)
+    private void BanIfThresholdReached(Instance instance, Node node)
     {
-        var threshold = instance.Meta.Score("migration-threshold", Score.Infinity);
+        var threshold = instance.Meta.GetScore("migration-threshold", Score.Infinity);
         if (threshold <= 0) return;
-        var isUnmanaged = !instance.Top.IsManaged && !instance.IsManaged;
+        var isUnmanaged = !instance.Root.IsManaged && !instance.IsManaged;
         if (isUnmanaged && !instance.IsBlocked) return;
         // Ignored failures cause no ban, except in a clone whose instance is not the connection to a remote node.
         if (instance is { IsFailureIgnored: true } and ({ EnclosingClone: null } or { RemoteNode: { } })) return;
         var failures = new FailCount(state, instance, node);
         if (failures.Count < threshold || failures.HasExpired) return;
-        if (new ParameterChanges(state).HaveOutdatedFailure(instance, node)) return;
-        if (instance.Home == node) instance.NextRole = Role.Stopped;
+        if (new ParameterChangeDetector(state).HasOutdatedFailure(instance, node)) return;
+        if (instance.BundleNode == node) instance.NextRole = Role.Stopped;
         // Any instance of an anonymous clone would fail there.
-        Forbid(instance.EnclosingClone is { Clone.IsUnique: false } clone ? clone : instance, node);
+        BanWithChildren(instance.EnclosingClone is { Clone.IsUnique: false } clone ? clone : instance, node);
     }
 
-    private static void Forbid(Instance instance, Node node)
+    private static void BanWithChildren(Instance instance, Node node)
     {
         instance.Scores[node.Index] = Score.MinusInfinity;
-        foreach (var child in instance.Children) Forbid(child, node);
+        foreach (var child in instance.Children) BanWithChildren(child, node);
     }
 }

@@ -11,38 +11,38 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     /// <summary>The OCF exit code of a resource that runs in the promoted role.</summary>
     private const int RunningPromoted = 8;
 
-    private readonly ParameterChanges _changes = new(state);
+    private readonly ParameterChangeDetector _changes = new(state);
 
     /// <summary>Adds the monitors that one primitive needs after the plan, and cancels the others.</summary>
-    public void Add(ResourceSteps steps)
+    public void AddMonitors(ResourceSteps steps)
     {
         var instance = steps.Instance;
-        var isFresh = steps.Start is { IsPlanned: true };
-        var node = isFresh ? instance.Target : Staying(steps);
+        var isStarting = steps.Start is { IsPlanned: true };
+        var node = isStarting ? instance.Target : FindUnchangedNode(steps);
         if (instance.IsBlocked) return;
-        var role = RoleAfter(steps);
+        var role = GetRoleAfterPlan(steps);
         // Maintenance ends the monitors too; a resource that is only unmanaged is still watched.
-        var isLeftAlone = node is { IsUnderMaintenance: true } || instance.Meta.Flag("maintenance")
+        var isUnderMaintenance = node is { IsUnderMaintenance: true } || instance.Meta.GetBoolean("maintenance")
             || state.Options.Maintenance;
         // Without quorum the resource should stop, so start no new monitor for it.
-        var isPointless = !state.HasQuorum && state.Options.QuorumPolicy == QuorumPolicy.Stop
+        var shouldStopForQuorum = !state.HasQuorum && state.Options.QuorumPolicy == QuorumPolicy.Stop
             && !Placement.IsManaged(instance);
         var operations = instance.Definition.Operations;
         for (var index = 0; index < operations.Count; index++)
         {
             var operation = operations[index];
-            if (isLeftAlone || isPointless || !Operations.IsRecurring(instance, operation)) continue;
+            if (isUnderMaintenance || shouldStopForQuorum || !Operations.IsRecurring(instance, operation)) continue;
             if (operation.Role == Role.Stopped)
             {
-                WatchElsewhere(steps, operation, node ?? instance.Target);
+                PlanStoppedRoleMonitors(steps, operation, node ?? instance.Target);
                 continue;
             }
 
-            if (node is null || !Fits(operation.Role, role)) continue;
-            var mustStart = isFresh || IsReconnected(node) || !IsUpToDate(instance, node, operation.IntervalMs);
+            if (node is null || !AppliesToRole(operation.Role, role)) continue;
+            var mustStart = isStarting || IsReconnected(node) || !HasCurrentMonitor(instance, node, operation.IntervalMs);
             if (!mustStart) continue;
             var monitor = graph.Add("monitor", instance, node, isRequired: true, "recurring", operation.IntervalMs);
-            if (isFresh && steps.Start is { } start) ClusterAction.Connect(start, monitor, Link.Order);
+            if (isStarting && steps.Start is { } start) ClusterAction.Connect(start, monitor, Link.Order);
             if (steps.Promote is { IsPlanned: true } promote) ClusterAction.Connect(promote, monitor, Link.Order);
         }
 
@@ -53,7 +53,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
                 && (active.IsRemote || !active.IsShuttingDown);
             if (!isUsable) continue;
             var stopsHere = active != (instance.Target ?? node);
-            Cancel(instance, active, stopsHere, isLeftAlone ? Role.Unknown : role);
+            CancelObsoleteMonitors(instance, active, stopsHere, isUnderMaintenance ? Role.Unknown : role);
         }
 
         Invariant.That(node is null || instance.IsPrimitive);
@@ -64,18 +64,18 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     /// migrates.
     /// </summary>
     private bool IsReconnected(Node node) => !node.IsOnline
-        || (node.Connection is { } way && table.Of(way) is { Start.IsPlanned: true, IsMigrating: false });
+        || (node.Connection is { } connection && table.GetSteps(connection) is { Start.IsPlanned: true, IsMigrating: false });
 
     /// <summary>Returns the node on which the resource keeps running; null if it stops or runs nowhere.</summary>
-    private static Node? Staying(ResourceSteps steps)
+    private static Node? FindUnchangedNode(ResourceSteps steps)
     {
         Invariant.That(steps.Instance.IsPrimitive);
-        if (steps.StopOn(steps.Instance.RunningOn.FirstOrDefault()) is { IsRequired: true }) return null;
+        if (steps.FindStopOn(steps.Instance.RunningOn.FirstOrDefault()) is { IsRequired: true }) return null;
         return steps.Instance.RunningOn.FirstOrDefault(node => !node.IsUnclean
             && (node.IsOnline || node is { Kind: NodeKind.Remote, Connection.Target: not null }));
     }
 
-    private Role RoleAfter(ResourceSteps steps) => steps.Instance switch
+    private Role GetRoleAfterPlan(ResourceSteps steps) => steps.Instance switch
     {
         var instance when !Placement.IsManaged(instance) => instance.Role,
         { NextRole: Role.Promoted } when !state.HasQuorum && state.Options.QuorumPolicy == QuorumPolicy.Demote =>
@@ -84,15 +84,15 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     };
 
     /// <summary>Whether a monitor applies to a role. One without a role applies to all but the promoted role.</summary>
-    private static bool Fits(Role wanted, Role role) => wanted == Role.Unknown ? role != Role.Promoted : wanted == role;
+    private static bool AppliesToRole(Role monitorRole, Role role) => monitorRole == Role.Unknown ? role != Role.Promoted : monitorRole == role;
 
-    private static bool IsRecorded(Instance instance, Node node, long interval)
+    private static bool HasRunningMonitor(Instance instance, Node node, long intervalMs)
     {
-        Invariant.That(interval > 0);
-        var since = LastChange(instance, node, inAnyRole: false);
-        var all = instance.Records[node.Index]?.Operations ?? [];
-        for (var index = 0; index < all.Count; index++)
-            if (all[index].IntervalMs == interval && IsRunning(all[index], since))
+        Invariant.That(intervalMs > 0);
+        var lastChangeCall = FindLastStateChangeCall(instance, node, ignoresRoleChanges: false);
+        var operations = instance.Records[node.Index]?.Operations ?? [];
+        for (var index = 0; index < operations.Count; index++)
+            if (operations[index].IntervalMs == intervalMs && IsRunningMonitor(operations[index], lastChangeCall))
                 return true;
         return false;
     }
@@ -101,16 +101,16 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     /// Whether the node already runs the monitor with this interval, and need not restart it because of changed
     /// parameters or an expired failure.
     /// </summary>
-    private bool IsUpToDate(Instance instance, Node node, long interval)
+    private bool HasCurrentMonitor(Instance instance, Node node, long intervalMs)
     {
-        Invariant.That(interval > 0);
-        var since = LastChange(instance, node, inAnyRole: false);
-        var all = instance.Records[node.Index]?.Operations ?? [];
-        for (var index = 0; index < all.Count; index++)
+        Invariant.That(intervalMs > 0);
+        var lastChangeCall = FindLastStateChangeCall(instance, node, ignoresRoleChanges: false);
+        var operations = instance.Records[node.Index]?.Operations ?? [];
+        for (var index = 0; index < operations.Count; index++)
         {
-            var operation = all[index];
-            if (operation.IntervalMs != interval || !IsRunning(operation, since)) continue;
-            var hasExpiredFailure = Replay.Failed(operation) && new FailCount(state, instance, node).HasExpired;
+            var operation = operations[index];
+            if (operation.IntervalMs != intervalMs || !IsRunningMonitor(operation, lastChangeCall)) continue;
+            var hasExpiredFailure = OperationReplay.HasFailed(operation) && new FailCount(state, instance, node).HasExpired;
             if (hasExpiredFailure) continue;
             if (node.IsShuttingDown || !_changes.HasChanged(instance, node, operation)) return true;
         }
@@ -119,55 +119,55 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
 
     /// <summary>
     /// Returns the call number of the operation that put a resource in its current state, which ended all earlier
-    /// monitors. With <paramref name="inAnyRole"/>, promotions and demotions do not count.
+    /// monitors. With <paramref name="ignoresRoleChanges"/>, promotions and demotions do not count.
     /// </summary>
-    private static int LastChange(Instance instance, Node node, bool inAnyRole)
+    private static int FindLastStateChangeCall(Instance instance, Node node, bool ignoresRoleChanges)
     {
         Invariant.That(instance.IsPrimitive);
-        var all = instance.Records[node.Index]?.Operations ?? [];
+        var operations = instance.Records[node.Index]?.Operations ?? [];
         var last = int.MinValue;
-        for (var index = 0; index < all.Count; index++)
-            if (all[index].Task is "stop" or "start" || (!inAnyRole && all[index].Task is "promote" or "demote"))
-                last = Math.Max(last, all[index].Call);
+        for (var index = 0; index < operations.Count; index++)
+            if (operations[index].Task is "stop" or "start" || (!ignoresRoleChanges && operations[index].Task is "promote" or "demote"))
+                last = Math.Max(last, operations[index].Call);
         return last;
     }
 
     /// <summary>Whether a record is of a recurring monitor that its node is still running.</summary>
-    private static bool IsRunning(OperationRecord operation, int since) =>
+    private static bool IsRunningMonitor(OperationRecord operation, int lastChangeCall) =>
         operation is { IntervalMs: > 0, Task: "monitor", Status: not OperationStatus.Cancelled }
         && (operation.Status == OperationStatus.Done
             || operation is { ExitCode: RunningPromoted, Expected: RunningPromoted })
-        && (operation.Call > since || operation.Call < 0);
+        && (operation.Call > lastChangeCall || operation.Call < 0);
 
     /// <summary>
     /// Cancels the monitors on a node that are no longer wanted. If the resource stops there, its configured monitors
     /// end with it and need no cancellation. With the role <c>Unknown</c>, no monitor is wanted.
     /// </summary>
-    private void Cancel(Instance instance, Node node, bool ends, Role role)
+    private void CancelObsoleteMonitors(Instance instance, Node node, bool stopsHere, Role role)
     {
         Invariant.That(instance.RunningOn.Contains(node));
         var operations = instance.Definition.Operations;
-        var since = LastChange(instance, node, inAnyRole: true);
+        var lastChangeCall = FindLastStateChangeCall(instance, node, ignoresRoleChanges: true);
         var recorded = instance.Records[node.Index]?.Operations ?? [];
         for (var i = 0; i < recorded.Count; i++)
         {
-            var old = recorded[i];
-            if (!IsRunning(old, since)) continue;
+            var runningMonitor = recorded[i];
+            if (!IsRunningMonitor(runningMonitor, lastChangeCall)) continue;
             var isConfigured = false;
             var isWanted = false;
             for (var index = 0; index < operations.Count; index++)
             {
                 if (operations[index] is not { Name: "monitor", Enabled: true } operation
-                    || operation.IntervalMs != old.IntervalMs) continue;
+                    || operation.IntervalMs != runningMonitor.IntervalMs) continue;
                 isConfigured = true;
-                isWanted |= role != Role.Unknown && operation.Role != Role.Stopped && Fits(operation.Role, role);
+                isWanted |= role != Role.Unknown && operation.Role != Role.Stopped && AppliesToRole(operation.Role, role);
             }
 
-            if (isWanted || (ends && isConfigured)) continue;
+            if (isWanted || (stopsHere && isConfigured)) continue;
             // Pacemaker treats an outdated monitor of the other role as already ended.
-            if (isConfigured && role != Role.Unknown && _changes.HasChanged(instance, node, old)) continue;
+            if (isConfigured && role != Role.Unknown && _changes.HasChanged(instance, node, runningMonitor)) continue;
             if (isConfigured || state.Options.StopOrphanActions)
-                graph.Add("cancel", instance, node, isRequired: true, "no longer configured", old.IntervalMs);
+                graph.Add("cancel", instance, node, isRequired: true, "no longer configured", runningMonitor.IntervalMs);
         }
     }
 
@@ -175,7 +175,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     /// Starts a monitor for the stopped role on each node where the resource will not run, and cancels it on the node
     /// where it will.
     /// </summary>
-    private void WatchElsewhere(ResourceSteps steps, OperationDefinition operation, Node? active)
+    private void PlanStoppedRoleMonitors(ResourceSteps steps, OperationDefinition operation, Node? active)
     {
         var instance = steps.Instance;
         Invariant.That(operation.Role == Role.Stopped);
@@ -185,8 +185,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         {
             var isReachable = node is { IsOnline: true, IsUnclean: false, IsPending: false };
             if (!node.IsAvailable && !isReachable) continue;
-            var isRecorded = IsRecorded(instance, node, operation.IntervalMs)
-                && steps.StopOn(node) is not { IsPlanned: true };
+            var isRecorded = HasRunningMonitor(instance, node, operation.IntervalMs)
+                && steps.FindStopOn(node) is not { IsPlanned: true };
             if (node == active && isRecorded)
                 graph.Add("cancel", instance, node, isRequired: true, "active there", operation.IntervalMs);
             if (node != active && !isRecorded)

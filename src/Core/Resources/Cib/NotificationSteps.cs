@@ -6,23 +6,23 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class NotificationSteps(ActionGraph graph, FencingSteps fencing, StepTable table)
 {
-    public void Add(Instance clone)
+    public void AddNotifications(Instance clone)
     {
         if (clone.Clone is not { Notifies: true }) return;
-        var all = clone.Primitives.Select(table.Of).ToList();
-        if (!all.Exists(IsChanged)) return;
-        foreach (var steps in all)
+        var instanceSteps = clone.Primitives.Select(table.GetSteps).ToList();
+        if (!instanceSteps.Exists(HasPlannedChange)) return;
+        foreach (var steps in instanceSteps)
         {
             var recipients = Array.FindAll(steps.Instance.RunningOn, node => (node.IsOnline || node.IsAvailable)
                 && Placement.IsManaged(steps.Instance) && !fencing.WillFence(node));
             foreach (var node in recipients)
                 graph.Add("notify", steps.Instance, node, isRequired: true, "peers change");
-            if (steps.Start is { IsPlanned: true, Node: { } entered } && !recipients.Contains(entered))
-                graph.Add("notify", steps.Instance, entered, isRequired: true, "peers have changed");
+            if (steps.Start is { IsPlanned: true, Node: { } startNode } && !recipients.Contains(startNode))
+                graph.Add("notify", steps.Instance, startNode, isRequired: true, "peers have changed");
         }
     }
 
-    private static bool IsChanged(ResourceSteps steps) =>
+    private static bool HasPlannedChange(ResourceSteps steps) =>
         steps is { Start.IsPlanned: true, Instance.IsStarting: false } || steps.Promote is { IsPlanned: true }
         || steps.Stops.Any(stop => stop.IsPlanned) || steps.Demotes.Any(demote => demote.IsPlanned);
 }

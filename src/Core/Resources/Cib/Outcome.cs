@@ -6,14 +6,14 @@ namespace Ocf.Resources.Scheduling;
 internal sealed class Outcome(ClusterState state, Transition transition)
 {
     /// <summary>Returns the final placement of each listed primitive, and of each replica of a bundle.</summary>
-    public IReadOnlyList<PlacedResource> Resources()
+    public IReadOnlyList<PlacedResource> ListPlacedResources()
     {
         var placed = new List<PlacedResource>(state.Primitives.Length);
         foreach (var resource in state.Resources)
         {
             if (resource.Kind == ResourceKind.Bundle)
             {
-                placed.AddRange(Replicas(resource));
+                placed.AddRange(ListReplicas(resource));
                 continue;
             }
 
@@ -22,7 +22,7 @@ internal sealed class Outcome(ClusterState state, Transition transition)
             {
                 if (primitive.Definition.IsImplied) continue;
                 if (primitive.Parent is { Kind: ResourceKind.Group } group && IsUnlisted(group)) continue;
-                placed.Add(After(primitive));
+                placed.Add(GetFinalPlacement(primitive));
             }
         }
 
@@ -32,13 +32,13 @@ internal sealed class Outcome(ClusterState state, Transition transition)
     }
 
     /// <summary>Returns the state before and after the plan, and the steps, of each primitive that has steps.</summary>
-    /// <param name="listed">The public form of each action of <paramref name="ordered"/>, at the same index.</param>
-    public IEnumerable<InstanceChange> Changes(ClusterAction[] ordered, PlannedAction[] listed)
+    /// <param name="plannedActions">The public form of each action of <paramref name="ordered"/>, at the same index.</param>
+    public IEnumerable<InstanceChange> ListChanges(ClusterAction[] ordered, PlannedAction[] plannedActions)
     {
-        var steps = ordered.ToLookup(each => each.Instance, each => listed[each.Place]);
+        var steps = ordered.ToLookup(each => each.Instance, each => plannedActions[each.ExecutionIndex]);
         foreach (var each in state.Primitives.Where(steps.Contains))
         {
-            var after = After(each);
+            var after = GetFinalPlacement(each);
             var before = after with { Role = each.Role, Nodes = Array.ConvertAll(each.RunningOn, node => node.Name) };
             yield return new InstanceChange(before, after, each.IsFailed, [.. steps[each]]);
         }
@@ -47,15 +47,15 @@ internal sealed class Outcome(ClusterState state, Transition transition)
     /// <summary>
     /// Whether to omit an unmanaged group or clone that is active only on offline nodes, as Pacemaker does.
     /// </summary>
-    private bool IsUnlisted(Instance resource) => state.Has(Quirk.LeftBehindIsUnlisted) && !resource.IsPrimitive
-        && Array.Exists(resource.Primitives, IsLeftBehind)
-        && Array.TrueForAll(resource.Primitives, each => IsLeftBehind(each) || After(each).Nodes.Count == 0);
+    private bool IsUnlisted(Instance resource) => state.HasQuirk(Quirk.LeftBehindIsUnlisted) && !resource.IsPrimitive
+        && Array.Exists(resource.Primitives, IsUnmanagedOnOfflineNodes)
+        && Array.TrueForAll(resource.Primitives, each => IsUnmanagedOnOfflineNodes(each) || GetFinalPlacement(each).Nodes.Count == 0);
 
-    private static bool IsLeftBehind(Instance instance) => instance.IsActive && !Placement.IsManaged(instance)
+    private static bool IsUnmanagedOnOfflineNodes(Instance instance) => instance.IsActive && !Placement.IsManaged(instance)
         && Array.TrueForAll(instance.RunningOn, node => !node.IsOnline);
 
     /// <summary>A replica shows the role of the resource inside and the node of its container.</summary>
-    private IEnumerable<PlacedResource> Replicas(Instance bundle)
+    private IEnumerable<PlacedResource> ListReplicas(Instance bundle)
     {
         Invariant.That(bundle.Kind == ResourceKind.Bundle);
         // A bundle's first child holds the replicas. Its second child, if any, is the resource inside the containers.
@@ -64,17 +64,17 @@ internal sealed class Outcome(ClusterState state, Transition transition)
         {
             var name = replica.Children[^1].Id;
             var technology = bundle.Definition.Container?.Technology;
-            var container = After(replica.Children.First(each => each.Definition.Type == technology));
-            var role = number < inner.Count ? After(inner[number]).Role : container.Role;
+            var container = GetFinalPlacement(replica.Children.First(each => each.Definition.Type == technology));
+            var role = number < inner.Count ? GetFinalPlacement(inner[number]).Role : container.Role;
             if (container.Role == Role.Stopped) role = Role.Stopped;
             yield return new PlacedResource(name, name, bundle.Id, role, role == Role.Stopped ? [] : container.Nodes);
         }
     }
 
-    private PlacedResource After(Instance instance)
+    private PlacedResource GetFinalPlacement(Instance instance)
     {
-        var steps = transition.Steps.Of(instance);
-        var nodes = Array.ConvertAll(transition.NodesAfter(instance), node => node.Name);
+        var steps = transition.Steps.GetSteps(instance);
+        var nodes = Array.ConvertAll(transition.GetFinalActiveNodes(instance), node => node.Name);
         var role = nodes.Length == 0 ? Role.Stopped : GetActiveRoleAfter(instance, steps);
         return new PlacedResource(instance.Id, instance.Definition.Id, instance.EnclosingClone?.Id, role, nodes);
     }

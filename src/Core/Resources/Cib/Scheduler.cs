@@ -15,16 +15,16 @@ public static class Scheduler
 {
     public static Schedule Plan(SchedulerInput input) => Plan(input, _ => input.IsOfPacemaker);
 
-    /// <summary>Computes the plan. <paramref name="quirks"/> says which of Pacemaker's quirks to imitate.</summary>
-    internal static Schedule Plan(SchedulerInput input, Predicate<Quirk> quirks)
+    /// <summary>Computes the plan. <paramref name="hasQuirk"/> says which of Pacemaker's quirks to imitate.</summary>
+    internal static Schedule Plan(SchedulerInput input, Predicate<Quirk> hasQuirk)
     {
         // Derive the current state from the configuration and the status.
-        var state = new ClusterState(input) { Has = quirks, PromotionScoreOf = PromotionScoreOf };
-        var (nodes, resources) = Expansion.Of(input);
+        var state = new ClusterState(input) { HasQuirk = hasQuirk, PromotionScoreOf = ReadPromotionScore };
+        var (nodes, resources) = ImpliedResourceExpander.ExpandAll(input);
         new NodeReader(state).Read(nodes);
-        var tree = new ResourceTree(state);
+        var tree = new InstanceBuilder(state);
         tree.Build(resources);
-        RemoteNodes.Connect(state);
+        RemoteNodes.LinkConnections(state);
         new HistoryReader(state, tree).Read();
 
         // Score the nodes, and choose one for each resource.
@@ -33,63 +33,63 @@ public static class Scheduler
         new TicketRules(state).Apply();
         if (state.Options.ShutdownLock) ShutdownLocks.Apply(state);
         new Placement(state).PlaceAll();
-        var changes = new ParameterChanges(state);
+        var changes = new ParameterChangeDetector(state);
         foreach (var each in state.Primitives)
             if (each.Target is { } node && each.RunningOn.Contains(node))
-                each.Change = changes.Of(each, node);
+                each.ParameterChange = changes.GetRequiredChange(each, node);
 
         // Plan and order the actions.
-        var transition = TransitionOf(state);
-        var ordered = ExecutionOrder.Of(transition.Graph);
+        var transition = BuildTransition(state);
+        var ordered = ExecutionOrder.Sort(transition.Graph);
         var outcome = new Outcome(state, transition);
         var actions = Array.ConvertAll(ordered, action => new PlannedAction(
-            action.Task, action.RecordId ?? action.Instance?.ActionId(action.Node), action.Node?.Name,
-            action.IntervalMs, action.IsPseudo, action.Reason, action.PlacesBefore()));
-        return new Schedule(outcome.Resources(), actions, new ScoreTable(state))
+            action.Task, action.RecordId ?? action.Instance?.GetActionId(action.Node), action.Node?.Name,
+            action.IntervalMs, action.IsPseudo, action.Reason, action.GetPredecessorExecutionIndexes()));
+        return new Schedule(outcome.ListPlacedResources(), actions, new ScoreTable(state))
         {
-            Changes = outcome.Changes(ordered, actions),
+            Changes = outcome.ListChanges(ordered, actions),
         };
     }
 
     /// <summary>Reads an instance's promotion score from the node's attributes; null if it has none.</summary>
-    private static int? PromotionScoreOf(Instance instance, Node node)
+    private static int? ReadPromotionScore(Instance instance, Node node)
     {
         // A reserved node is a bundle's container. Its agent may store attributes on the node that hosts the container.
-        if (node.IsReserved && instance.Meta["container-attribute-target"] == "host")
+        if (node.IsBundleContainer && instance.Meta["container-attribute-target"] == "host")
             node = node.Connection?.Container?.RunningOn.FirstOrDefault() ?? node;
-        var value = node.Attributes["master-" + instance.ActionId(node)];
+        var value = node.Attributes["master-" + instance.GetActionId(node)];
         if (instance.EnclosingClone is { Clone.IsUnique: false })
             value ??= node.Attributes["master-" + instance.Definition.Id];
         return value is null ? null : Written.Score(value);
     }
 
-    private static Transition TransitionOf(ClusterState state)
+    private static Transition BuildTransition(ClusterState state)
     {
         var transition = new Transition(state);
         var graph = transition.Graph;
         var table = transition.Steps;
-        new UnfencingSteps(state, graph).Add();
+        new UnfencingSteps(state, graph).AddActions();
         AddShutdowns(state, graph, table);
-        transition.Settle();
+        transition.ResolveSteps();
         // Reload only if no start is planned, because a restart applies the new parameters too.
         foreach (var steps in table.All)
-            if (steps.Reloads && steps.Start is { IsPlanned: false, IsPossible: true })
+            if (steps.NeedsReload && steps.Start is { IsPlanned: false, IsPossible: true })
                 graph.Add(
                     "reload-agent",
                     steps.Instance,
                     steps.Instance.Target,
                     isRequired: true,
                     "resource definition change");
-        new Cleanup(state, graph, table).Add();
+        new CleanupPlanner(state, graph, table).AddActions();
         var monitors = new MonitorSteps(state, graph, table);
-        foreach (var steps in table.All) monitors.Add(steps);
+        foreach (var steps in table.All) monitors.AddMonitors(steps);
         var notifications = new NotificationSteps(graph, transition.Fencing, table);
         // The clones of a bundle are its children. Any other resource may itself be a clone.
         foreach (var resource in state.Resources)
-            foreach (var clone in resource.Kind == ResourceKind.Bundle ? resource.Children : resource.Alone)
-                notifications.Add(clone);
-        var plan = ExecutionOrder.Of(graph);
-        if (plan.Length >= 2) new ImpliedOrders(state, plan).Add(transition.Orders);
+            foreach (var clone in resource.Kind == ResourceKind.Bundle ? resource.Children : resource.AsArray)
+                notifications.AddNotifications(clone);
+        var plan = ExecutionOrder.Sort(graph);
+        if (plan.Length >= 2) new ImpliedOrders(state, plan).AddEdges(transition.Orders);
         return transition;
     }
 

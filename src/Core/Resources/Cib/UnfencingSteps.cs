@@ -7,33 +7,33 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
 {
-    public void Add()
+    public void AddActions()
     {
         if (!state.Options.FencingEnabled) return;
         var usesUnfencing =
-            Array.Exists(state.Primitives, each => Unfences(each) || each.Meta["requires"] == "unfencing");
+            Array.Exists(state.Primitives, each => IsUnfencingDevice(each) || each.Meta["requires"] == "unfencing");
         if (!usesUnfencing) return;
-        var devices = Array.FindAll(state.Primitives, Unfences);
-        var hasChanged = Array.Exists(devices, HasOtherAgent);
-        var waiting = graph.Actions.FindAll(Waits);
+        var devices = Array.FindAll(state.Primitives, IsUnfencingDevice);
+        var hasAgentChanged = Array.Exists(devices, HasOtherAgent);
+        var dependentActions = graph.Actions.FindAll(RequiresUnfencing);
         foreach (var node in state.Nodes)
         {
             var isUsable = node.IsAvailable || node is { IsOnline: true, IsUnclean: false, IsShuttingDown: false };
             if (!isUsable) continue;
-            var actions = waiting.FindAll(action => action.Node == node);
-            if ((hasChanged && !node.IsRemote) || Array.Exists(devices, device => IsOutdated(device, node)))
-                Unfence(node, "the device has changed", actions);
+            var actions = dependentActions.FindAll(action => action.Node == node);
+            if ((hasAgentChanged && !node.IsRemote) || Array.Exists(devices, device => HaveParametersChanged(device, node)))
+                PlanUnfencing(node, "the device has changed", actions);
             else if (actions is [var first, ..] && node.Attributes["#node-unfenced"] is null or "0")
-                Unfence(node, $"required by {first.Instance?.Id} {first.Task}", actions);
+                PlanUnfencing(node, $"required by {first.Instance?.Id} {first.Task}", actions);
         }
     }
 
-    private static bool Unfences(Instance instance) => instance.IsFenceDevice
+    private static bool IsUnfencingDevice(Instance instance) => instance.IsFenceDevice
         && (instance.Meta["provides"]?.Contains("unfencing", StringComparison.Ordinal) == true
             || instance.Meta["requires"] == "unfencing");
 
     /// <summary>Whether an action is a start or a monitor that may run only after its node is unfenced.</summary>
-    private static bool Waits(ClusterAction action)
+    private static bool RequiresUnfencing(ClusterAction action)
     {
         if (action is not { Task: "start" or "monitor", Instance: { } instance }) return false;
         // A fixed action is never executed.
@@ -46,7 +46,7 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
         };
     }
 
-    private void Unfence(Node node, string reason, List<ClusterAction> actions)
+    private void PlanUnfencing(Node node, string reason, List<ClusterAction> actions)
     {
         var unfencing = graph.Add("on", instance: null, node, isRequired: true, reason);
         foreach (var action in actions)
@@ -54,17 +54,17 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
     }
 
     private bool HasOtherAgent(Instance device) =>
-        Array.Exists(device.RunningOn, node => state.Obsolete.Contains((device.ActionId(node), node)));
+        Array.Exists(device.RunningOn, node => state.ObsoleteRecords.Contains((device.GetActionId(node), node)));
 
     /// <summary>
     /// Whether a device's parameters have changed since it unfenced a node, according to the checksum that the node
     /// recorded. False if secrets are masked, because those never match the checksum.
     /// </summary>
-    private bool IsOutdated(Instance device, Node node)
+    private bool HaveParametersChanged(Instance device, Node node)
     {
         if (node.Attributes["#digests-all"] is not { } recorded || state.Input.Digest is not { } digest) return false;
-        var parameters = (state.Rules with { NodeAttributes = node.Attributes }).Evaluate(device.Definition.Parameters);
-        return !parameters.All.Any(ParameterChanges.IsMasked)
+        var parameters = (state.Rules with { NodeAttributes = node.Attributes }).MergeBlocks(device.Definition.Parameters);
+        return !parameters.All.Any(ParameterChangeDetector.IsMasked)
             && !recorded.Contains($":{device.Definition.Type}:{digest(parameters.All)}", StringComparison.Ordinal);
     }
 }

@@ -18,16 +18,16 @@ internal sealed record CopyDetails
     /// How long the server has made no progress with work that is due. A primary has WAL to flush. A standby has WAL
     /// to replay, or is detached and has yet to end its WAL receiver.
     /// </summary>
-    public TimeSpan Stall { get; init; }
+    public TimeSpan StallDuration { get; init; }
 
     /// <summary>How often the server was killed since it last streamed, or was promoted.</summary>
-    public int Kills { get; init; }
+    public int KillCount { get; init; }
 
     /// <summary>
     /// Whether the standby has fetched the history of a timeline but none of its WAL. If that timeline is abandoned,
     /// the server follows no other until it restarts.
     /// </summary>
-    public bool IsMisled { get; init; }
+    public bool HasHistoryWithoutWal { get; init; }
 
     /// <summary>Whether the server may connect to its upstream, and so acknowledge commits.</summary>
     public bool IsAttached { get; init; }
@@ -36,15 +36,15 @@ internal sealed record CopyDetails
     public bool HasFailedToStream { get; init; }
 
     /// <summary>How long an attached standby has neither streamed nor replayed.</summary>
-    public TimeSpan Silence { get; init; }
+    public TimeSpan IdleDuration { get; init; }
 
     /// <summary>
     /// The time since the upstream's WAL was last checked. Null before the first check, and zero while one runs.
     /// </summary>
-    public TimeSpan? SinceCheck { get; init; }
+    public TimeSpan? TimeSinceUpstreamCheck { get; init; }
 
     /// <summary>The result of the last check of this upstream; null unless it has ended and succeeded.</summary>
-    public UpstreamWal? Checked { get; init; }
+    public UpstreamWal? CheckedUpstream { get; init; }
 
     /// <summary>
     /// Whether the archive has failed to supply the WAL that this copy needs, since the copy last streamed.
@@ -73,7 +73,7 @@ internal sealed record CopyDetails
 internal sealed record Replacement(ulong Procedure, ulong Id = 0, ulong System = 0, int Timeline = 0)
 {
     /// <summary>The folder to which the previous data was moved.</summary>
-    public string Aside { get; init; } = "";
+    public string OldDataFolder { get; init; } = "";
 
     /// <summary>The result of the restore, once it is complete.</summary>
     public RestoreResult? Result { get; init; }

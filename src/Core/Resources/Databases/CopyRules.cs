@@ -7,7 +7,7 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// This folder holds the decisions about replicated databases. <c>CopyRules</c> chooses a <c>CopyStep</c> from the
-/// <c>LocalCopy</c> and the <c>DatabaseState</c>. <c>PrimaryRules</c>, <c>StandbyRules</c> and <see cref="Candidacy"/>
+/// <c>LocalCopy</c> and the <c>DatabaseState</c>. <c>PrimaryRules</c>, <c>StandbyRules</c> and <see cref="CandidateRules"/>
 /// cover the roles, and <c>ProcedureRules</c> and <c>ReplacementRules</c> cover procedures such as a restore.
 /// <c>Succession</c> decides whether an election can keep all writes.
 /// </remarks>
@@ -22,7 +22,7 @@ internal static class CopyRules
     /// Returns the report that the keeper publishes before its next step, or null if nothing may be published. A server
     /// that is about to start is not reported as down, or an election would not wait for it.
     /// </summary>
-    public static CopyReport? Report(CopyInput input)
+    public static CopyReport? BuildReport(CopyInput input)
     {
         if (input is not { State: { Record: var record } state, Local: var local } || IsRolledBack(input)) return null;
         // While part of the data is missing, keep reporting the last position. The part may come back in an older
@@ -31,7 +31,7 @@ internal static class CopyRules
             local = local with { System = last.System, Id = last.Id, Position = last.Position, Forks = last.Forks };
         if (local is { Data: CopyData.Whole, Server: ServerState.Down } && !record.IsForeign(local))
             local = local with { Server = ServerState.Starting, IsReplaying = !local.CanResume };
-        if (local.Server == ServerState.Primary && input.Details.Stall > PrimaryRules.SlowFlush)
+        if (local.Server == ServerState.Primary && input.Details.StallDuration > PrimaryRules.SlowFlushThreshold)
             local = local with { CannotFlush = true };
         return new(input.Self, record.Election, local);
     }
@@ -44,15 +44,15 @@ internal static class CopyRules
     {
         var local = input.Local;
         var isPrimary = input.Local.Server == ServerState.Primary;
-        if (isPrimary && local.IsIncomplete) return new CopyStep.Resign(Resignation.Incomplete);
+        if (isPrimary && local.IsIncomplete) return new CopyStep.Resign(ResignReason.Incomplete);
         // An attempt of zero means that the manager wants this copy to be a standby.
         if (isPrimary && input.Attempt == 0) return new CopyStep.Stop();
         if (!isPrimary && MustBeKilled(input)) return new CopyStep.Kill();
         if (local is { IsIncomplete: true, Upstream: not null }) return new CopyStep.Detach();
         if (input.State is not { } state || local.IsIncomplete)
-            return isPrimary || input.Attempt == 0 ? new CopyStep.Wait() : Candidacy.GiveUp(input);
+            return isPrimary || input.Attempt == 0 ? new CopyStep.Wait() : CandidateRules.GiveUp(input);
         if (!isPrimary && IsRolledBack(input)) return new CopyStep.Renew();
-        if (!isPrimary && input.Attempt != 0) return new Candidacy(input, state).Decide();
+        if (!isPrimary && input.Attempt != 0) return new CandidateRules(input, state).Decide();
         var step = isPrimary
             ? PrimaryRules.Decide(input, state)
             : ReplacementRules.Decide(input, state) ?? StandbyRules.Decide(input, state);
@@ -71,7 +71,7 @@ internal static class CopyRules
         if (local.Server == ServerState.Down || local.Job != CopyJob.None) return false;
         if (local.IsIncomplete) return true;
         var details = input.Details;
-        return !details.IsAttached && (details.IsMisled || IsStalled(details));
+        return !details.IsAttached && (details.HasHistoryWithoutWal || IsStalled(details));
     }
 
     /// <summary>
@@ -80,7 +80,7 @@ internal static class CopyRules
     /// forever.
     /// </summary>
     private static bool IsStalled(CopyDetails details) =>
-        details.Stall > TimeSpan.FromSeconds(FirstStallLimitSeconds << Math.Min(details.Kills, MaxStallLimitDoublings));
+        details.StallDuration > TimeSpan.FromSeconds(FirstStallLimitSeconds << Math.Min(details.KillCount, MaxStallLimitDoublings));
 
     /// <summary>
     /// Whether the copy was rolled back by a snapshot or an in-place restore, both of which keep its id. It then has

@@ -19,22 +19,22 @@ internal sealed record CopyInput(
     CopyDetails Details, ulong Attempt, TimeSpan Age)
 {
     /// <summary>The nodes whose copies must never be synchronous standbys.</summary>
-    public NodeSet NeverSync { get; init; }
+    public NodeSet NeverSyncNodes { get; init; }
 
-    /// <summary>Whether this attempt has made no progress for too long. See <see cref="ElectionProgress"/>.</summary>
-    public bool IsStandstill { get; init; }
+    /// <summary>Whether this attempt has made no progress for too long. See <see cref="ElectionStallDetector"/>.</summary>
+    public bool IsElectionStalled { get; init; }
 
     /// <summary>After this time the manager kills the promotion, and counts that as a failure.</summary>
     public TimeSpan PromotionTimeout { get; init; } = TimeSpan.MaxValue;
 
     /// <summary>The node's wall clock, in microseconds since 1970. It dates restores, and decides nothing.</summary>
-    public long Date { get; init; }
+    public long WallClockMicroseconds { get; init; }
 
     public CopyName Name => new(Self, Local.Id);
 }
 
 /// <summary>Why a primary gives up its role.</summary>
-internal enum Resignation
+internal enum ResignReason
 {
     /// <summary>The database record no longer names this copy as the primary.</summary>
     Replaced,
@@ -134,10 +134,10 @@ internal abstract record CopyStep
     public sealed record Resume(SyncRule Rule) : CopyStep;
 
     /// <summary>
-    /// Ends the promotion attempt, and exits its action with <see cref="DatabaseSettings.Declined"/>.
+    /// Ends the promotion attempt, and exits its action with <see cref="DatabaseSettings.DeclinedExitCode"/>.
     /// </summary>
     public sealed record Decline : CopyStep;
 
     /// <summary>Kills the server of a primary, and lets the instance fail.</summary>
-    public sealed record Resign(Resignation Reason) : CopyStep;
+    public sealed record Resign(ResignReason Reason) : CopyStep;
 }

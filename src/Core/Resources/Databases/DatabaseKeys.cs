@@ -11,18 +11,18 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class DatabaseKeys
 {
-    public const string RecordName = ClusterEntry.DatabaseRecord;
+    public const string RecordName = ClusterEntry.DatabaseRecordName;
 
-    public static string PrefixOf(string resource) => new AttributeName(AttributeName.Database, resource, Name: "").Key;
+    public static string GetKeyPrefix(string resource) => new AttributeName(AttributeName.DatabaseScope, resource, Name: "").Key;
 
-    public static string Record(string resource) => PrefixOf(resource) + RecordName;
+    public static string GetRecordKey(string resource) => GetKeyPrefix(resource) + RecordName;
 
-    public static string Report(string resource, NodeId node) => PrefixOf(resource) + ReportName(node);
+    public static string GetReportKey(string resource, NodeId node) => GetKeyPrefix(resource) + GetReportName(node);
 
-    public static string ReportName(NodeId node) =>
-        string.Create(CultureInfo.InvariantCulture, $"{ClusterEntry.DatabaseCopy}{node.Index}");
+    public static string GetReportName(NodeId node) =>
+        string.Create(CultureInfo.InvariantCulture, $"{ClusterEntry.DatabaseCopyPrefix}{node.Index}");
 
-    public static string TextOf<T>(T value) where T : class, IWirePart<T> =>
+    public static string Encode<T>(T value) where T : class, IWirePart<T> =>
         Convert.ToBase64String(value.Pack().Bytes.Span);
 
     /// <summary>
@@ -32,6 +32,6 @@ internal static class DatabaseKeys
     {
         if (text is null || !Base64.IsValid(text)) return null;
         var payload = new Payload(Convert.FromBase64String(text));
-        return payload.Holds<T>(_ => true) ? payload.Unpack<T>() : null;
+        return payload.DecodesAs<T>(_ => true) ? payload.Unpack<T>() : null;
     }
 }

@@ -65,7 +65,7 @@ internal sealed partial record ServerPlace(
         $"config={Config}", $"waldir={Wal}",
     ];
 
-    public static ServerPlace Of(int version, Func<string, string?> parameter) => new(
+    public static ServerPlace FromParameters(int version, Func<string, string?> parameter) => new(
         version, parameter("bindir") ?? "", parameter("pgdata") ?? "", parameter("config") ?? "",
         parameter("waldir") ?? "");
 }
@@ -115,7 +115,7 @@ internal sealed partial record DatabaseGoal(
     /// later stages too, because it proceeds as soon as one copy has them, and that copy may never have applied the
     /// parameters of the upgrade.
     /// </summary>
-    public ServerPlace? DueIn(DatabaseStage stage)
+    public ServerPlace? GetRequiredParameters(DatabaseStage stage)
     {
         var isLateUndoStage = Task == DatabaseTask.Undo && stage is DatabaseStage.Following or DatabaseStage.Done;
         return stage == DatabaseStage.Ready || isLateUndoStage ? Place : null;
@@ -168,7 +168,7 @@ internal sealed partial record DatabaseProcedure(
     /// <summary>
     /// Whether a copy runs the version that the goal names, if any. Any other copy must be left as it is.
     /// </summary>
-    public bool Concerns(LocalCopy copy) => Goal.Place is not { } place || place.Version == copy.Version;
+    public bool AppliesTo(LocalCopy copy) => Goal.Place is not { } place || place.Version == copy.Version;
 }
 
 /// <summary>
@@ -185,7 +185,7 @@ internal sealed partial record FormerDatabase(
     /// Returns the old copies that together have every write, and so could elect a primary: the old primary, or else
     /// all holders. Returns none if a needed copy is not on one of the given nodes.
     /// </summary>
-    public IReadOnlyList<CopyName> ProofOn(NodeSet nodes)
+    public IReadOnlyList<CopyName> FindCompleteCopies(NodeSet nodes)
     {
         if (nodes.Contains(Primary.Node)) return [Primary];
         return Holders.All(each => nodes.Contains(each.Node)) ? Holders : [];

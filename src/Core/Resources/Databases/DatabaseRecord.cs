@@ -83,15 +83,15 @@ internal sealed partial record DatabaseRecord(
     /// <summary>Whether no copy may write to the archive, because the archive may belong to another database.</summary>
     public bool HoldsArchiving => NewSystem != 0 && NewSystem == System;
 
-    public DatabaseRecord Forcing(NodeId node) => this with { Forced = node };
+    public DatabaseRecord WithForcedNode(NodeId node) => this with { Forced = node };
 
     /// <summary>Returns the record with its procedure in the given stage; unchanged if there is no procedure.</summary>
-    public DatabaseRecord In(DatabaseStage stage) =>
+    public DatabaseRecord WithStage(DatabaseStage stage) =>
         Procedure is { } procedure ? this with { Procedure = procedure with { Stage = stage } } : this;
 
     /// <summary>Whether a copy holds a different database than the cluster's.</summary>
     public bool IsForeign(LocalCopy copy) =>
         Primary is not null && copy.Data == CopyData.Whole && copy.System != System;
 
-    public string ToText() => DatabaseKeys.TextOf(this);
+    public string ToText() => DatabaseKeys.Encode(this);
 }

@@ -25,7 +25,7 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     public const string Agent = ResourceOptions.DatabaseAgent;
 
     /// <summary>The exit code of a promotion that has left a healthy standby, and may be tried again.</summary>
-    public const int Declined = 75;
+    public const int DeclinedExitCode = 75;
 
     public const string ModeKey = "replication", MaxLagKey = "max_lag", NodesKey = "nodes";
     public const string NeverSyncKey = "never_sync", StanzaKey = "pgbackrest";
@@ -43,10 +43,10 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     /// <summary>Whether the agent can also fetch base backups.</summary>
     public bool HasBackups { get; init; }
 
-    public static DatabaseSettings Of(Resource resource) => Read(ParametersOf(resource), out _);
+    public static DatabaseSettings FromResource(Resource resource) => Read(CreateParameterLookup(resource), out _);
 
     /// <summary>Returns a lookup of the resource's parameters, which gives null for one that is not set.</summary>
-    public static Func<string, string?> ParametersOf(Resource resource) =>
+    public static Func<string, string?> CreateParameterLookup(Resource resource) =>
         key => resource.Parameters.FirstOrDefault(each => each.Key == key && each.Value != "").Value;
 
     /// <summary>Reads the settings from an agent's parameters.</summary>
@@ -54,41 +54,41 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     /// <param name="fault">The first invalid parameter, whose default is used instead.</param>
     public static DatabaseSettings Read(Func<string, string?> parameter, out (string Key, string Message)? fault)
     {
-        var word = parameter(ModeKey);
-        var size = parameter(MaxLagKey);
-        ReplicationMode? mode = word switch
+        var modeText = parameter(ModeKey);
+        var maxLagText = parameter(MaxLagKey);
+        ReplicationMode? mode = modeText switch
         {
             null or "sync" => ReplicationMode.Sync,
             "strict" => ReplicationMode.Strict,
             "async" => ReplicationMode.Async,
             _ => null,
         };
-        var lag = size is null ? DefaultMaxLagBytes : ParseSize(size);
+        var lag = maxLagText is null ? DefaultMaxLagBytes : ParseSize(maxLagText);
         fault = FindFault();
-        return new DatabaseSettings(mode ?? ReplicationMode.Sync, lag ?? DefaultMaxLagBytes, NamesIn(NodesKey))
+        return new DatabaseSettings(mode ?? ReplicationMode.Sync, lag ?? DefaultMaxLagBytes, ParseNames(NodesKey))
         {
-            NeverSyncNames = NamesIn(NeverSyncKey), HasArchive = Has(StanzaKey) || Has(RestoreKey),
-            HasBackups = Has(StanzaKey) || Has(BackupKey),
+            NeverSyncNames = ParseNames(NeverSyncKey), HasArchive = IsSet(StanzaKey) || IsSet(RestoreKey),
+            HasBackups = IsSet(StanzaKey) || IsSet(BackupKey),
         };
 
         (string Key, string Message)? FindFault()
         {
-            if (mode is null) return (ModeKey, $"'{ModeKey}' is sync, strict or async, not '{word}'");
+            if (mode is null) return (ModeKey, $"'{ModeKey}' is sync, strict or async, not '{modeText}'");
             if (lag is null)
-                return (MaxLagKey, $"'{MaxLagKey}' is a size in B, kB, MB or GB, such as 16MB, not '{size}'");
-            if (size is not null && mode != ReplicationMode.Async)
+                return (MaxLagKey, $"'{MaxLagKey}' is a size in B, kB, MB or GB, such as 16MB, not '{maxLagText}'");
+            if (maxLagText is not null && mode != ReplicationMode.Async)
                 return (MaxLagKey, $"'{MaxLagKey}' needs '{ModeKey}: async'");
-            if (Has(StanzaKey) && (Has(RestoreKey) || Has(BackupKey)))
+            if (IsSet(StanzaKey) && (IsSet(RestoreKey) || IsSet(BackupKey)))
                 return (
                     StanzaKey, $"'{StanzaKey}' stands for '{RestoreKey}' and '{BackupKey}'; give either it or them");
-            if (Has(BackupKey) && !Has(RestoreKey))
+            if (IsSet(BackupKey) && !IsSet(RestoreKey))
                 return (BackupKey, $"a backup needs its WAL; give '{RestoreKey}' too");
             return null;
         }
 
-        bool Has(string key) => parameter(key) is not null;
+        bool IsSet(string key) => parameter(key) is not null;
 
-        string[] NamesIn(string key) => parameter(key)?.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries) ?? [];
+        string[] ParseNames(string key) => parameter(key)?.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries) ?? [];
     }
 
     /// <summary>
@@ -105,10 +105,10 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     }
 
     /// <summary>Whether the named node may hold a copy.</summary>
-    public bool Admits(string node) => NodeNames.Count == 0 || NodeNames.Any(each => NodeName.Same(each, node));
+    public bool AllowsNode(string node) => NodeNames.Count == 0 || NodeNames.Any(each => NodeName.Same(each, node));
 
     public bool IsNeverSync(string node) => NeverSyncNames.Any(each => NodeName.Same(each, node));
 
-    public NodeSet NodesIn(ClusterConfiguration cluster) =>
-        cluster.MemberNodes.Where(node => Admits(cluster.NameOf(node)));
+    public NodeSet GetAllowedNodes(ClusterConfiguration cluster) =>
+        cluster.MemberNodes.Where(node => AllowsNode(cluster.NameOf(node)));
 }

@@ -10,11 +10,11 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
 {
     /// <summary>Returns the initial state, before any entry is read.</summary>
     /// <param name="generation">See <see cref="AttributesListed.Generation"/>.</param>
-    public static DatabaseState In(ulong generation) =>
+    public static DatabaseState CreateEmpty(ulong generation) =>
         new(DatabaseRecord.None with { Generation = generation }, Revision: 0, Reports: []);
 
     /// <summary>The report of the elected primary, if it says that the copy serves.</summary>
-    public CopyReport? Serving => Record is { IsElecting: false, Primary: { } primary }
+    public CopyReport? ServingPrimary => Record is { IsElecting: false, Primary: { } primary }
         && ReportOf(primary.Node) is { Copy.Server: ServerState.Primary } report && report.Election == Record.Election
             ? report
             : null;
@@ -28,16 +28,16 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
         if (name != DatabaseKeys.RecordName)
         {
             var report = DatabaseKeys.Parse<CopyReport>(value);
-            if (report is not null && DatabaseKeys.ReportName(report.Node) == name) return With(report);
+            if (report is not null && DatabaseKeys.GetReportName(report.Node) == name) return With(report);
             // A deleted or invalid entry removes the report.
-            return this with { Reports = [.. Reports.Where(each => DatabaseKeys.ReportName(each.Node) != name)] };
+            return this with { Reports = [.. Reports.Where(each => DatabaseKeys.GetReportName(each.Node) != name)] };
         }
 
         // Discard a record of another generation. A backup or a recovered minority may lack later elections, so its
         // record would vouch for an outdated copy.
         var record = DatabaseKeys.Parse<DatabaseRecord>(value);
         if (record is null || record.Generation != Record.Generation)
-            record = In(Record.Generation).Record with { Timeline = record?.Timeline ?? 0 };
+            record = CreateEmpty(Record.Generation).Record with { Timeline = record?.Timeline ?? 0 };
         return this with { Record = record, Revision = value is null ? 0 : revision };
     }
 
@@ -51,19 +51,19 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
     public IEnumerable<CopyReport> ReportsOf(NodeSet nodes) => Reports.Where(each => nodes.Contains(each.Node));
 
     /// <summary>Whether the copy's node still had that exact copy when it last reported.</summary>
-    public bool Exists(CopyName copy) => ReportOf(copy.Node) is { Copy.Data: CopyData.Whole } report
+    public bool HasCopy(CopyName copy) => ReportOf(copy.Node) is { Copy.Data: CopyData.Whole } report
         && report.Name == copy && !Record.IsForeign(report.Copy);
 
     /// <summary>Whether the node's server was running when it last reported.</summary>
-    public bool Runs(NodeId node) => ReportOf(node) is { Copy.Server: not ServerState.Down };
+    public bool IsServerRunning(NodeId node) => ReportOf(node) is { Copy.Server: not ServerState.Down };
 
     /// <summary>Whether both ends report a stream from the primary to that node.</summary>
-    public bool Streams(NodeId node) => ReportOf(node) is { Copy.IsStreaming: true } own
-        && Serving?.Copy.Streams.Any(each => each.Copy == own.Name) == true;
+    public bool IsStreamingTo(NodeId node) => ReportOf(node) is { Copy.IsStreaming: true } standby
+        && ServingPrimary?.Copy.Streams.Any(each => each.Copy == standby.Name) == true;
 
     /// <summary>The logical slots of the primary that a failover to that node would lose.</summary>
-    public string[] SlotsLackingOn(NodeId node) =>
-        [.. Serving?.Copy.Slots.Except(ReportOf(node)?.Copy.Slots ?? []) ?? []];
+    public string[] GetMissingSlots(NodeId node) =>
+        [.. ServingPrimary?.Copy.Slots.Except(ReportOf(node)?.Copy.Slots ?? []) ?? []];
 
     /// <summary>
     /// Whether a node has reported a frozen copy in the current election. A position from before the election may have
@@ -73,13 +73,13 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
         ReportOf(node) is { } report && report.Election == Record.Election && StandbyRules.IsFrozen(report.Copy);
 
     /// <summary>By how many bytes that node is behind the primary's last report; null if that is not known.</summary>
-    public ulong? LagOf(NodeId node)
+    public ulong? GetLagBytes(NodeId node)
     {
-        if (Serving is not { Copy: var primary } || ReportOf(node) is not { } own || !Exists(own.Name)) return null;
+        if (ServingPrimary is not { Copy: var primary } || ReportOf(node) is not { } standby || !HasCopy(standby.Name)) return null;
 
         // Prefer the primary's own figure for the stream. A replayed position of zero is unknown.
-        var reached = primary.Streams.Where(each => each.Copy == own.Name)
+        var standbyLsn = primary.Streams.Where(each => each.Copy == standby.Name)
             .Max(each => (ulong?)(each.Replayed == 0 ? each.Flushed : each.Replayed));
-        return primary.Position.Lsn - Math.Min(primary.Position.Lsn, reached ?? own.Copy.Position.Lsn);
+        return primary.Position.Lsn - Math.Min(primary.Position.Lsn, standbyLsn ?? standby.Copy.Position.Lsn);
     }
 }

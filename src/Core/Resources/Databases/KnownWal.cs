@@ -10,29 +10,29 @@ namespace Ocf.Resources;
 /// The known end of the history. Its timeline is zero if no copy has data, and its LSN is zero if the end is unknown.
 /// </param>
 /// <param name="Holder">A node whose copy reports that position now.</param>
-/// <param name="IsLeft">An earlier restore has abandoned this history, so no later timeline continues it.</param>
-internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = null, bool IsLeft = false)
+/// <param name="IsAbandoned">An earlier restore has abandoned this history, so no later timeline continues it.</param>
+internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = null, bool IsAbandoned = false)
 {
     /// <summary>
     /// Returns the history that a restore replays: the one from before the last restore if that is being undone, an
     /// abandoned timeline if it was current at the target time, and otherwise the present one.
     /// </summary>
-    public static KnownWal Of(DatabaseState state, DatabaseProcedure procedure, NodeSet nodes)
+    public static KnownWal ForRestore(DatabaseState state, DatabaseProcedure procedure, NodeSet nodes)
     {
         var record = state.Record;
         if (procedure.Goal.UndoesRestore && record.Restored is { } restored)
-            return new KnownWal(restored.FormerSystem, restored.Procedure.FormerEnd, IsLeft: true);
-        foreach (var left in record.Left?.All ?? [])
-            if (left.Until > procedure.Goal.Time)
-                return new KnownWal(record.System, new(left.Timeline, left.End), IsLeft: true);
-        return OfCopies(state, procedure.FormerEnd, nodes);
+            return new KnownWal(restored.FormerSystem, restored.Procedure.FormerEnd, IsAbandoned: true);
+        foreach (var abandoned in record.Left?.All ?? [])
+            if (abandoned.Until > procedure.Goal.Time)
+                return new KnownWal(record.System, new(abandoned.Timeline, abandoned.End), IsAbandoned: true);
+        return FromFurthestCopy(state, procedure.FormerEnd, nodes);
     }
 
     /// <summary>Returns the WAL of the furthest copy of the present database, even if its node is offline.</summary>
     /// <param name="atLeast">A position that a copy has reported earlier.</param>
-    public static KnownWal OfCopies(DatabaseState state, WalPosition atLeast, NodeSet nodes)
+    public static KnownWal FromFurthestCopy(DatabaseState state, WalPosition atLeast, NodeSet nodes)
     {
-        var furthest = state.ReportsOf(nodes).Where(each => state.Exists(each.Name))
+        var furthest = state.ReportsOf(nodes).Where(each => state.HasCopy(each.Name))
             .MaxBy(each => each.Copy.Position.Rank);
         return furthest is null || furthest.Copy.Position.IsBehind(atLeast)
             ? new KnownWal(state.Record.System, atLeast)
@@ -44,12 +44,12 @@ internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = 
     /// reports do not show how many, so no restore can claim to reach the latest state. If the copies that had all
     /// commits are destroyed, any other may have the most (scenario a-restore-to-latest-waits-for-a-former-primary).
     /// </summary>
-    public static NodeSet MayBeAheadOf(DatabaseState state, NodeSet nodes, NodeSet present) =>
-        state.Record.Primary is null || Succession.Missing(state, nodes, present).IsEmpty
+    public static NodeSet FindAbsentCopiesPossiblyAhead(DatabaseState state, NodeSet nodes, NodeSet present) =>
+        state.Record.Primary is null || Succession.FindMissingNodes(state, nodes, present).IsEmpty
             ? NodeSet.Empty
-            : (nodes - present).Where(node => state.ReportOf(node) is { } report && state.Exists(report.Name));
+            : (nodes - present).Where(node => state.ReportOf(node) is { } report && state.HasCopy(report.Name));
 
     /// <summary>Whether a restore of the given system ran out of WAL before the known end of this history.</summary>
-    public bool IsMissedBy(ulong system, RestoreResult? result) =>
+    public bool IsCutShortBy(ulong system, RestoreResult? result) =>
         system == System && result?.EndOfWal is { } end && end.IsBehind(End);
 }

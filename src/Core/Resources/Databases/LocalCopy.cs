@@ -169,16 +169,16 @@ internal sealed partial record LocalCopy(
 internal sealed partial record CopyReport(NodeId Node, [Fixed64] ulong Election, LocalCopy Copy)
 {
     /// <summary>Each report is a commit on all nodes, so mere progress is published only this often.</summary>
-    public static readonly TimeSpan ProgressPause = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(2);
 
     public CopyName Name => new(Node, Copy.Id);
 
     /// <summary>
-    /// Whether this report must be published. Until <see cref="ProgressPause"/> has passed, mere progress does not
+    /// Whether this report must be published. Until <see cref="ProgressInterval"/> has passed, mere progress does not
     /// count as a difference.
     /// </summary>
-    public bool DiffersFrom(CopyReport? published, TimeSpan sinceThen) =>
-        sinceThen >= ProgressPause ? this != published : WithoutProgress() != published?.WithoutProgress();
+    public bool NeedsPublishing(CopyReport? published, TimeSpan timeSincePublished) =>
+        timeSincePublished >= ProgressInterval ? this != published : WithoutProgress() != published?.WithoutProgress();
 
     /// <summary>
     /// Returns the part of this report that stays true after the instance has stopped. For a copy with data, it does
@@ -191,7 +191,7 @@ internal sealed partial record CopyReport(NodeId Node, [Fixed64] ulong Election,
             IsIncomplete: Copy.IsIncomplete, Forks: Copy.Forks, Version: Copy.Version),
     };
 
-    public string ToText() => DatabaseKeys.TextOf(this);
+    public string ToText() => DatabaseKeys.Encode(this);
 
     private CopyReport WithoutProgress() => this with
     {

@@ -8,27 +8,27 @@ namespace Ocf.Resources;
 internal static class PrimaryRules
 {
     /// <summary>The standbys of a new primary have this long to connect, before it goes on without them.</summary>
-    public static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan StandbyConnectGrace = TimeSpan.FromSeconds(5);
 
     /// <summary>A primary whose disk takes no WAL for this long has failed.</summary>
     public static readonly TimeSpan FlushTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>A flush that takes longer than this counts as hanging.</summary>
-    public static readonly TimeSpan SlowFlush = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan SlowFlushThreshold = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns the primary's next step: resign, apply the committed rule, commit a new one, or wait.</summary>
     public static CopyStep Decide(CopyInput input, DatabaseState state)
     {
         var local = input.Local;
         var record = state.Record;
-        if (record.IsElecting || record.Attempt != input.Attempt) return new CopyStep.Resign(Resignation.Replaced);
+        if (record.IsElecting || record.Attempt != input.Attempt) return new CopyStep.Resign(ResignReason.Replaced);
         // Keep the rule while the disk hangs. Streams may break for the same reason, and dropped standbys could not
         // replace this primary.
-        if (input.Details.Stall > SlowFlush)
+        if (input.Details.StallDuration > SlowFlushThreshold)
         {
-            var canBeReplaced = input.Details.Stall > FlushTimeout
-                && Succession.Missing(state, input.Nodes, input.Members.Where(state.Runs) - input.Self).IsEmpty;
-            return canBeReplaced ? new CopyStep.Resign(Resignation.CannotFlush) : new CopyStep.Wait();
+            var canBeReplaced = input.Details.StallDuration > FlushTimeout
+                && Succession.FindMissingNodes(state, input.Nodes, input.Members.Where(state.IsServerRunning) - input.Self).IsEmpty;
+            return canBeReplaced ? new CopyStep.Resign(ResignReason.CannotFlush) : new CopyStep.Wait();
         }
         if (local.Rule != record.Rule) return new CopyStep.Apply(record.Rule);
 
@@ -37,33 +37,33 @@ internal static class PrimaryRules
         // An unreachable standby becomes synchronous only as a last resort: a commit that no other standby has would
         // force its promotion.
         var hasReachable = streams.Any(
-            each => (input.Members - input.NeverSync).Contains(each.Copy.Node) && IsReachable(each.Copy));
+            each => (input.Members - input.NeverSyncNodes).Contains(each.Copy.Node) && IsReachable(each.Copy));
         var rule = ChooseRule(
-            input, [.. streams.Select(each => each.Copy).Where(IsWanted)], [.. record.Rule.Awaited.Where(IsWanted)]);
+            input, [.. streams.Select(each => each.Copy).Where(MayBeSynchronous)], [.. record.Rule.Awaited.Where(MayBeSynchronous)]);
         // Every write acknowledged under an earlier rule lies before the barrier, so a standby past it has them all.
         var hasCaughtUp = rule == record.Rule
             && streams.Any(each => rule.Awaited.Contains(each.Copy) && each.Flushed >= local.Barrier);
 
         // In asynchronous mode, only the standbys within the allowed lag may replace this primary.
-        var floor = local.Position.Lsn - Math.Min(local.Position.Lsn, input.Settings.MaxLagBytes);
-        var near = streams.Where(each => each.Flushed >= floor).Select(each => each.Copy).Distinct();
+        var minLsnWithinLag = local.Position.Lsn - Math.Min(local.Position.Lsn, input.Settings.MaxLagBytes);
+        var withinLag = streams.Where(each => each.Flushed >= minLsnWithinLag).Select(each => each.Copy).Distinct();
         var next = record with
         {
             Rule = rule,
-            Holders = hasCaughtUp ? rule.Awaited : Widen(record.Holders, rule, IsUsable),
-            Near = input.Settings.Mode == ReplicationMode.Async ? [.. near] : [],
+            Holders = hasCaughtUp ? rule.Awaited : ExtendHolders(record.Holders, rule, IsUsable),
+            Near = input.Settings.Mode == ReplicationMode.Async ? [.. withinLag] : [],
             Forced = null,
             NewSystem = record.HoldsArchiving && input.Details.OwnsArchive ? 0 : record.NewSystem,
         };
         if (next != record) return new CopyStep.Commit(next);
-        return new CopyStep.Wait(IsUrgent: !hasCaughtUp && input.Age < Grace);
+        return new CopyStep.Wait(IsUrgent: !hasCaughtUp && input.Age < StandbyConnectGrace);
 
-        bool IsWanted(CopyName copy) =>
-            IsUsable(copy) && !input.NeverSync.Contains(copy.Node) && (!hasReachable || IsReachable(copy));
+        bool MayBeSynchronous(CopyName copy) =>
+            IsUsable(copy) && !input.NeverSyncNodes.Contains(copy.Node) && (!hasReachable || IsReachable(copy));
 
         bool IsReachable(CopyName copy) => state.ReportOf(copy.Node) is { Copy.IsUnreachable: false };
 
-        bool IsUsable(CopyName copy) => (input.Nodes - input.Self).Contains(copy.Node) && state.Exists(copy)
+        bool IsUsable(CopyName copy) => (input.Nodes - input.Self).Contains(copy.Node) && state.HasCopy(copy)
             && state.ReportOf(copy.Node)?.Copy.CannotFollow(input.Self) == false;
     }
 
@@ -71,7 +71,7 @@ internal static class PrimaryRules
     /// Returns the holders after a change to a new rule: the old holders plus the rule's standbys, which may have
     /// nothing yet. Returns none if a holder is unusable, because only all holders together have every write.
     /// </summary>
-    public static CopyName[] Widen(IReadOnlyList<CopyName> holders, SyncRule rule, Func<CopyName, bool> isUsable) =>
+    public static CopyName[] ExtendHolders(IReadOnlyList<CopyName> holders, SyncRule rule, Func<CopyName, bool> isUsable) =>
         rule.IsAlone || holders.Count == 0 || !holders.All(isUsable)
             ? []
             : [.. holders.Union(rule.Awaited).OrderBy(each => each.Node.Index)];
@@ -86,7 +86,7 @@ internal static class PrimaryRules
         // Standbys that are already synchronous rank first.
         var ranked = streaming.OrderBy(each => !awaited.Contains(each));
         var rule = SyncRule.Awaiting(
-            ranked.Concat(input.Age < Grace ? awaited : []).Where(each => input.Members.Contains(each.Node)));
+            ranked.Concat(input.Age < StandbyConnectGrace ? awaited : []).Where(each => input.Members.Contains(each.Node)));
         if (rule.Awaited.Count > 0) return rule;
         return input.Settings.Mode == ReplicationMode.Strict
             ? SyncRule.Awaiting(ranked.Concat(awaited))

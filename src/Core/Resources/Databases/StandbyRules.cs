@@ -18,7 +18,7 @@ internal static class StandbyRules
         if (record.IsForeign(local) && record.Forced != input.Self)
         {
             if (local.Server != ServerState.Down) return new CopyStep.Stop();
-            if (IsSuperseded(record, local) && state.Serving is { } serving) return Repair(input, record, serving.Node);
+            if (IsSuperseded(record, local) && state.ServingPrimary is { } serving) return NextRepairStep(input, record, serving.Node);
             return new CopyStep.Wait();
         }
         // Stay down, because the manager may promote this copy again. In another copy's election it must start, to send
@@ -27,15 +27,15 @@ internal static class StandbyRules
         // Freeze if there is no elected primary that this copy could follow.
         if (record is not { IsElecting: false, Primary.Node: var primary } || primary == input.Self
             || record.IsForeign(local))
-            return Freeze(local) ?? new CopyStep.Wait();
+            return NextFreezeStep(local) ?? new CopyStep.Wait();
 
         if (local.Upstream is { } upstream && upstream != primary) return new CopyStep.Detach();
         if (local.Job != CopyJob.None) return new CopyStep.Wait();
         if (local is { Data: CopyData.Whole, Server: ServerState.Down } && !local.CannotFollow(primary))
             return new CopyStep.Start();
-        if (state.Serving is null) return new CopyStep.Wait();
-        if (local.Data != CopyData.Whole || local.CannotFollow(primary)) return Repair(input, record, primary);
-        return UpstreamRules.Follow(input, state, primary) ?? new CopyStep.Wait();
+        if (state.ServingPrimary is null) return new CopyStep.Wait();
+        if (local.Data != CopyData.Whole || local.CannotFollow(primary)) return NextRepairStep(input, record, primary);
+        return UpstreamRules.ChooseFollowStep(input, state, primary) ?? new CopyStep.Wait();
     }
 
     /// <summary>
@@ -57,7 +57,7 @@ internal static class StandbyRules
     /// Returns the next step towards a frozen copy whose server has replayed all its WAL, and so could be promoted.
     /// Returns null once that is reached.
     /// </summary>
-    public static CopyStep? Freeze(LocalCopy local)
+    public static CopyStep? NextFreezeStep(LocalCopy local)
     {
         if (local.Upstream is not null || local.Job != CopyJob.None) return new CopyStep.Detach();
         if (local.Data != CopyData.Whole) return null;
@@ -70,7 +70,7 @@ internal static class StandbyRules
     /// </summary>
     private static bool IsSuperseded(DatabaseRecord record, LocalCopy local) =>
         record.Restored?.FormerSystem == local.System
-        || (record.Procedure is { Stage: DatabaseStage.Following } procedure && procedure.Concerns(local)
+        || (record.Procedure is { Stage: DatabaseStage.Following } procedure && procedure.AppliesTo(local)
             && procedure.Goal.Task is DatabaseTask.Restore or DatabaseTask.Upgrade);
 
     /// <summary>
@@ -78,7 +78,7 @@ internal static class StandbyRules
     /// primary has committed a record without it, because the primary may just have died and left it with the only copy
     /// of a write. A rewind waits for the replay, because it undoes only WAL that was replayed.
     /// </summary>
-    private static CopyStep Repair(CopyInput input, DatabaseRecord record, NodeId primary)
+    private static CopyStep NextRepairStep(CopyInput input, DatabaseRecord record, NodeId primary)
     {
         if (record.Holders.Contains(input.Name) || !input.Members.Contains(primary)) return new CopyStep.Wait();
         var canRewind = input.Local is { Data: CopyData.Whole, Obstacle: FollowObstacle.Diverged }

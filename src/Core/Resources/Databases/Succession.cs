@@ -12,14 +12,14 @@ internal static class Succession
     /// <summary>The promotion score of an instance that has the role, or is taking it.</summary>
     public const int PrimaryScore = 1000;
 
-    // The promotion scores of standbys, from the best candidate to the worst. Succession.ScoreOf shows when each
+    // The promotion scores of standbys, from the best candidate to the worst. Succession.GetPromotionScore shows when each
     // applies.
     private const int ForcedScore = 500;
-    private const int ChosenScore = 200;
+    private const int DesignatedScore = 200;
     private const int CompleteScore = 100;
     private const int HolderScore = 50;
     private const int StandbyScore = 10;
-    private const int SlotlessScore = 5;
+    private const int MissingSlotsScore = 5;
     private const int FetchingScore = 3;
     private const int ReplayingScore = 2;
     private const int LastResortScore = 1;
@@ -29,7 +29,7 @@ internal static class Succession
     /// acknowledged write. The last primary suffices, or all holders, or one asynchronous standby within the allowed
     /// lag. Without a record any node may have the newest data.
     /// </summary>
-    public static NodeSet Missing(DatabaseState state, NodeSet nodes, NodeSet present)
+    public static NodeSet FindMissingNodes(DatabaseState state, NodeSet nodes, NodeSet present)
     {
         var record = state.Record;
         if (record.Primary is not { } primary)
@@ -40,7 +40,7 @@ internal static class Succession
         return record.Holders.Concat(record.Near).Where(each => !IsPresent(each))
             .Aggregate(NodeSet.Of(primary.Node), (missing, each) => missing + each.Node);
 
-        bool IsPresent(CopyName copy) => present.Contains(copy.Node) && state.Exists(copy);
+        bool IsPresent(CopyName copy) => present.Contains(copy.Node) && state.HasCopy(copy);
     }
 
     /// <summary>
@@ -48,19 +48,19 @@ internal static class Succession
     /// that the record has not assigned, as after a manual promotion.
     /// </summary>
     public static bool IsAmbiguous(DatabaseState state, NodeSet present) => state.Record.Primary is null
-        ? CopiesOn(state, present).Select(each => each.System).Distinct().Count() > 1
-        : CopiesOn(state, present).Any(each => each.Position.Timeline > state.Record.Timeline);
+        ? GetValidCopies(state, present).Select(each => each.System).Distinct().Count() > 1
+        : GetValidCopies(state, present).Any(each => each.Position.Timeline > state.Record.Timeline);
 
     /// <summary>
     /// Returns the present nodes whose WAL the given node has or can fetch. A copy that is ahead and accepts no
     /// sessions cannot send its WAL. It counts as absent, so it must be promoted itself if the proof needs it.
     /// </summary>
-    public static NodeSet WithinReach(DatabaseState state, NodeSet present, NodeId node)
+    public static NodeSet FindNodesWithinReach(DatabaseState state, NodeSet present, NodeId node)
     {
-        if (state.ReportOf(node) is not { Copy: { IsFinal: true } own }) return present;
-        var reach = CopiesOn(state, present).Where(each => each.IsSource).Append(own).Max(each => each.Position.Rank);
+        if (state.ReportOf(node) is not { Copy: { IsFinal: true } ownCopy }) return present;
+        var furthestReachable = GetValidCopies(state, present).Where(each => each.IsSource).Append(ownCopy).Max(each => each.Position.Rank);
         return present.Where(each => state.ReportOf(each) is not { Copy: { IsFinal: true } copy }
-            || copy.Position.Rank.CompareTo(reach) <= 0);
+            || copy.Position.Rank.CompareTo(furthestReachable) <= 0);
     }
 
     /// <summary>
@@ -68,40 +68,40 @@ internal static class Succession
     /// command.
     /// </summary>
     public static bool IsForced(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
-        state.Record.Forced == node && !IsProvable(state, nodes, present, node);
+        state.Record.Forced == node && !CanWinWithoutLoss(state, nodes, present, node);
 
     /// <summary>Returns the promotion score of a standby; <c>-INFINITY</c> if it would decline.</summary>
-    /// <param name="isSound">
+    /// <param name="isHealthy">
     /// True if the node's instance has not failed. The last primary is then tried first, even if another copy starts a
     /// moment sooner (scenario a-database-that-is-enabled-again-keeps-its-primary). It declines if its recovery takes
     /// long.
     /// </param>
-    public static int ScoreOf(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node, bool isSound = false)
+    public static int GetPromotionScore(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node, bool isHealthy = false)
     {
         var record = state.Record;
-        var own = state.ReportOf(node)?.Copy ?? LocalCopy.Empty;
-        var hasData = own.Data == CopyData.Whole || state.ReportsOf(present).All(it => it.Copy.Data == CopyData.None);
+        var ownCopy = state.ReportOf(node)?.Copy ?? LocalCopy.Empty;
+        var hasData = ownCopy.Data == CopyData.Whole || state.ReportsOf(present).All(report => report.Copy.Data == CopyData.None);
         if (!hasData || !nodes.Contains(node) || record.Procedure is { HoldsElections: true })
             return Score.MinusInfinity;
         if (record.Forced == node) return ForcedScore;
-        if (!IsProvable(state, nodes, present, node)) return Score.MinusInfinity;
+        if (!CanWinWithoutLoss(state, nodes, present, node)) return Score.MinusInfinity;
 
-        var isBehind = CopiesOn(state, present).Any(each => own.Position.IsBehind(each.Position));
-        var name = new CopyName(node, own.Id);
-        if (isBehind && own.Obstacle != FollowObstacle.None) return Score.MinusInfinity;
-        if (!CanServe(own)) return LastResortScore;
-        if (!record.IsElecting && IsChosen(record, node, own, isBehind)) return ChosenScore;
-        if (isSound && record.Primary == name && !record.IsElecting) return CompleteScore;
-        if (own is { IsReplaying: true } or { Server: ServerState.Starting, IsFinal: false }) return ReplayingScore;
+        var isBehind = GetValidCopies(state, present).Any(each => ownCopy.Position.IsBehind(each.Position));
+        var name = new CopyName(node, ownCopy.Id);
+        if (isBehind && ownCopy.Obstacle != FollowObstacle.None) return Score.MinusInfinity;
+        if (!CanServe(ownCopy)) return LastResortScore;
+        if (!record.IsElecting && IsDesignatedPrimary(record, node, ownCopy, isBehind)) return DesignatedScore;
+        if (isHealthy && record.Primary == name && !record.IsElecting) return CompleteScore;
+        if (ownCopy is { IsReplaying: true } or { Server: ServerState.Starting, IsFinal: false }) return ReplayingScore;
         // An election that is still open was declined, perhaps because a firewall kept the candidate from the WAL.
         if (record.IsElecting && isBehind) return FetchingScore;
         var hasEveryWrite = record.Primary is null ? !isBehind : record.Primary == name;
         if (hasEveryWrite) return CompleteScore;
-        if (CopiesOn(state, present).Any(HasMoreSlots)) return SlotlessScore;
+        if (GetValidCopies(state, present).Any(HasMoreSlots)) return MissingSlotsScore;
         return record.Rule.Awaited.Contains(name) || record.Near.Contains(name) ? HolderScore : StandbyScore;
 
         bool HasMoreSlots(LocalCopy other) =>
-            other.Server != ServerState.Primary && other.Slots.Count > own.Slots.Count;
+            other.Server != ServerState.Primary && other.Slots.Count > ownCopy.Slots.Count;
     }
 
     /// <summary>Whether clients could commit on that copy, once it is promoted.</summary>
@@ -111,10 +111,10 @@ internal static class Succession
     /// <summary>
     /// Whether a node is the designated successor in a restart, or the primary of a database that is being adopted.
     /// </summary>
-    private static bool IsChosen(DatabaseRecord record, NodeId node, LocalCopy own, bool isBehind)
+    private static bool IsDesignatedPrimary(DatabaseRecord record, NodeId node, LocalCopy ownCopy, bool isBehind)
     {
         if (record.Procedure is { Stage: DatabaseStage.Switching } procedure) return procedure.Node == node;
-        var wasPrimary = own.CanResume || own.Origin == CopyOrigin.AdoptedPrimary;
+        var wasPrimary = ownCopy.CanResume || ownCopy.Origin == CopyOrigin.AdoptedPrimary;
         return record.Primary is null && wasPrimary && !isBehind;
     }
 
@@ -122,10 +122,10 @@ internal static class Succession
     /// Whether the node can win without being forced: the copies within its reach have every write, the choice is not
     /// ambiguous, and its own copy is of the cluster's database.
     /// </summary>
-    private static bool IsProvable(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
-        Missing(state, nodes, WithinReach(state, present, node)).IsEmpty && !IsAmbiguous(state, present)
+    private static bool CanWinWithoutLoss(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
+        FindMissingNodes(state, nodes, FindNodesWithinReach(state, present, node)).IsEmpty && !IsAmbiguous(state, present)
         && !state.Record.IsForeign(state.ReportOf(node)?.Copy ?? LocalCopy.Empty);
 
-    private static IEnumerable<LocalCopy> CopiesOn(DatabaseState state, NodeSet nodes) =>
-        state.ReportsOf(nodes).Where(each => state.Exists(each.Name)).Select(each => each.Copy);
+    private static IEnumerable<LocalCopy> GetValidCopies(DatabaseState state, NodeSet nodes) =>
+        state.ReportsOf(nodes).Where(each => state.HasCopy(each.Name)).Select(each => each.Copy);
 }

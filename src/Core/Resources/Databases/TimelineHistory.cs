@@ -16,17 +16,17 @@ internal sealed record TimelineHistory(IReadOnlyList<WalPosition> Ends)
     public TimelineForks LastForks => new([.. Ends.SkipLast(1).TakeLast(TimelineForks.Capacity)]);
 
     /// <summary>Returns the LSN from which this history has WAL that the other lacks, or null if it has none.</summary>
-    public ulong? ForkFrom(TimelineHistory other)
+    public ulong? FindDivergenceFrom(TimelineHistory other)
     {
-        var shared = 0UL;
+        var lastCommonLsn = 0UL;
         foreach (var (own, theirs) in Ends.Zip(other.Ends))
         {
             if (own.Timeline != theirs.Timeline) break;
-            shared = Math.Min(own.Lsn, theirs.Lsn);
+            lastCommonLsn = Math.Min(own.Lsn, theirs.Lsn);
             if (own.Lsn != theirs.Lsn) break;
         }
 
-        return shared < End.Lsn ? shared : null;
+        return lastCommonLsn < End.Lsn ? lastCommonLsn : null;
     }
 }
 

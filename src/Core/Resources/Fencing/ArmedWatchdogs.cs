@@ -19,11 +19,11 @@ namespace Ocf.Resources;
 /// difference. Their incarnations are in doubt until some member has compared the watchdog that their heartbeats
 /// report.
 /// </remarks>
-internal sealed class ArmedWatchdogs(OffKnowledge off)
+internal sealed class ArmedWatchdogs(FencingState state)
 {
     private const string Remedy = "start Ocf there, or switch it off and run 'ocf fence confirm'";
 
-    private static readonly FindingKind NoProof = new(
+    private static readonly FindingKind CannotFenceFinding = new(
         "watchdog-cannot-fence", "cannot fence {peer} by {device}: {why}", Remedy);
 
     // What is known of each node's watchdog, and the last notice from each member, by node index.
@@ -32,54 +32,54 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     private ContactsChanged? _contacts;
 
     // The nodes whose facts have changed since they were last written to disk.
-    private NodeSet _unstored;
+    private NodeSet _dirtyNodes;
 
     // This node's incarnation, and the current protocol level.
     private ulong _incarnation;
-    private int _level;
+    private int _protocolLevel;
 
     public IEnumerable<Finding> Findings
     {
         get
         {
-            if (off is not { IsQuorate: true, View: { } view, HaveAllNoticed: true }) yield break;
-            var lostNodes = Cluster.AllNodes - view.Nodes - off.KnownOff - off.Detachments.Away.Nodes;
+            if (state is not { IsQuorate: true, View: { } view, HasAllNotices: true }) yield break;
+            var lostNodes = Cluster.AllNodes - view.Nodes - state.KnownOff - state.Detachments.Detached.Nodes;
             foreach (var node in lostNodes)
-                if (Cluster.WatchdogOf(node) is { } device && WhyNoProof(node, device) is { } why)
-                    yield return NoProof.About(Cluster.NameOf(node), device.Id, why);
+                if (Cluster.FindWatchdog(node) is { } device && ExplainUnprovenReset(node, device) is { } why)
+                    yield return CannotFenceFinding.About(Cluster.NameOf(node), device.Id, why);
         }
     }
 
-    private ClusterConfiguration Cluster => off.Configuration;
+    private ClusterConfiguration Cluster => state.Configuration;
 
     /// <summary>The remote nodes whose configured watchdog this member compares with its own cluster file.</summary>
     private NodeSet WatchedRemoteNodes =>
-        _level >= FeatureLevel.RemoteWatchdogs && Cluster.MemberNodes.Contains(off.Self)
-            ? Cluster.RemoteNodes.Where(node => Cluster.WatchdogOf(node) is not null)
+        _protocolLevel >= FeatureLevel.RemoteWatchdogs && Cluster.MemberNodes.Contains(state.Self)
+            ? Cluster.RemoteNodes.Where(node => Cluster.FindWatchdog(node) is not null)
             : NodeSet.Empty;
 
     public void OnStarted(Started started, Effects effects)
     {
         _incarnation = started.Incarnation;
-        _level = started.Level;
+        _protocolLevel = started.Level;
         foreach (var record in started.Records.OfType<WatchdogRecord>()) _facts[record.Fact.Node.Index] = record.Fact;
-        NoteRemoteIncarnations(started.History?.LastSeen ?? []);
-        CompareFile(started.History?.LastSeen ?? [], effects);
+        RecordRemoteIncarnations(started.History?.LastSeen ?? []);
+        RecordConfiguredWatchdogs(started.History?.LastSeen ?? [], effects);
     }
 
     public void OnReconfigured(Effects effects)
     {
-        var hasChanged = CompareFile(off.View?.LastSeen ?? [], effects);
-        if (hasChanged) Notify(effects);
+        var hasChanged = RecordConfiguredWatchdogs(state.View?.LastSeen ?? [], effects);
+        if (hasChanged) SendNotice(effects);
     }
 
     public void OnView(View view, Effects effects)
     {
-        _level = view.Level;
-        NoteRemoteIncarnations(view.LastSeen);
+        _protocolLevel = view.Level;
+        RecordRemoteIncarnations(view.LastSeen);
         CompareRemoteNodes();
-        Store(effects);
-        Notify(effects);
+        PersistChangedFacts(effects);
+        SendNotice(effects);
     }
 
     public void OnContacts(ContactsChanged contacts, Effects effects)
@@ -87,8 +87,8 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
         _contacts = contacts;
         var hasComparedAny = CompareRemoteNodes();
         if (!hasComparedAny) return;
-        Store(effects);
-        Notify(effects);
+        PersistChangedFacts(effects);
+        SendNotice(effects);
     }
 
     /// <summary>
@@ -99,16 +99,16 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     public void OnPeerDiffers(PeerDiffers peer, Effects effects)
     {
         if (!_facts.TryGetValue(peer.Node.Index, out var known) || known.Doubted >= peer.Incarnation) return;
-        if (peer.IsPremature || (peer.Watchdog != 0 && peer.Watchdog == Cluster.WatchdogKeyOf(peer.Node))) return;
-        Set(known with { Doubted = peer.Incarnation });
-        Store(effects);
+        if (peer.IsPremature || (peer.Watchdog != 0 && peer.Watchdog == Cluster.GetWatchdogKey(peer.Node))) return;
+        SetFact(known with { Doubted = peer.Incarnation });
+        PersistChangedFacts(effects);
     }
 
-    public void OnOwnOpened(WatchdogOpened opened, Effects effects)
+    public void OnOwnWatchdogOpened(WatchdogOpened opened, Effects effects)
     {
-        Set(Of(off.Self) with { Incarnation = _incarnation, Armed = opened.Armed });
-        Store(effects);
-        Notify(effects);
+        SetFact(GetFact(state.Self) with { Incarnation = _incarnation, Armed = opened.Armed });
+        PersistChangedFacts(effects);
+        SendNotice(effects);
     }
 
     /// <summary>Merges the facts in a member's notice into this node's own, and stores the changes.</summary>
@@ -117,42 +117,42 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
         _notices[from.Index] = notice;
         foreach (var fact in notice.Facts)
         {
-            var known = Of(fact.Node);
+            var known = GetFact(fact.Node);
             // An incarnation may fail to open the device and succeed later, so its report replaces "not armed". It
             // never stops an armed watchdog without a further proof.
             var supersedes = fact.Incarnation > known.Incarnation
                 || (fact.Incarnation == known.Incarnation && known.Armed == default);
             if (supersedes) known = known with { Incarnation = fact.Incarnation, Armed = fact.Armed };
-            Set(known with { Doubted = Math.Max(known.Doubted, fact.Doubted) });
+            SetFact(known with { Doubted = Math.Max(known.Doubted, fact.Doubted) });
             if (fact.Configured == known.Configured) MarkCompared(fact.Node, fact.Compared);
         }
 
-        Store(effects);
+        PersistChangedFacts(effects);
     }
 
-    public void Notify(NodeSet nodes, Effects effects)
+    public void SendNotice(NodeSet nodes, Effects effects)
     {
-        if (_facts.Count > 0 && off.View is { Level: >= FeatureLevel.ArmedWatchdogs } view)
-            effects.Send(nodes - off.Self, new WatchdogNotice(view.Id, [.. _facts.Values]));
+        if (_facts.Count > 0 && state.View is { Level: >= FeatureLevel.ArmedWatchdogs } view)
+            effects.Send(nodes - state.Self, new WatchdogNotice(view.Id, [.. _facts.Values]));
     }
 
     /// <summary>
     /// Returns why waiting for the watchdog does not prove that a node was reset, or null if it does. The answer is
     /// valid once all members have sent their notices.
     /// </summary>
-    public string? WhyNoProof(NodeId node, FencingDevice device)
+    public string? ExplainUnprovenReset(NodeId node, FencingDevice device)
     {
-        if (off.View is not { Level: >= FeatureLevel.ArmedWatchdogs } view) return null;
-        var fact = Of(node);
-        var last = view.LastLifeOf(node);
+        if (state.View is not { Level: >= FeatureLevel.ArmedWatchdogs } view) return null;
+        var fact = GetFact(node);
+        var lastIncarnation = view.LastLifeOf(node);
         var isFileKnown = !Cluster.RemoteNodes.Contains(node)
-            || (view.Level >= FeatureLevel.RemoteWatchdogs && fact.Compared >= last);
+            || (view.Level >= FeatureLevel.RemoteWatchdogs && fact.Compared >= lastIncarnation);
         // If the members' files differ, the node may have had any of them, so even its last incarnation is in doubt.
-        var doubted = isFileKnown && DoMembersAgree(view, fact) ? Math.Min(last, fact.Doubted) : last;
-        var over = off.Facts.FirstOrDefault(each => each.Node == node).Life;
+        var doubtedIncarnation = isFileKnown && DoMembersAgree(view, fact) ? Math.Min(lastIncarnation, fact.Doubted) : lastIncarnation;
+        var endedIncarnation = state.OffFacts.FirstOrDefault(each => each.Node == node).Life;
         // No report is needed if every incarnation that is in doubt, or that has reported, is known to have ended.
-        if (over >= doubted && over >= fact.Incarnation) return null;
-        if (fact.Incarnation < doubted) return $"the node has not reported that its watchdog is armed; {Remedy}";
+        if (endedIncarnation >= doubtedIncarnation && endedIncarnation >= fact.Incarnation) return null;
+        if (fact.Incarnation < doubtedIncarnation) return $"the node has not reported that its watchdog is armed; {Remedy}";
         if (fact.Armed == default) return $"the node has reported that it cannot arm its watchdog; {Remedy}";
         return fact.Armed.HasPill == device.IsPoisonPill
             ? null
@@ -163,15 +163,15 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     /// Returns the watchdog times for a node, using the longer of the configured and the armed timeout, because the
     /// node may have missed a change that shortened it.
     /// </summary>
-    public WatchdogTimes TimesOf(NodeId node, FencingDevice device) =>
-        new(new TimeSpan(Math.Max(WatchdogTerms.Of(device).Timeout.Ticks, Of(node).Armed.Timeout.Ticks)));
+    public WatchdogTimes GetWatchdogTimes(NodeId node, FencingDevice device) =>
+        new(new TimeSpan(Math.Max(WatchdogTerms.FromDevice(device).Timeout.Ticks, GetFact(node).Armed.Timeout.Ticks)));
 
     /// <summary>
     /// Whether every other member has reported, in this view, the same configured watchdog for the fact's node.
     /// </summary>
     private bool DoMembersAgree(View view, WatchdogFact fact)
     {
-        foreach (var member in view.Nodes - view.Remotes - off.Self)
+        foreach (var member in view.Nodes - view.Remotes - state.Self)
             if (!_notices.TryGetValue(member.Index, out var notice) || notice.View.CompareTo(view.Id) < 0
                 || !notice.Facts.Any(each => each.Node == fact.Node && each.Configured == fact.Configured))
                 return false;
@@ -183,22 +183,22 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     /// in doubt.
     /// </summary>
     /// <returns>True if the watchdog of some node has changed.</returns>
-    private bool CompareFile(IReadOnlyList<ulong> lastSeen, Effects effects)
+    private bool RecordConfiguredWatchdogs(IReadOnlyList<ulong> lastSeen, Effects effects)
     {
         var hasChanged = false;
         // Include the nodes that have a fact but are no longer configured.
         var nodes = _facts.Values.Aggregate(Cluster.AllNodes, (all, each) => all + each.Node);
         foreach (var node in nodes)
         {
-            var known = Of(node);
-            var terms = WatchdogTerms.Of(Cluster.WatchdogOf(node));
+            var known = GetFact(node);
+            var terms = WatchdogTerms.FromDevice(Cluster.FindWatchdog(node));
             if (known.Configured == terms) continue;
-            var doubted = Math.Max(known.Doubted, lastSeen.ElementAtOrDefault(node.Index));
-            Set(known with { Configured = terms, Doubted = doubted });
+            var doubtedIncarnation = Math.Max(known.Doubted, lastSeen.ElementAtOrDefault(node.Index));
+            SetFact(known with { Configured = terms, Doubted = doubtedIncarnation });
             hasChanged = true;
         }
 
-        Store(effects);
+        PersistChangedFacts(effects);
         return hasChanged;
     }
 
@@ -206,12 +206,12 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     /// Records new incarnations of remote nodes. One that was replaced before any member had compared its file stays in
     /// doubt.
     /// </summary>
-    private void NoteRemoteIncarnations(IReadOnlyList<ulong> lastSeen)
+    private void RecordRemoteIncarnations(IReadOnlyList<ulong> lastSeen)
     {
         foreach (var node in WatchedRemoteNodes)
         {
-            var last = lastSeen.ElementAtOrDefault(node.Index);
-            if (last > Of(node).Seen) Set(WithDoubtBefore(last, Of(node)) with { Seen = last });
+            var lastIncarnation = lastSeen.ElementAtOrDefault(node.Index);
+            if (lastIncarnation > GetFact(node).Seen) SetFact(DoubtUncomparedPredecessor(lastIncarnation, GetFact(node)) with { Seen = lastIncarnation });
         }
     }
 
@@ -223,46 +223,46 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     private bool CompareRemoteNodes()
     {
         if (_contacts is not { } contacts) return false;
-        var heard = (WatchedRemoteNodes & contacts.Reachable).Where(node => contacts.LifeOf(node) > Of(node).Compared);
-        foreach (var node in heard) MarkCompared(node, contacts.LifeOf(node));
-        return !heard.IsEmpty;
+        var uncompared = (WatchedRemoteNodes & contacts.Reachable).Where(node => contacts.LifeOf(node) > GetFact(node).Compared);
+        foreach (var node in uncompared) MarkCompared(node, contacts.LifeOf(node));
+        return !uncompared.IsEmpty;
     }
 
     private void MarkCompared(NodeId node, ulong incarnation)
     {
-        var known = Of(node);
+        var known = GetFact(node);
         if (incarnation <= known.Compared) return;
         // Nothing is known of the incarnations before the first comparison, so this one has to report.
-        var doubted = known.Compared == 0 ? Math.Max(known.Doubted, incarnation) : known.Doubted;
-        Set(WithDoubtBefore(incarnation, known with { Doubted = doubted }) with { Compared = incarnation });
+        var doubtedIncarnation = known.Compared == 0 ? Math.Max(known.Doubted, incarnation) : known.Doubted;
+        SetFact(DoubtUncomparedPredecessor(incarnation, known with { Doubted = doubtedIncarnation }) with { Compared = incarnation });
     }
 
     /// <summary>
     /// Doubts the last seen incarnation if the given one has replaced it before its file was compared.
     /// </summary>
-    private static WatchdogFact WithDoubtBefore(ulong incarnation, WatchdogFact fact) =>
+    private static WatchdogFact DoubtUncomparedPredecessor(ulong incarnation, WatchdogFact fact) =>
         fact.Compared < fact.Seen && fact.Seen < incarnation
             ? fact with { Doubted = Math.Max(fact.Doubted, fact.Seen) }
             : fact;
 
-    private WatchdogFact Of(NodeId node) =>
+    private WatchdogFact GetFact(NodeId node) =>
         _facts.TryGetValue(node.Index, out var fact)
             ? fact
             : new WatchdogFact(node, Configured: default, Doubted: 0, Incarnation: 0, Armed: default);
 
-    private void Set(WatchdogFact fact)
+    private void SetFact(WatchdogFact fact)
     {
-        if (fact == Of(fact.Node)) return;
+        if (fact == GetFact(fact.Node)) return;
         _facts[fact.Node.Index] = fact;
-        _unstored += fact.Node;
+        _dirtyNodes += fact.Node;
     }
 
-    private void Store(Effects effects)
+    private void PersistChangedFacts(Effects effects)
     {
-        if (_level < FeatureLevel.ArmedWatchdogs) return;
-        foreach (var node in _unstored) effects.Write(new WatchdogRecord(Of(node)));
-        _unstored = NodeSet.Empty;
+        if (_protocolLevel < FeatureLevel.ArmedWatchdogs) return;
+        foreach (var node in _dirtyNodes) effects.Write(new WatchdogRecord(GetFact(node)));
+        _dirtyNodes = NodeSet.Empty;
     }
 
-    private void Notify(Effects effects) => Notify(off.View?.Nodes ?? NodeSet.Empty, effects);
+    private void SendNotice(Effects effects) => SendNotice(state.View?.Nodes ?? NodeSet.Empty, effects);
 }

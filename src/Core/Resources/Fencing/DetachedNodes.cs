@@ -18,7 +18,7 @@ internal sealed class DetachedNodes
         _states = new SortedDictionary<string, ResourceState>?[nodes.IndexLimit];
         foreach (var (fact, instances) in records.Where(each => each.Instances.Count > 0))
         {
-            Described += fact.Node;
+            NodesWithKnownResources += fact.Node;
             var states = new SortedDictionary<string, ResourceState>(StringComparer.Ordinal);
             _states[fact.Node.Index] = states;
             foreach (var (resource, state) in instances) states[resource] = state;
@@ -30,7 +30,7 @@ internal sealed class DetachedNodes
     public NodeSet Nodes { get; }
 
     /// <summary>The detached nodes whose resources are known. The others may be running anything.</summary>
-    public NodeSet Described { get; }
+    public NodeSet NodesWithKnownResources { get; }
 
     public IReadOnlyList<DetachRecord> Records { get; }
 
@@ -46,8 +46,8 @@ internal sealed class DetachedNodes
         StateOf(node, resource) is not (ResourceState.Stopped or ResourceState.Unknown);
 
     /// <summary>The nodes on which all these resources were stopped.</summary>
-    public NodeSet Without(IReadOnlyList<Resource> resources) =>
-        Described.Where(node => resources.All(resource => StateOf(node, resource.Id) == ResourceState.Stopped));
+    public NodeSet GetNodesWithAllStopped(IReadOnlyList<Resource> resources) =>
+        NodesWithKnownResources.Where(node => resources.All(resource => StateOf(node, resource.Id) == ResourceState.Stopped));
 
     public override string ToString() => Nodes.ToString();
 }

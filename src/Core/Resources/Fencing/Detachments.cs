@@ -13,48 +13,48 @@ namespace Ocf.Resources;
 /// A later incarnation does not void the fact by joining, because it may die before its watchdog runs. It revokes the
 /// fact itself, once it holds a lease.
 /// </remarks>
-internal sealed class Detachments(OffKnowledge off)
+internal sealed class Detachments(FencingState state)
 {
     // The newest detach record of each node, by node index.
     private readonly SortedDictionary<int, DetachRecord> _records = [];
-    private DetachedNodes _away = DetachedNodes.None;
+    private DetachedNodes _cachedSnapshot = DetachedNodes.None;
 
     // The resources that this node leaves running; null unless it is detaching.
-    private IReadOnlyList<InstanceState>? _announced;
+    private IReadOnlyList<InstanceState>? _resourcesLeftRunning;
 
     // The members that have stored this node's announcement, and the view in which they did.
-    private (ViewId View, NodeSet By) _stored;
+    private (ViewId View, NodeSet By) _acknowledgements;
 
     // The nodes whose announcement this incarnation has received itself.
-    private NodeSet _witnessed;
+    private NodeSet _announcedDirectly;
     private bool _hasHeldLease;
 
     public IReadOnlyList<DetachFact> Facts =>
         _records.Count == 0 ? [] : [.. _records.Values.Select(each => each.Fact)];
 
     /// <summary>The detached nodes outside the view; the same object while nothing changes.</summary>
-    public DetachedNodes Away
+    public DetachedNodes Detached
     {
         get
         {
-            if (_records.Count == 0 || off.View is not { } view) return _away;
+            if (_records.Count == 0 || state.View is not { } view) return _cachedSnapshot;
             var nodes = NodeSet.Empty;
-            var current = new List<DetachRecord>();
+            var currentRecords = new List<DetachRecord>();
             foreach (var record in _records.Values)
             {
                 var (node, incarnation, isDetached) = record.Fact;
                 if (!isDetached || view.Contains(node) || !Cluster.AllNodes.Contains(node)) continue;
-                var hasEnded = off.Facts.Any(each => each.Node == node && each.Life >= incarnation);
+                var hasEnded = state.OffFacts.Any(each => each.Node == node && each.Life >= incarnation);
                 if (hasEnded) continue;
                 nodes += node;
                 // The record's resource states hold only if the node has not started again since.
-                if (incarnation >= view.LastLifeOf(node)) current.Add(record);
+                if (incarnation >= view.LastLifeOf(node)) currentRecords.Add(record);
             }
 
-            nodes -= off.KnownOff;
-            current.RemoveAll(each => !nodes.Contains(each.Fact.Node));
-            if (nodes != _away.Nodes || !current.SequenceEqual(_away.Records)) _away = new(nodes, current);
-            return _away;
+            nodes -= state.KnownOff;
+            currentRecords.RemoveAll(each => !nodes.Contains(each.Fact.Node));
+            if (nodes != _cachedSnapshot.Nodes || !currentRecords.SequenceEqual(_cachedSnapshot.Records)) _cachedSnapshot = new(nodes, currentRecords);
+            return _cachedSnapshot;
         }
     }
 
@@ -63,16 +63,16 @@ internal sealed class Detachments(OffKnowledge off)
     /// pair, each node may have stored that the other detached, so the fact counts only in the incarnation that
     /// received the announcement.
     /// </summary>
-    public NodeSet Ended
+    public NodeSet EndedDaemons
     {
         get
         {
-            var nodes = Away.Records.Aggregate(NodeSet.Empty, (all, each) => all + each.Fact.Node);
-            return PairRules.PeerMayWorkUnseen(Cluster) ? nodes & _witnessed : nodes;
+            var nodes = Detached.Records.Aggregate(NodeSet.Empty, (all, each) => all + each.Fact.Node);
+            return PairRules.MayPeerHaveRunAlone(Cluster) ? nodes & _announcedDirectly : nodes;
         }
     }
 
-    private ClusterConfiguration Cluster => off.Configuration;
+    private ClusterConfiguration Cluster => state.Configuration;
 
     public void Restore(DetachRecord record) => _records[record.Fact.Node.Index] = record;
 
@@ -86,40 +86,40 @@ internal sealed class Detachments(OffKnowledge off)
             case LeaseChanged { IsHeld: true }:
                 OnLeaseHeld(effects);
                 break;
-            case DetachAnnounced announced when off.View is { } view && IsFromMember(input.From, announced.View):
+            case DetachAnnounced announced when state.View is { } view && IsFromMember(input.From, announced.View):
                 OnAnnounced(input.From, announced, view, effects);
                 break;
-            case DetachStored stored when off.View is { } view && IsFromMember(input.From, stored.View):
-                OnStored(input.From, view, effects);
+            case DetachStored stored when state.View is { } view && IsFromMember(input.From, stored.View):
+                OnAcknowledged(input.From, view, effects);
                 break;
         }
     }
 
     private void OnResourcesLeftRunning(ResourcesLeftRunning left, Effects effects)
     {
-        _announced = left.Instances;
-        Announce(off.View?.Nodes ?? NodeSet.Empty, effects);
+        _resourcesLeftRunning = left.Instances;
+        SendAnnouncement(state.View?.Nodes ?? NodeSet.Empty, effects);
     }
 
     private void OnLeaseHeld(Effects effects)
     {
         _hasHeldLease = true;
-        Reattach(effects);
+        ReattachIfReady(effects);
     }
 
     public void OnQuorumDecided(View view, Effects effects)
     {
-        Reattach(effects);
-        Announce(view.Nodes, effects);
+        ReattachIfReady(effects);
+        SendAnnouncement(view.Nodes, effects);
     }
 
     /// <summary>Stores those of a peer's detach facts that are newer than the ones that this node has.</summary>
-    public void Learn(IReadOnlyList<DetachFact> facts, Effects effects)
+    public void MergeFacts(IReadOnlyList<DetachFact> facts, Effects effects)
     {
-        if (facts.Count == 0 || off.View is not { Level: >= FeatureLevel.Detaching }) return;
+        if (facts.Count == 0 || state.View is not { Level: >= FeatureLevel.Detaching }) return;
         foreach (var fact in facts)
             if (!_records.TryGetValue(fact.Node.Index, out var known) || known.Fact.IsOlderThan(fact))
-                Store(fact, instances: [], effects);
+                StoreFact(fact, instances: [], effects);
     }
 
     /// <summary>
@@ -128,21 +128,21 @@ internal sealed class Detachments(OffKnowledge off)
     /// </summary>
     public void OnNotice(NodeId from, Effects effects)
     {
-        Reattach(effects);
-        if (off.View?.Contains(from) == true) Announce(NodeSet.Of(from), effects);
+        ReattachIfReady(effects);
+        if (state.View?.Contains(from) == true) SendAnnouncement(NodeSet.Of(from), effects);
     }
 
-    private bool IsFromMember(NodeId from, ViewId view) => off.View?.Id == view && off.View.Contains(from);
+    private bool IsFromMember(NodeId from, ViewId view) => state.View?.Id == view && state.View.Contains(from);
 
-    private void Announce(NodeSet to, Effects effects)
+    private void SendAnnouncement(NodeSet to, Effects effects)
     {
-        if (_announced is not null && off.View is { } view) effects.Send(to, new DetachAnnounced(view.Id, _announced));
+        if (_resourcesLeftRunning is not null && state.View is { } view) effects.Send(to, new DetachAnnounced(view.Id, _resourcesLeftRunning));
     }
 
     private void OnAnnounced(NodeId from, DetachAnnounced announced, View view, Effects effects)
     {
-        Store(new DetachFact(from, view.IncarnationOf(from), IsDetached: true), announced.Instances, effects);
-        _witnessed += from;
+        StoreFact(new DetachFact(from, view.IncarnationOf(from), IsDetached: true), announced.Instances, effects);
+        _announcedDirectly += from;
         effects.Send(from, new DetachStored(view.Id));
     }
 
@@ -150,15 +150,15 @@ internal sealed class Detachments(OffKnowledge off)
     /// Counts a member's acknowledgement of this node's announcement, and raises <see cref="DetachRecorded"/> once all
     /// members have sent one.
     /// </summary>
-    private void OnStored(NodeId from, View view, Effects effects)
+    private void OnAcknowledged(NodeId from, View view, Effects effects)
     {
-        var storedBefore = _stored.View == view.Id ? _stored.By : NodeSet.Empty;
-        _stored = (view.Id, storedBefore + from);
+        var storedBefore = _acknowledgements.View == view.Id ? _acknowledgements.By : NodeSet.Empty;
+        _acknowledgements = (view.Id, storedBefore + from);
         var members = view.Nodes - view.Remotes;
-        if (!_stored.By.Contains(members + off.Self)) return;
+        if (!_acknowledgements.By.Contains(members + state.Self)) return;
         // Quorum is not enough: half of the nodes may have it, and it could later pass to nodes that missed the
         // announcement.
-        var isMajority = off.IsQuorate && (ViewQuorum.Of(view, Cluster)?.MeetsAllLaterQuorums
+        var isMajority = state.IsQuorate && (ViewQuorum.ForView(view, Cluster)?.OverlapsAllLaterQuorums
             ?? (members.Count > 1 || new Votes(Cluster.Nodes).IsMajority(members)));
         effects.Raise(new DetachRecorded(view.Id, isMajority));
     }
@@ -167,22 +167,22 @@ internal sealed class Detachments(OffKnowledge off)
     /// Revokes an earlier incarnation's detachment once this one has quorum and, if it has a watchdog, has held a
     /// lease.
     /// </summary>
-    private void Reattach(Effects effects)
+    private void ReattachIfReady(Effects effects)
     {
-        if (!_records.TryGetValue(off.Self.Index, out var own) || !own.Fact.IsDetached) return;
-        if (!off.IsQuorate || off.View is not { } view || own.Fact.Incarnation >= view.IncarnationOf(off.Self)) return;
-        if (!_hasHeldLease && Cluster.WatchdogOf(off.Self) is not null) return;
-        Store(new DetachFact(off.Self, view.IncarnationOf(off.Self), IsDetached: false), instances: [], effects);
-        off.Notify(effects);
+        if (!_records.TryGetValue(state.Self.Index, out var ownRecord) || !ownRecord.Fact.IsDetached) return;
+        if (!state.IsQuorate || state.View is not { } view || ownRecord.Fact.Incarnation >= view.IncarnationOf(state.Self)) return;
+        if (!_hasHeldLease && Cluster.FindWatchdog(state.Self) is not null) return;
+        StoreFact(new DetachFact(state.Self, view.IncarnationOf(state.Self), IsDetached: false), instances: [], effects);
+        state.SendNotice(effects);
         effects.Raise(new Reattached());
     }
 
-    private void Store(DetachFact fact, IReadOnlyList<InstanceState> instances, Effects effects)
+    private void StoreFact(DetachFact fact, IReadOnlyList<InstanceState> instances, Effects effects)
     {
         var record = new DetachRecord(fact, instances);
         if (_records.TryGetValue(fact.Node.Index, out var known) && (known == record || fact.IsOlderThan(known.Fact)))
             return;
-        _witnessed -= fact.Node;
+        _announcedDirectly -= fact.Node;
         _records[fact.Node.Index] = record;
         effects.Write(record);
     }

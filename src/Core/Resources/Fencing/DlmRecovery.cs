@@ -8,42 +8,42 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class DlmRecovery
 {
-    public static DlmRecoveryTold Decide(AskDlmRecovery request, OffKnowledge off, Effects effects)
+    public static DlmRecoveryTold AnswerRequest(AskDlmRecovery request, FencingState state, Effects effects)
     {
-        var cluster = off.Configuration;
-        var refusal = FindRefusal(off);
-        if (refusal is not null || off.View is not { } view) return new DlmRecoveryTold(refusal ?? "");
+        var cluster = state.Configuration;
+        var refusal = FindRefusal(state);
+        if (refusal is not null || state.View is not { } view) return new DlmRecoveryTold(refusal ?? "");
 
-        var isAllKnown = off.IsQuorate && (view.Nodes | off.KnownOff).Contains(cluster.MemberNodes);
+        var isAllKnown = state.IsQuorate && (view.Nodes | state.KnownOff).Contains(cluster.MemberNodes);
         var response = new DlmRecoveryTold(Refusal: "", isAllKnown);
         // Recovery needs a record that the incarnation is off. A later incarnation alone proves nothing, because the
         // kernel outlives a restart of the daemon. A fenced node must also have left the view, or dlm_controld would
         // begin a recovery with it, and never complete the next.
-        var mayRecover = request.Incarnation > 0 && off.Facts.Any(fact =>
+        var mayRecover = request.Incarnation > 0 && state.OffFacts.Any(fact =>
             (ulong)fact.Node.Index == request.Number && fact.Life >= request.Incarnation
-            && !(view.Contains(fact.Node) && off.IsOver(fact.Node)));
+            && !(view.Contains(fact.Node) && state.HasEnded(fact.Node)));
         if (mayRecover) return response with { MayRecover = true };
 
         // The resource manager fences a lost node, with its delays and limits. It has no reason to fence a member, so
         // that is requested here.
-        var members = (view.Nodes - off.Self).Where(node => (ulong)node.Index == request.Number);
-        if (members.IsEmpty) return response;
-        var target = members.Lowest;
+        var matchingMembers = (view.Nodes - state.Self).Where(node => (ulong)node.Index == request.Number);
+        if (matchingMembers.IsEmpty) return response;
+        var target = matchingMembers.Lowest;
         var incarnation = view.IncarnationOf(target);
         var mayFence =
-            off.IsQuorate && !cluster.Properties.MaintenanceMode && view.Level >= FeatureLevel.FenceCommands;
+            state.IsQuorate && !cluster.Properties.MaintenanceMode && view.Level >= FeatureLevel.FenceCommands;
         if (request.Fence == incarnation && mayFence)
             effects.Send(view.Coordinator, new FenceOrdered(view.Id, target, incarnation, "dlm_controld"));
         return response with { Member = incarnation };
     }
 
     /// <summary>Returns why the DLM must not run on this node, or null if it may.</summary>
-    private static string? FindRefusal(OffKnowledge off)
+    private static string? FindRefusal(FencingState state)
     {
-        var cluster = off.Configuration;
+        var cluster = state.Configuration;
         // A node that left cleanly has released its locks only if the DLM is managed as a resource.
         if (!KernelDlm.IsUsedBy(cluster)) return $"no resource has the agent {KernelDlm.Agent}; add one as a clone";
-        if (cluster.RemoteNodes.Contains(off.Self)) return "the kernel's DLM cannot run on a remote node; ban it here";
-        return KernelDlm.ObjectionTo(cluster);
+        if (cluster.RemoteNodes.Contains(state.Self)) return "the kernel's DLM cannot run on a remote node; ban it here";
+        return KernelDlm.ExplainWeakFencing(cluster);
     }
 }

@@ -22,11 +22,11 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     public ulong Id { get; set; } = id;
 
     /// <summary>The number of the current try, counted from one; zero before the first.</summary>
-    public int Number { get; set; }
+    public int TryNumber { get; set; }
 
     public NodeId Executor { get; set; }
 
-    public Instant Since { get; set; }
+    public Instant StartedAt { get; set; }
 
     /// <summary>
     /// Why the target is fenced. Saved when the try starts, because the target is known off, and its fencing no longer
@@ -45,16 +45,16 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     public bool CutsPower { get; set; }
 
     /// <summary>Whether the target was prevented from joining during the current try.</summary>
-    public bool KeepsOut { get; set; }
+    public bool WasTargetKeptOut { get; set; }
 
     /// <summary>The random number for <c>delay-max</c>.</summary>
-    public ushort Draw { get; init; }
+    public ushort DelayRandom { get; init; }
 
     /// <summary>
     /// Derives a pseudo-random number from the clock and the node number, because Core has no random source. These
     /// differ between two racing nodes, and the finalizer of SplitMix64 spreads any difference over all bits.
     /// </summary>
-    public static ushort DrawAt(Instant now, NodeId self)
+    public static ushort DeriveRandom(Instant now, NodeId self)
     {
         unchecked
         {
@@ -69,19 +69,19 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     /// Returns the amount by which the next level's delay exceeds the longest delay of the levels before it. A fence
     /// race may be decided at a later level, for example after kdump (a-delay-on-the-second-level-decides-the-race).
     /// </summary>
-    public TimeSpan NextDelay(IReadOnlyList<FencingLevel> levels, NodeId self)
+    public TimeSpan GetNextTryDelay(IReadOnlyList<FencingLevel> levels, NodeId self)
     {
-        return Longest(Number + 1) - Longest(Number);
+        return LongestDelayOfFirstLevels(TryNumber + 1) - LongestDelayOfFirstLevels(TryNumber);
 
-        TimeSpan Longest(int count) =>
-            levels.Take(count).Select(level => level.DelayOf(self, Draw)).DefaultIfEmpty().Max();
+        TimeSpan LongestDelayOfFirstLevels(int count) =>
+            levels.Take(count).Select(level => level.DelayOf(self, DelayRandom)).DefaultIfEmpty().Max();
     }
 
     /// <summary>
     /// Returns the level for the current try, in round-robin order; null if no level can fence the target.
     /// </summary>
-    public FencingLevel? LevelAmong(IReadOnlyList<FencingLevel> levels) =>
-        levels.Count == 0 ? null : levels[Turn % levels.Count];
+    public FencingLevel? ChooseLevel(IReadOnlyList<FencingLevel> levels) =>
+        levels.Count == 0 ? null : levels[TryIndex % levels.Count];
 
     /// <summary>
     /// Chooses the member that executes the current try: first the coordinator, then the others in turn, because one of
@@ -89,34 +89,34 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     /// that eventually every member has tried every level.
     /// </summary>
     /// <param name="doubters">Members whose last check of a device of this level failed. They are chosen last.</param>
-    public NodeId? ExecutorAmong(View view, NodeId coordinator, int levels, NodeSet doubters)
+    public NodeId? ChooseExecutor(View view, NodeId coordinator, int levelCount, NodeSet doubters)
     {
         Invariant.That(view.Contains(coordinator));
-        var able = view.Nodes - view.Remotes - Target;
-        if (able.IsEmpty) return null;
-        var turn = 0;
-        if (levels != 0)
+        var candidates = view.Nodes - view.Remotes - Target;
+        if (candidates.IsEmpty) return null;
+        var position = 0;
+        if (levelCount != 0)
         {
             // The executor changes with each round of the levels. Unless there are doubters, it also changes with each
             // level.
-            var round = Turn / levels;
-            var offset = able.Overlaps(doubters) ? 0 : Turn % levels;
-            turn = (round + offset) % able.Count;
+            var round = TryIndex / levelCount;
+            var offset = candidates.Overlaps(doubters) ? 0 : TryIndex % levelCount;
+            position = (round + offset) % candidates.Count;
         }
 
         // Return the candidate at that position. Doubters come last, and the coordinator is first within its group.
-        foreach (var members in (ReadOnlySpan<NodeSet>)[able - doubters, able & doubters])
+        foreach (var preferenceGroup in (ReadOnlySpan<NodeSet>)[candidates - doubters, candidates & doubters])
         {
-            if (members.Contains(coordinator))
+            if (preferenceGroup.Contains(coordinator))
             {
-                if (turn == 0) return coordinator;
-                turn--;
+                if (position == 0) return coordinator;
+                position--;
             }
 
-            foreach (var node in members - coordinator)
+            foreach (var node in preferenceGroup - coordinator)
             {
-                if (turn == 0) return node;
-                turn--;
+                if (position == 0) return node;
+                position--;
             }
         }
 
@@ -124,5 +124,5 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     }
 
     /// <summary>The number of the current try, counted from zero.</summary>
-    private int Turn => Math.Max(Number - 1, 0);
+    private int TryIndex => Math.Max(TryNumber - 1, 0);
 }

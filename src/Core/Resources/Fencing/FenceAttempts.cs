@@ -9,44 +9,44 @@ namespace Ocf.Resources;
 /// try it sends a fence request to an executing member and waits for the result. After a failure it backs off and
 /// retries with other members and devices in turn, until the node is confirmed off or no longer needs fencing.
 /// </summary>
-internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterConfiguration configuration)
+internal sealed class FenceAttempts(FencingState state, FenceLoopDetector loopDetector, ClusterConfiguration configuration)
 {
     // An id has the incarnation in its high bits, and a counter in this many low bits.
-    private const int IdBits = 24;
-    private const ulong MaxIds = (1UL << IdBits) - 1;
+    private const int CounterBits = 24;
+    private const ulong MaxCounter = (1UL << CounterBits) - 1;
     private const int MaxBackoffDoublings = 6;
 
-    private static readonly TimeSpan BackoffMax = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan BackoffFirst = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan MaxBackoff = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan FirstBackoff = TimeSpan.FromMilliseconds(500);
 
     // By target node: the attempt in progress, the last fence command, and when that command arrived.
     private FenceAttempt?[] _attempts = new FenceAttempt?[configuration.Nodes.Count];
-    private FenceOrdered?[] _ordered = new FenceOrdered?[configuration.Nodes.Count];
-    private Instant[] _orderedAt = new Instant[configuration.Nodes.Count];
+    private FenceOrdered?[] _commands = new FenceOrdered?[configuration.Nodes.Count];
+    private Instant[] _commandReceivedAt = new Instant[configuration.Nodes.Count];
 
     // By target node: until when a node that was kept out of the view may join before it is fenced again.
-    private Instant?[] _joinsUntil = new Instant?[configuration.Nodes.Count];
+    private Instant?[] _joinDeadlines = new Instant?[configuration.Nodes.Count];
 
     // By device: the members whose last check of the device failed.
     private NodeSet[] _doubters = new NodeSet[configuration.Fencing.Count];
     private ulong _incarnation;
-    private ulong _nextId;
+    private ulong _idCounter;
 
     // The delay that the resource manager has requested before the first try.
-    private TimeSpan _delay;
+    private TimeSpan _firstTryDelay;
 
     // The nodes that were last reported as barred from joining.
-    private NodeSet _barred;
+    private NodeSet _lastBarred;
 
     // The nodes whose last fence command came from themselves. Only an agent issues such a command, and it may do so
     // again after each boot.
-    private NodeSet _terminating;
+    private NodeSet _selfRequested;
 
     /// <summary>The nodes that the resource manager wants fenced.</summary>
-    public NodeSet Wanted { get; private set; }
+    public NodeSet RequestedTargets { get; private set; }
 
     /// <inheritdoc cref="RemovedNodesLost"/>
-    public NodeSet Removed { get => field & configuration.AllNodes; set; }
+    public NodeSet RemovedLostNodes { get => field & configuration.AllNodes; set; }
 
     /// <summary>Why the resource manager wants its targets fenced.</summary>
     public string Reason { get; private set; } = "";
@@ -54,14 +54,14 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     /// <summary>The state that was last reported to the other components.</summary>
     public FencingChanged LastReported { get; private set; } = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
 
-    public ImpairedWait Impaired { get; } = new(off);
+    public ImpairedFencingDelay ImpairedDelay { get; } = new(state);
 
-    public IEnumerable<FenceAttempt> All => _attempts.OfType<FenceAttempt>();
+    public IEnumerable<FenceAttempt> ActiveAttempts => _attempts.OfType<FenceAttempt>();
 
-    public void Begin(ulong incarnation)
+    public void Start(ulong incarnation)
     {
         Invariant.That(incarnation > 0 && _incarnation == 0);
-        Invariant.That(incarnation <= ulong.MaxValue >> IdBits); // Else two incarnations would use the same ids.
+        Invariant.That(incarnation <= ulong.MaxValue >> CounterBits); // Else two incarnations would use the same ids.
         _incarnation = incarnation;
     }
 
@@ -69,11 +69,11 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     {
         configuration = next;
         _doubters = new NodeSet[next.Fencing.Count];
-        Wanted &= next.AllNodes;
+        RequestedTargets &= next.AllNodes;
         next.AllNodes.MakeRoomIn(ref _attempts);
-        next.AllNodes.MakeRoomIn(ref _ordered);
-        next.AllNodes.MakeRoomIn(ref _orderedAt);
-        next.AllNodes.MakeRoomIn(ref _joinsUntil);
+        next.AllNodes.MakeRoomIn(ref _commands);
+        next.AllNodes.MakeRoomIn(ref _commandReceivedAt);
+        next.AllNodes.MakeRoomIn(ref _joinDeadlines);
     }
 
     public void OnDeviceDoubted(DeviceDoubted doubted) => _doubters[doubted.Device] = doubted.By;
@@ -81,7 +81,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     public void OnNodesKeptOut(NodesKeptOut keptOut)
     {
         Invariant.That(configuration.MemberNodes.Contains(keptOut.Nodes));
-        foreach (var attempt in All) attempt.KeepsOut |= keptOut.Nodes.Contains(attempt.Target);
+        foreach (var attempt in ActiveAttempts) attempt.WasTargetKeptOut |= keptOut.Nodes.Contains(attempt.Target);
     }
 
     /// <summary>
@@ -94,23 +94,23 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     {
         var barred = NodeSet.Empty;
         foreach (var attempt in _attempts)
-            if (attempt is { IsExecuting: true, CutsPower: true } && off.IsInCharge)
+            if (attempt is { IsExecuting: true, CutsPower: true } && state.IsQuorateCoordinator)
                 barred += attempt.Target;
         Invariant.That(LastReported.Pending.Contains(barred)); // The status names each node that is kept out.
-        if (barred == _barred) return;
-        _barred = barred;
+        if (barred == _lastBarred) return;
+        _lastBarred = barred;
         effects.Raise(new NodesBarred(barred));
     }
 
     /// <summary>Replaces the set of nodes that the resource manager wants fenced.</summary>
-    public void OnWanted(Instant now, FenceWanted wanted, Effects effects)
+    public void OnFencingRequested(Instant now, FenceWanted wanted, Effects effects)
     {
         Invariant.That(configuration.AllNodes.Contains(wanted.Targets));
-        Invariant.That(wanted.Targets.IsEmpty || off.View is not null);
-        Wanted = wanted.Targets;
+        Invariant.That(wanted.Targets.IsEmpty || state.View is not null);
+        RequestedTargets = wanted.Targets;
         Reason = wanted.Reason;
-        _delay = wanted.Delay;
-        Impaired.Heard = wanted.Heard;
+        _firstTryDelay = wanted.Delay;
+        ImpairedDelay.AudibleTargets = wanted.Heard;
         Reconcile(now, effects);
     }
 
@@ -118,13 +118,13 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     /// Handles an operator's command to fence a node. The command is valid for this view only, and is sent again in the
     /// next.
     /// </summary>
-    public void OnOrdered(Instant now, NodeId from, FenceOrdered ordered, Effects effects)
+    public void OnFenceCommand(Instant now, NodeId from, FenceOrdered command, Effects effects)
     {
-        if (!off.IsInCharge || off.View?.Id != ordered.View || !configuration.AllNodes.Contains(ordered.Target)) return;
-        Invariant.That(off.IsQuorate);
-        _ordered[ordered.Target.Index] = ordered;
-        _orderedAt[ordered.Target.Index] = now;
-        _terminating = from == ordered.Target ? _terminating + from : _terminating - ordered.Target;
+        if (!state.IsQuorateCoordinator || state.View?.Id != command.View || !configuration.AllNodes.Contains(command.Target)) return;
+        Invariant.That(state.IsQuorate);
+        _commands[command.Target.Index] = command;
+        _commandReceivedAt[command.Target.Index] = now;
+        _selfRequested = from == command.Target ? _selfRequested + from : _selfRequested - command.Target;
         Reconcile(now, effects);
     }
 
@@ -134,20 +134,20 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     /// </summary>
     public void Reconcile(Instant now, Effects effects)
     {
-        if (off.View is null) return;
-        Impaired.Forget(off.View.Nodes | off.KnownOff);
+        if (state.View is null) return;
+        ImpairedDelay.ClearDelays(state.View.Nodes | state.KnownOff);
         foreach (var target in configuration.AllNodes)
         {
             var attempt = _attempts[target.Index];
-            if (attempt is { IsExecuting: true } && !off.View.Contains(attempt.Executor))
-                End(now, attempt, FenceOutcome.Unknown, "the executing node was lost", effects);
+            if (attempt is { IsExecuting: true } && !state.View.Contains(attempt.Executor))
+                EndTry(now, attempt, FenceOutcome.Unknown, "the executing node was lost", effects);
             else if (attempt is { IsExecuting: false } && !NeedsFencing(target))
                 _attempts[target.Index] = null;
 
-            if (_attempts[target.Index] is null && NeedsFencing(target)) Begin(now, target, effects);
+            if (_attempts[target.Index] is null && NeedsFencing(target)) Start(now, target, effects);
         }
 
-        Report(effects);
+        ReportState(effects);
     }
 
     /// <summary>
@@ -155,16 +155,16 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     /// token until it times out, and is not retried after that. Otherwise it could power off a healthy node days later,
     /// when the device is repaired.
     /// </summary>
-    public void OnDue(Instant now, FenceDue due, Effects effects)
+    public void OnTryDue(Instant now, FenceDue due, Effects effects)
     {
-        var isCommandRetry = OrderFor(due.Target) is not null && Current(due.Target, due.Id) is { Number: > 0 };
-        if (isCommandRetry && now - _orderedAt[due.Target.Index] > configuration.Timing.Patience)
+        var isCommandRetry = FindCommand(due.Target) is not null && FindCurrentAttempt(due.Target, due.Id) is { TryNumber: > 0 };
+        if (isCommandRetry && now - _commandReceivedAt[due.Target.Index] > configuration.Timing.Patience)
         {
-            _ordered[due.Target.Index] = null;
+            _commands[due.Target.Index] = null;
             Reconcile(now, effects);
         }
 
-        if (Current(due.Target, due.Id) is { } attempt) Execute(now, attempt, effects);
+        if (FindCurrentAttempt(due.Target, due.Id) is { } attempt) StartTry(now, attempt, effects);
     }
 
     /// <summary>
@@ -173,20 +173,20 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     /// </summary>
     public void SkipBackoff(Instant now, Effects effects)
     {
-        foreach (var attempt in All)
+        foreach (var attempt in ActiveAttempts)
         {
-            if (attempt is not { IsExecuting: false, Number: > 0, Target: var target }) continue;
-            var mayStillJoin = _joinsUntil[target.Index] is { } deadline && deadline > now;
+            if (attempt is not { IsExecuting: false, TryNumber: > 0, Target: var target }) continue;
+            var mayStillJoin = _joinDeadlines[target.Index] is { } deadline && deadline > now;
             if (mayStillJoin) continue;
-            var delay = attempt.NextDelay(configuration.LevelsOf(target), off.Self);
+            var delay = attempt.GetNextTryDelay(configuration.LevelsOf(target), state.Self);
             effects.After(delay, new FenceDue(target, attempt.Id));
         }
     }
 
-    public void OnOverdue(Instant now, FenceOverdue due, Effects effects)
+    public void OnTryTimedOut(Instant now, FenceOverdue due, Effects effects)
     {
-        if (Current(due.Target, due.Id) is { IsExecuting: true } attempt)
-            End(now, attempt, FenceOutcome.Unknown, "the executing node did not answer in time", effects);
+        if (FindCurrentAttempt(due.Target, due.Id) is { IsExecuting: true } attempt)
+            EndTry(now, attempt, FenceOutcome.Unknown, "the executing node did not answer in time", effects);
     }
 
     /// <summary>
@@ -195,13 +195,13 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     /// includes the target may only have been waiting for them. That view gets one token to form before the need to
     /// fence is evaluated again.
     /// </summary>
-    public void OnOrderHeld(FenceExecute order, Effects effects)
+    public void OnRequestHeldTooLong(FenceExecute request, Effects effects)
     {
-        if (Current(order.Target, order.Id) is not { IsExecuting: true } attempt) return;
-        Invariant.That(attempt.Number > 0);
+        if (FindCurrentAttempt(request.Target, request.Id) is not { IsExecuting: true } attempt) return;
+        Invariant.That(attempt.TryNumber > 0);
         attempt.IsExecuting = false;
-        attempt.Number--; // The request was never sent, so its executor and its device are still untried.
-        attempt.Id = NextId();
+        attempt.TryNumber--; // The request was never sent, so its executor and its device are still untried.
+        attempt.Id = AllocateId();
         effects.After(configuration.Timing.Token, new FenceDue(attempt.Target, attempt.Id));
     }
 
@@ -212,39 +212,39 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         {
             if (attempt is not { IsExecuting: true } || attempt.Id != executed.Id || attempt.Executor != from) continue;
             attempt.Incarnation = Math.Max(attempt.Incarnation, executed.Life);
-            End(now, attempt, executed.Outcome, executed.Text, effects, executed.At);
+            EndTry(now, attempt, executed.Outcome, executed.Text, effects, executed.At);
             Reconcile(now, effects);
             return;
         }
     }
 
     /// <summary>Reports changes of the fencing state to the other components.</summary>
-    public void Report(Effects effects)
+    public void ReportState(Effects effects)
     {
-        if (off.View is null) return;
+        if (state.View is null) return;
         var pending = NodeSet.Empty;
         foreach (var attempt in _attempts)
             if (attempt is not null)
                 pending += attempt.Target;
-        var standings = off.Standings;
-        Invariant.That(!standings.Gone.Overlaps(off.View.Nodes));
+        var standings = state.Standings;
+        Invariant.That(!standings.WithoutDaemon.Overlaps(state.View.Nodes));
         Invariant.That(standings.View.CompareTo(LastReported.View) >= 0);
-        var detached = off.Detachments.Away;
-        var inView = off.FencedMembers;
-        var isNew = LastReported.Standings != standings || LastReported.Detached != detached;
+        var detached = state.Detachments.Detached;
+        var fencedMembers = state.FencedMembers;
+        var haveStandingsChanged = LastReported.Standings != standings || LastReported.Detached != detached;
         var isRestUnchanged =
-            LastReported.Pending == pending && LastReported.Unsteady == rate.Unsteady && LastReported.Members == inView;
-        if (!isNew && isRestUnchanged) return;
+            LastReported.Pending == pending && LastReported.Unsteady == loopDetector.Unsteady && LastReported.Members == fencedMembers;
+        if (!haveStandingsChanged && isRestUnchanged) return;
         LastReported = new FencingChanged(standings.View, standings.Off, pending)
         {
-            Fenced = standings.Fenced, Ended = standings.Ended, Unsteady = rate.Unsteady, Detached = detached,
-            Members = inView,
+            Fenced = standings.Fenced, Ended = standings.Ended, Unsteady = loopDetector.Unsteady, Detached = detached,
+            Members = fencedMembers,
         };
         effects.Raise(LastReported);
-        if (!isNew) return;
+        if (!haveStandingsChanged) return;
         var members = configuration.MemberNodes;
         if (PairRules.FencedNodeKeepsQuorum(configuration)) effects.Raise(new PeersFenced(standings.Fenced & members));
-        effects.Raise(new NodesKnownOff(standings.Gone & members, standings.Fenced & members)
+        effects.Raise(new NodesKnownOff(standings.WithoutDaemon & members, standings.Fenced & members)
         {
             View = standings.View, Ended = standings.Ended,
         });
@@ -252,65 +252,65 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
 
     private bool NeedsFencing(NodeId target)
     {
-        var isWanted = off.IsInCharge && (Wanted.Contains(target) || OrderFor(target) is not null);
-        var isRemoved = Removed.Contains(target) && off.View?.Coordinator == off.Self && !off.View.Contains(target);
-        return (isWanted || isRemoved) && off.HasHeardOthers && !off.IsOver(target);
+        var isWanted = state.IsQuorateCoordinator && (RequestedTargets.Contains(target) || FindCommand(target) is not null);
+        var isRemoved = RemovedLostNodes.Contains(target) && state.View?.Coordinator == state.Self && !state.View.Contains(target);
+        return (isWanted || isRemoved) && state.IsNoticeWaitOver && !state.HasEnded(target);
     }
 
-    private string ReasonFor(NodeId target) =>
-        OrderFor(target) is { } order ? $"ordered by {order.Operator}"
-        : Removed.Contains(target) ? $"{configuration.NameOf(target)} has returned after its removal, and was lost"
+    private string GetReason(NodeId target) =>
+        FindCommand(target) is { } command ? $"ordered by {command.Operator}"
+        : RemovedLostNodes.Contains(target) ? $"{configuration.NameOf(target)} has returned after its removal, and was lost"
         : Reason;
 
-    private bool IsByOperator(NodeId target) => OrderFor(target) is not null && !_terminating.Contains(target);
+    private bool IsOperatorCommand(NodeId target) => FindCommand(target) is not null && !_selfRequested.Contains(target);
 
     /// <summary>
     /// Returns the valid fence command for the target, if any. A command does not apply to an incarnation that started
     /// after it was given.
     /// </summary>
-    private FenceOrdered? OrderFor(NodeId target) =>
-        _ordered[target.Index] is { } order && order.View == off.View?.Id
-        && order.Life >= off.View.LastLifeOf(target)
-            ? order
+    private FenceOrdered? FindCommand(NodeId target) =>
+        _commands[target.Index] is { } command && command.View == state.View?.Id
+        && command.Life >= state.View.LastLifeOf(target)
+            ? command
             : null;
 
     /// <summary>Creates the attempt against a target, and runs its first try at once or after its delay.</summary>
-    private void Begin(Instant now, NodeId target, Effects effects)
+    private void Start(Instant now, NodeId target, Effects effects)
     {
         Invariant.That(_attempts[target.Index] is null && NeedsFencing(target));
-        var attempt = new FenceAttempt(target, NextId()) { Draw = FenceAttempt.DrawAt(now, off.Self) };
+        var attempt = new FenceAttempt(target, AllocateId()) { DelayRandom = FenceAttempt.DeriveRandom(now, state.Self) };
         _attempts[target.Index] = attempt;
-        var delay = attempt.NextDelay(configuration.LevelsOf(target), off.Self);
-        if (Wanted.Contains(target)) delay += _delay;
+        var delay = attempt.GetNextTryDelay(configuration.LevelsOf(target), state.Self);
+        if (RequestedTargets.Contains(target)) delay += _firstTryDelay;
         // In a pair, one node waits before it fences its lost peer, so that the two do not fence each other.
-        if (OrderFor(target) is null && off.View?.Contains(target) == false)
-            delay += PairLead.For(target, configuration);
-        if (OrderFor(target) is null && _joinsUntil[target.Index] is { } until && until > now + delay)
+        if (FindCommand(target) is null && state.View?.Contains(target) == false)
+            delay += PairHeadStart.GetDelayBeforeFencing(target, configuration);
+        if (FindCommand(target) is null && _joinDeadlines[target.Index] is { } until && until > now + delay)
             delay = until - now;
         if (delay > TimeSpan.Zero) effects.After(delay, new FenceDue(target, attempt.Id));
-        else Execute(now, attempt, effects);
+        else StartTry(now, attempt, effects);
     }
 
     /// <summary>
     /// Runs the next try: chooses a level and an executing member, and sends the fence request. The attempt is dropped
     /// if it is no longer needed, and the try is postponed while this node is impaired.
     /// </summary>
-    private void Execute(Instant now, FenceAttempt attempt, Effects effects)
+    private void StartTry(Instant now, FenceAttempt attempt, Effects effects)
     {
         Invariant.That(_attempts[attempt.Target.Index] == attempt && !attempt.IsExecuting);
-        if (off.View is not { } view || !NeedsFencing(attempt.Target))
+        if (state.View is not { } view || !NeedsFencing(attempt.Target))
         {
             _attempts[attempt.Target.Index] = null;
-            Report(effects);
+            ReportState(effects);
             return;
         }
 
-        if (OrderFor(attempt.Target) is null && !view.Contains(attempt.Target))
+        if (FindCommand(attempt.Target) is null && !view.Contains(attempt.Target))
         {
-            var wait = Impaired.Defer(now, attempt.Target);
+            var wait = ImpairedDelay.GetOrStartDelay(now, attempt.Target);
             if (wait is { Ticks: > 0 })
             {
-                attempt.Id = NextId();
+                attempt.Id = AllocateId();
                 effects.After(wait, new FenceDue(attempt.Target, attempt.Id));
                 return;
             }
@@ -318,23 +318,23 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
 
         // Each try is a separate request, aimed at the incarnations that are known when it is sent.
         attempt.Incarnation = view.LastLifeOf(attempt.Target);
-        attempt.Since = now;
-        attempt.Reason = ReasonFor(attempt.Target);
-        attempt.Number++;
-        attempt.Id = NextId();
+        attempt.StartedAt = now;
+        attempt.Reason = GetReason(attempt.Target);
+        attempt.TryNumber++;
+        attempt.Id = AllocateId();
         var levels = configuration.LevelsOf(attempt.Target);
         var doubters = NodeSet.Empty;
-        foreach (var device in attempt.LevelAmong(levels)?.Devices ?? []) doubters |= _doubters[device.Index];
-        if (attempt.ExecutorAmong(view, off.Self, levels.Count, doubters) is not { } executor)
+        foreach (var device in attempt.ChooseLevel(levels)?.Devices ?? []) doubters |= _doubters[device.Index];
+        if (attempt.ChooseExecutor(view, state.Self, levels.Count, doubters) is not { } executor)
         {
-            End(now, attempt, FenceOutcome.Failed, "no other member is left to do it", effects);
+            EndTry(now, attempt, FenceOutcome.Failed, "no other member is left to do it", effects);
             return;
         }
 
         attempt.Executor = executor;
-        if (attempt.LevelAmong(levels) is not { } level)
+        if (attempt.ChooseLevel(levels) is not { } level)
         {
-            End(now, attempt, FenceOutcome.Failed, "no fencing device is configured for this node", effects);
+            EndTry(now, attempt, FenceOutcome.Failed, "no fencing device is configured for this node", effects);
             return;
         }
 
@@ -342,11 +342,11 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         attempt.IsExecuting = true;
         attempt.CutsPower =
             level.Switches.Any(each => each is { IsWatchdog: false, IsKdump: false, LeavesPower: false });
-        effects.Raise(new FenceBegun(attempt.Target, attempt.Executor, level.Id, attempt.Number));
-        var order = new FenceExecute(
-            view.Id, attempt.Id, attempt.Target, attempt.Incarnation, level.Id, attempt.Number, attempt.Reason,
-            MayLeaveOff: view.Level >= FeatureLevel.RebootLimits && !IsByOperator(attempt.Target));
-        effects.Send(executor, order, staleAfter: configuration.Timing.Heartbeat);
+        effects.Raise(new FenceBegun(attempt.Target, attempt.Executor, level.Id, attempt.TryNumber));
+        var request = new FenceExecute(
+            view.Id, attempt.Id, attempt.Target, attempt.Incarnation, level.Id, attempt.TryNumber, attempt.Reason,
+            MayLeaveOff: view.Level >= FeatureLevel.RebootLimits && !IsOperatorCommand(attempt.Target));
+        effects.Send(executor, request, staleAfter: configuration.Timing.Heartbeat);
         var limit = level.AttemptTimeout + configuration.Timing.Token;
         effects.After(limit, new FenceOverdue(attempt.Target, attempt.Id));
     }
@@ -354,52 +354,52 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     /// <summary>
     /// Reports the result of a try. A confirmation ends the attempt, and any other outcome schedules the next try.
     /// </summary>
-    /// <param name="at">The wall-clock time of the last device's reply; zero if there was none.</param>
-    private void End(Instant now, FenceAttempt attempt, FenceOutcome outcome, string text, Effects effects, long at = 0)
+    /// <param name="repliedAt">The wall-clock time of the last device's reply; zero if there was none.</param>
+    private void EndTry(Instant now, FenceAttempt attempt, FenceOutcome outcome, string text, Effects effects, long repliedAt = 0)
     {
-        Invariant.That(off.View is not null);
+        Invariant.That(state.View is not null);
         // Only a request that was sent can be confirmed.
         Invariant.That(outcome != FenceOutcome.Confirmed || attempt.IsExecuting);
         attempt.IsExecuting = false;
         Invariant.That(_attempts[attempt.Target.Index] == attempt);
-        var level = attempt.LevelAmong(configuration.LevelsOf(attempt.Target))?.Id ?? "";
+        var level = attempt.ChooseLevel(configuration.LevelsOf(attempt.Target))?.Id ?? "";
         var entry = new FenceEntry(
-            attempt.Target, off.Self, attempt.Executor, level, attempt.Number, outcome, now - attempt.Since, text,
-            attempt.Reason, at, attempt.Id);
-        FenceAnnouncements.Report(entry, off.View, off.Self, effects);
+            attempt.Target, state.Self, attempt.Executor, level, attempt.TryNumber, outcome, now - attempt.StartedAt, text,
+            attempt.Reason, repliedAt, attempt.Id);
+        FenceHistoryWriter.SendToBacklog(entry, state.View, state.Self, effects);
         if (outcome == FenceOutcome.Confirmed)
         {
             _attempts[attempt.Target.Index] = null;
-            off.Learn(new OffFact(attempt.Target, attempt.Incarnation, OffReason.Fenced), effects);
+            state.RecordFact(new OffFact(attempt.Target, attempt.Incarnation, OffReason.Fenced), effects);
             return;
         }
 
-        attempt.Id = NextId();
+        attempt.Id = AllocateId();
         // A node that was kept out gets time to join before the next try, even if that try belongs to a new attempt
         // (a-kept-out-node-has-its-time-to-join-also-after-another-view).
-        if (attempt.KeepsOut) _joinsUntil[attempt.Target.Index] = now + configuration.Timing.Patience;
-        var pause = Backoff(attempt.Number) + attempt.NextDelay(configuration.LevelsOf(attempt.Target), off.Self);
-        if (attempt.KeepsOut && pause < configuration.Timing.Patience) pause = configuration.Timing.Patience;
-        attempt.KeepsOut = false;
+        if (attempt.WasTargetKeptOut) _joinDeadlines[attempt.Target.Index] = now + configuration.Timing.Patience;
+        var pause = GetBackoff(attempt.TryNumber) + attempt.GetNextTryDelay(configuration.LevelsOf(attempt.Target), state.Self);
+        if (attempt.WasTargetKeptOut && pause < configuration.Timing.Patience) pause = configuration.Timing.Patience;
+        attempt.WasTargetKeptOut = false;
         effects.After(pause, new FenceDue(attempt.Target, attempt.Id));
     }
 
     /// <summary>Returns the attempt against the target, or null unless its current try has the given id.</summary>
-    private FenceAttempt? Current(NodeId target, ulong id) =>
+    private FenceAttempt? FindCurrentAttempt(NodeId target, ulong id) =>
         _attempts[target.Index] is { } attempt && attempt.Id == id ? attempt : null;
 
     // Ids are unique across all incarnations of this node, so that a late reply never matches another request.
-    private ulong NextId()
+    private ulong AllocateId()
     {
-        Invariant.That(_incarnation > 0 && _nextId < MaxIds);
-        _nextId++;
-        return (_incarnation << IdBits) + _nextId;
+        Invariant.That(_incarnation > 0 && _idCounter < MaxCounter);
+        _idCounter++;
+        return (_incarnation << CounterBits) + _idCounter;
     }
 
-    private static TimeSpan Backoff(int attempts)
+    private static TimeSpan GetBackoff(int tryNumber)
     {
-        Invariant.That(attempts > 0);
-        var backoff = new TimeSpan(BackoffFirst.Ticks << Math.Min(attempts - 1, MaxBackoffDoublings));
-        return backoff < BackoffMax ? backoff : BackoffMax;
+        Invariant.That(tryNumber > 0);
+        var backoff = new TimeSpan(FirstBackoff.Ticks << Math.Min(tryNumber - 1, MaxBackoffDoublings));
+        return backoff < MaxBackoff ? backoff : MaxBackoff;
     }
 }

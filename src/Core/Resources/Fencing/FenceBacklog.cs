@@ -11,55 +11,55 @@ namespace Ocf.Resources;
 internal sealed class FenceBacklog
 {
     /// <summary>The maximum number of entries. Beyond it, the oldest is dropped.</summary>
-    private const int Kept = FenceHistory.Shown;
+    private const int Capacity = FenceHistory.Shown;
 
     // Sorted by sequence number, which is also the order in which the store returns them.
     private readonly List<FenceHistoryRecord> _records = [];
-    private ulong _last;
+    private ulong _lastSequence;
 
     // The sequence number of the entry submitted to the log; zero for none. Submitting one at a time limits what queues
     // up while there is no leader.
-    private ulong _given;
+    private ulong _submittedSequence;
 
     public IReadOnlyList<FenceEntry> Entries => [.. _records.Select(record => record.Entry)];
 
     public void Add(FenceEntry entry, Effects effects)
     {
-        _last++;
-        var record = new FenceHistoryRecord(_last, entry);
+        _lastSequence++;
+        var record = new FenceHistoryRecord(_lastSequence, entry);
         _records.Add(record);
         effects.Write(record);
-        if (_records.Count > Kept) DropUpTo(_records[^(Kept + 1)].Sequence, effects);
-        Invariant.That(_records.Count <= Kept && _records[^1].Sequence == _last);
+        if (_records.Count > Capacity) DropUpTo(_records[^(Capacity + 1)].Sequence, effects);
+        Invariant.That(_records.Count <= Capacity && _records[^1].Sequence == _lastSequence);
     }
 
     public void Restore(FenceHistoryRecord record)
     {
-        Invariant.That(_last < record.Sequence);
+        Invariant.That(_lastSequence < record.Sequence);
         _records.Add(record);
-        _last = record.Sequence;
+        _lastSequence = record.Sequence;
     }
 
     /// <summary>Submits the oldest entry to the log, unless an entry is already on its way there.</summary>
-    public void Offer(ClusterConfiguration configuration, Effects effects)
+    public void SubmitNext(ClusterConfiguration configuration, Effects effects)
     {
-        if (_given > 0 || _records is not [var next, ..]) return;
+        if (_submittedSequence > 0 || _records is not [var next, ..]) return;
         Invariant.That(next.Sequence > 0);
-        _given = next.Sequence;
-        effects.Raise(FenceAnnouncements.Of(next.Entry, configuration));
+        _submittedSequence = next.Sequence;
+        effects.Raise(FenceHistoryWriter.CreateEvent(next.Entry, configuration));
     }
 
     /// <summary>Removes the submitted entry, which the log has now stored.</summary>
-    public void OnEntered(Effects effects)
+    public void OnCommitted(Effects effects)
     {
-        Invariant.That(_given > 0 && _given <= _last);
-        DropUpTo(_given, effects);
-        _given = 0;
+        Invariant.That(_submittedSequence > 0 && _submittedSequence <= _lastSequence);
+        DropUpTo(_submittedSequence, effects);
+        _submittedSequence = 0;
     }
 
     private void DropUpTo(ulong sequence, Effects effects)
     {
-        Invariant.That(sequence <= _last);
+        Invariant.That(sequence <= _lastSequence);
         _records.RemoveAll(record => record.Sequence <= sequence);
         effects.Delete(RecordRange.Before(FenceHistoryRecord.Wire.Tag, sequence + 1));
     }

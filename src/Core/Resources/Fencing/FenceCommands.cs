@@ -7,22 +7,22 @@ namespace Ocf.Resources;
 /// Handles the fencing commands that operators give on this node (paper 4.4.3): fence a node, or confirm manually that
 /// it is off. An agent may also request the fencing of this node itself.
 /// </summary>
-internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration configuration)
+internal sealed class FenceCommands(FencingState state, ClusterConfiguration configuration)
 {
     /// <summary>The maximum number of pending commands on one node; more are refused.</summary>
-    private const int MaxWaiting = 64;
+    private const int MaxPendingCommands = 64;
 
-    private static readonly FindingKind Terminated = new(
+    private static readonly FindingKind FencingRequestedFinding = new(
         "fencing-requested", "is to be fenced at the request of {caller}", "wait, and see 'ocf fence history'");
 
-    private readonly List<Order> _waiting = [];
-    private ulong _last;
-    private bool _isArmed;
+    private readonly List<Order> _pending = [];
+    private ulong _lastCommandNumber;
+    private bool _isResendScheduled;
 
     // Who requested the fencing of this incarnation. The request stands until the incarnation ends.
-    private string? _terminatedBy;
+    private string? _ownFencingRequestedBy;
 
-    public IEnumerable<Finding> Findings => _terminatedBy is { } by ? [Terminated.Of(by)] : [];
+    public IEnumerable<Finding> Findings => _ownFencingRequestedBy is { } requester ? [FencingRequestedFinding.Of(requester)] : [];
 
     public void ApplyConfiguration(ClusterConfiguration next) => configuration = next;
 
@@ -30,17 +30,17 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
     /// <returns>The history entry if a manual confirmation was accepted; otherwise null.</returns>
     public FenceEntry? OnFenceNode(FenceNode request, Effects effects)
     {
-        if (Objection(request) is { } why)
+        if (FindRefusal(request) is { } why)
         {
             effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, why));
             return null;
         }
 
-        Invariant.That(off.View is not null);
+        Invariant.That(state.View is not null);
         var target = configuration.FindNode(request.Node) ?? default;
-        Invariant.That(target != off.Self);
-        var incarnation = off.View.LastLifeOf(target);
-        if (AnswerWithoutAction(request, target, incarnation) is { } answer)
+        Invariant.That(target != state.Self);
+        var incarnation = state.View.LastLifeOf(target);
+        if (FindImmediateAnswer(request, target, incarnation) is { } answer)
         {
             effects.Answer(request.Call, answer);
             return null;
@@ -50,18 +50,18 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
         Invariant.That(request.Life == incarnation);
         if (request.IsOff)
         {
-            off.Learn(new OffFact(target, incarnation, OffReason.Fenced), effects);
+            state.RecordFact(new OffFact(target, incarnation, OffReason.Fenced), effects);
             effects.Answer(request.Call, new NodeFenced(FenceOutcome.Confirmed, Why: ""));
             return new FenceEntry(
-                target, off.Self, off.Self, Device: "", Attempt: 0, FenceOutcome.Confirmed, TimeSpan.Zero,
+                target, state.Self, state.Self, Device: "", Attempt: 0, FenceOutcome.Confirmed, TimeSpan.Zero,
                 $"{request.Operator} says that it is off", $"confirmed by {request.Operator}", Id: incarnation + 1);
         }
 
-        _last++;
-        _waiting.Add(new Order(_last, request, target, incarnation));
+        _lastCommandNumber++;
+        _pending.Add(new Order(_lastCommandNumber, request, target, incarnation));
         // Patience is the timeout that the client has given.
-        effects.After(request.Patience, new OrderOverdue(_last));
-        Forward(effects);
+        effects.After(request.Patience, new OrderOverdue(_lastCommandNumber));
+        ForwardToCoordinator(effects);
         return null;
     }
 
@@ -71,7 +71,7 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
     /// </summary>
     public void OnTerminate(TerminateNode request, Effects effects)
     {
-        var incarnation = off.View?.LastLifeOf(off.Self);
+        var incarnation = state.View?.LastLifeOf(state.Self);
         if (FindTerminationRefusal() is { } refusal)
         {
             effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, refusal));
@@ -87,79 +87,79 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
         }
 
         effects.Answer(request.Call, new NodeFenced(FenceOutcome.Unknown, "the other members are asked to do it"));
-        _terminatedBy ??= request.By;
-        Forward(effects);
+        _ownFencingRequestedBy ??= request.By;
+        ForwardToCoordinator(effects);
     }
 
-    public void OnDue(Effects effects)
+    public void OnResendDue(Effects effects)
     {
-        Invariant.That(_isArmed);
-        _isArmed = false;
-        Forward(effects);
+        Invariant.That(_isResendScheduled);
+        _isResendScheduled = false;
+        ForwardToCoordinator(effects);
     }
 
-    public void OnOverdue(OrderOverdue overdue, Effects effects)
+    public void OnCommandTimedOut(OrderOverdue overdue, Effects effects)
     {
-        Invariant.That(overdue.Number <= _last);
-        if (_waiting.Find(each => each.Number == overdue.Number) is not { } order) return;
-        End(order, FenceOutcome.Unknown, "no device has confirmed it yet; see 'ocf fence history'", effects);
+        Invariant.That(overdue.Number <= _lastCommandNumber);
+        if (_pending.Find(each => each.Number == overdue.Number) is not { } command) return;
+        CompleteCommand(command, FenceOutcome.Unknown, "no device has confirmed it yet; see 'ocf fence history'", effects);
     }
 
     /// <summary>Answers the pending commands whose target is now known off.</summary>
-    public void Settle(Effects effects)
+    public void AnswerCompletedCommands(Effects effects)
     {
-        if (_waiting.Count == 0) return;
-        Invariant.That(_waiting.Count <= MaxWaiting && off.View is not null);
-        foreach (var order in _waiting.ToArray())
-            foreach (var fact in off.Facts)
-                if (fact.Node == order.Target && fact.Life >= order.Incarnation)
-                    End(order, FenceOutcome.Confirmed, why: "", effects);
+        if (_pending.Count == 0) return;
+        Invariant.That(_pending.Count <= MaxPendingCommands && state.View is not null);
+        foreach (var command in _pending.ToArray())
+            foreach (var fact in state.OffFacts)
+                if (fact.Node == command.Target && fact.Life >= command.Incarnation)
+                    CompleteCommand(command, FenceOutcome.Confirmed, why: "", effects);
     }
 
     /// <summary>
     /// Sends all pending commands to the coordinator, and repeats that once per token while any remain.
     /// </summary>
-    private void Forward(Effects effects)
+    private void ForwardToCoordinator(Effects effects)
     {
-        if ((_waiting.Count == 0 && _terminatedBy is null) || _isArmed) return;
-        _isArmed = true;
-        Invariant.That(_waiting.TrueForAll(order => order.Target != off.Self));
+        if ((_pending.Count == 0 && _ownFencingRequestedBy is null) || _isResendScheduled) return;
+        _isResendScheduled = true;
+        Invariant.That(_pending.TrueForAll(command => command.Target != state.Self));
         effects.After(configuration.Timing.Token, new OrdersDue());
-        if (off.View is not { Level: >= FeatureLevel.FenceCommands } view || !off.IsQuorate) return;
-        if (_terminatedBy is { } by)
-            effects.Send(view.Coordinator, new FenceOrdered(view.Id, off.Self, view.LastLifeOf(off.Self), by));
-        foreach (var order in _waiting)
+        if (state.View is not { Level: >= FeatureLevel.FenceCommands } view || !state.IsQuorate) return;
+        if (_ownFencingRequestedBy is { } requester)
+            effects.Send(view.Coordinator, new FenceOrdered(view.Id, state.Self, view.LastLifeOf(state.Self), requester));
+        foreach (var command in _pending)
             effects.Send(
-                view.Coordinator, new FenceOrdered(view.Id, order.Target, order.Incarnation, order.Request.Operator));
+                view.Coordinator, new FenceOrdered(view.Id, command.Target, command.Incarnation, command.Request.Operator));
     }
 
     /// <summary>Returns why this node cannot ask the others to fence it, or null if it can.</summary>
     private string? FindTerminationRefusal()
     {
-        if (configuration.LevelsOf(off.Self).Count == 0) return "no fence device reaches this node";
-        if ((configuration.MemberNodes - off.Self).IsEmpty) return "there is no other node that could fence this one";
-        if (off.View is not { } view) return "this node has just started; try again in a moment";
+        if (configuration.LevelsOf(state.Self).Count == 0) return "no fence device reaches this node";
+        if ((configuration.MemberNodes - state.Self).IsEmpty) return "there is no other node that could fence this one";
+        if (state.View is not { } view) return "this node has just started; try again in a moment";
         if (view.Level < FeatureLevel.FenceCommands) return "a member runs an older release, which lacks this command";
         return null;
     }
 
     /// <summary>Returns why an operator's command is refused, or null if it is valid.</summary>
-    private string? Objection(FenceNode request)
+    private string? FindRefusal(FenceNode request)
     {
-        Invariant.That(_waiting.Count <= MaxWaiting);
+        Invariant.That(_pending.Count <= MaxPendingCommands);
         if (configuration.FindNode(request.Node) is not { } target) return $"there is no node '{request.Node}'";
-        if (target == off.Self) return "this is the node itself: run the command on another one";
-        if (off.View is not { } view) return "this node has just started; try again in a moment";
+        if (target == state.Self) return "this is the node itself: run the command on another one";
+        if (state.View is not { } view) return "this node has just started; try again in a moment";
 
         // A manual confirmation needs no quorum: that an incarnation has ended is true in any partition, and it gives
         // no votes.
-        var isConfirmationOnMember = request.IsOff && configuration.MemberNodes.Contains(off.Self);
-        if (!off.IsQuorate && !isConfirmationOnMember)
+        var isConfirmationOnMember = request.IsOff && configuration.MemberNodes.Contains(state.Self);
+        if (!state.IsQuorate && !isConfirmationOnMember)
             return $"this node is in no partition with quorum; switch {request.Node} off, and run on a member: "
                 + $"ocf fence confirm {request.Node}";
         // A node runs at the oldest protocol level until its first quorum. While it is alone, no other node has to
         // understand the command.
-        var isLocal = request.IsOff && view.Nodes == NodeSet.Of(off.Self);
+        var isLocal = request.IsOff && view.Nodes == NodeSet.Of(state.Self);
         if (view.Level < FeatureLevel.FenceCommands && !isLocal)
             return "a member runs an older release, which lacks this command";
         if (request.Life is null) return null;
@@ -169,26 +169,26 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
         if (!request.IsOff && configuration.LevelsOf(target).Count == 0) return "no fence device reaches that node";
         if (request.Patience <= TimeSpan.Zero || request.Patience > FenceNode.MaxPatience)
             return "no answer can take so long";
-        return _waiting.Count == MaxWaiting ? $"{MaxWaiting} commands wait on this node already" : null;
+        return _pending.Count == MaxPendingCommands ? $"{MaxPendingCommands} commands wait on this node already" : null;
     }
 
     /// <summary>
     /// Returns the answer if the command needs no action, and otherwise null. A command acts only on the incarnation
     /// that it names, and only until that incarnation is off.
     /// </summary>
-    private NodeFenced? AnswerWithoutAction(FenceNode request, NodeId target, ulong newest)
+    private NodeFenced? FindImmediateAnswer(FenceNode request, NodeId target, ulong newestIncarnation)
     {
         if (request.Life is not { } incarnation)
-            return new NodeFenced(FenceOutcome.Failed, $"name the incarnation of {request.Node}: {newest}", newest);
+            return new NodeFenced(FenceOutcome.Failed, $"name the incarnation of {request.Node}: {newestIncarnation}", newestIncarnation);
         // Do not confirm: the caller would conclude that the node is off, but it is running again.
-        if (incarnation < newest) return new NodeFenced(FenceOutcome.Failed, $"{request.Node} has started again");
-        return off.IsOver(target) ? new NodeFenced(FenceOutcome.Confirmed, Why: "") : null;
+        if (incarnation < newestIncarnation) return new NodeFenced(FenceOutcome.Failed, $"{request.Node} has started again");
+        return state.HasEnded(target) ? new NodeFenced(FenceOutcome.Confirmed, Why: "") : null;
     }
 
-    private void End(Order order, FenceOutcome outcome, string why, Effects effects)
+    private void CompleteCommand(Order command, FenceOutcome outcome, string why, Effects effects)
     {
         Invariant.That((outcome == FenceOutcome.Confirmed) == (why == ""));
-        if (_waiting.Remove(order)) effects.Answer(order.Request.Call, new NodeFenced(outcome, why));
+        if (_pending.Remove(command)) effects.Answer(command.Request.Call, new NodeFenced(outcome, why));
     }
 
     /// <summary>A fence command whose client is waiting for the answer.</summary>

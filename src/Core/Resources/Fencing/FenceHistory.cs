@@ -20,24 +20,24 @@ public static class FenceHistory
         var backlog = stack.Of<IFencing>().Backlog;
         // This runs for every status request, so fetch older events only when needed to detect duplicates of backlog
         // entries.
-        var entered = events.LastEventsOf(Topics.Fencing, backlog.Any() ? Topics.MaxEvents : Shown);
-        var waiting =
+        var committed = events.LastEventsOf(Topics.Fencing, backlog.Any() ? Topics.MaxEvents : Shown);
+        var uncommittedLines =
             from entry in backlog
-            select FenceAnnouncements.Of(entry, stack.Context.Configuration) into update
-            where !entered.Any(each => each.Publisher == update.Id)
-            select update.Text;
-        Invariant.That(entered.Count <= Topics.MaxEvents);
-        var lines = entered.Select(each => each.Text).Concat(waiting).TakeLast(Shown);
-        return [.. lines.SelectMany(Read)];
+            select FenceHistoryWriter.CreateEvent(entry, stack.Context.Configuration) into historyEvent
+            where !committed.Any(each => each.Publisher == historyEvent.Id)
+            select historyEvent.Text;
+        Invariant.That(committed.Count <= Topics.MaxEvents);
+        var lines = committed.Select(each => each.Text).Concat(uncommittedLines).TakeLast(Shown);
+        return [.. lines.SelectMany(ParseLine)];
     }
 
     /// <summary>
     /// Parses a history line into an array of one element. The array is empty if the line is malformed, which can
     /// happen because a peer supplies the device name.
     /// </summary>
-    internal static FenceLine[] Read(string line)
+    internal static FenceLine[] ParseLine(string line)
     {
-        // FenceAnnouncements writes the line as eight NAME=value fields, followed by two with quoted texts. Names
+        // FenceHistoryWriter writes the line as eight NAME=value fields, followed by two with quoted texts. Names
         // contain no spaces, and texts contain no quotes. The fields are, in this order:
         // at target outcome by device attempt ms coordinator text="..." why="..."
         const int partCount = 5, fieldsBeforeFirstQuote = 9;

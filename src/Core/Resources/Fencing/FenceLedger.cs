@@ -13,7 +13,7 @@ public sealed class FenceLedger(NodeSet configured)
 {
     // The newest fact about each node, by node index. Its Life is the last incarnation that is known to have ended.
     private OffFact?[] _facts = new OffFact?[configured.IndexLimit];
-    private OffFact[]? _known;
+    private OffFact[]? _cachedFacts;
 
     /// <summary>The newest fact about each node, even if the node has started another incarnation since.</summary>
     public IReadOnlyList<OffFact> Facts
@@ -21,7 +21,7 @@ public sealed class FenceLedger(NodeSet configured)
         get
         {
             // Cached, because the facts are sent in every view and rarely change.
-            return _known ??= [.. _facts.OfType<OffFact>()];
+            return _cachedFacts ??= [.. _facts.OfType<OffFact>()];
         }
     }
 
@@ -44,13 +44,13 @@ public sealed class FenceLedger(NodeSet configured)
     {
         NodeSet.Of(fact.Node).MakeRoomIn(ref _facts);
         _facts[fact.Node.Index] = fact;
-        _known = null;
+        _cachedFacts = null;
     }
 
     internal void Forget(NodeId node)
     {
         _facts[node.Index] = null;
-        _known = null;
+        _cachedFacts = null;
     }
 
     /// <summary>Records a fact if it is newer than the known one, and returns whether it did.</summary>
@@ -58,16 +58,16 @@ public sealed class FenceLedger(NodeSet configured)
     {
         if (!configured.Contains(fact.Node)) return false;
         if (_facts[fact.Node.Index] is { } known && known.Life >= fact.Life) return false;
-        _known = null;
+        _cachedFacts = null;
         _facts[fact.Node.Index] = fact;
         return true;
     }
 
     /// <summary>The nodes outside the view that are off for certain.</summary>
-    public NodeSet KnownOff(View view) => Off(view, static _ => true);
+    public NodeSet KnownOff(View view) => GetOffNodes(view, static _ => true);
 
     /// <summary>The nodes outside the view that are off because they were fenced.</summary>
-    public NodeSet Fenced(View view) => Off(view, static reason => reason == OffReason.Fenced);
+    public NodeSet Fenced(View view) => GetOffNodes(view, static reason => reason == OffReason.Fenced);
 
     /// <summary>
     /// Whether every incarnation of the node that the view knows of has ended. This can also be true of a member whose
@@ -76,12 +76,12 @@ public sealed class FenceLedger(NodeSet configured)
     public bool IsOver(NodeId node, View view) =>
         _facts[node.Index] is { } known && known.Life >= view.LastLifeOf(node);
 
-    private NodeSet Off(View view, Predicate<OffReason> isMeant)
+    private NodeSet GetOffNodes(View view, Predicate<OffReason> matchesReason)
     {
-        var off = NodeSet.Empty;
+        var offNodes = NodeSet.Empty;
         foreach (var fact in _facts)
-            if (fact is { } known && isMeant(known.Reason) && !view.Contains(known.Node) && IsOver(known.Node, view))
-                off += known.Node;
-        return off & configured;
+            if (fact is { } known && matchesReason(known.Reason) && !view.Contains(known.Node) && IsOver(known.Node, view))
+                offNodes += known.Node;
+        return offNodes & configured;
     }
 }

@@ -23,7 +23,7 @@ public sealed partial record FenceNode(
 
     public override ClientAccess Needs => ClientAccess.Administer;
 
-    internal override string? Audited => Life is null ? null : $"fence {(IsOff ? "confirm " : "")}{Node}";
+    internal override string? AuditText => Life is null ? null : $"fence {(IsOff ? "confirm " : "")}{Node}";
 }
 
 /// <summary>The answer to a <see cref="FenceNode"/> command.</summary>
@@ -35,7 +35,7 @@ public sealed partial record FenceNode(
 public sealed partial record NodeFenced(
     FenceOutcome Outcome, [Max(FenceEntry.MaxText)] string Why, ulong? Life = null) : ClientAnswer
 {
-    internal override string Audited => Worded(Outcome, Why);
+    internal override string AuditOutcome => FormatOutcome(Outcome, Why);
 }
 
 /// <summary>
@@ -49,7 +49,7 @@ internal sealed partial record TerminateNode([Max(255)] string By, ulong? Life =
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 
-    internal override string? Audited => Life is null ? null : "fence this node";
+    internal override string? AuditText => Life is null ? null : "fence this node";
 }
 
 /// <summary>Forwards a fence command to the coordinator. It is resent until the target is fenced.</summary>

@@ -20,14 +20,14 @@ namespace Ocf.Resources;
 /// </param>
 internal readonly record struct FencedMembers(NodeSet Unaware, NodeSet Suspected)
 {
-    public static FencedMembers In(View view, IReadOnlyList<OffFact> facts, ClusterConfiguration cluster)
+    public static FencedMembers FromFacts(View view, IReadOnlyList<OffFact> facts, ClusterConfiguration cluster)
     {
         var unaware = NodeSet.Empty;
         var youngest = NodeSet.Empty;
         for (var i = 0; i < facts.Count; i++)
         {
             var (node, incarnation, reason) = facts[i];
-            if (reason != OffReason.Fenced || !view.Contains(node) || !MayRunOn(node, cluster)) continue;
+            if (reason != OffReason.Fenced || !view.Contains(node) || !MayRunAfterFencing(node, cluster)) continue;
             if (incarnation >= view.LastLifeOf(node)) unaware += node;
             // A later position in the view means that the member joined later.
             if (youngest.IsEmpty || view.PlaceOf(node) > view.PlaceOf(youngest.Lowest)) youngest = NodeSet.Of(node);
@@ -37,6 +37,6 @@ internal readonly record struct FencedMembers(NodeSet Unaware, NodeSet Suspected
     }
 
     /// <summary>Whether some device fences the node without cutting its power.</summary>
-    private static bool MayRunOn(NodeId node, ClusterConfiguration cluster) =>
+    private static bool MayRunAfterFencing(NodeId node, ClusterConfiguration cluster) =>
         cluster.Fencing.Any(device => device.LeavesPower && device.Targets.Contains(node));
 }

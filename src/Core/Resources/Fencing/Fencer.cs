@@ -10,7 +10,7 @@ namespace Ocf.Resources;
 /// The fencing component (paper 4.4.3). For each node that the resource manager wants fenced, the coordinator of a
 /// quorate view asks a member to cut its power, and tries other members and devices in turn until one confirms it. A
 /// confirmation is persisted and sent to every member. This class routes events to <c>FenceAttempts</c> (the
-/// coordinator's side), <c>FenceExecution</c> (the executing member's side), <c>OffKnowledge</c> (the view, and which
+/// coordinator's side), <c>FenceExecution</c> (the executing member's side), <c>FencingState</c> (the view, and which
 /// nodes are off) and smaller helpers.
 /// </summary>
 /// <remarks>
@@ -18,12 +18,12 @@ namespace Ocf.Resources;
 /// is either confirmed, or backs off and executes again.
 /// <para>
 /// This folder fences nodes, and records which are off. <c>Fencer</c> is the component; <c>FenceAttempts</c> directs
-/// the tries on the coordinator, and <c>FenceExecution</c> runs each on a member. <c>OffKnowledge</c> stores and
-/// spreads the results in a <c>FenceLedger</c>. <c>FenceCommands</c> serves operators, and <c>FenceRate</c> and
+/// the tries on the coordinator, and <c>FenceExecution</c> runs each on a member. <c>FencingState</c> stores and
+/// spreads the results in a <c>FenceLedger</c>. <c>FenceCommands</c> serves operators, and <c>FenceLoopDetector</c> and
 /// <c>RebootLimit</c> limit fence loops.
 /// </para>
 /// </remarks>
-public sealed class Fencer : IFencing, IDescribed, IInspected
+public sealed class Fencer : IFencing, IDescribed, IFindingSource
 {
     public static ComponentKind Kind { get; } = new("fencing", "power-off", Family: 5)
     {
@@ -57,20 +57,20 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
     };
 
     private readonly NodeId _self;
-    private readonly OffKnowledge _off;
+    private readonly FencingState _state;
     private readonly FenceAttempts _attempts;
-    private readonly FenceRate _rate;
-    private readonly Absences _absences;
+    private readonly FenceLoopDetector _loopDetector;
+    private readonly AbsenceTracker _absences;
     private readonly FenceExecution _execution;
-    private readonly FenceCommands _orders;
-    private readonly OwnAccess _access;
+    private readonly FenceCommands _commands;
+    private readonly OwnFencingCheck _ownFencingCheck;
     private readonly FenceBacklog _backlog = new();
-    private readonly RebootLimit _reboots;
+    private readonly RebootLimit _rebootLimit;
     private readonly NodeAdmission _admission;
     private ClusterConfiguration _configuration;
 
     // The configuration with the device settings of a change that is still waiting; null if there is none.
-    private ClusterConfiguration? _corrected;
+    private ClusterConfiguration? _correctedConfiguration;
 
     private NodeSet _reachable;
     private ulong _incarnation;
@@ -79,15 +79,15 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
     {
         _self = self;
         _configuration = configuration;
-        _off = new OffKnowledge(self, configuration);
-        _rate = new FenceRate(configuration.Nodes.Count);
-        _attempts = new FenceAttempts(_off, _rate, configuration);
-        _absences = new Absences(self, configuration);
-        _reboots = new RebootLimit(_off);
-        _execution = new FenceExecution(_absences, _off.Detachments, _reboots, configuration);
-        _orders = new FenceCommands(_off, configuration);
-        _access = new OwnAccess(self);
-        _admission = new NodeAdmission(_off, _execution);
+        _state = new FencingState(self, configuration);
+        _loopDetector = new FenceLoopDetector(configuration.Nodes.Count);
+        _attempts = new FenceAttempts(_state, _loopDetector, configuration);
+        _absences = new AbsenceTracker(self, configuration);
+        _rebootLimit = new RebootLimit(_state);
+        _execution = new FenceExecution(_absences, _state.Detachments, _rebootLimit, configuration);
+        _commands = new FenceCommands(_state, configuration);
+        _ownFencingCheck = new OwnFencingCheck(self);
+        _admission = new NodeAdmission(_state, _execution);
     }
 
     public NodeSet KnownOff => _attempts.LastReported.KnownOff;
@@ -103,18 +103,18 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
 
     public string Reason => _attempts.Reason;
 
-    IEnumerable<Finding> IInspected.Findings => _off.Watchdogs.Findings
-        .Concat(_orders.Findings)
-        .Concat(_reboots.Findings)
-        .Concat(_admission.Findings(Pending))
-        .Concat(_attempts.Impaired.Findings(Pending))
-        .Concat(FencingGaps.Of(_self, _configuration));
+    IEnumerable<Finding> IFindingSource.Findings => _state.Watchdogs.Findings
+        .Concat(_commands.Findings)
+        .Concat(_rebootLimit.Findings)
+        .Concat(_admission.GetFindings(Pending))
+        .Concat(_attempts.ImpairedDelay.GetFindings(Pending))
+        .Concat(FencingWarnings.Find(_self, _configuration));
 
     /// <summary>The nodes in <see cref="KnownOff"/> that were fenced, as opposed to having left cleanly.</summary>
-    internal NodeSet Fenced => _off.Fenced;
+    internal NodeSet Fenced => _state.Fenced;
 
     /// <summary>The configuration whose devices are called.</summary>
-    private ClusterConfiguration Devices => _corrected ?? _configuration;
+    private ClusterConfiguration DeviceConfiguration => _correctedConfiguration ?? _configuration;
 
     public void Step(in Input input, Effects effects)
     {
@@ -124,7 +124,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 OnQuorumDecided(input.Now, decided.WithRemotes(), effects);
                 break;
             case FenceWanted wanted:
-                _attempts.OnWanted(input.Now, wanted, effects);
+                _attempts.OnFencingRequested(input.Now, wanted, effects);
                 break;
             case RemovedNodesLost lost:
                 OnRemovedNodesLost(input.Now, lost, effects);
@@ -136,9 +136,9 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 OnPeerLeft(left, effects);
                 break;
             case PeerCheckDue:
-                _off.Stale.OnDue(effects);
+                _state.PeerVerifier.OnCheckDue(effects);
                 break;
-            case PowerReply reply when _off.Stale.IsAnsweredBy(reply):
+            case PowerReply reply when _state.PeerVerifier.IsAwaitedReply(reply):
                 OnPeerChecked(input.Now, reply, effects);
                 break;
             case SelfFencingChanged or AdmissionReport or AdmissionStored or AdmissionOverdue:
@@ -151,13 +151,13 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 _attempts.OnDeviceDoubted(doubted);
                 break;
             case ImpairmentChanged changed:
-                _attempts.Impaired.OnChanged(input.Now, changed.Impairment);
+                _attempts.ImpairedDelay.OnImpairmentChanged(input.Now, changed.Impairment);
                 break;
             case ContactsChanged contacts:
                 OnContactsChanged(contacts, effects);
                 break;
             case DevicesCorrected corrected:
-                OnCorrected(input.Now, corrected.Cluster, effects);
+                OnDevicesCorrected(input.Now, corrected.Cluster, effects);
                 break;
             case StorageChanged storage:
                 OnStorageChanged(input, storage);
@@ -166,10 +166,10 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 _attempts.OnNodesKeptOut(keptOut);
                 break;
             case LastingEventKept:
-                _backlog.OnEntered(effects);
+                _backlog.OnCommitted(effects);
                 break;
             case NodeLeaving:
-                _off.IsLeaving = true;
+                _state.IsLeaving = true;
                 break;
             case Reconfigured changed:
                 OnReconfigured(changed.Next, effects);
@@ -177,9 +177,9 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
             case Started started:
                 OnStarted(started, effects);
                 break;
-            case FenceExecute execute:
-                if (!_access.TryHold((input.From, execute), execute.Target, Devices, effects))
-                    OnFenceExecute(input.Now, input.From, execute, effects);
+            case FenceExecute request:
+                if (!_ownFencingCheck.TryHold((input.From, request), request.Target, DeviceConfiguration, effects))
+                    OnFenceExecute(input.Now, input.From, request, effects);
                 break;
             case FenceExecuted executed:
                 _attempts.OnExecuted(input.Now, input.From, executed, effects);
@@ -188,19 +188,19 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 OnOffNotice(input.Now, input.From, notice, effects);
                 break;
             case DetachAnnounced or DetachStored or ResourcesLeftRunning or LeaseChanged:
-                _off.Detachments.Step(input, effects);
+                _state.Detachments.Step(input, effects);
                 break;
             case WatchdogNotice notice:
-                _off.Watchdogs.OnNotice(input.From, notice, effects);
+                _state.Watchdogs.OnNotice(input.From, notice, effects);
                 break;
             case WatchdogOpened opened:
-                _off.Watchdogs.OnOwnOpened(opened, effects);
+                _state.Watchdogs.OnOwnWatchdogOpened(opened, effects);
                 break;
             case PeerDiffers peer:
-                _off.OnPeerDiffers(peer, effects);
+                _state.OnPeerDiffers(peer, effects);
                 break;
             case ReturnNotice notice:
-                _reboots.OnNotice(input.Now, notice, _incarnation, effects);
+                _rebootLimit.OnNotice(input.Now, notice, _incarnation, effects);
                 break;
             case AbsenceReport absence:
                 _absences.OnReport(input.From, absence);
@@ -209,49 +209,49 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 OnFenceReport(input.Now, report.Entry, effects);
                 break;
             case FenceOrdered ordered:
-                _attempts.OnOrdered(input.Now, input.From, ordered, effects);
+                _attempts.OnFenceCommand(input.Now, input.From, ordered, effects);
                 break;
-            case FenceNode { IsOff: true } request when _access.IsFull:
+            case FenceNode { IsOff: true } request when _ownFencingCheck.IsFull:
                 effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, "too many confirmations wait here"));
                 break;
             case FenceNode request:
                 OnFenceCommand(input.Now, request, effects);
                 break;
             case TerminateNode request:
-                _orders.OnTerminate(request, effects);
+                _commands.OnTerminate(request, effects);
                 break;
             case AskDlmRecovery request:
-                effects.Answer(request.Call, DlmRecovery.Decide(request, _off, effects));
+                effects.Answer(request.Call, DlmRecovery.AnswerRequest(request, _state, effects));
                 break;
             case FenceDue due:
-                _attempts.OnDue(input.Now, due, effects);
+                _attempts.OnTryDue(input.Now, due, effects);
                 break;
             case FenceOverdue due:
-                _attempts.OnOverdue(input.Now, due, effects);
+                _attempts.OnTryTimedOut(input.Now, due, effects);
                 break;
             case ResetDue due:
-                Conclude(input.Now, _execution.OnResetDue(input.Now, due, _off, effects), effects);
+                ReportOrHoldResult(input.Now, _execution.OnResetDue(input.Now, due, _state, effects), effects);
                 break;
             case AbsenceDue due:
-                _absences.OnDue(due, _off.KnownOff, _off.IsQuorate, effects);
+                _absences.OnPeriodElapsed(due, _state.KnownOff, _state.IsQuorate, effects);
                 break;
-            case SteadyDue due when _rate.HasPassed(input.Now, due.Node):
+            case SteadyDue due when _loopDetector.HasWindowPassed(input.Now, due.Node):
                 OnSteadyDue(due, effects);
                 break;
             case OrdersDue:
-                _orders.OnDue(effects);
+                _commands.OnResendDue(effects);
                 break;
             case OrderOverdue overdue:
-                _orders.OnOverdue(overdue, effects);
+                _commands.OnCommandTimedOut(overdue, effects);
                 break;
-            case NoticesDue due when _off.OnNoticesDue(due):
+            case NoticesDue due when _state.OnNoticesDue(due):
                 _attempts.Reconcile(input.Now, effects);
                 break;
-            case HeldTooLong { Held: FenceExecute order }:
-                _attempts.OnOrderHeld(order, effects);
+            case HeldTooLong { Held: FenceExecute request }:
+                _attempts.OnRequestHeldTooLong(request, effects);
                 break;
             case HeldTooLong { Held: PowerCall call }:
-                Report(input.Now, _execution.OnHeld(input.Now, call), effects);
+                ReportResult(input.Now, _execution.OnCallHeldTooLong(input.Now, call), effects);
                 break;
             case NoticesDue or SteadyDue:
                 // Outdated or irrelevant: the conditions above do not hold.
@@ -261,79 +261,79 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 break;
         }
 
-        _reboots.Check(input.Now, effects);
-        _admission.Check(effects);
-        _orders.Settle(effects);
+        _rebootLimit.Update(input.Now, effects);
+        _admission.Update(effects);
+        _commands.AnswerCompletedCommands(effects);
         _attempts.ReportBarred(effects);
-        _backlog.Offer(_configuration, effects);
+        _backlog.SubmitNext(_configuration, effects);
         Invariant.That(!KnownOff.Contains(_self));
         // The resource manager recovers nothing until it has the fencing state for its own view.
-        Invariant.That(_off.View is null || _attempts.LastReported.View == _off.View.Id);
+        Invariant.That(_state.View is null || _attempts.LastReported.View == _state.View.Id);
     }
 
     private void OnRemovedNodesLost(Instant now, RemovedNodesLost lost, Effects effects)
     {
-        _attempts.Removed = lost.Nodes;
+        _attempts.RemovedLostNodes = lost.Nodes;
         _attempts.Reconcile(now, effects);
     }
 
     private void OnNodeDeparted(NodeDeparted departed, Effects effects)
     {
-        _rate.Forgive(departed.Node);
-        _off.OnNodeDeparted(departed, effects);
+        _loopDetector.ClearHistory(departed.Node);
+        _state.OnNodeDeparted(departed, effects);
     }
 
     private void OnPeerLeft(PeerLeft left, Effects effects)
     {
-        _rate.Forgive(left.Node);
-        _off.OnPeerLeft(left, effects);
+        _loopDetector.ClearHistory(left.Node);
+        _state.OnPeerLeft(left, effects);
     }
 
     private void OnPeerChecked(Instant now, PowerReply reply, Effects effects)
     {
-        _off.OnPeerChecked(reply, effects);
+        _state.OnPeerCheckReply(reply, effects);
         _attempts.Reconcile(now, effects);
     }
 
     private void OnStorageChanged(in Input input, StorageChanged storage)
     {
-        if (storage.CutBy is [var device, ..]) _access.FencedBy = device.Id;
+        if (storage.CutBy is [var device, ..]) _ownFencingCheck.FencedBy = device.Id;
         _admission.Handle(input);
     }
 
     private void OnSteadyDue(SteadyDue due, Effects effects)
     {
-        _rate.Forgive(due.Node);
-        _attempts.Report(effects);
+        _loopDetector.ClearHistory(due.Node);
+        _attempts.ReportState(effects);
     }
 
     public void Describe(StateText state)
     {
-        state.Add("wanted", _attempts.Wanted);
+        state.Add("wanted", _attempts.RequestedTargets);
         state.Add("known off", KnownOff);
-        if (_off.View?.Nodes - Admitted is { IsEmpty: false } barred) state.Add("not admitted", barred);
-        foreach (var attempt in _attempts.All)
+        if (_state.View?.Nodes - Admitted is { IsEmpty: false } barred) state.Add("not admitted", barred);
+        foreach (var attempt in _attempts.ActiveAttempts)
             state.Add(
                 $"attempt on {state.NameOf(attempt.Target)}",
-                $"number {attempt.Number}, id {attempt.Id}, life {attempt.Incarnation}, "
+                $"number {attempt.TryNumber}, id {attempt.Id}, life {attempt.Incarnation}, "
                 + (attempt.IsExecuting ? $"executing on {state.NameOf(attempt.Executor)}" : "waiting"));
-        foreach (var fact in _off.Facts)
+        foreach (var fact in _state.OffFacts)
             state.Add($"off: {state.NameOf(fact.Node)}", $"every life up to {fact.Life} ({fact.Reason})");
     }
 
     private void OnOffNotice(Instant now, NodeId from, OffNotice notice, Effects effects)
     {
-        if (IsAboutThisIncarnation(notice)) effects.Raise(new DeclaredOff());
-        NoteRates(now, notice, effects);
-        var wasApplied = _off.OnOffNotice(from, notice, effects);
+        if (DeclaresThisIncarnationFenced(notice)) effects.Raise(new DeclaredOff());
+        CountNewFencings(now, notice, effects);
+        var wasApplied = _state.OnOffNotice(from, notice, effects);
         if (wasApplied) _attempts.Reconcile(now, effects);
-        if (_off.IsQuorate) _absences.OnQuorate(_off.HaveAllNoticed, effects);
+        if (_state.IsQuorate) _absences.OnQuorate(_state.HasAllNotices, effects);
     }
 
     private void OnFenceReport(Instant now, FenceEntry entry, Effects effects)
     {
         _backlog.Add(entry, effects);
-        NoteRate(now, entry.Target, effects);
+        CountFencing(now, entry.Target, effects);
         effects.Raise(new FenceEnded(entry));
     }
 
@@ -345,17 +345,17 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
     {
         var isHeld = request is { IsOff: true, Life: not null }
             && _configuration.FindNode(request.Node) is { } target
-            && _access.TryHold(request, target, Devices, effects);
-        if (!isHeld) OnFenceNode(now, request, effects);
+            && _ownFencingCheck.TryHold(request, target, DeviceConfiguration, effects);
+        if (!isHeld) ExecuteFenceCommand(now, request, effects);
     }
 
     private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
     {
-        _off.OnQuorumDecided(decided, effects);
-        _off.Detachments.OnQuorumDecided(decided.View, effects);
+        _state.OnQuorumDecided(decided, effects);
+        _state.Detachments.OnQuorumDecided(decided.View, effects);
         // The absence of a detached node proves nothing, also to a member that has yet to learn of the detach.
-        _absences.OnView(decided.View, _off.KnownOff | _off.Detachments.Away.Nodes, effects);
-        if (_off.IsQuorate) _absences.OnQuorate(_off.HaveAllNoticed, effects);
+        _absences.OnView(decided.View, _state.KnownOff | _state.Detachments.Detached.Nodes, effects);
+        if (_state.IsQuorate) _absences.OnQuorate(_state.HasAllNotices, effects);
         _attempts.Reconcile(now, effects);
     }
 
@@ -366,28 +366,28 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
     /// </summary>
     private void OnContactsChanged(ContactsChanged contacts, Effects effects)
     {
-        var returned = (contacts.Reachable - _reachable - _self) & (_off.View?.Nodes ?? NodeSet.Empty);
+        var reconnected = (contacts.Reachable - _reachable - _self) & (_state.View?.Nodes ?? NodeSet.Empty);
         _reachable = contacts.Reachable;
-        _off.Watchdogs.OnContacts(contacts, effects);
-        _attempts.Impaired.OnContacts(contacts);
-        returned = returned.Where(node => contacts.LifeOf(node) == _off.View?.IncarnationOf(node));
-        if (returned.IsEmpty) return;
-        _off.Watchdogs.Notify(returned, effects);
-        _off.Notify(returned, effects);
-        _admission.Repeat(returned, effects);
+        _state.Watchdogs.OnContacts(contacts, effects);
+        _attempts.ImpairedDelay.OnContacts(contacts);
+        reconnected = reconnected.Where(node => contacts.LifeOf(node) == _state.View?.IncarnationOf(node));
+        if (reconnected.IsEmpty) return;
+        _state.Watchdogs.SendNotice(reconnected, effects);
+        _state.SendNotice(reconnected, effects);
+        _admission.ResendReport(reconnected, effects);
     }
 
     private void OnStarted(Started started, Effects effects)
     {
         _incarnation = started.Incarnation;
-        Invariant.That(_off.View is null);
-        _attempts.Begin(_incarnation);
-        _off.Restore(started, effects);
+        Invariant.That(_state.View is null);
+        _attempts.Start(_incarnation);
+        _state.Restore(started, effects);
         foreach (var record in started.Records)
-            if (record is FenceHistoryRecord past)
-                _backlog.Restore(past);
+            if (record is FenceHistoryRecord historyRecord)
+                _backlog.Restore(historyRecord);
         // After 'ocf cluster recover', the lowest founder adds the nodes that were declared lost to the history.
-        if (started.Recovering() is not { } generation || generation.Founders.Lowest != _self) return;
+        if (started.GetPendingRecovery() is not { } generation || generation.Founders.Lowest != _self) return;
         foreach (var lost in generation.Lost)
             _backlog.Add(
                 new FenceEntry(
@@ -412,77 +412,77 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
     {
         Invariant.That(next.AllNodes.Contains(_self));
         _configuration = next;
-        _corrected = null;
-        _off.ApplyConfiguration(next, effects);
-        _rate.ApplyConfiguration(next.AllNodes);
+        _correctedConfiguration = null;
+        _state.ApplyConfiguration(next, effects);
+        _loopDetector.ApplyConfiguration(next.AllNodes);
         _attempts.ApplyConfiguration(next);
         _absences.ApplyConfiguration(next);
         _execution.ApplyConfiguration(next);
-        _orders.ApplyConfiguration(next);
-        _attempts.Report(effects);
+        _commands.ApplyConfiguration(next);
+        _attempts.ReportState(effects);
     }
 
-    private void OnCorrected(Instant now, ClusterConfiguration? corrected, Effects effects)
+    private void OnDevicesCorrected(Instant now, ClusterConfiguration? corrected, Effects effects)
     {
-        _corrected = corrected;
-        _attempts.ApplyConfiguration(Devices);
-        _execution.ApplyConfiguration(Devices);
+        _correctedConfiguration = corrected;
+        _attempts.ApplyConfiguration(DeviceConfiguration);
+        _execution.ApplyConfiguration(DeviceConfiguration);
         if (corrected is not null) _attempts.SkipBackoff(now, effects);
     }
 
-    private void NoteRate(Instant now, NodeId node, Effects effects)
+    private void CountFencing(Instant now, NodeId node, Effects effects)
     {
         if (!_configuration.AllNodes.Contains(node)) return;
-        if (_off.View is not { } view) return;
-        var isUnsteady = _rate.Note(now, node, view.LastLifeOf(node));
+        if (_state.View is not { } view) return;
+        var isUnsteady = _loopDetector.RecordFencing(now, node, view.LastLifeOf(node));
         if (!isUnsteady) return;
-        Invariant.That(_rate.Unsteady.Contains(node));
-        effects.After(FenceRate.Window, new SteadyDue(node));
-        _attempts.Report(effects);
+        Invariant.That(_loopDetector.Unsteady.Contains(node));
+        effects.After(FenceLoopDetector.Window, new SteadyDue(node));
+        _attempts.ReportState(effects);
     }
 
     /// <summary>
     /// Counts the new fencings in a notice. Every member counts them, because it may be the next coordinator.
     /// </summary>
-    private void NoteRates(Instant now, OffNotice notice, Effects effects)
+    private void CountNewFencings(Instant now, OffNotice notice, Effects effects)
     {
-        if (_off.View is not { } view) return;
+        if (_state.View is not { } view) return;
         Invariant.That(view.Contains(_self));
         for (var i = 0; i < notice.Facts.Count; i++)
         {
             var (node, incarnation, reason) = notice.Facts[i];
             if (reason != OffReason.Fenced || !_configuration.AllNodes.Contains(node)) continue;
-            var isNew = incarnation >= view.LastLifeOf(node) && !_off.IsOver(node);
-            if (isNew) NoteRate(now, node, effects);
+            var isNew = incarnation >= view.LastLifeOf(node) && !_state.HasEnded(node);
+            if (isNew) CountFencing(now, node, effects);
         }
     }
 
     /// <summary>Whether the notice says that the running incarnation of this node was fenced.</summary>
-    private bool IsAboutThisIncarnation(OffNotice notice) =>
+    private bool DeclaresThisIncarnationFenced(OffNotice notice) =>
         notice.Facts.Any(fact =>
-            fact is (var of, var incarnation, OffReason.Fenced) && of == _self && incarnation >= _incarnation);
+            fact is (var node, var incarnation, OffReason.Fenced) && node == _self && incarnation >= _incarnation);
 
-    private void OnFenceExecute(Instant now, NodeId from, FenceExecute execute, Effects effects)
+    private void OnFenceExecute(Instant now, NodeId from, FenceExecute request, Effects effects)
     {
-        var view = _off.View;
+        var view = _state.View;
         // Fencing needs quorum, unless the target was removed. Only the current view's coordinator may request it: a
         // request from an older view is void.
-        var mayFence = _off.IsQuorate || _attempts.Removed.Contains(execute.Target);
-        if (!mayFence || view?.Id != execute.View || from != view.Coordinator || execute.Target == _self)
+        var mayFence = _state.IsQuorate || _attempts.RemovedLostNodes.Contains(request.Target);
+        if (!mayFence || view?.Id != request.View || from != view.Coordinator || request.Target == _self)
         {
             effects.Send(
-                from, new FenceExecuted(execute.Id, FenceOutcome.Failed, Life: 0, "not a member of that view"));
+                from, new FenceExecuted(request.Id, FenceOutcome.Failed, Life: 0, "not a member of that view"));
             return;
         }
 
         Invariant.That(view.Contains(_self));
-        Report(now, _execution.Begin(now, execute, from, effects), effects);
+        ReportResult(now, _execution.StartTry(now, request, from, effects), effects);
     }
 
-    private void OnFenceNode(Instant now, FenceNode request, Effects effects)
+    private void ExecuteFenceCommand(Instant now, FenceNode request, Effects effects)
     {
-        if (_orders.OnFenceNode(request, effects) is not { } entry) return;
-        Announce(entry, effects);
+        if (_commands.OnFenceNode(request, effects) is not { } entry) return;
+        AddToHistory(entry, effects);
         _attempts.Reconcile(now, effects);
     }
 
@@ -492,23 +492,23 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
     /// </summary>
     private void OnPowerReply(Instant now, PowerReply reply, Effects effects)
     {
-        switch (_access.OnReply(reply))
+        switch (_ownFencingCheck.OnReply(reply))
         {
-            case (ValueTuple<NodeId, FenceExecute>(var from, var execute), var why):
-                if (why is null) OnFenceExecute(now, from, execute, effects);
-                else effects.Send(from, new FenceExecuted(execute.Id, FenceOutcome.Failed, Life: 0, why));
+            case (ValueTuple<NodeId, FenceExecute>(var from, var request), var why):
+                if (why is null) OnFenceExecute(now, from, request, effects);
+                else effects.Send(from, new FenceExecuted(request.Id, FenceOutcome.Failed, Life: 0, why));
                 break;
             case (FenceResult result, var why):
-                Report(now, why is null ? result : result with { Outcome = FenceOutcome.Failed, Text = why }, effects);
+                ReportResult(now, why is null ? result : result with { Outcome = FenceOutcome.Failed, Text = why }, effects);
                 break;
             case (FenceNode request, { } why):
                 effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, why));
                 break;
             case (FenceNode request, null):
-                OnFenceNode(now, request, effects);
+                ExecuteFenceCommand(now, request, effects);
                 break;
             default:
-                Conclude(now, _execution.OnReply(now, reply, _off, effects), effects);
+                ReportOrHoldResult(now, _execution.OnReply(now, reply, _state, effects), effects);
                 break;
         }
     }
@@ -517,41 +517,41 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
     /// Reports the result of a try, if there is one. A confirmation may first be held, until the devices have shown
     /// that this node is not fenced itself.
     /// </summary>
-    private void Conclude(Instant now, FenceResult? result, Effects effects)
+    private void ReportOrHoldResult(Instant now, FenceResult? result, Effects effects)
     {
         var isHeld = result is { Outcome: FenceOutcome.Confirmed }
-            && _access.TryHold(result, result.Order.Target, Devices, effects);
-        if (!isHeld) Report(now, result, effects);
+            && _ownFencingCheck.TryHold(result, result.Request.Target, DeviceConfiguration, effects);
+        if (!isHeld) ReportResult(now, result, effects);
     }
 
     /// <summary>
     /// Reports the result of a try. The executing node persists a confirmation and notifies all members itself, because
     /// the coordinator may not survive to do so, especially if it was the target.
     /// </summary>
-    private void Report(Instant now, FenceResult? result, Effects effects)
+    private void ReportResult(Instant now, FenceResult? result, Effects effects)
     {
-        if (result is not { Order: var order }) return;
-        Invariant.That(order.Target != _self && _incarnation > 0);
+        if (result is not { Request: var request }) return;
+        Invariant.That(request.Target != _self && _incarnation > 0);
         if (result.Outcome == FenceOutcome.Confirmed)
         {
-            _off.Learn(new OffFact(order.Target, order.Life, OffReason.Fenced), effects);
-            NoteRate(now, order.Target, effects);
+            _state.RecordFact(new OffFact(request.Target, request.Life, OffReason.Fenced), effects);
+            CountFencing(now, request.Target, effects);
         }
 
         effects.Send(
-            result.Coordinator, new FenceExecuted(order.Id, result.Outcome, order.Life, result.Text, result.At));
-        if (order.Target == result.Coordinator)
-            Announce(
+            result.Coordinator, new FenceExecuted(request.Id, result.Outcome, request.Life, result.Text, result.LastReplyAt));
+        if (request.Target == result.Coordinator)
+            AddToHistory(
                 new FenceEntry(
-                    order.Target, order.Target, _self, order.Device, order.Attempt, result.Outcome, result.Took,
-                    result.Text, order.Why, result.At, order.Id),
+                    request.Target, request.Target, _self, request.Device, request.Attempt, result.Outcome, result.Duration,
+                    result.Text, request.Why, result.LastReplyAt, request.Id),
                 effects);
-        _attempts.Report(effects);
+        _attempts.ReportState(effects);
     }
 
-    private void Announce(FenceEntry entry, Effects effects)
+    private void AddToHistory(FenceEntry entry, Effects effects)
     {
-        Invariant.That(_off.View is not null);
-        FenceAnnouncements.Report(entry, _off.View, _self, effects);
+        Invariant.That(_state.View is not null);
+        FenceHistoryWriter.SendToBacklog(entry, _state.View, _self, effects);
     }
 }

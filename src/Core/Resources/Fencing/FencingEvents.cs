@@ -37,7 +37,7 @@ public sealed record NodeDeparted(NodeId Node) : Event;
 public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pending) : Event
 {
     /// <summary>The number of fencings within an hour that makes a node <see cref="Unsteady"/>.</summary>
-    public const int UnsteadyAfter = FenceRate.Most;
+    public const int UnsteadyAfter = FenceLoopDetector.UnsteadyThreshold;
 
     /// <summary>The nodes that were recently fenced so often that resources prefer other nodes.</summary>
     public NodeSet Unsteady { get; init; }
@@ -137,9 +137,9 @@ public sealed record DeviceDoubted(int Device, NodeSet By, NodeId Checker) : Top
 {
     internal override string TopicName => Topics.Nodes;
 
-    internal override Announcement? Announce(ComponentContext node) => Checker != node.Self
+    internal override Announcement? ToAnnouncement(ComponentContext node) => Checker != node.Self
         ? null
-        : Announcement.OfPart(
+        : Announcement.CreateForPart(
             node, "device", node.Configuration.Fencing[Device].Id, By.Contains(Checker) ? "fails" : "answers");
 }
 

@@ -12,48 +12,48 @@ namespace Ocf.Resources;
 /// its storage or its power (a-node-gets-no-resource-while-a-request-to-fence-it-is-open).
 /// </summary>
 /// <remarks>The replicated state cannot hold this, because its log may get a leader only through a fencing.</remarks>
-internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
+internal sealed class NodeAdmission(FencingState state, FenceExecution execution)
 {
-    internal static readonly FindingKind FencingOpen = new(
+    internal static readonly FindingKind PendingFencingFinding = new(
         "peer-may-be-fenced", "knows that {peer} gets no resources until a request to fence it has ended",
         "wait, and see 'ocf fence history'") { Form = FindingForm.Shared };
 
     // The latest report of each peer. A report may arrive before its view is installed.
-    private readonly List<(NodeId From, AdmissionReport Report)> _reports = [];
+    private readonly List<(NodeId From, AdmissionReport Report)> _peerReports = [];
 
     // This node's last report to its peers, and its last verdict to the other components.
-    private AdmissionReport _sent = new(ViewId.None, NodeStage.Admitted, IsArmed: false, NodeSet.Empty);
-    private AdmissionChanged _lastReported = AdmissionChanged.Admitted;
+    private AdmissionReport _ownReport = new(ViewId.None, NodeStage.Admitted, IsArmed: false, NodeSet.Empty);
+    private AdmissionChanged _lastVerdict = AdmissionChanged.Admitted;
 
     // The last report on whether this node can fence itself. While there is none, admission does not depend on that.
-    private SelfFencingChanged? _own;
+    private SelfFencingChanged? _selfFencing;
 
     // The members that have stored this node's report in this view, and the peers whose reports this node has yet to
     // acknowledge.
-    private NodeSet _holders;
-    private NodeSet _unanswered;
+    private NodeSet _acknowledgedBy;
+    private NodeSet _awaitingAcknowledgement;
     private bool _lacksStorage;
-    private bool _isStored;
+    private bool _isStoredByQuorum;
 
     // Whether the timer for AdmissionOverdue was set, and whether it has fired.
     private bool _hasTimer;
     private bool _isOverdue;
 
     /// <summary>The nodes of the view, except those that have reported in it that they are not admitted.</summary>
-    public NodeSet Admitted => _reports.Append((From: off.Self, Report: _sent))
-        .Where(each => each.Report.View == _sent.View && each.Report.Stage != NodeStage.Admitted)
-        .Aggregate(off.View?.Nodes ?? NodeSet.Empty, (nodes, each) => nodes - each.From);
+    public NodeSet Admitted => _peerReports.Append((From: state.Self, Report: _ownReport))
+        .Where(each => each.Report.View == _ownReport.View && each.Report.Stage != NodeStage.Admitted)
+        .Aggregate(state.View?.Nodes ?? NodeSet.Empty, (nodes, each) => nodes - each.From);
 
     /// <summary>The members whose storage or power some member is cutting.</summary>
-    private NodeSet Cutting
+    private NodeSet MembersBeingCut
     {
         get
         {
-            var nodes = _sent.Cutting;
-            foreach (var (_, report) in _reports)
-                if (report.View == _sent.View)
+            var nodes = _ownReport.Cutting;
+            foreach (var (_, report) in _peerReports)
+                if (report.View == _ownReport.View)
                     nodes |= report.Cutting;
-            return nodes & (off.View?.Nodes ?? NodeSet.Empty);
+            return nodes & (state.View?.Nodes ?? NodeSet.Empty);
         }
     }
 
@@ -63,11 +63,11 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
     /// (a-member-that-a-hanging-device-has-cut-off-is-reported).
     /// </summary>
     /// <param name="pending">The nodes that this one wants fenced.</param>
-    public IEnumerable<Finding> Findings(NodeSet pending)
+    public IEnumerable<Finding> GetFindings(NodeSet pending)
     {
-        var retried = (pending & (off.View?.Nodes ?? NodeSet.Empty)).Where(
-            node => off.Configuration.Fencing.Any(device => device.LeavesPower && device.Targets.Contains(node)));
-        return (Cutting | retried).Select(node => FencingOpen.About(off.Configuration.NameOf(node)));
+        var pendingStorageFencings = (pending & (state.View?.Nodes ?? NodeSet.Empty)).Where(
+            node => state.Configuration.Fencing.Any(device => device.LeavesPower && device.Targets.Contains(node)));
+        return (MembersBeingCut | pendingStorageFencings).Select(node => PendingFencingFinding.About(state.Configuration.NameOf(node)));
     }
 
     public void Handle(in Input input)
@@ -75,19 +75,19 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
         var from = input.From;
         switch (input.Event)
         {
-            case SelfFencingChanged own:
-                _own = own;
+            case SelfFencingChanged selfFencing:
+                _selfFencing = selfFencing;
                 break;
             case StorageChanged storage:
                 _lacksStorage = storage.Access is StorageAccess.Cut or StorageAccess.Unclear;
                 break;
             case AdmissionReport report:
-                _reports.RemoveAll(each => each.From == from);
-                _reports.Add((from, report));
-                if (report.IsArmed) _unanswered += from;
+                _peerReports.RemoveAll(each => each.From == from);
+                _peerReports.Add((from, report));
+                if (report.IsArmed) _awaitingAcknowledgement += from;
                 break;
-            case AdmissionStored stored when stored.View == _sent.View:
-                _holders += from;
+            case AdmissionStored stored when stored.View == _ownReport.View:
+                _acknowledgedBy += from;
                 break;
             case AdmissionOverdue:
                 _isOverdue = true;
@@ -96,89 +96,89 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
     }
 
     /// <summary>Re-evaluates this node's admission and reports changes. Called after each step.</summary>
-    public void Check(Effects effects)
+    public void Update(Effects effects)
     {
         // Report even before the first view: the first resource report must show the admission state, or the
         // coordinator stops a resource to move it here.
-        if (off.View is not { } view)
+        if (state.View is not { } view)
         {
             ReportVerdict(effects);
             return;
         }
-        var isShared = view.Level >= FeatureLevel.Admission;
-        if (view.Id != _sent.View)
+        var areReportsSupported = view.Level >= FeatureLevel.Admission;
+        if (view.Id != _ownReport.View)
         {
-            _sent = new(view.Id, NodeStage.Admitted, IsArmed: false, Cutting: default);
-            _holders = NodeSet.Of(off.Self);
+            _ownReport = new(view.Id, NodeStage.Admitted, IsArmed: false, Cutting: default);
+            _acknowledgedBy = NodeSet.Of(state.Self);
         }
 
-        Answer(view, effects);
-        if (!_isStored && _own is { IsReady: true } && off.IsQuorate) _isStored = !isShared || IsStoredIn(view);
-        if (_own is not null && off.IsQuorate && !_hasTimer)
+        AcknowledgeReports(view, effects);
+        if (!_isStoredByQuorum && _selfFencing is { IsReady: true } && state.IsQuorate) _isStoredByQuorum = !areReportsSupported || IsStoredByQuorum(view);
+        if (_selfFencing is not null && state.IsQuorate && !_hasTimer)
         {
             _hasTimer = true;
-            effects.After(off.Configuration.Timing.Patience, new AdmissionOverdue());
+            effects.After(state.Configuration.Timing.Patience, new AdmissionOverdue());
         }
 
         ReportVerdict(effects);
-        var stage = _lastReported.IsAdmitted && !_lacksStorage ? NodeStage.Admitted : NodeStage.Voter;
-        var isArmed = _own is { IsReady: true } && !_isStored;
-        var cutting = execution.Cutting & view.Nodes;
-        var isUnchanged = stage == _sent.Stage && isArmed == _sent.IsArmed && cutting == _sent.Cutting;
-        if (!isShared || isUnchanged) return;
-        _sent = new AdmissionReport(view.Id, stage, isArmed, cutting);
-        effects.Send(view.Nodes - off.Self, _sent);
+        var stage = _lastVerdict.IsAdmitted && !_lacksStorage ? NodeStage.Admitted : NodeStage.Voter;
+        var isArmed = _selfFencing is { IsReady: true } && !_isStoredByQuorum;
+        var cutting = execution.TargetsBeingCut & view.Nodes;
+        var isUnchanged = stage == _ownReport.Stage && isArmed == _ownReport.IsArmed && cutting == _ownReport.Cutting;
+        if (!areReportsSupported || isUnchanged) return;
+        _ownReport = new AdmissionReport(view.Id, stage, isArmed, cutting);
+        effects.Send(view.Nodes - state.Self, _ownReport);
     }
 
     /// <summary>Sends this node's report again to those nodes, and its answers to theirs.</summary>
-    public void Repeat(NodeSet nodes, Effects effects)
+    public void ResendReport(NodeSet nodes, Effects effects)
     {
-        if (off.View is not { Level: >= FeatureLevel.Admission } view || _sent.View != view.Id) return;
-        effects.Send(nodes, _sent);
-        foreach (var (from, report) in _reports)
+        if (state.View is not { Level: >= FeatureLevel.Admission } view || _ownReport.View != view.Id) return;
+        effects.Send(nodes, _ownReport);
+        foreach (var (from, report) in _peerReports)
             if (nodes.Contains(from) && report.IsArmed)
-                _unanswered += from;
+                _awaitingAcknowledgement += from;
     }
 
     /// <summary>
     /// Acknowledges the peers' reports. The host holds each acknowledgement until the preceding
     /// <see cref="WatchdogNotice"/> is persisted.
     /// </summary>
-    private void Answer(View view, Effects effects)
+    private void AcknowledgeReports(View view, Effects effects)
     {
-        foreach (var (from, report) in _reports)
+        foreach (var (from, report) in _peerReports)
         {
-            if (report.View != view.Id || !_unanswered.Contains(from)) continue;
-            _unanswered -= from;
+            if (report.View != view.Id || !_awaitingAcknowledgement.Contains(from)) continue;
+            _awaitingAcknowledgement -= from;
             effects.Send(from, new AdmissionStored(view.Id));
         }
     }
 
     /// <summary>Whether all members, or enough of them for a quorum, have stored this node's report.</summary>
-    private bool IsStoredIn(View view)
+    private bool IsStoredByQuorum(View view)
     {
         var members = view.Nodes - view.Remotes;
-        var cluster = off.Configuration;
-        if (_holders.Contains(members)) return true;
-        var storingMembers = _holders & members;
-        return ViewQuorum.Of(view, cluster)?.IsWriteQuorum(storingMembers)
+        var cluster = state.Configuration;
+        if (_acknowledgedBy.Contains(members)) return true;
+        var storingMembers = _acknowledgedBy & members;
+        return ViewQuorum.ForView(view, cluster)?.IsWriteQuorum(storingMembers)
             ?? new MajorityRule(cluster.Nodes).IsQuorate(storingMembers);
     }
 
     private void ReportVerdict(Effects effects)
     {
-        var verdict = Judge();
-        if (verdict == _lastReported) return;
-        _lastReported = verdict;
+        var verdict = EvaluateAdmission();
+        if (verdict == _lastVerdict) return;
+        _lastVerdict = verdict;
         effects.Raise(verdict);
     }
 
     /// <summary>Returns whether this node is admitted now, with the reason if it is not.</summary>
-    private AdmissionChanged Judge()
+    private AdmissionChanged EvaluateAdmission()
     {
-        if (Cutting.Contains(off.Self)) return new(IsAdmitted: false, "a request to fence it is still open");
-        if (_own is null || (_isStored && _own.IsReady)) return AdmissionChanged.Admitted;
-        var obstacle = _own.Obstacle == "" && _isOverdue ? "it cannot be fenced yet" : _own.Obstacle;
+        if (MembersBeingCut.Contains(state.Self)) return new(IsAdmitted: false, "a request to fence it is still open");
+        if (_selfFencing is null || (_isStoredByQuorum && _selfFencing.IsReady)) return AdmissionChanged.Admitted;
+        var obstacle = _selfFencing.Obstacle == "" && _isOverdue ? "it cannot be fenced yet" : _selfFencing.Obstacle;
         return new(IsAdmitted: false, obstacle);
     }
 }

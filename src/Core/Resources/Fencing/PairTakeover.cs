@@ -15,10 +15,10 @@ internal sealed class PairTakeover
     private bool _mayLackHistory;
 
     // The fact that is held back, and the epoch that a view must exceed before it counts.
-    private (OffFact Fact, ulong Epoch)? _held;
+    private (OffFact Fact, ulong Epoch)? _heldFact;
 
     /// <summary>The peer, while it does not count as off yet.</summary>
-    public NodeSet Held => _held is var (fact, _) ? NodeSet.Of(fact.Node) : NodeSet.Empty;
+    public NodeSet HeldPeer => _heldFact is var (fact, _) ? NodeSet.Of(fact.Node) : NodeSet.Empty;
 
     /// <summary>
     /// Allows a takeover only if this node's store is not new, because an empty store must not win over the peer's.
@@ -30,11 +30,11 @@ internal sealed class PairTakeover
     /// </summary>
     public bool TryHold(OffFact fact, View view, ClusterConfiguration cluster, Effects effects)
     {
-        if (!_mayLackHistory || !PairRules.IsMember(cluster, fact.Node)) return false;
+        if (!_mayLackHistory || !PairRules.IsPairMember(cluster, fact.Node)) return false;
 
         if (view.Contains(fact.Node) || view.Id.Epoch > EpochGaps.MaxEpoch) return false;
-        _held = (fact, view.Id.Epoch + EpochGaps.Takeover);
-        effects.Raise(new TakeoverBegun(_held.Value.Epoch));
+        _heldFact = (fact, view.Id.Epoch + EpochGaps.Takeover);
+        effects.Raise(new TakeoverBegun(_heldFact.Value.Epoch));
         return true;
     }
 
@@ -47,14 +47,14 @@ internal sealed class PairTakeover
     {
         var isAlone = (view.Nodes - view.Remotes).Count == 1;
         if (!isAlone) _mayLackHistory = false;
-        if (_held is not var (fact, epoch)) return null;
+        if (_heldFact is not var (fact, epoch)) return null;
         if (_mayLackHistory && view.Id.Epoch <= epoch)
         {
             effects.Raise(new TakeoverBegun(epoch));
             return null;
         }
 
-        _held = null;
+        _heldFact = null;
         _mayLackHistory = false;
         return fact;
     }

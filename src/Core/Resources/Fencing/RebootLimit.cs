@@ -16,13 +16,13 @@ namespace Ocf.Resources;
 /// fence request, and nodes that reboot each other in turn would forget them (a-pair-does-not-reboot-itself-by-turns).
 /// After a blackout of all nodes, one more reboot happens.
 /// </remarks>
-internal sealed class RebootLimit(OffKnowledge off)
+internal sealed class RebootLimit(FencingState state)
 {
     /// <summary>The text for the fencing history.</summary>
-    public const string Explanation =
+    public const string LeftOffReason =
         "off, and not rebooted: it was fenced again soon after it returned (fence-loop-window)";
 
-    private static readonly FindingKind LeftOff = new(
+    private static readonly FindingKind LeftOffFinding = new(
         "peer-left-off",
         "knows that {peer} stays powered off, because it was fenced again within {window} s of its return "
         + "(fence-loop-window); {remedy}",
@@ -30,55 +30,55 @@ internal sealed class RebootLimit(OffKnowledge off)
 
     // The latest return of each node. The window starts at the return, because a server may need the whole window to
     // boot.
-    private readonly List<Return> _returns = [];
+    private readonly List<NodeReturn> _returns = [];
 
     // The incarnations that this node has asked to reset themselves.
-    private readonly List<(NodeId Node, ulong Incarnation)> _resetting = [];
-    private ViewId _checked;
+    private readonly List<(NodeId Node, ulong Incarnation)> _requestedResets = [];
+    private ViewId _lastView;
 
     // The nodes that were fenced and have not returned yet, and the nodes that this one has left off.
-    private NodeSet _fenced;
+    private NodeSet _awaitingReturn;
     private NodeSet _leftOff;
 
     public IEnumerable<Finding> Findings => (_leftOff & Cluster.AllNodes).Select(node =>
-        LeftOff.About(Cluster.NameOf(node), $"{(long)Cluster.Properties.FenceLoopWindow.TotalSeconds}"));
+        LeftOffFinding.About(Cluster.NameOf(node), $"{(long)Cluster.Properties.FenceLoopWindow.TotalSeconds}"));
 
-    private ClusterConfiguration Cluster => off.Configuration;
+    private ClusterConfiguration Cluster => state.Configuration;
 
     /// <summary>Records the nodes that were fenced or have returned. Called after each step.</summary>
-    public void Check(Instant now, Effects effects)
+    public void Update(Instant now, Effects effects)
     {
-        if (off is not { IsQuorate: true, View: { Level: >= FeatureLevel.RebootLimits } view }) return;
-        if (view.Id != _checked) OnView(now, view, effects);
-        _checked = view.Id;
-        _fenced |= off.Fenced;
+        if (state is not { IsQuorate: true, View: { Level: >= FeatureLevel.RebootLimits } view }) return;
+        if (view.Id != _lastView) OnView(now, view, effects);
+        _lastView = view.Id;
+        _awaitingReturn |= state.Fenced;
     }
 
     /// <summary>
     /// Records that a member was asked to reset itself. The reset may never be confirmed, because the node can be back
     /// before the wait for its watchdog ends.
     /// </summary>
-    public void OnResetOrdered(NodeId member, ulong incarnation)
+    public void OnResetRequested(NodeId member, ulong incarnation)
     {
-        _resetting.RemoveAll(each => each.Node == member);
-        _resetting.Add((member, incarnation));
+        _requestedResets.RemoveAll(each => each.Node == member);
+        _requestedResets.Add((member, incarnation));
     }
 
     /// <summary>Records a return that a member has passed on, or reports that this node is back from a reset.</summary>
-    /// <param name="own">The incarnation of this node.</param>
-    public void OnNotice(Instant now, ReturnNotice notice, ulong own, Effects effects)
+    /// <param name="ownIncarnation">The incarnation of this node.</param>
+    public void OnNotice(Instant now, ReturnNotice notice, ulong ownIncarnation, Effects effects)
     {
-        if (!notice.WasReset) Note(new Return(notice.Node, notice.Incarnation, now, notice.Age));
-        else if (notice.Node == off.Self && notice.Incarnation == own) effects.Raise(new ReturnedFromReset());
+        if (!notice.WasReset) RecordReturn(new NodeReturn(notice.Node, notice.Incarnation, now, notice.Age));
+        else if (notice.Node == state.Self && notice.Incarnation == ownIncarnation) effects.Raise(new ReturnedFromReset());
     }
 
     /// <summary>Returns whether the target must stay off instead of being rebooted, and records that if so.</summary>
-    public bool TryLeaveOff(Instant now, FenceExecute order)
+    public bool TryLeaveOff(Instant now, FenceExecute request)
     {
-        if (!order.MayLeaveOff) return false;
-        var hasReturnedRecently = _returns.Exists(each => each.Node == order.Target && Counts(each, now));
+        if (!request.MayLeaveOff) return false;
+        var hasReturnedRecently = _returns.Exists(each => each.Node == request.Target && IsRecentReturn(each, now));
         if (!hasReturnedRecently) return false;
-        _leftOff += order.Target;
+        _leftOff += request.Target;
         return true;
     }
 
@@ -88,44 +88,44 @@ internal sealed class RebootLimit(OffKnowledge off)
     /// </summary>
     private void OnView(Instant now, View view, Effects effects)
     {
-        foreach (var node in _fenced & view.Nodes)
+        foreach (var node in _awaitingReturn & view.Nodes)
             if (Cluster.Fencing.Any(device => device.Reboots && device.Targets.Contains(node)))
-                Note(new Return(node, view.IncarnationOf(node), now, TimeSpan.Zero));
-        _fenced -= view.Nodes;
+                RecordReturn(new NodeReturn(node, view.IncarnationOf(node), now, TimeSpan.Zero));
+        _awaitingReturn -= view.Nodes;
         _leftOff -= view.Nodes;
-        var others = view.Nodes - view.Remotes - off.Self;
-        foreach (var each in _returns.Where(each => Counts(each, now)))
+        var others = view.Nodes - view.Remotes - state.Self;
+        foreach (var each in _returns.Where(each => IsRecentReturn(each, now)))
             effects.Send(others, new ReturnNotice(each.Node, each.Incarnation, each.AgeAt(now), WasReset: false));
-        foreach (var reset in _resetting.FindAll(each => view.IncarnationOf(each.Node) > each.Incarnation))
+        foreach (var reset in _requestedResets.FindAll(each => view.IncarnationOf(each.Node) > each.Incarnation))
         {
-            _resetting.Remove(reset);
+            _requestedResets.Remove(reset);
             effects.Send(
                 reset.Node, new ReturnNotice(reset.Node, view.IncarnationOf(reset.Node), Age: default, WasReset: true));
         }
     }
 
     /// <summary>Records a return, unless one of the same or a later incarnation is known.</summary>
-    private void Note(Return next)
+    private void RecordReturn(NodeReturn nodeReturn)
     {
-        _returns.RemoveAll(each => each.Node == next.Node && each.Incarnation < next.Incarnation);
-        if (!_returns.Exists(each => each.Node == next.Node)) _returns.Add(next);
+        _returns.RemoveAll(each => each.Node == nodeReturn.Node && each.Incarnation < nodeReturn.Incarnation);
+        if (!_returns.Exists(each => each.Node == nodeReturn.Node)) _returns.Add(nodeReturn);
     }
 
     /// <summary>
     /// Whether a return is still within the window. It does not count if the node has left cleanly since, because it
     /// may have been repaired.
     /// </summary>
-    private bool Counts(Return last, Instant now) => last.AgeAt(now) < Cluster.Properties.FenceLoopWindow
-        && !off.Facts.Any(
-            fact => fact.Node == last.Node && fact.Reason == OffReason.Left && fact.Life >= last.Incarnation);
+    private bool IsRecentReturn(NodeReturn nodeReturn, Instant now) => nodeReturn.AgeAt(now) < Cluster.Properties.FenceLoopWindow
+        && !state.OffFacts.Any(
+            fact => fact.Node == nodeReturn.Node && fact.Reason == OffReason.Left && fact.Life >= nodeReturn.Incarnation);
 
     /// <summary>
     /// A node's return after a fencing. It was <paramref name="Age"/> old when this node recorded it, at
-    /// <paramref name="NotedAt"/>.
+    /// <paramref name="RecordedAt"/>.
     /// </summary>
-    private sealed record Return(NodeId Node, ulong Incarnation, Instant NotedAt, TimeSpan Age)
+    private sealed record NodeReturn(NodeId Node, ulong Incarnation, Instant RecordedAt, TimeSpan Age)
     {
-        public TimeSpan AgeAt(Instant now) => now > NotedAt ? Age + (now - NotedAt) : Age;
+        public TimeSpan AgeAt(Instant now) => now > RecordedAt ? Age + (now - RecordedAt) : Age;
     }
 }
 

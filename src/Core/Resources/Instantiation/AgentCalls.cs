@@ -9,36 +9,36 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class AgentCalls(LocalResources resources)
 {
-    private readonly Queue<LocalResource> _toProbe = new();
+    private readonly Queue<LocalResource> _probeQueue = new();
 
     // The counter from which call ids are derived, and the last id.
-    private long _calls;
-    private long _lastId;
-    private long _probesEnded;
-    private bool _watchesProbes;
+    private long _callCounter;
+    private long _lastCallId;
+    private long _finishedProbeCount;
+    private bool _isProbeTimerSet;
 
     /// <summary>The number of reloads in progress.</summary>
-    public int Reloading { get; private set; }
+    public int PendingReloadCount { get; private set; }
 
     /// <summary>A call id is the call count times this number, plus the resource's index.</summary>
-    private int Stride => Math.Max(1, resources.Count);
+    private int CallIdStride => Math.Max(1, resources.Count);
 
     /// <summary>
     /// Rebases the call counter after the resources got new indexes, so that no call id is used twice.
     /// </summary>
-    public void OnRearranged() => _calls = _lastId / Stride;
+    public void OnResourcesReindexed() => _callCounter = _lastCallId / CallIdStride;
 
     /// <summary>Probes, a few at a time, all resources whose state is unknown.</summary>
     public void ProbeUnknown(Effects effects)
     {
-        _toProbe.Clear();
-        var probes = 0;
+        _probeQueue.Clear();
+        var runningProbes = 0;
         foreach (var resource in resources.All)
-            if (resource is { State: ResourceState.Unknown, CallId: 0 }) _toProbe.Enqueue(resource);
-            else if (resource.State == ResourceState.Unknown) probes++;
+            if (resource is { State: ResourceState.Unknown, CallId: 0 }) _probeQueue.Enqueue(resource);
+            else if (resource.State == ResourceState.Unknown) runningProbes++;
         // Fill the free probe slots.
-        for (; probes < Executor.ProbesAtOnce; probes++) ProbeNext(effects);
-        WatchProbes(effects);
+        for (; runningProbes < Executor.ProbesAtOnce; runningProbes++) ProbeNext(effects);
+        SetProbeTimer(effects);
     }
 
     /// <summary>
@@ -48,11 +48,11 @@ internal sealed class AgentCalls(LocalResources resources)
     /// </summary>
     public void OnProbesDue(ProbesDue due, Effects effects)
     {
-        _watchesProbes = false;
-        if (due.Ended == _probesEnded)
+        _isProbeTimerSet = false;
+        if (due.Ended == _finishedProbeCount)
             for (var i = 0; i < Executor.ProbesAtOnce; i++)
                 ProbeNext(effects);
-        WatchProbes(effects);
+        SetProbeTimer(effects);
     }
 
     public void Probe(LocalResource resource, Effects effects)
@@ -60,36 +60,36 @@ internal sealed class AgentCalls(LocalResources resources)
         Invariant.That(resource.State is ResourceState.Unknown or ResourceState.StopFailed);
         // If an agent call is running under the resource's previous id, probe only after it has ended.
         if (resource.Predecessor is { CallId: not 0 }) return;
-        Call(resource, AgentAction.Monitor, TimeSpan.Zero, resource.Definition.MonitorTimeout, effects);
+        CallAgent(resource, AgentAction.Monitor, TimeSpan.Zero, resource.Definition.MonitorTimeout, effects);
     }
 
     /// <summary>Probes the resource again, because its known state may be wrong.</summary>
-    public void CheckAgain(LocalResource resource, Effects effects)
+    public void ProbeAgain(LocalResource resource, Effects effects)
     {
         Invariant.That(resource.CallId == 0);
         // Without resource discovery, a resource that was here or migrating here is probed only until it is known to be
         // stopped.
-        if (resource is { IsUnprobed: true, State: ResourceState.Stopped })
+        if (resource is { IsProbingDisabled: true, State: ResourceState.Stopped })
         {
-            resources.Report(resource, effects);
+            resources.ReportStatus(resource, effects);
             return;
         }
 
-        resources.Enter(resource, ResourceState.Unknown, effects);
+        resources.EnterState(resource, ResourceState.Unknown, effects);
         Probe(resource, effects);
     }
 
     /// <summary>Starts the resource.</summary>
-    /// <param name="order">The request to start it, or to take it over from another node in a live migration.</param>
-    public void BeginStart(LocalResource resource, RunAction order, Effects effects)
+    /// <param name="request">The request to start it, or to take it over from another node in a live migration.</param>
+    public void BeginStart(LocalResource resource, RunAction request, Effects effects)
     {
-        var how = order.Action;
-        var update = order.News;
-        resource.OwnNotices = null;
-        resource.Obey(order);
-        resources.Enter(resource, ResourceState.Starting, effects);
-        var timeout = how == AgentAction.Start ? resource.Definition.StartTimeout : resource.Definition.MigrateTimeout;
-        Call(resource, how, TimeSpan.Zero, timeout, effects, update);
+        var action = request.Action;
+        var update = request.News;
+        resource.AutonomousNotifications = null;
+        resource.SetActionParameters(request);
+        resources.EnterState(resource, ResourceState.Starting, effects);
+        var timeout = action == AgentAction.Start ? resource.Definition.StartTimeout : resource.Definition.MigrateTimeout;
+        CallAgent(resource, action, TimeSpan.Zero, timeout, effects, update);
         Invariant.That(resource.State == ResourceState.Starting);
     }
 
@@ -97,36 +97,36 @@ internal sealed class AgentCalls(LocalResources resources)
     /// Begins to stop, promote or demote a running resource. If a call that changes no state is in progress, it
     /// finishes first, and its result is ignored.
     /// </summary>
-    public void Change(LocalResource resource, ResourceState change, Effects effects, RunAction? order = null)
+    public void BeginTransition(LocalResource resource, ResourceState transitionalState, Effects effects, RunAction? request = null)
     {
-        resource.Obey(order);
-        if (order is not null) resource.OwnNotices = null;
-        if (change == ResourceState.Demoting && resource.TrySkipDemotion())
+        resource.SetActionParameters(request);
+        if (request is not null) resource.AutonomousNotifications = null;
+        if (transitionalState == ResourceState.Demoting && resource.TrySkipDemotion())
         {
-            resources.Report(resource, effects);
+            resources.ReportStatus(resource, effects);
             return;
         }
 
-        resources.Enter(resource, change, effects);
+        resources.EnterState(resource, transitionalState, effects);
         Invariant.That(resource.CallId == 0 || !resource.CallAction.ChangesState());
-        if (resource.CallId == 0) CallChange(resource, effects);
+        if (resource.CallId == 0) CallTransitionAction(resource, effects);
         Invariant.That(resource.CallId != 0);
     }
 
     /// <summary>Demotes the resource if it is promoted, and otherwise stops it if that is allowed.</summary>
-    /// <param name="isUrgent">See <see cref="OwnNotices.IsUrgent"/>.</param>
-    public void StepDown(LocalResource resource, Effects effects, bool isUrgent = false)
+    /// <param name="isUrgent">See <see cref="AutonomousNotificationBuilder.IsUrgent"/>.</param>
+    public void DemoteOrStop(LocalResource resource, Effects effects, bool isUrgent = false)
     {
-        if (resource.MayBeDemoted) Begin(ResourceState.Demoting, AgentAction.Demote);
-        else if (LocalResources.MayStop(resource)) Begin(ResourceState.Stopping, AgentAction.Stop);
+        if (resource.MayBeDemoted) BeginWithNotices(ResourceState.Demoting, AgentAction.Demote);
+        else if (LocalResources.MayStop(resource)) BeginWithNotices(ResourceState.Stopping, AgentAction.Stop);
 
-        void Begin(ResourceState change, AgentAction action)
+        void BeginWithNotices(ResourceState transitionalState, AgentAction action)
         {
-            resource.OwnNotices = resource.Definition.CloneOptions is { Notifies: true }
-                ? resource.OwnNotices ?? new OwnNotices(NodeSet.Of(resources.Self), resources.Configuration.AllNodes)
+            resource.AutonomousNotifications = resource.Definition.CloneOptions is { Notifies: true }
+                ? resource.AutonomousNotifications ?? new AutonomousNotificationBuilder(NodeSet.Of(resources.Self), resources.Configuration.AllNodes)
                 : null;
-            resource.OwnNotices?.Begin(action, isUrgent);
-            Change(resource, change, effects);
+            resource.AutonomousNotifications?.BeginAction(action, isUrgent);
+            BeginTransition(resource, transitionalState, effects);
         }
     }
 
@@ -147,36 +147,36 @@ internal sealed class AgentCalls(LocalResources resources)
                 OnProbeEnded(resource, reply, effects);
                 break;
             case AgentAction.Monitor when resource.State == ResourceState.Stopped:
-                OnStoppedChecked(resource, reply, effects);
+                OnStoppedMonitorEnded(resource, reply, effects);
                 break;
             case AgentAction.Monitor when resource.State == ResourceState.StopFailed:
                 // An agent that rejects the definition gives no evidence about what the failed stop left running.
                 if (AgentVerdict.IsAbsent(reply) && !AgentVerdict.RejectsDefinition(reply))
-                    CheckAgain(resource, effects);
+                    ProbeAgain(resource, effects);
                 else effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
                 break;
             case AgentAction.Promote or AgentAction.Demote:
-                OnRoleChanged(resource, reply, effects);
-                if (resource is { OwnNotices: { } own, State: ResourceState.Started })
-                    Notify(resource, own, isBefore: false, effects);
+                OnRoleChangeEnded(resource, reply, effects);
+                if (resource is { AutonomousNotifications: { } notices, State: ResourceState.Started })
+                    CallNotify(resource, notices, isBefore: false, effects);
                 break;
             case AgentAction.Monitor or AgentAction.Notify or AgentAction.Reload when resource.State.IsChanging():
                 // Re-evaluate a promotion that waited for this call, as if it were requested now. If the agent declined
                 // a reload, the restart that follows would end the promotion at once.
-                var isVoid = resource.State == ResourceState.Promoting
+                var isPromotionObsolete = resource.State == ResourceState.Promoting
                     && (!resources.MayPromote(resource) || resource.ActionView != resources.View?.Id
-                        || !resources.Tickets.Allow(resource, AgentAction.Promote)
+                        || !resources.Tickets.AllowAction(resource, AgentAction.Promote)
                         || resource is { CallAction: AgentAction.Reload, MustRestart: true });
-                if (isVoid) resources.Enter(resource, ResourceState.Started, effects);
-                else CallChange(resource, effects);
+                if (isPromotionObsolete) resources.EnterState(resource, ResourceState.Started, effects);
+                else CallTransitionAction(resource, effects);
                 break;
             case AgentAction.Notify or AgentAction.Reload:
                 break;
             case AgentAction.MigrateTo or AgentAction.MigrateFrom:
-                LiveMoves.End(resources, resource, reply, effects);
+                LiveMigrationHandler.OnStepEnded(resources, resource, reply, effects);
                 break;
             default:
-                MonitorResults.Apply(resources, resource, reply, effects);
+                MonitorResultHandler.Apply(resources, resource, reply, effects);
                 break;
         }
 
@@ -189,37 +189,37 @@ internal sealed class AgentCalls(LocalResources resources)
     /// Reverts a start or promotion that a slow disk held back for so long that its view may have ended. The agent was
     /// not called.
     /// </summary>
-    public void OnHeld(LocalResource resource, AgentCall call, Effects effects)
+    public void OnCallHeldTooLong(LocalResource resource, AgentCall call, Effects effects)
     {
         resource.CancelCall(call);
-        var before = call.Action switch
+        var previousState = call.Action switch
         {
             AgentAction.Start => ResourceState.Stopped,
             AgentAction.MigrateFrom => ResourceState.Expected,
             _ => ResourceState.Started,
         };
-        resources.Enter(resource, before, effects);
+        resources.EnterState(resource, previousState, effects);
     }
 
     public void OnProbeAgainDue(ProbeAgainDue due, Effects effects)
     {
-        if (resources.Numbered(due.Resource) is not { CallId: 0 } resource || due.Generation != resource.Generation)
+        if (resources.FindByNumber(due.Resource) is not { CallId: 0 } resource || due.Generation != resource.Generation)
             return;
         if (resource.State != ResourceState.Failed) Probe(resource, effects);
-        else if (!resources.IsManaged(resource)) CheckAgain(resource, effects);
+        else if (!resources.IsManaged(resource)) ProbeAgain(resource, effects);
     }
 
     /// <summary>Sets the timer that detects hanging probes, if more probes are queued and it is not set yet.</summary>
-    private void WatchProbes(Effects effects)
+    private void SetProbeTimer(Effects effects)
     {
-        if (_watchesProbes || _toProbe.Count == 0) return;
-        _watchesProbes = true;
-        effects.After(Executor.ProbeStall, new ProbesDue(_probesEnded));
+        if (_isProbeTimerSet || _probeQueue.Count == 0) return;
+        _isProbeTimerSet = true;
+        effects.After(Executor.ProbeStallTimeout, new ProbesDue(_finishedProbeCount));
     }
 
     private void ProbeNext(Effects effects)
     {
-        while (_toProbe.TryDequeue(out var next))
+        while (_probeQueue.TryDequeue(out var next))
         {
             if (next is not { State: ResourceState.Unknown, CallId: 0, IsGone: false }) continue;
             Probe(next, effects);
@@ -229,9 +229,9 @@ internal sealed class AgentCalls(LocalResources resources)
 
     private void OnReloadEnded(LocalResource resource, Effects effects)
     {
-        Reloading--;
-        resources.Report(resource, effects);
-        resources.Store(resource, effects);
+        PendingReloadCount--;
+        resources.ReportStatus(resource, effects);
+        resources.StoreDefinition(resource, effects);
     }
 
     private void OnStartEnded(LocalResource resource, AgentReply reply, Effects effects)
@@ -240,31 +240,31 @@ internal sealed class AgentCalls(LocalResources resources)
         var hasStarted = AgentVerdict.Exited(reply, AgentVerdict.Success);
         if (hasStarted || resource.Definition.OnFail.Start == OnFail.Ignore)
         {
-            if (!hasStarted) resource.Blame(AgentAction.Start, reply, ResourceBan.None);
-            resources.Enter(resource, ResourceState.Started, effects);
+            if (!hasStarted) resource.RecordError(AgentAction.Start, reply, ResourceBan.None);
+            resources.EnterState(resource, ResourceState.Started, effects);
             return;
         }
 
         if (reply.Outcome == AgentOutcome.CouldNotRun)
         {
             // Nothing was started, so there is nothing to stop; this node cannot run it for now.
-            resource.Fail(reply, ResourceBan.Here, effects);
-            resources.Enter(resource, ResourceState.Stopped, effects);
+            resource.RecordFailure(reply, ResourceBan.Here, effects);
+            resources.EnterState(resource, ResourceState.Stopped, effects);
             return;
         }
 
         // A failed start may have left half of the resource running, so it is stopped before anything else.
         var ban = AgentVerdict.BanFor(reply);
         if (ban == ResourceBan.None && resources.Configuration.Properties.StartFailureIsFatal) ban = ResourceBan.Here;
-        resource.Fail(reply, ban, effects);
-        resources.Enter(resource, ResourceState.Failed, effects);
+        resource.RecordFailure(reply, ban, effects);
+        resources.EnterState(resource, ResourceState.Failed, effects);
     }
 
     /// <summary>
     /// Handles the end of a promotion or demotion. A failed promotion is final on this node, like a failed start. The
     /// instance may then be in either role, so it is demoted and stopped.
     /// </summary>
-    private void OnRoleChanged(LocalResource resource, AgentReply reply, Effects effects)
+    private void OnRoleChangeEnded(LocalResource resource, AgentReply reply, Effects effects)
     {
         var isPromotion = resource.State == ResourceState.Promoting;
         Invariant.That(isPromotion || resource.State == ResourceState.Demoting);
@@ -274,28 +274,28 @@ internal sealed class AgentCalls(LocalResources resources)
             var isDown = AgentVerdict.Exited(reply, AgentVerdict.Success) || AgentVerdict.IsAbsent(reply);
             // A failed demotion counts as another failure only if its policy is neither Ignore nor Restart.
             if (!isDown && resource.Definition.OnFail.Demote > OnFail.Restart)
-                resource.Fail(reply, ResourceBan.None, effects);
-            resources.Enter(resource, ResourceState.Failed, effects);
+                resource.RecordFailure(reply, ResourceBan.None, effects);
+            resources.EnterState(resource, ResourceState.Failed, effects);
             return;
         }
 
         if (AgentVerdict.Exited(reply, AgentVerdict.Success))
         {
-            resources.Enter(resource, isPromotion ? ResourceState.Promoted : ResourceState.Started, effects);
+            resources.EnterState(resource, isPromotion ? ResourceState.Promoted : ResourceState.Started, effects);
             return;
         }
 
         // A database that cannot yet prove that it may be promoted is a healthy standby, and may be the only one that
         // ever can.
-        if (isPromotion && resource.Applied.IsDatabase && AgentVerdict.Exited(reply, DatabaseSettings.Declined))
+        if (isPromotion && resource.AppliedDefinition.IsDatabase && AgentVerdict.Exited(reply, DatabaseSettings.DeclinedExitCode))
         {
-            resources.Enter(resource, ResourceState.Started, effects);
+            resources.EnterState(resource, ResourceState.Started, effects);
             return;
         }
 
         var ban = isPromotion ? ResourceBan.Here : AgentVerdict.BanFor(reply);
-        resource.Fail(reply, ban, effects);
-        resources.Enter(resource, ResourceState.Failed, effects);
+        resource.RecordFailure(reply, ban, effects);
+        resources.EnterState(resource, ResourceState.Failed, effects);
     }
 
     private void OnStopEnded(LocalResource resource, AgentReply reply, Effects effects)
@@ -303,13 +303,13 @@ internal sealed class AgentCalls(LocalResources resources)
         Invariant.That(resource.State == ResourceState.Stopping);
         if (AgentVerdict.Exited(reply, AgentVerdict.Success))
         {
-            resources.Enter(resource, ResourceState.Stopped, effects);
+            resources.EnterState(resource, ResourceState.Stopped, effects);
             return;
         }
 
-        resource.Fail(reply, AgentVerdict.BanFor(reply), effects);
+        resource.RecordFailure(reply, AgentVerdict.BanFor(reply), effects);
         if (resources.WasJustReset) resource.BlockIfBrokenSinceBoot();
-        resources.Enter(resource, ResourceState.StopFailed, effects);
+        resources.EnterState(resource, ResourceState.StopFailed, effects);
         effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
     }
 
@@ -321,31 +321,31 @@ internal sealed class AgentCalls(LocalResources resources)
         {
             // The resource may still run from an earlier incarnation, so no node may start it until the agent has
             // reported it stopped.
-            resource.Blame(AgentAction.Monitor, reply, ResourceBan.Here);
-            resources.Report(resource, effects);
+            resource.RecordError(AgentAction.Monitor, reply, ResourceBan.Here);
+            resources.ReportStatus(resource, effects);
             effects.After(Executor.TryAgainPause, new ProbeAgainDue(resource.Number, resource.Generation));
         }
         else if (AgentVerdict.IsRunning(reply))
         {
-            resources.Enter(resource, resource.RoleIn(reply), effects);
+            resources.EnterState(resource, resource.GetObservedState(reply), effects);
         }
         // If the resource was running a moment ago, an agent that rejects the definition is no proof that it has
         // stopped (a-refresh-does-not-take-a-running-resource-for-stopped).
         else if (AgentVerdict.IsAbsent(reply)
             && !(resource.WasRunning && AgentVerdict.Exited(reply, AgentVerdict.InvalidHere)))
         {
-            if (ban != ResourceBan.None) resource.Blame(AgentAction.Monitor, reply, ban);
-            resources.Enter(resource, resources.StateOfAbsent(resource), effects);
+            if (ban != ResourceBan.None) resource.RecordError(AgentAction.Monitor, reply, ban);
+            resources.EnterState(resource, resources.GetStateWhenAbsent(resource), effects);
         }
         else
         {
-            resource.Blame(AgentAction.Monitor, reply, ban);
-            resources.Enter(resource, ResourceState.Failed, effects);
+            resource.RecordError(AgentAction.Monitor, reply, ban);
+            resources.EnterState(resource, ResourceState.Failed, effects);
         }
 
         // Nothing is planned for a group with an unknown member, so each answer must settle it.
         Invariant.That(resource.State != ResourceState.Unknown || reply.Outcome == AgentOutcome.CouldNotRun);
-        _probesEnded++;
+        _finishedProbeCount++;
         ProbeNext(effects);
     }
 
@@ -353,26 +353,26 @@ internal sealed class AgentCalls(LocalResources resources)
     /// Handles the monitor of a stopped resource. If the resource may be active although it must not be, it is probed
     /// as at node startup.
     /// </summary>
-    private void OnStoppedChecked(LocalResource resource, AgentReply reply, Effects effects)
+    private void OnStoppedMonitorEnded(LocalResource resource, AgentReply reply, Effects effects)
     {
         Invariant.That(resource.State == ResourceState.Stopped);
         if (AgentVerdict.IsAbsent(reply) || reply.Outcome == AgentOutcome.CouldNotRun)
-            resource.Monitors.Repeat(effects);
-        else CheckAgain(resource, effects);
+            resource.Monitors.ScheduleNextRun(effects);
+        else ProbeAgain(resource, effects);
     }
 
     /// <summary>
     /// Calls the action that the resource's transitional state stands for. If the node acts on its own and the agent
     /// wants notifications, the notification before that action is sent first.
     /// </summary>
-    private void CallChange(LocalResource resource, Effects effects)
+    private void CallTransitionAction(LocalResource resource, Effects effects)
     {
         Invariant.That(resource.State.IsChanging());
         var definition = resource.Definition;
-        var own = resource.OwnNotices;
-        if (own is { IsAnnounced: false })
+        var notices = resource.AutonomousNotifications;
+        if (notices is { IsAnnounced: false })
         {
-            Notify(resource, own, isBefore: true, effects);
+            CallNotify(resource, notices, isBefore: true, effects);
             return;
         }
 
@@ -383,31 +383,31 @@ internal sealed class AgentCalls(LocalResources resources)
             ResourceState.Departing => (AgentAction.MigrateTo, definition.MigrateTimeout),
             _ => (AgentAction.Stop, definition.StopTimeout),
         };
-        timeout = own?.Remaining(timeout, resources.Tickets.Now) ?? timeout;
-        Call(resource, action, TimeSpan.Zero, timeout, effects, own?.Update ?? resource.ChangeUpdate);
+        timeout = notices?.ConsumeRemainingTimeout(timeout, resources.Tickets.Now) ?? timeout;
+        CallAgent(resource, action, TimeSpan.Zero, timeout, effects, notices?.PeerUpdate ?? resource.PeerUpdate);
     }
 
-    private void Notify(LocalResource resource, OwnNotices own, bool isBefore, Effects effects)
+    private void CallNotify(LocalResource resource, AutonomousNotificationBuilder notices, bool isBefore, Effects effects)
     {
-        var timeout = own.Notify(resource.Definition, resources.Tickets.Now, isBefore);
-        Call(resource, AgentAction.Notify, TimeSpan.Zero, timeout, effects, own.Update);
+        var timeout = notices.BeginNotification(resource.Definition, resources.Tickets.Now, isBefore);
+        CallAgent(resource, AgentAction.Notify, TimeSpan.Zero, timeout, effects, notices.PeerUpdate);
     }
 
     /// <summary>
     /// Calls the resource's agent. A call that may activate the resource expires if a slow disk holds it back for a
     /// token.
     /// </summary>
-    public void Call(
+    public void CallAgent(
         LocalResource resource, AgentAction action, TimeSpan interval, TimeSpan timeout, Effects effects,
         PeerNews? update = null, int depth = 0)
     {
         Invariant.That(resource.CallId == 0);
         // The index is part of the id, so that a reply finds its resource without a table.
-        _calls++;
-        _lastId = _calls * Stride + resource.Definition.Index % Stride;
-        var call = resource.BeginCall(_lastId, action, interval, timeout);
+        _callCounter++;
+        _lastCallId = _callCounter * CallIdStride + resource.Definition.Index % CallIdStride;
+        var call = resource.BeginCall(_lastCallId, action, interval, timeout);
         if (depth != 0 || update is not null) call = call with { Depth = depth, News = update };
-        if (action == AgentAction.Reload) Reloading++;
+        if (action == AgentAction.Reload) PendingReloadCount++;
         effects.Ask(call, action.MayActivate() ? resources.Configuration.Timing.Token : TimeSpan.Zero);
     }
 }

@@ -88,23 +88,23 @@ public static class AgentVerdict
     public static string Describe(AgentAction action, AgentReply reply)
     {
         Invariant.That(!Exited(reply, Success)); // Success is no failure for any action.
-        var how = reply.Outcome switch
+        var ending = reply.Outcome switch
         {
             AgentOutcome.TimedOut => "timed out",
             AgentOutcome.Broken => "was killed",
             AgentOutcome.CouldNotRun => "could not be run by the node",
             _ => "exited with " + reply.ExitCode.ToString(CultureInfo.InvariantCulture),
         };
-        if (reply is { Outcome: AgentOutcome.Exited, Reason: "" } && MeaningOf(reply.ExitCode) is { } meaning)
-            how += $" ({meaning})";
+        if (reply is { Outcome: AgentOutcome.Exited, Reason: "" } && DescribeExitCode(reply.ExitCode) is { } meaning)
+            ending += $" ({meaning})";
         var name = action.Word();
-        return ResourceStatus.Shortened(reply.Reason == "" ? $"{name} {how}" : $"{name} {how}: {reply.Reason}");
+        return ResourceStatus.TruncateReason(reply.Reason == "" ? $"{name} {ending}" : $"{name} {ending}: {reply.Reason}");
     }
 
     /// <summary>
     /// Returns the meaning of an exit code. Null for the generic error, and for a code that the RA API does not define.
     /// </summary>
-    private static string? MeaningOf(int exitCode) => exitCode switch
+    private static string? DescribeExitCode(int exitCode) => exitCode switch
     {
         InvalidHere => "invalid parameter",
         Unimplemented => "not implemented",
@@ -121,10 +121,10 @@ public static class AgentVerdict
     /// which would otherwise hit the next promotion (a-standby-that-once-failed-is-promoted-only-once). A stop also
     /// clears a pending fencing, because it was chosen instead only if the others could not do without the node.
     /// </summary>
-    internal static OnFail DemandAfter(AgentAction action, OnFail demand) => (action, demand) switch
+    internal static OnFail GetRemainingRecovery(AgentAction action, OnFail recovery) => (action, recovery) switch
     {
         (AgentAction.Demote, OnFail.Demote) => OnFail.Ignore,
         (AgentAction.Stop, OnFail.Restart or OnFail.Demote or OnFail.Fence) => OnFail.Ignore,
-        _ => demand,
+        _ => recovery,
     };
 }

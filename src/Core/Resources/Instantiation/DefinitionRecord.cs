@@ -18,10 +18,10 @@ namespace Ocf.Resources;
 internal sealed partial record DefinitionRecord(
     ulong Slot,
     [Max(WireBounds.Id)] string Resource,
-    [Max(DefinitionRecord.MaxText)] string Agent,
-    [Max(DefinitionRecord.MaxText, DefinitionRecord.MaxText)] IReadOnlyList<string> Parameters,
-    [Max(DefinitionRecord.MaxText)] string User,
-    [Max(DefinitionRecord.MaxText, DefinitionRecord.MaxText)] IReadOnlyList<string> Limits,
+    [Max(DefinitionRecord.MaxTextLength)] string Agent,
+    [Max(DefinitionRecord.MaxTextLength, DefinitionRecord.MaxTextLength)] IReadOnlyList<string> Parameters,
+    [Max(DefinitionRecord.MaxTextLength)] string User,
+    [Max(DefinitionRecord.MaxTextLength, DefinitionRecord.MaxTextLength)] IReadOnlyList<string> Limits,
     bool HasCgroup,
     TimeSpan StopTimeout,
     TimeSpan MonitorTimeout,
@@ -34,14 +34,14 @@ internal sealed partial record DefinitionRecord(
     [Since(FeatureLevel.Renames), Max(WireBounds.Id)] string Successor = "") : Record
 {
     /// <summary>The longest environment variable that Linux passes to an agent (MAX_ARG_STRLEN).</summary>
-    private const int MaxText = 128 << 10;
+    private const int MaxTextLength = 128 << 10;
 
     public override ulong Key => Slot;
 
-    public static DefinitionRecord Of(Resource resource, Dependencies dependencies, bool isManaged, bool isInDoubt) =>
-        new(Slot: 0, resource.Id, resource.Agent, Join(resource.Parameters), resource.Process.User,
-            Join(resource.Process.Limits), resource.Process.HasCgroup, resource.StopTimeout, resource.MonitorTimeout,
-            resource.OnFail.Stop, resource.Requires, StoredClone.Of(resource), dependencies, isManaged, isInDoubt);
+    public static DefinitionRecord FromResource(Resource resource, Dependencies dependencies, bool isManaged, bool isInDoubt) =>
+        new(Slot: 0, resource.Id, resource.Agent, FormatPairs(resource.Parameters), resource.Process.User,
+            FormatPairs(resource.Process.Limits), resource.Process.HasCgroup, resource.StopTimeout, resource.MonitorTimeout,
+            resource.OnFail.Stop, resource.Requires, StoredClone.FromResource(resource), dependencies, isManaged, isInDoubt);
 
     /// <summary>Reconstructs the resource, without monitors and without an index in any configuration.</summary>
     public Resource ToResource()
@@ -50,7 +50,7 @@ internal sealed partial record DefinitionRecord(
             Index: 0,
             Resource,
             Agent,
-            Split(Parameters),
+            ParsePairs(Parameters),
             Monitor: default,
             StopTimeout,
             StopTimeout,
@@ -58,17 +58,17 @@ internal sealed partial record DefinitionRecord(
             MigrationThreshold: 0,
             FailureTimeout: default)
         {
-            Process = new ProcessOptions(User, Split(Limits), HasCgroup),
+            Process = new ProcessOptions(User, ParsePairs(Limits), HasCgroup),
             OnFail = new FailurePolicy(Stop: OnFailedStop),
             Requires = Requires,
         };
         return InClone?.ApplyTo(resource) ?? resource;
     }
 
-    private static string[] Join(IReadOnlyList<KeyValuePair<string, string>> pairs) =>
+    private static string[] FormatPairs(IReadOnlyList<KeyValuePair<string, string>> pairs) =>
         [.. pairs.Select(each => $"{each.Key}={each.Value}")];
 
-    private static KeyValuePair<string, string>[] Split(IReadOnlyList<string> pairs) =>
+    private static KeyValuePair<string, string>[] ParsePairs(IReadOnlyList<string> pairs) =>
         [.. pairs.Select(each => each.Split('=', 2)).Select(parts => KeyValuePair.Create(parts[0], parts[^1]))];
 }
 
@@ -79,7 +79,7 @@ internal readonly partial record struct StoredClone(
     int Max, int PromotedMax, bool Notifies, int NodeMax, int PromotedNodeMax, int Number, bool IsBundle)
 {
     /// <summary>Returns the resource's clone settings; null if it is not cloned.</summary>
-    public static StoredClone? Of(Resource resource) => resource switch
+    public static StoredClone? FromResource(Resource resource) => resource switch
     {
         { CloneOptions: { } clone } => new(
             clone.Max, clone.PromotedMax, clone.Notifies, NodeMax: 0, PromotedNodeMax: 0, Number: 0, IsBundle: false),

@@ -21,7 +21,7 @@ namespace Ocf.Resources;
 internal sealed class DefinitionStore
 {
     /// <summary>The agent name that marks a boot note as a deletion.</summary>
-    private const string Deleted = "";
+    private const string DeletionMarker = "";
 
     // The records in the store, by resource id, and the next free record key.
     private readonly SortedDictionary<string, DefinitionRecord> _stored = new(StringComparer.Ordinal);
@@ -32,7 +32,7 @@ internal sealed class DefinitionStore
     private string? _storedBoot;
 
     // The number of boot notes that were added since they were last rewritten.
-    private int _addedNotes;
+    private int _appendedNoteCount;
 
     /// <summary>
     /// Whether definitions may be written. False until a view has the required protocol level, because an earlier
@@ -55,16 +55,16 @@ internal sealed class DefinitionStore
         _boot = started.Boot;
         _storedBoot = started.Records.OfType<DefinitionBootRecord>().SingleOrDefault()?.Boot;
         if (started.BootNotes.Count == 0) return _boot == _storedBoot ? _stored.Values : [];
-        var noted = new SortedDictionary<string, DefinitionRecord>(StringComparer.Ordinal);
-        foreach (var record in started.BootNotes.OfType<DefinitionRecord>()) noted[record.Resource] = record;
-        return noted.Values.Where(each => each.Agent != Deleted);
+        var fromBootNotes = new SortedDictionary<string, DefinitionRecord>(StringComparer.Ordinal);
+        foreach (var record in started.BootNotes.OfType<DefinitionRecord>()) fromBootNotes[record.Resource] = record;
+        return fromBootNotes.Values.Where(each => each.Agent != DeletionMarker);
     }
 
     /// <summary>
     /// Replaces the stored definitions, writing only the differences. The boot record is written last, so that it never
     /// validates records of an earlier boot.
     /// </summary>
-    public void Replace(IEnumerable<DefinitionRecord> records, Effects effects)
+    public void ReplaceAll(IEnumerable<DefinitionRecord> records, Effects effects)
     {
         var obsolete = new SortedSet<string>(_stored.Keys, StringComparer.Ordinal);
         foreach (var record in records)
@@ -81,44 +81,44 @@ internal sealed class DefinitionStore
         }
 
         // The first call opens the store. Until now, no boot notes were written.
-        if (!IsOpen) NoteAll(effects);
+        if (!IsOpen) RewriteBootNotes(effects);
         IsOpen = true;
     }
 
     public void Write(DefinitionRecord record, Effects effects)
     {
-        Invariant.That(record.Agent != Deleted);
+        Invariant.That(record.Agent != DeletionMarker);
         var stored = _stored.GetValueOrDefault(record.Resource);
         var slot = stored?.Slot ?? _nextSlot;
         if (stored is null) _nextSlot++;
         record = record with { Slot = slot };
         if (record == stored) return;
         _stored[record.Resource] = record;
-        Note(record, effects);
+        AppendBootNote(record, effects);
         effects.Write(record);
     }
 
     public void Delete(string resource, Effects effects)
     {
         if (!_stored.Remove(resource, out var stored)) return;
-        Note(stored with { Agent = Deleted, Parameters = [] }, effects);
+        AppendBootNote(stored with { Agent = DeletionMarker, Parameters = [] }, effects);
         effects.Delete(new RecordRange(stored.Tag, stored.Slot, stored.Slot));
     }
 
     /// <summary>
     /// Adds a boot note, or rewrites them all, so that they hold at most about two records for each resource.
     /// </summary>
-    private void Note(DefinitionRecord record, Effects effects)
+    private void AppendBootNote(DefinitionRecord record, Effects effects)
     {
         if (!IsOpen) return;
-        _addedNotes++;
-        if (_addedNotes > _stored.Count) NoteAll(effects);
+        _appendedNoteCount++;
+        if (_appendedNoteCount > _stored.Count) RewriteBootNotes(effects);
         else effects.Ask(new BootNote([record], IsWhole: false));
     }
 
-    private void NoteAll(Effects effects)
+    private void RewriteBootNotes(Effects effects)
     {
-        _addedNotes = 0;
+        _appendedNoteCount = 0;
         effects.Ask(new BootNote([.. _stored.Values], IsWhole: true));
     }
 }

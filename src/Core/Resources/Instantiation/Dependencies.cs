@@ -19,8 +19,8 @@ namespace Ocf.Resources;
 /// </param>
 [Wire, Since(FeatureLevel.Definitions)]
 internal sealed partial record Dependencies(
-    [Max(Dependencies.Max, WireBounds.Id)] IReadOnlyList<string> Prerequisites,
-    [Max(Dependencies.Max, WireBounds.Id)] IReadOnlyList<string> Dependents,
+    [Max(Dependencies.MaxListLength, WireBounds.Id)] IReadOnlyList<string> Prerequisites,
+    [Max(Dependencies.MaxListLength, WireBounds.Id)] IReadOnlyList<string> Dependents,
     [Since(FeatureLevel.OrphanUsers)] ulong Users = 0,
     [Since(FeatureLevel.OrphanUsers)] ulong PromotedUsers = 0)
 {
@@ -28,12 +28,12 @@ internal sealed partial record Dependencies(
     /// The maximum length of each list. A longer chain is still stopped in order, because each of its resources names
     /// its neighbours.
     /// </summary>
-    public const int Max = 32;
+    public const int MaxListLength = 32;
 
-    private static readonly ConditionalWeakTable<ClusterConfiguration, Dependencies[]> Known = [];
+    private static readonly ConditionalWeakTable<ClusterConfiguration, Dependencies[]> Cache = [];
 
-    public static Dependencies Of(Resource resource, ClusterConfiguration configuration) =>
-        Known.GetValue(configuration, Find)[resource.Index];
+    public static Dependencies ForResource(Resource resource, ClusterConfiguration configuration) =>
+        Cache.GetValue(configuration, ComputeAll)[resource.Index];
 
     /// <summary>
     /// Returns a copy with the new ids of renamed resources. The old ids are appended, because an instance may still
@@ -45,59 +45,59 @@ internal sealed partial record Dependencies(
         return this with { Prerequisites = Translate(Prerequisites), Dependents = Translate(Dependents) };
 
         string[] Translate(IReadOnlyList<string> ids) =>
-            [.. ids.Select(id => renamed.GetValueOrDefault(id, id)).Concat(ids.Where(renamed.ContainsKey)).Take(Max)];
+            [.. ids.Select(id => renamed.GetValueOrDefault(id, id)).Concat(ids.Where(renamed.ContainsKey)).Take(MaxListLength)];
     }
 
     /// <summary>
     /// Returns the roles that must end before this resource stops, omitting resources that the configuration lacks.
     /// </summary>
-    public IEnumerable<ResourceRole> UsersIn(ClusterConfiguration configuration)
+    public IEnumerable<ResourceRole> FindUsers(ClusterConfiguration configuration)
     {
-        foreach (var (place, id) in Dependents.Index())
+        foreach (var (position, id) in Dependents.Index())
         {
             if (configuration.FindResource(id) is not (>= 0 and var resource)) continue;
-            if ((Users >> place & 1) != 0) yield return new ResourceRole(resource);
-            if ((PromotedUsers >> place & 1) != 0) yield return new ResourceRole(resource, IsPromoted: true);
+            if ((Users >> position & 1) != 0) yield return new ResourceRole(resource);
+            if ((PromotedUsers >> position & 1) != 0) yield return new ResourceRole(resource, IsPromoted: true);
         }
     }
 
-    private static Dependencies[] Find(ClusterConfiguration configuration)
+    private static Dependencies[] ComputeAll(ClusterConfiguration configuration)
     {
-        var edges = StopOrder.Of(configuration).Edges;
+        var edges = StopOrder.ForConfiguration(configuration).Edges;
         // By resource: the resources that stop directly after it, and those that stop directly before it.
-        var before = edges.ToLookup(edge => edge.First.Resource, edge => edge.Then.Resource);
-        var after = edges.ToLookup(edge => edge.Then.Resource, edge => edge.First.Resource);
+        var directPrerequisites = edges.ToLookup(edge => edge.First.Resource, edge => edge.Then.Resource);
+        var directDependents = edges.ToLookup(edge => edge.Then.Resource, edge => edge.First.Resource);
         // The resources that an order names as one of several, any of which will do.
         var alternatives = new SortedSet<int>(
             from order in configuration.Orders
             where order.Sets.Count > 0
             from id in order.Firsts
-            select StopOrder.StepOf(configuration, id, member: ^1, "stop").Resource);
+            select StopOrder.GetStep(configuration, id, member: ^1, "stop").Resource);
         // A resource that follows any one of several is not stopped for one of them.
-        var users = edges.Where(edge => edge.IsMandatory && !alternatives.Contains(edge.Then.Resource))
+        var userEdges = edges.Where(edge => edge.IsMandatory && !alternatives.Contains(edge.Then.Resource))
             .ToLookup(edge => edge.Then.Resource);
-        return [.. configuration.Resources.Select(Describe)];
+        return [.. configuration.Resources.Select(ComputeDependencies)];
 
-        Dependencies Describe(Resource resource)
+        Dependencies ComputeDependencies(Resource resource)
         {
-            var dependents = Reach(resource, after);
-            var chain = ChainOfUsers(resource);
+            var dependents = FindReachable(resource, directDependents);
+            var chain = FindTransitiveUsers(resource);
             return new Dependencies(
-                Reach(resource, before), dependents, BitsOf(isPromoted: false), BitsOf(isPromoted: true));
+                FindReachable(resource, directPrerequisites), dependents, BuildUserMask(isPromoted: false), BuildUserMask(isPromoted: true));
 
-            ulong BitsOf(bool isPromoted) => chain.Where(user => user.IsDemotion == isPromoted)
+            ulong BuildUserMask(bool isPromoted) => chain.Where(user => user.IsDemotion == isPromoted)
                 .Select(user => Array.IndexOf(dependents, configuration.Resources[user.Resource].Id))
-                .Where(place => place >= 0).Aggregate(0UL, (bits, place) => bits | 1UL << place);
+                .Where(position => position >= 0).Aggregate(0UL, (bits, position) => bits | 1UL << position);
         }
 
         // Returns the direct and indirect users. All are stored, because the change that deletes the resource may
         // remove the later links of the chain too.
-        List<StopStep> ChainOfUsers(Resource resource)
+        List<StopStep> FindTransitiveUsers(Resource resource)
         {
             var chain = new List<StopStep> { new(resource.Index) };
             for (var i = 0; i < chain.Count; i++)
             {
-                foreach (var edge in users[chain[i].Resource].TakeWhile(_ => chain.Count <= 2 * Max))
+                foreach (var edge in userEdges[chain[i].Resource].TakeWhile(_ => chain.Count <= 2 * MaxListLength))
                 {
                     // A demotion affects only the users of the promoted role. A stop affects all users.
                     var isAffected = edge.Then.IsDemotion || !chain[i].IsDemotion;
@@ -109,11 +109,11 @@ internal sealed partial record Dependencies(
         }
 
         // A breadth-first search that returns at most Max ids, nearest first.
-        string[] Reach(Resource from, ILookup<int, int> next)
+        string[] FindReachable(Resource from, ILookup<int, int> neighbours)
         {
             var found = new List<int> { from.Index };
             for (var i = 0; i < found.Count; i++)
-                foreach (var each in next[found[i]].TakeWhile(_ => found.Count <= Max))
+                foreach (var each in neighbours[found[i]].TakeWhile(_ => found.Count <= MaxListLength))
                     if (!found.Contains(each))
                         found.Add(each);
             return [.. found.Skip(1).Select(index => configuration.Resources[index].Id)];

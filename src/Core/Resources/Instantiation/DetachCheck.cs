@@ -6,10 +6,10 @@ namespace Ocf.Resources;
 /// Decides whether a leaving node has to detach, that is, end its daemon and leave its resources running (paper 4.4.1).
 /// It has to if something still runs on it, and all of that is unmanaged or under maintenance.
 /// </summary>
-internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, StandAlone alone)
+internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, AutonomousStopPolicy autonomousStopPolicy)
 {
-    private InstanceState[]? _reported;
-    private bool _isAnswerDue;
+    private InstanceState[]? _lastReported;
+    private bool _mustReport;
 
     /// <summary>
     /// Probes the stopped resources that are unmanaged or affected by maintenance. An operator may have started them by
@@ -18,13 +18,13 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, St
     public void OnNodeLeaving(NodeLeaving leaving, Effects effects)
     {
         if (!leaving.ProbesFirst) return;
-        _isAnswerDue = true;
+        _mustReport = true;
         foreach (var resource in resources.All)
         {
-            if (resource is not { State: ResourceState.Stopped, CallId: 0, IsOrphan: false, IsUnprobed: false })
+            if (resource is not { State: ResourceState.Stopped, CallId: 0, IsOrphan: false, IsProbingDisabled: false })
                 continue;
-            var isUnderControl = resources.IsManaged(resource) && resources.Care.Maintenance.IsEmpty;
-            if (!isUnderControl) resources.Enter(resource, ResourceState.Unknown, effects);
+            var isFullyManaged = resources.IsManaged(resource) && resources.ManagementState.Maintenance.IsEmpty;
+            if (!isFullyManaged) resources.EnterState(resource, ResourceState.Unknown, effects);
         }
         calls.ProbeUnknown(effects);
     }
@@ -34,28 +34,28 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, St
     /// </summary>
     public void AfterStep(Effects effects)
     {
-        if (!resources.IsLeaving || alone.MayRejoin || resources.View is not { } view) return;
+        if (!resources.IsLeaving || autonomousStopPolicy.MayRejoin || resources.View is not { } view) return;
         var active = resources.All.Where(each => each.State != ResourceState.Stopped);
         var canDetach = view.Level >= FeatureLevel.Detaching && active.Any() && !active.Any(resources.IsManaged);
-        if (!canDetach) Report(instances: null, effects);
-        else if (!active.Any(IsBusy) && !resources.Tickets.AreInUse) Report(Instances(), effects);
+        if (!canDetach) ReportIfChanged(instances: null, effects);
+        else if (!active.Any(IsBusy) && !resources.Tickets.AreInUse) ReportIfChanged(ListInstanceStates(), effects);
     }
 
     private static bool IsBusy(LocalResource resource) =>
         resource.State.IsChanging() || resource is { State: ResourceState.Unknown, CallId: not 0 };
 
     /// <summary>Lists the states to report. Active resources come first, in case the list is truncated.</summary>
-    private InstanceState[] Instances() =>
+    private InstanceState[] ListInstanceStates() =>
     [
         .. resources.All.OrderBy(each => each.State == ResourceState.Stopped).Take(InstanceState.MaxCount)
-            .Select(each => new InstanceState(each.Definition.Id, resources.StateWithOrphan(each))),
+            .Select(each => new InstanceState(each.Definition.Id, resources.GetStateIncludingOrphan(each))),
     ];
 
-    private void Report(InstanceState[]? instances, Effects effects)
+    private void ReportIfChanged(InstanceState[]? instances, Effects effects)
     {
-        if (!_isAnswerDue && (instances ?? []).SequenceEqual(_reported ?? [])) return;
-        _reported = instances;
-        _isAnswerDue = false;
+        if (!_mustReport && (instances ?? []).SequenceEqual(_lastReported ?? [])) return;
+        _lastReported = instances;
+        _mustReport = false;
         effects.Raise(new ResourcesLeftRunning(instances));
     }
 }

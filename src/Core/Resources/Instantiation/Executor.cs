@@ -18,9 +18,9 @@ namespace Ocf.Resources;
 /// view ends, and is reported as in progress. Third, an uncertain state (a probe, start or monitor that failed or never
 /// ended) is reported as Failed, not as Stopped.
 /// <para>
-/// This folder runs the resources of one node. <c>Executor</c> is the component, <c>OrderIntake</c> validates the
+/// This folder runs the resources of one node. <c>Executor</c> is the component, <c>ActionRequestHandler</c> validates the
 /// coordinator's requests, and <c>AgentCalls</c> calls the agents. <c>LocalResources</c> holds and reports the state of
-/// each <c>LocalResource</c>, and <c>ResourceWatch</c> monitors them. <c>StandAlone</c> and <c>OwnStops</c> stop
+/// each <c>LocalResource</c>, and <c>ResourceMonitor</c> monitors them. <c>AutonomousStopPolicy</c> and <c>AutonomousStopRunner</c> stop
 /// resources without a coordinator.
 /// </para>
 /// </remarks>
@@ -66,67 +66,67 @@ public sealed class Executor : IInstantiation, IDescribed
     public const int ProbesAtOnce = 16;
 
     /// <summary>If no probe ends for so long, <see cref="ProbesAtOnce"/> more begin.</summary>
-    internal static readonly TimeSpan ProbeStall = TimeSpan.FromSeconds(1);
+    internal static readonly TimeSpan ProbeStallTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>The delay before a node retries a failed stop, or a probe that it could not run.</summary>
     public static readonly TimeSpan TryAgainPause = TimeSpan.FromSeconds(5);
 
     private readonly LocalResources _resources;
-    private readonly AgentCalls _calls;
-    private readonly PeerNotices _notices;
-    private readonly OrderIntake _orders;
-    private readonly ResourceWatch _watch;
-    private readonly Reconciler _reconciler;
-    private readonly StandAlone _alone;
-    private readonly DetachCheck _detach;
-    private readonly OwnStops _stops;
+    private readonly AgentCalls _agentCalls;
+    private readonly CloneNotifier _notifications;
+    private readonly ActionRequestHandler _actionRequests;
+    private readonly ResourceMonitor _monitoring;
+    private readonly DefinitionReconciler _reconciler;
+    private readonly AutonomousStopPolicy _autonomousStopPolicy;
+    private readonly DetachCheck _detachCheck;
+    private readonly AutonomousStopRunner _autonomousStops;
 
     // When this node learned that its watchdog had reset it (ReturnedFromReset); null if it was not reset.
-    private Instant? _returnedAt;
+    private Instant? _returnedFromResetAt;
 
     public Executor(ClusterConfiguration configuration, NodeId self)
     {
         _resources = new LocalResources(configuration, self);
-        _calls = new AgentCalls(_resources);
-        _notices = new PeerNotices(_resources, _calls);
-        _reconciler = new Reconciler(_resources, _calls);
-        _alone = new StandAlone(_resources, _calls);
-        _detach = new DetachCheck(_resources, _calls, _alone);
-        _stops = new OwnStops(_resources, _calls, _alone);
-        _orders = new OrderIntake(_resources, _calls, _notices, _alone, _stops);
-        _watch = new ResourceWatch(_resources, _calls, _stops);
+        _agentCalls = new AgentCalls(_resources);
+        _notifications = new CloneNotifier(_resources, _agentCalls);
+        _reconciler = new DefinitionReconciler(_resources, _agentCalls);
+        _autonomousStopPolicy = new AutonomousStopPolicy(_resources, _agentCalls);
+        _detachCheck = new DetachCheck(_resources, _agentCalls, _autonomousStopPolicy);
+        _autonomousStops = new AutonomousStopRunner(_resources, _agentCalls, _autonomousStopPolicy);
+        _actionRequests = new ActionRequestHandler(_resources, _agentCalls, _notifications, _autonomousStopPolicy, _autonomousStops);
+        _monitoring = new ResourceMonitor(_resources, _agentCalls, _autonomousStops);
     }
 
     public ResourceState StateOf(int resource) => _resources[resource].State;
 
     public int FailCountOf(int resource) => _resources[resource].FailCount;
 
-    public string ReasonOf(int resource) => _resources[resource].Remark;
+    public string ReasonOf(int resource) => _resources[resource].StatusReason;
 
-    public FailedAction? FailedActionOf(int resource) => _resources[resource].Failed;
+    public FailedAction? FailedActionOf(int resource) => _resources[resource].LastFailedAction;
 
     public long FailedAt(int resource) => _resources[resource].FailedAt;
 
     public bool IsDegraded(int resource) => _resources[resource].IsDegraded;
 
     /// <summary>Makes the executor raise <see cref="InstanceChanged"/> at each state change, for an observer.</summary>
-    internal void ReportInstanceChanges() => _resources.IsObserved = true;
+    internal void EnableInstanceChangeEvents() => _resources.HasObserver = true;
 
     public void Describe(StateText state)
     {
-        state.Add("stops everything", _alone.StopsEverything);
+        state.Add("stops everything", _autonomousStopPolicy.StopsEverything);
         foreach (var resource in _resources.All)
         {
             var kind = resource.IsOrphan ? ", orphan" : resource.IsOutdated ? ", outdated" : "";
             var call = resource.CallId == 0 ? "" : $", {resource.CallAction} under way";
-            var failures = resource.FailCount == 0 ? "" : $", failed {resource.FailCount} times: {resource.Reason}";
+            var failures = resource.FailCount == 0 ? "" : $", failed {resource.FailCount} times: {resource.FailureReason}";
             state.Add(resource.Definition.Id, $"{resource.State}{kind}{call}{failures}");
         }
     }
 
     public void Step(in Input input, Effects effects)
     {
-        _resources.Date = _watch.SecondsAt(input.Now);
+        _resources.UnixTimeSeconds = _monitoring.ToUnixSeconds(input.Now);
         _resources.Tickets.Now = input.Now;
         switch (input.Event)
         {
@@ -140,7 +140,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 _resources.IsQuorumEnding = true;
                 break;
             case ReturnedFromReset:
-                _returnedAt = input.Now;
+                _returnedFromResetAt = input.Now;
                 break;
             case ScoresOverdue overdue:
                 _resources.OnScoresOverdue(overdue, effects);
@@ -151,13 +151,13 @@ public sealed class Executor : IInstantiation, IDescribed
             case QuorumDecided decided:
                 OnQuorumDecided(decided, effects);
                 break;
-            case AgentReply reply when _resources.Awaiting(reply.Id) is { } resource:
+            case AgentReply reply when _resources.FindByCallId(reply.Id) is { } resource:
                 OnReply(input.Now, resource, reply, effects);
                 break;
             case WatchAlarm or ResourceProcessEnded or ClientRequest or CallEnded:
-                _watch.Step(input, effects);
+                _monitoring.Step(input, effects);
                 break;
-            case HeldTooLong { Held: AgentCall call } when _resources.Awaiting(call.Id) is { } resource:
+            case HeldTooLong { Held: AgentCall call } when _resources.FindByCallId(call.Id) is { } resource:
                 OnCallHeld(resource, call, effects);
                 break;
             case NodeLeaving leaving:
@@ -176,19 +176,19 @@ public sealed class Executor : IInstantiation, IDescribed
                 ApplyCareAndResume(care, effects);
                 break;
             case FailuresRecalled recalled:
-                _resources.Recall(recalled, effects);
+                _resources.RestoreFailures(recalled, effects);
                 break;
             case RestartAnnounced:
-                _alone.OnRestartAnnounced(effects);
+                _autonomousStopPolicy.OnRestartAnnounced(effects);
                 break;
             case Reconfigured changed:
                 OnReconfigured(changed.Next, effects);
                 break;
             case NodeNewsWanted update:
-                _resources.IsPublished = update.IsWanted;
+                _resources.PublishesStates = update.IsWanted;
                 break;
             case RunAction action:
-                _orders.Handle(input.From, action, effects);
+                _actionRequests.Handle(input.From, action, effects);
                 break;
             case RevokeActions revoke:
                 _resources.OnRevokeActions(input.From, revoke, effects);
@@ -212,25 +212,25 @@ public sealed class Executor : IInstantiation, IDescribed
                 OnProbesWanted(input.From, wanted, effects);
                 break;
             case ProbesDue due:
-                _calls.OnProbesDue(due, effects);
+                _agentCalls.OnProbesDue(due, effects);
                 break;
             case ProbeAgainDue due:
-                _calls.OnProbeAgainDue(due, effects);
+                _agentCalls.OnProbeAgainDue(due, effects);
                 break;
             case FailureExpired expired:
                 _resources.OnFailureExpired(expired, effects);
                 break;
             case AloneTooLong:
-                _alone.OnAloneTooLong();
+                _autonomousStopPolicy.OnAloneTooLong();
                 break;
             case NotStartedAgain:
-                _alone.OnNotStartedAgain();
+                _autonomousStopPolicy.OnNotStartedAgain();
                 break;
             case LeftoversDue:
-                _alone.OnLeftoversDue(effects);
+                _autonomousStopPolicy.OnLeftoversDue(effects);
                 break;
             case StopAgainDue due:
-                _stops.OnStopAgainDue(due, effects);
+                _autonomousStops.OnStopAgainDue(due, effects);
                 break;
             case LevelAdopted:
                 // Outdated or irrelevant: the conditions above do not hold.
@@ -240,55 +240,55 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
         }
 
-        _stops.Advance(effects);
-        _detach.AfterStep(effects);
+        _autonomousStops.Advance(effects);
+        _detachCheck.AfterStep(effects);
     }
 
     private void ApplyCareAndResume(CareChanged care, Effects effects)
     {
         OnCareChanged(care, effects);
-        _resources.Resume(effects);
+        _resources.ResumeReporting(effects);
     }
 
     private void OnCallHeld(LocalResource resource, AgentCall call, Effects effects)
     {
-        _calls.OnHeld(resource, call, effects);
-        OnAgentFree(resource, effects);
+        _agentCalls.OnCallHeldTooLong(resource, call, effects);
+        OnAgentIdle(resource, effects);
     }
 
     private void OnNodeLeaving(NodeLeaving leaving, Effects effects)
     {
-        _detach.OnNodeLeaving(leaving, effects);
-        _alone.OnNodeLeaving(leaving);
+        _detachCheck.OnNodeLeaving(leaving, effects);
+        _autonomousStopPolicy.OnNodeLeaving(leaving);
     }
 
     private void OnStorageChanged(StorageChanged changed, Effects effects)
     {
         _resources.OnStorageChanged(changed, effects);
-        _alone.OnStorageChanged(effects);
+        _autonomousStopPolicy.OnStorageChanged(effects);
     }
 
-    private void OnProbesWanted(NodeId from, ProbesWanted wanted, Effects effects)
+    private void OnProbesWanted(NodeId from, ProbesWanted request, Effects effects)
     {
-        _reconciler.ProbeRegained(_resources.Care, wanted.CareOn(_resources), effects);
-        effects.Send(from, new ProbesBegun(wanted.View, wanted.Round));
+        _reconciler.ProbeManagedAgain(_resources.ManagementState, request.GetManagementState(_resources), effects);
+        effects.Send(from, new ProbesBegun(request.View, request.Round));
     }
 
     private void OnStarted(Instant now, Started started, Effects effects)
     {
-        _watch.Begin(now, started);
+        _monitoring.Begin(now, started);
         Invariant.That(_resources.View is null);
         _resources.Restore(started);
-        _alone.HasStoodDown = started.HasStoodDown;
-        _calls.ProbeUnknown(effects);
-        effects.After(_alone.Timeout, new AloneTooLong());
+        _autonomousStopPolicy.HasStoodDown = started.HasStoodDown;
+        _agentCalls.ProbeUnknown(effects);
+        effects.After(_autonomousStopPolicy.RejoinTimeout, new AloneTooLong());
     }
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
-        if (decided.View.Id != _resources.View?.Id) _reconciler.ProbeBesideMaintenance(effects);
+        if (decided.View.Id != _resources.View?.Id) _reconciler.ProbeStoppedDuringMaintenance(effects);
         _resources.OnQuorumDecided(decided.WithRemotes(), effects);
-        _alone.OnQuorumDecided(decided);
+        _autonomousStopPolicy.OnQuorumDecided(decided);
         _reconciler.ReloadOutdated(effects);
     }
 
@@ -306,19 +306,19 @@ public sealed class Executor : IInstantiation, IDescribed
     {
         _resources.ApplyConfiguration(next, effects);
         Invariant.That(_resources.Count == next.Resources.Count);
-        _watch.ForgetDeleted(effects);
+        _monitoring.ClearTracesOfDeleted(effects);
         _reconciler.OnReconfigured(effects);
-        for (var i = 0; i < _resources.Count; i++) _watch.Advance(_resources[i], effects);
+        for (var i = 0; i < _resources.Count; i++) _monitoring.Advance(_resources[i], effects);
     }
 
     private void OnReply(Instant now, LocalResource resource, AgentReply reply, Effects effects)
     {
-        _resources.WasJustReset = now - _returnedAt < _resources.Configuration.Properties.FenceLoopWindow;
+        _resources.WasJustReset = now - _returnedFromResetAt < _resources.Configuration.Properties.FenceLoopWindow;
         var wasReload = resource.CallAction == AgentAction.Reload;
-        _watch.Trace(now, resource, reply, effects);
-        _reconciler.DoubtAliasesOf(resource, effects);
-        _calls.OnReply(resource, reply, effects);
-        OnAgentFree(resource, effects);
+        _monitoring.TraceReply(now, resource, reply, effects);
+        _reconciler.ProbePossibleAliases(resource, effects);
+        _agentCalls.OnReply(resource, reply, effects);
+        OnAgentIdle(resource, effects);
         if (wasReload) _reconciler.ReloadOutdated(effects);
         Invariant.That(resource.CallId != reply.Id);
     }
@@ -327,55 +327,55 @@ public sealed class Executor : IInstantiation, IDescribed
     /// Continues with a resource whose agent call has ended. Each step may begin the next call, so the most urgent
     /// comes first.
     /// </summary>
-    private void OnAgentFree(LocalResource resource, Effects effects)
+    private void OnAgentIdle(LocalResource resource, Effects effects)
     {
-        _reconciler.TryAdopt(resource, effects);
-        _stops.Advance(effects);
+        _reconciler.AdoptRenamedInstance(resource, effects);
+        _autonomousStops.Advance(effects);
         _reconciler.Advance(resource, effects);
-        _notices.Advance(resource, effects);
-        _orders.OnCallEnded(resource, effects);
-        _watch.Advance(resource, effects);
+        _notifications.Advance(resource, effects);
+        _actionRequests.OnCallEnded(resource, effects);
+        _monitoring.Advance(resource, effects);
     }
 
     /// <summary>Applies a change of which resources are unmanaged or under maintenance.</summary>
     private void OnCareChanged(CareChanged care, Effects effects)
     {
-        var last = _resources.Care;
-        _resources.ApplyCare(care, effects);
-        _reconciler.ProbeRegained(last, care, effects);
-        if (last.IsUnderMaintenance == care.IsUnderMaintenance && last.IsManaged.SequenceEqual(care.IsManaged)) return;
+        var previousCare = _resources.ManagementState;
+        _resources.ApplyManagementState(care, effects);
+        _reconciler.ProbeManagedAgain(previousCare, care, effects);
+        if (previousCare.IsUnderMaintenance == care.IsUnderMaintenance && previousCare.IsManaged.SequenceEqual(care.IsManaged)) return;
         foreach (var resource in _resources.All)
             if (resource.IsOutdated || resource.Successor is not null)
-                _resources.Report(resource, effects);
+                _resources.ReportStatus(resource, effects);
         _reconciler.ReloadOutdated(effects);
     }
 
     /// <summary>
     /// Only reports the restart request. The coordinator carries it out, since other resources may depend on this one.
     /// </summary>
-    private void OnRestartWanted(RestartWanted wanted, Effects effects)
+    private void OnRestartWanted(RestartWanted request, Effects effects)
     {
-        if (_resources.Find(wanted.Resource) is not { } resource) return;
+        if (_resources.Find(request.Resource) is not { } resource) return;
         resource.RequestRestart();
-        _resources.Report(resource, effects);
+        _resources.ReportStatus(resource, effects);
     }
 
-    private void OnForgetFailures(ForgetFailures forget, Effects effects)
+    private void OnForgetFailures(ForgetFailures request, Effects effects)
     {
-        if (_resources.Find(forget.Resource) is not { } resource) return;
+        if (_resources.Find(request.Resource) is not { } resource) return;
         resource.CleanUp();
         if (resource.IsGone) _reconciler.Advance(resource, effects);
-        _watch.ForgetEvidence(resource);
+        _monitoring.ClearTrace(resource);
         var isDown = resource.State is ResourceState.Stopped or ResourceState.Failed or ResourceState.StopFailed;
-        var needsProbe = isDown || (forget.LooksAlways && resource.State.IsRunning());
+        var needsProbe = isDown || (request.LooksAlways && resource.State.IsRunning());
         if (resource.CallId == 0 && needsProbe)
         {
             // The operator may or may not have fixed the resource by hand, so probe it.
-            _calls.CheckAgain(resource, effects);
+            _agentCalls.ProbeAgain(resource, effects);
         }
         else
         {
-            _resources.Report(resource, effects);
+            _resources.ReportStatus(resource, effects);
         }
 
         Invariant.That(resource.FailCount == 0); // The coordinator confirms the command when no failures are reported.

@@ -102,8 +102,8 @@ public sealed record LeaseChanged(bool IsHeld) : TopicNews
 {
     internal override string TopicName => Topics.Nodes;
 
-    internal override Announcement Announce(ComponentContext node) =>
-        Announcement.OfPart(node, "lease", name: "", IsHeld ? "held" : "none");
+    internal override Announcement ToAnnouncement(ComponentContext node) =>
+        Announcement.CreateForPart(node, "lease", name: "", IsHeld ? "held" : "none");
 }
 
 /// <summary>
@@ -113,7 +113,7 @@ public sealed record StateEntered(string Resource, ResourceState State) : TopicN
 {
     internal override string TopicName => Topics.Nodes;
 
-    internal override Announcement Announce(ComponentContext node) => Announcement.OfPart(
+    internal override Announcement ToAnnouncement(ComponentContext node) => Announcement.CreateForPart(
         node, "resource", Resource, State == ResourceState.StopFailed ? "stop-failed" : $"{State}");
 }
 

@@ -24,7 +24,7 @@ public sealed partial record RunAction(
     [Since(FeatureLevel.ChangesInView)] ulong Settings = 0) : Message
 {
     /// <summary>The number of low bits of the fencing token that hold the action id.</summary>
-    private const int ActionBits = 24;
+    private const int ActionIdBits = 24;
 
     public override Channel Channel => Channel.Repeated;
 
@@ -32,7 +32,7 @@ public sealed partial record RunAction(
     /// The fencing token. It grows with each action of a view, and from each quorate view to the next, because no two
     /// quorate views have the same epoch.
     /// </summary>
-    public ulong Token => (View.Epoch << ActionBits) + (ulong)ActionId;
+    public ulong Token => (View.Epoch << ActionIdBits) + (ulong)ActionId;
 
     internal override bool IsPlausible => ActionId > 0;
 }

@@ -17,12 +17,12 @@ namespace Ocf.Resources;
 /// </remarks>
 public sealed class FailureMemory(string self, ClusterConfiguration configuration) : IComponent
 {
-    private const string Prefix = "failures-";
+    private const string AttributePrefix = "failures-";
 
     // The ids of the resources that have a failure attribute.
-    private readonly SortedSet<string> _kept = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _storedIds = new(StringComparer.Ordinal);
     private string _boot = "";
-    private bool _hasRecalled;
+    private bool _hasRestored;
 
     public static ComponentKind Kind { get; } = new("failure-memory", "replicated", Family: 21)
     {
@@ -40,13 +40,13 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
                 _boot = started.Boot.Replace(' ', '-'); // The parts of the attribute are one word each.
                 break;
             case FailuresChanged changed:
-                Keep(changed, effects);
+                StoreFailures(changed, effects);
                 break;
             case Reconfigured reconfigured:
                 OnReconfigured(reconfigured.Next, effects);
                 break;
-            case AttributesChanged { IsCurrent: true } changed when !_hasRecalled:
-                Recall(changed, effects);
+            case AttributesChanged { IsCurrent: true } changed when !_hasRestored:
+                RestoreFailures(changed, effects);
                 break;
             case AttributesChanged:
                 // Outdated or irrelevant: the conditions above do not hold.
@@ -61,84 +61,84 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
     private void OnReconfigured(ClusterConfiguration next, Effects effects)
     {
         configuration = next;
-        foreach (var id in _kept.Where(each => configuration.FindResource(each) < 0).ToArray())
+        foreach (var id in _storedIds.Where(each => configuration.FindResource(each) < 0).ToArray())
         {
             var cleared =
                 new FailuresChanged(id, FailCount: 0, ResourceBan.None, OnFail.Ignore, Reason: "", Failed: null);
-            Keep(cleared, effects);
+            StoreFailures(cleared, effects);
         }
     }
 
     /// <summary>Writes the resource's failure attribute, or removes it if no failure is left.</summary>
-    private void Keep(FailuresChanged changed, Effects effects)
+    private void StoreFailures(FailuresChanged changed, Effects effects)
     {
-        var key = new AttributeName(AttributeName.Transient, self, Prefix + changed.Resource).Key;
+        var key = new AttributeName(AttributeName.Transient, self, AttributePrefix + changed.Resource).Key;
         var isClean = changed is { FailCount: 0, Ban: ResourceBan.None };
         Invariant.That(!isClean || changed.Demands == OnFail.Ignore);
         Invariant.That(changed.FailCount >= 0 && !_boot.Contains(' ')); // Else it could not be read back.
         if (isClean)
         {
-            var wasStored = _kept.Remove(changed.Resource);
+            var wasStored = _storedIds.Remove(changed.Resource);
             if (!wasStored) return;
             effects.Raise(new ComponentCommand(StateCommand.Of(new StateAction(StateActionKind.Remove, key))));
             return;
         }
 
-        var set = new StateAction(StateActionKind.Set, key, TextOf(changed));
-        effects.Raise(new ComponentCommand(StateCommand.Of(set)));
-        _kept.Add(changed.Resource);
+        var setAction = new StateAction(StateActionKind.Set, key, FormatAttribute(changed));
+        effects.Raise(new ComponentCommand(StateCommand.Of(setAction)));
+        _storedIds.Add(changed.Resource);
     }
 
     /// <summary>
     /// Formats the attribute's value as <c>BOOT@DIGEST@TIME COUNT BAN RECOVERY ACTION REASON</c>. The digest and the
     /// time are part of the first word, which an earlier release ignores on other nodes.
     /// </summary>
-    private string TextOf(FailuresChanged changed)
+    private string FormatAttribute(FailuresChanged changed)
     {
-        var digest = configuration.Resources[configuration.FindResource(changed.Resource)].Digest();
+        var digest = configuration.Resources[configuration.FindResource(changed.Resource)].ComputeDigest();
         var count = changed.FailCount.ToString(CultureInfo.InvariantCulture);
-        var why = $"{FailedAction.WordOf(changed.Failed)} {changed.Reason}";
-        return $"{_boot}@{digest}@{changed.At} {count} {changed.Ban} {changed.Demands} {why}";
+        var failureText = $"{FailedAction.Format(changed.Failed)} {changed.Reason}";
+        return $"{_boot}@{digest}@{changed.At} {count} {changed.Ban} {changed.Demands} {failureText}";
     }
 
     /// <summary>
     /// Restores the failures of the previous incarnation. This runs only once the node has caught up, because until
     /// then it receives all past values, including failures that an operator has since cleaned up.
     /// </summary>
-    private void Recall(AttributesChanged changed, Effects effects)
+    private void RestoreFailures(AttributesChanged changed, Effects effects)
     {
-        Invariant.That(!_hasRecalled);
-        _hasRecalled = true;
+        Invariant.That(!_hasRestored);
+        _hasRestored = true;
         foreach (var (name, value) in changed.Changes)
         {
-            if (name.Owner != self || ResourceOf(name) is not { } id) continue;
+            if (name.Owner != self || FindResourceId(name) is not { } id) continue;
             if (value is null) continue;
             if (configuration.FindResource(id) is not (>= 0 and var index)
-                || Read(configuration.Resources[index], value, out var boot) is not { } failures)
+                || ParseAttribute(configuration.Resources[index], value, out var boot) is not { } failures)
             {
                 // The resource was deleted or changed. Remove the attribute, unless this incarnation has already
                 // written a newer one.
-                if (_kept.Contains(id)) continue;
+                if (_storedIds.Contains(id)) continue;
                 effects.Raise(new ComponentCommand(StateCommand.Of(new StateAction(StateActionKind.Remove, name.Key))));
                 continue;
             }
 
-            _kept.Add(id);
+            _storedIds.Add(id);
             if (boot == _boot) effects.Raise(failures);
         }
     }
 
     /// <summary>Returns the resource whose failures the attribute holds; null for any other attribute.</summary>
-    internal static string? ResourceOf(AttributeName name) =>
-        name.Scope == AttributeName.Transient && name.Name.StartsWith(Prefix, StringComparison.Ordinal)
-        && name.Name.Length > Prefix.Length
-            ? name.Name[Prefix.Length..]
+    internal static string? FindResourceId(AttributeName name) =>
+        name.Scope == AttributeName.Transient && name.Name.StartsWith(AttributePrefix, StringComparison.Ordinal)
+        && name.Name.Length > AttributePrefix.Length
+            ? name.Name[AttributePrefix.Length..]
             : null;
 
     /// <summary>
     /// Parses an attribute's value. Returns null if it is absent, malformed, or for another definition.
     /// </summary>
-    internal static FailuresRecalled? Read(Resource resource, string? value, out string boot)
+    internal static FailuresRecalled? ParseAttribute(Resource resource, string? value, out string boot)
     {
         boot = "";
         if (value?.Split(' ', 6)
@@ -147,11 +147,11 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         // The first word is BOOT@DIGEST@TIME. The digest and the time may be missing.
         var parts = origin.Split('@');
         boot = parts[0];
-        if (parts is [_, var digest, ..] && digest != resource.Digest()) return null;
-        _ = uint.TryParse(parts.ElementAtOrDefault(2), CultureInfo.InvariantCulture, out var at);
+        if (parts is [_, var digest, ..] && digest != resource.ComputeDigest()) return null;
+        _ = uint.TryParse(parts.ElementAtOrDefault(2), CultureInfo.InvariantCulture, out var failedAt);
         if (!int.TryParse(countText, NumberStyles.None, CultureInfo.InvariantCulture, out var count)) return null;
         if (!Enum.TryParse<ResourceBan>(banText, out var ban)) return null;
         if (!Enum.TryParse<OnFail>(demandsText, out var demands)) return null;
-        return new FailuresRecalled(resource.Id, count, ban, demands, reason, FailedAction.Read(failed)) { At = at };
+        return new FailuresRecalled(resource.Id, count, ban, demands, reason, FailedAction.Parse(failed)) { At = failedAt };
     }
 }

@@ -9,52 +9,52 @@ namespace Ocf.Resources;
 /// of which there is at most one.
 /// </summary>
 /// <remarks>
-/// <see cref="Definition"/> is what the configuration asks for, and <see cref="Applied"/> is what the instance runs
+/// <see cref="Definition"/> is what the configuration asks for, and <see cref="AppliedDefinition"/> is what the instance runs
 /// with. While they differ, the resource is outdated, until a reload or a stop. A deleted resource is an orphan until
 /// nothing is left of it. If it was renamed or replaced, it is linked to the new resource as its predecessor.
 /// </remarks>
 /// <param name="number">Identifies the resource in timers. It is unique within this incarnation.</param>
-/// <param name="date">Returns the wall-clock time of the current step.</param>
-internal sealed class LocalResource(Resource definition, NodeId self, int number, bool isUnprobed, Func<long> date)
+/// <param name="getUnixTime">Returns the wall-clock time of the current step.</param>
+internal sealed class LocalResource(Resource definition, NodeId self, int number, bool isProbingDisabled, Func<long> getUnixTime)
 {
-    private long _lastCall;
-    private bool _hasChangedWatch;
+    private long _lastCallId;
+    private bool _hasPendingMonitorChange;
 
     // The state may be wrong, so the resource is probed as soon as its agent is free.
-    private bool _isDoubted;
+    private bool _needsProbe;
 
     // Something may have run with the applied definition since the last stop.
     private bool _mayHaveRun;
 
     // The resource has been healthy at some time in this incarnation.
-    private bool _hasWorked;
+    private bool _hasBeenHealthy;
 
     // The last monitor or probe has found it in the promoted role, healthy or not.
     private bool _wasFoundPromoted;
 
     // The last call ended because the agent cannot work with the applied definition.
-    private bool _isRejected;
+    private bool _isDefinitionRejected;
 
     // The last promotable definition, kept while the resource is no longer promotable but may still be promoted.
     private Resource? _lastPromotable;
 
     // An operator has requested a reload; and the agent has answered that it has no reload action.
-    private bool _isReloadWanted;
+    private bool _isReloadRequested;
     private bool _cannotReload;
 
     // The definition that the reload in progress applies.
     private Resource? _reloadingTo;
 
     // A version that grows with every failure and every cleanup, and the last version sent to FailureMemory.
-    private long _failure;
-    private long _keptFailure;
+    private long _failureVersion;
+    private long _storedFailureVersion;
 
     // The coordinator's last request, and one that waits for a monitor to end.
     private (ViewId View, long Id) _lastAction;
-    private (NodeId From, RunAction Order)? _deferred;
+    private (NodeId From, RunAction Order)? _deferredRequest;
 
     // The notification with which the agent was last called.
-    private RunAction? _notified;
+    private RunAction? _deliveredNotification;
 
     // The health concern in the last report.
     private string? _reportedConcern;
@@ -65,22 +65,22 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public Resource Definition { get; private set; } = definition;
 
     /// <summary>What the agent is called with: the configured options, and the definition of the instance.</summary>
-    public Resource Applied { get; private set; } = definition;
+    public Resource AppliedDefinition { get; private set; } = definition;
 
     /// <summary>
-    /// <see cref="Applied"/>, which stays promotable until the instance is known not to be promoted. So a primary is
+    /// <see cref="AppliedDefinition"/>, which stays promotable until the instance is known not to be promoted. So a primary is
     /// found and demoted after a change that removes its roles.
     /// </summary>
-    public Resource Instance => _lastPromotable is { } previous
-        ? Applied with { CloneOptions = previous.CloneOptions, Instance = previous.Instance }
-        : Applied;
+    public Resource InstanceDefinition => _lastPromotable is { } previous
+        ? AppliedDefinition with { CloneOptions = previous.CloneOptions, Instance = previous.Instance }
+        : AppliedDefinition;
 
     /// <summary>
     /// Whether a reload has begun and not succeeded, so that the instance may have either set of parameters.
     /// </summary>
-    public bool IsInDoubt { get; private set; }
+    public bool HasUnconfirmedReload { get; private set; }
 
-    public bool IsOutdated => !ReferenceEquals(Applied, Definition) || IsInDoubt;
+    public bool IsOutdated => !ReferenceEquals(AppliedDefinition, Definition) || HasUnconfirmedReload;
 
     /// <summary>Null unless the resource has been deleted.</summary>
     public Dependencies? OrphanDependencies { get; private set; }
@@ -90,7 +90,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// <summary>
     /// Whether this is an orphan that is left running. It is tracked only until its agent call has ended.
     /// </summary>
-    public bool IsReleased { get; private set; }
+    public bool IsLeftRunning { get; private set; }
 
     /// <summary>
     /// Whether the resource has not yet been seen stopped with its definition. If so, what a probe finds may be the
@@ -108,7 +108,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// Whether the resource was added by a change whose orphans are not all gone, so that it may be one of them under a
     /// new id.
     /// </summary>
-    public bool IsNew { get; set; }
+    public bool IsNewSinceOrphans { get; set; }
 
     /// <summary>
     /// For an orphan: the resource that has taken over its definition under a new id, or its dependents.
@@ -122,25 +122,25 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// The nodes on which operators were free to handle the resource by hand, as last reported; null before the first
     /// report.
     /// </summary>
-    public NodeSet? LeftAloneOn { get; set; }
+    public NodeSet? UnmanagedOnNodes { get; set; }
 
     /// <summary>Whether the instance has failed in the promoted role, and its demotion has not ended.</summary>
     public bool IsFailedPrimary { get; private set; }
 
     /// <summary>Whether the state is known, with no probe due or in progress.</summary>
-    public bool IsKnown => State != ResourceState.Unknown && !_isDoubted;
+    public bool IsStateKnown => State != ResourceState.Unknown && !_needsProbe;
 
     public bool MayBeDemoted => State == ResourceState.Promoted || (State == ResourceState.Failed && IsFailedPrimary);
 
     /// <summary>The node may repeat a failed stop by itself.</summary>
-    public bool MayRetry { get; private set; }
+    public bool MayRetryStop { get; private set; }
 
     /// <summary>
     /// The notifications for a stop or demotion that no coordinator has announced; null for any other action.
     /// </summary>
-    public OwnNotices? OwnNotices { get; set; }
+    public AutonomousNotificationBuilder? AutonomousNotifications { get; set; }
 
-    public ResourceState State { get; private set; } = isUnprobed ? ResourceState.Stopped : ResourceState.Unknown;
+    public ResourceState State { get; private set; } = isProbingDisabled ? ResourceState.Stopped : ResourceState.Unknown;
 
     /// <summary>Whether the resource was running until its state became unknown.</summary>
     public bool WasRunning { get; private set; }
@@ -149,24 +149,24 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public long Generation { get; private set; }
 
     /// <summary>This node never probes and never starts the resource (<c>resource-discovery</c>).</summary>
-    public bool IsUnprobed { get; private set; } = isUnprobed;
+    public bool IsProbingDisabled { get; private set; } = isProbingDisabled;
 
     /// <summary>
     /// Whether the node started with an empty disk, and may have forgotten that the resource is migrating here.
     /// </summary>
-    public bool MayBeForgotten { get; private set; }
+    public bool MayHaveUnrecordedMigration { get; private set; }
 
     public int FailCount { get; private set; }
 
     public ResourceBan Ban { get; private set; }
 
-    public string Reason { get; private set; } = "";
+    public string FailureReason { get; private set; } = "";
 
-    /// <summary>The action that <see cref="Reason"/> is about, if there is one.</summary>
-    public FailedAction? Failed { get; private set; }
+    /// <summary>The action that <see cref="FailureReason"/> is about, if there is one.</summary>
+    public FailedAction? LastFailedAction { get; private set; }
 
     /// <summary>The time of the last failure, in seconds since 1970; zero if there is none.</summary>
-    public long FailedAt { get => Reason == "" ? 0 : field; private set; }
+    public long FailedAt { get => FailureReason == "" ? 0 : field; private set; }
 
     /// <summary>The call under way, or zero. A reply with another id is late or not ours.</summary>
     public long CallId { get; private set; }
@@ -174,58 +174,58 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public AgentAction CallAction { get; private set; }
 
     /// <summary>The last call by which the agent may have replaced the processes of the resource.</summary>
-    public long LastChange { get; private set; }
+    public long LastChangingCallId { get; private set; }
 
     /// <summary>The view whose coordinator ordered the last action.</summary>
     public ViewId ActionView => _lastAction.View;
 
     /// <summary>The notification that is queued for the agent, or is being delivered.</summary>
-    public RunAction? Notice { get; private set; }
+    public RunAction? PendingNotification { get; private set; }
 
     /// <summary>
     /// The peer information that came with the request to stop, promote or demote. It is kept because the call may have
     /// to wait for another.
     /// </summary>
-    public PeerNews? ChangeUpdate { get; private set; }
+    public PeerNews? PeerUpdate { get; private set; }
 
     /// <summary>The fencing token that is passed to the agent (<see cref="AgentCall.Token"/>).</summary>
-    public ulong Token { get; private set; }
+    public ulong FencingToken { get; private set; }
 
     /// <summary>
     /// The fencing token with which the instance was started. A smaller one belongs to an earlier instance.
     /// </summary>
-    public ulong StartToken { get; private set; }
+    public ulong StartFencingToken { get; private set; }
 
     public MonitorSchedule Monitors { get; } = new(definition, self, number);
 
     /// <summary>Null unless an instance runs, or is being started, promoted or demoted.</summary>
     public InstanceHealth? Health { get; private set; }
 
-    public bool IsDegraded => Health?.Concern is not null;
+    public bool IsDegraded => Health?.DegradedReason is not null;
 
-    public bool HasUnreportedConcern => Health?.Concern != _reportedConcern;
+    public bool HasUnreportedConcern => Health?.DegradedReason != _reportedConcern;
 
     /// <summary>The reason to report: the current health problem, or else the reason of the last failure.</summary>
-    public string Remark =>
-        Health?.Concern is { } concern ? ResourceStatus.Shortened(ResourceStatus.Degraded + concern) : Reason;
+    public string StatusReason =>
+        Health?.DegradedReason is { } concern ? ResourceStatus.TruncateReason(ResourceStatus.Degraded + concern) : FailureReason;
 
     /// <summary>Only a restart can apply the configured definition.</summary>
     public bool MustRestart => IsOutdated && _reloadingTo is null
-        && (IsInDoubt || _cannotReload || !Applied.HasSameAgent(Definition));
+        && (HasUnconfirmedReload || _cannotReload || !AppliedDefinition.HasSameAgent(Definition));
 
     /// <summary>
     /// The recovery that the resource's failures require, until it is done or an operator has cleaned up.
     /// </summary>
-    private OnFail Demands { get; set; }
+    private OnFail RequiredRecovery { get; set; }
 
     /// <summary>The node at the other end of the last live migration.</summary>
-    private NodeId? Peer { get; set; }
+    private NodeId? MigrationPeer { get; set; }
 
     /// <summary>
     /// Whether the resource can be neither stopped nor probed, because its agent rejects the applied definition.
     /// </summary>
     private bool IsStuckOnDefinition =>
-        _isRejected && CallId == 0 && State is ResourceState.StopFailed or ResourceState.Unknown;
+        _isDefinitionRejected && CallId == 0 && State is ResourceState.StopFailed or ResourceState.Unknown;
 
     private bool MayBeFoundRunning => State is ResourceState.Unknown or ResourceState.Expected;
 
@@ -236,10 +236,10 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     {
         Invariant.That(Generation == 0 && record.Resource == Definition.Id);
         var stored = record.ToResource();
-        Apply(stored);
+        SetAppliedDefinition(stored);
         _lastPromotable = stored.IsPromotable && !Definition.IsPromotable ? stored : null;
         State = ResourceState.Unknown;
-        IsInDoubt = record.IsInDoubt;
+        HasUnconfirmedReload = record.IsInDoubt;
         _mayHaveRun = true;
         MayBeAlias = false;
     }
@@ -252,39 +252,39 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     }
 
     /// <summary>Notes that the resource may be migrating here, because no record shows whether it is.</summary>
-    public void SuspectMigration() => MayBeForgotten = Definition.AllowsMigration && !IsUnprobed;
+    public void SuspectMigration() => MayHaveUnrecordedMigration = Definition.AllowsMigration && !IsProbingDisabled;
 
     /// <summary>Applies the options of another configuration. An instance keeps its definition.</summary>
-    public void Reconfigure(Resource next, bool isNowUnprobed, Effects effects)
+    public void Reconfigure(Resource next, bool disablesProbing, Effects effects)
     {
-        var last = Definition;
-        Invariant.That(next.Id == last.Id);
-        _isDoubted |= IsOrphan || (IsUnprobed && !isNowUnprobed) || next.IsPromotable != last.IsPromotable;
-        _hasChangedWatch |= (next.Monitor, next.MonitorTimeout) != (last.Monitor, last.MonitorTimeout)
-            || !next.Watch.IsSameAs(last.Watch) || IsUnprobed != isNowUnprobed;
-        var mayHaveRole = Instance.IsPromotable && State != ResourceState.Stopped;
-        _lastPromotable = mayHaveRole && !next.IsPromotable ? Instance : null;
-        if (IsOrphan || !next.HasSameDefinition(last)) RetireDefinition();
-        PassOn(successor: null);
+        var previous = Definition;
+        Invariant.That(next.Id == previous.Id);
+        _needsProbe |= IsOrphan || (IsProbingDisabled && !disablesProbing) || next.IsPromotable != previous.IsPromotable;
+        _hasPendingMonitorChange |= (next.Monitor, next.MonitorTimeout) != (previous.Monitor, previous.MonitorTimeout)
+            || !next.Watch.IsSameAs(previous.Watch) || IsProbingDisabled != disablesProbing;
+        var mayBePromoted = InstanceDefinition.IsPromotable && State != ResourceState.Stopped;
+        _lastPromotable = mayBePromoted && !next.IsPromotable ? InstanceDefinition : null;
+        if (IsOrphan || !next.HasSameDefinition(previous)) ResetForNewDefinition();
+        SetSuccessor(successor: null);
         Definition = next;
-        IsUnprobed = isNowUnprobed;
+        IsProbingDisabled = disablesProbing;
         OrphanDependencies = null;
-        IsReleased = false;
-        Apply(Applied);
-        if (next.FailureTimeout == last.FailureTimeout || FailCount == 0) return;
-        _failure++; // The timer of the old timeout becomes stale.
-        ArmExpiry(effects);
+        IsLeftRunning = false;
+        SetAppliedDefinition(AppliedDefinition);
+        if (next.FailureTimeout == previous.FailureTimeout || FailCount == 0) return;
+        _failureVersion++; // The timer of the old timeout becomes stale.
+        ScheduleFailureExpiry(effects);
     }
 
     /// <summary>Marks the resource as an orphan, because the configuration no longer has it.</summary>
-    public void Orphan(Dependencies dependencies, bool isReleased)
+    public void MarkAsOrphan(Dependencies dependencies, bool isReleased)
     {
         Invariant.That(!IsOrphan);
         OrphanDependencies = dependencies;
-        IsReleased = isReleased;
-        _deferred = null;
-        Notice = null;
-        RetireDefinition();
+        IsLeftRunning = isReleased;
+        _deferredRequest = null;
+        PendingNotification = null;
+        ResetForNewDefinition();
     }
 
     /// <summary>
@@ -297,26 +297,26 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// <param name="effects">
     /// Given only for a rename. The failures are then carried over, because otherwise the resource would move.
     /// </param>
-    public void Succeed(LocalResource previous, Effects? effects = null)
+    public void BecomeSuccessorOf(LocalResource previous, Effects? effects = null)
     {
-        previous.PassOn(successor: null);
+        previous.SetSuccessor(successor: null);
         Predecessor = previous;
         previous.Successor = this;
-        Token = Math.Max(Token, previous.Token);
-        StartToken = previous.StartToken;
+        FencingToken = Math.Max(FencingToken, previous.FencingToken);
+        StartFencingToken = previous.StartFencingToken;
         if (effects is null || previous is { FailCount: 0, Ban: ResourceBan.None }) return;
         FailCount = previous.FailCount;
         Ban = previous.Ban;
-        Reason = previous.Reason;
-        Demands = previous.Demands;
-        Failed = previous.Failed;
+        FailureReason = previous.FailureReason;
+        RequiredRecovery = previous.RequiredRecovery;
+        LastFailedAction = previous.LastFailedAction;
         FailedAt = previous.FailedAt;
-        _failure++;
-        ArmExpiry(effects);
+        _failureVersion++;
+        ScheduleFailureExpiry(effects);
     }
 
     /// <summary>Points this orphan at another successor, or none, and clears the old one's link back to it.</summary>
-    public void PassOn(LocalResource? successor)
+    public void SetSuccessor(LocalResource? successor)
     {
         if (Successor?.Predecessor == this) Successor.Predecessor = null;
         Successor = successor;
@@ -326,14 +326,14 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// Adopts the predecessor's instance if the first probe has found it, and returns whether it did. The predecessor
     /// then counts as gone.
     /// </summary>
-    public bool TryAdopt()
+    public bool TryAdoptPredecessor()
     {
         var orphan = Predecessor;
         Predecessor = null;
         if (orphan is not { CallId: 0, IsOutdated: false }) return false;
         var runsInSameState = State.IsRunning() && orphan.State == State;
         if (!runsInSameState
-            || !orphan.Applied.HasSameDefinition(Applied) || Renames.Restart(orphan.Applied)) return false;
+            || !orphan.AppliedDefinition.HasSameDefinition(AppliedDefinition) || RenameDetector.RequiresRestart(orphan.AppliedDefinition)) return false;
         orphan.State = ResourceState.Stopped;
         MayBeAlias = false;
         return true;
@@ -345,39 +345,39 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// </summary>
     public bool TrySkipDemotion()
     {
-        if (!IsFailedPrimary || !Applied.IsDatabase) return false;
+        if (!IsFailedPrimary || !AppliedDefinition.IsDatabase) return false;
         IsFailedPrimary = false;
         return true;
     }
 
-    public void AllowRetry() => MayRetry = true;
+    public void AllowStopRetry() => MayRetryStop = true;
 
     /// <summary>
     /// Switches to the configured definition once the outdated instance is gone. Something may already run with the new
     /// definition, so a probe is due.
     /// </summary>
-    public void ApplyDefinition()
+    public void SwitchToConfiguredDefinition()
     {
         Invariant.That(IsGone && !IsOrphan && CallId == 0);
-        Applied = Definition;
-        IsInDoubt = false;
-        _isRejected = false;
-        _isDoubted = true;
+        AppliedDefinition = Definition;
+        HasUnconfirmedReload = false;
+        _isDefinitionRejected = false;
+        _needsProbe = true;
         MayBeAlias = true;
-        Forgive();
+        ClearFailures();
     }
 
     /// <summary>Marks the state as possibly wrong, so that the resource is probed once its agent is free.</summary>
-    public void Doubt() => _isDoubted = true;
+    public void RequestProbe() => _needsProbe = true;
 
     /// <summary>
     /// Clears a pending doubt about the state once the agent is free. Returns true if the resource must be probed now.
     /// </summary>
-    public bool TryClearDoubt()
+    public bool TryClearProbeRequest()
     {
-        if (!_isDoubted || CallId != 0) return false;
+        if (!_needsProbe || CallId != 0) return false;
         Invariant.That(!State.IsChanging());
-        _isDoubted = false;
+        _needsProbe = false;
         return true;
     }
 
@@ -386,80 +386,80 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// with which it began. The machine starts watching a process only with an agent call, so a monitor is due at once
     /// if such a watch is configured.
     /// </summary>
-    public void ApplyChangedWatch(Effects effects)
+    public void ApplyMonitorChange(Effects effects)
     {
-        if (!_hasChangedWatch || CallId != 0) return;
+        if (!_hasPendingMonitorChange || CallId != 0) return;
         Invariant.That(!State.IsChanging());
-        _hasChangedWatch = false;
+        _hasPendingMonitorChange = false;
         Monitors.Reconfigure(Definition);
-        LastChange = _lastCall + 1; // What the machine has watched so far may be another process or file.
+        LastChangingCallId = _lastCallId + 1; // What the machine has watched so far may be another process or file.
         Health?.Reconfigure(Definition);
         if (State.IsRunning() || State == ResourceState.Stopped)
-            Become(State, effects, isDue: State.IsRunning() && Definition.Watch.IsPassive);
+            EnterState(State, effects, isMonitorDue: State.IsRunning() && Definition.Watch.IsPassive);
     }
 
     /// <summary>Enters a state, and schedules the monitoring for that state.</summary>
-    /// <param name="isDue">See <see cref="MonitorSchedule.Begin"/>.</param>
-    public void Become(ResourceState state, Effects effects, bool isDue = false)
+    /// <param name="isMonitorDue">See <see cref="MonitorSchedule.Begin"/>.</param>
+    public void EnterState(ResourceState state, Effects effects, bool isMonitorDue = false)
     {
-        _hasWorked |= state.IsRunning();
-        var before = State;
+        _hasBeenHealthy |= state.IsRunning();
+        var previousState = State;
         State = state;
-        MayRetry = false;
+        MayRetryStop = false;
         Generation++;
         if (state is ResourceState.Started or ResourceState.Stopped) _lastPromotable = null;
         // A failed primary stays one while it is being demoted.
         if (state != ResourceState.Demoting)
-            IsFailedPrimary = state == ResourceState.Failed && before != ResourceState.Demoting
-                && (before.HasRole() || _wasFoundPromoted);
-        WasRunning = state == ResourceState.Unknown && (before.IsRunning() || WasRunning);
-        if (before == ResourceState.Expected || state.IsRunning()) MayBeForgotten = false;
-        if (state == ResourceState.Stopped && before != state)
+            IsFailedPrimary = state == ResourceState.Failed && previousState != ResourceState.Demoting
+                && (previousState.MayBePromoted() || _wasFoundPromoted);
+        WasRunning = state == ResourceState.Unknown && (previousState.IsRunning() || WasRunning);
+        if (previousState == ResourceState.Expected || state.IsRunning()) MayHaveUnrecordedMigration = false;
+        if (state == ResourceState.Stopped && previousState != state)
         {
             _mayHaveRun = false;
             MayBeAlias = false;
         }
         // The agent has accepted this definition before, so a probe that fails now proves nothing, and an operator may
         // have started it by hand (a-service-that-was-moved-by-hand-outlasts-a-failed-probe).
-        var isReprobed = (before, state, MayBeAlias) is (ResourceState.Stopped, ResourceState.Unknown, false);
+        var isReprobed = (previousState, state, MayBeAlias) is (ResourceState.Stopped, ResourceState.Unknown, false);
         _mayHaveRun |= state.IsRunning() || state == ResourceState.Expected || isReprobed;
         MonitorRole? role = state switch
         {
             ResourceState.Started => MonitorRole.Unpromoted,
             ResourceState.Promoted => MonitorRole.Promoted,
-            ResourceState.Stopped when !IsUnprobed => MonitorRole.Stopped,
+            ResourceState.Stopped when !IsProbingDisabled => MonitorRole.Stopped,
             _ => null,
         };
         // Monitor promptly: RabbitMQ publishes its name only in a monitor after it has joined, and could never rejoin
         // without that.
-        var isPrompt = (before, state) is (ResourceState.Starting, ResourceState.Started)
+        var monitorsPromptly = (previousState, state) is (ResourceState.Starting, ResourceState.Started)
             && Definition.CloneOptions is { Notifies: true };
         Monitors.Begin(
-            role, Generation, staggers: before == ResourceState.Unknown || before == state, isDue, isPrompt, effects);
+            role, Generation, staggersFirstRuns: previousState == ResourceState.Unknown || previousState == state, isMonitorDue, monitorsPromptly, effects);
         Invariant.That(state != ResourceState.Starting || Health is null);
-        if (state == ResourceState.Starting) StartToken = Token;
-        var incarnations = state.IsRunning()
+        if (state == ResourceState.Starting) StartFencingToken = FencingToken;
+        var hasLiveInstance = state.IsRunning()
             || state is ResourceState.Starting or ResourceState.Promoting or ResourceState.Demoting;
-        Health = incarnations ? Health ?? new InstanceHealth(Definition, number) : null;
-        if (state.IsRunning()) Health?.Begin(Generation, before == ResourceState.Starting, effects);
+        Health = hasLiveInstance ? Health ?? new InstanceHealth(Definition, number) : null;
+        if (state.IsRunning()) Health?.Begin(Generation, previousState == ResourceState.Starting, effects);
     }
 
     public AgentCall BeginCall(long id, AgentAction action, TimeSpan interval, TimeSpan timeout)
     {
-        Invariant.That(CallId == 0 && id > _lastCall);
+        Invariant.That(CallId == 0 && id > _lastCallId);
         Invariant.That(action != AgentAction.Start || !(IsOutdated || IsOrphan));
         CallId = id;
-        _lastCall = id;
+        _lastCallId = id;
         CallAction = action;
-        if (action != AgentAction.Monitor) LastChange = id;
-        return new AgentCall(id, _reloadingTo ?? Instance, action, interval, timeout)
+        if (action != AgentAction.Monitor) LastChangingCallId = id;
+        return new AgentCall(id, _reloadingTo ?? InstanceDefinition, action, interval, timeout)
         {
-            Token = Token,
+            Token = FencingToken,
             Role = interval > TimeSpan.Zero || (action, State) is (AgentAction.Monitor, ResourceState.Stopped)
                 ? Monitors[Monitors.Current].Role
                 : MonitorRole.Started,
-            Former = _reloadingTo is null ? null : Applied,
-            Peer = action is AgentAction.MigrateTo or AgentAction.MigrateFrom ? Peer : null,
+            Former = _reloadingTo is null ? null : AppliedDefinition,
+            Peer = action is AgentAction.MigrateTo or AgentAction.MigrateFrom ? MigrationPeer : null,
         };
     }
 
@@ -467,18 +467,18 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     {
         Invariant.That(CallId == reply.Id);
         CallId = 0;
-        _isRejected = AgentVerdict.RejectsDefinition(reply);
-        _mayHaveRun |= CallAction == AgentAction.Start && !_isRejected;
-        _wasFoundPromoted = CallAction == AgentAction.Monitor && Instance.IsPromotable
+        _isDefinitionRejected = AgentVerdict.RejectsDefinition(reply);
+        _mayHaveRun |= CallAction == AgentAction.Start && !_isDefinitionRejected;
+        _wasFoundPromoted = CallAction == AgentAction.Monitor && InstanceDefinition.IsPromotable
             && (AgentVerdict.IsPromoted(reply) || AgentVerdict.Exited(reply, AgentVerdict.FailedPromoted));
         if (CallAction == AgentAction.Reload) EndReload(reply);
         if (!AgentVerdict.Exited(reply, AgentVerdict.Success)) return;
         if (CallAction == AgentAction.Start && FailCount == 0)
         {
-            Reason = "";
-            Failed = null;
+            FailureReason = "";
+            LastFailedAction = null;
         }
-        Demands = AgentVerdict.DemandAfter(CallAction, Demands);
+        RequiredRecovery = AgentVerdict.GetRemainingRecovery(CallAction, RequiredRecovery);
     }
 
     /// <summary>Cancels a call that has not reached the agent.</summary>
@@ -489,52 +489,52 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     }
 
     /// <summary>Returns the state in which a monitor has found the resource running: Promoted or Started.</summary>
-    public ResourceState RoleIn(AgentReply reply)
+    public ResourceState GetObservedState(AgentReply reply)
     {
         Invariant.That(AgentVerdict.IsRunning(reply));
-        return Instance.IsPromotable && AgentVerdict.IsPromoted(reply)
+        return InstanceDefinition.IsPromotable && AgentVerdict.IsPromoted(reply)
             ? ResourceState.Promoted
             : ResourceState.Started;
     }
 
     /// <summary>Returns the id of the last action from that view's coordinator; zero if there was none.</summary>
-    public long LastActionIn(ViewId view) => _lastAction.View == view ? _lastAction.Id : 0;
+    public long GetLastActionId(ViewId view) => _lastAction.View == view ? _lastAction.Id : 0;
 
     /// <summary>
     /// Records the action's id, so that the next report answers it, whether it is carried out or refused.
     /// </summary>
-    public void Acknowledge(RunAction order)
+    public void Acknowledge(RunAction request)
     {
-        Invariant.That(ActionView.CompareTo(order.View) <= 0);
-        _lastAction = (order.View, order.ActionId);
+        Invariant.That(ActionView.CompareTo(request.View) <= 0);
+        _lastAction = (request.View, request.ActionId);
     }
 
     /// <summary>
     /// Keeps the parts of a request that are passed to the agent. The request is null if the node acts on its own.
     /// </summary>
-    public void Obey(RunAction? order)
+    public void SetActionParameters(RunAction? request)
     {
-        ChangeUpdate = order?.News;
-        Peer = order?.Peer;
-        if (order is { Action: AgentAction.Start or AgentAction.Promote or AgentAction.MigrateFrom })
-            Token = order.Token;
+        PeerUpdate = request?.News;
+        MigrationPeer = request?.Peer;
+        if (request is { Action: AgentAction.Start or AgentAction.Promote or AgentAction.MigrateFrom })
+            FencingToken = request.Token;
     }
 
     /// <summary>
     /// Defers a request until the monitor of the stopped resource has ended. Returns false if there is nothing to wait
     /// for.
     /// </summary>
-    public bool TryDefer(NodeId from, RunAction order)
+    public bool TryDefer(NodeId from, RunAction request)
     {
         if (State != ResourceState.Stopped || CallId == 0) return false;
-        _deferred = (from, order);
+        _deferredRequest = (from, request);
         return true;
     }
 
-    public (NodeId From, RunAction Order)? TakeDeferred()
+    public (NodeId From, RunAction Order)? DequeueDeferredRequest()
     {
-        var deferred = _deferred;
-        _deferred = null;
+        var deferred = _deferredRequest;
+        _deferredRequest = null;
         return deferred;
     }
 
@@ -542,29 +542,29 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// Queues a notification. A new coordinator may send one while the agent is still handling the previous
     /// coordinator's.
     /// </summary>
-    public void QueueNotice(RunAction order)
+    public void QueueNotification(RunAction request)
     {
-        if (Notice is not { } known || known.View != order.View || known.ActionId < order.ActionId) Notice = order;
+        if (PendingNotification is not { } queued || queued.View != request.View || queued.ActionId < request.ActionId) PendingNotification = request;
     }
 
     /// <summary>
     /// Returns the notification to call the agent with. If the notification is finished, removes it and returns null.
     /// </summary>
-    public PeerNews? AdvanceNotice()
+    public PeerNews? AdvanceNotification()
     {
-        Invariant.That(CallId == 0 && Notice is not null);
+        Invariant.That(CallId == 0 && PendingNotification is not null);
         var precedesStop = State == ResourceState.Failed
-            && Notice.News is { IsBefore: true, Action: AgentAction.Stop or AgentAction.Demote };
+            && PendingNotification.News is { IsBefore: true, Action: AgentAction.Stop or AgentAction.Demote };
         // A notification is delivered once, and only to a running instance, or to a failed one before its stop.
-        var update = _notified != Notice && (State.IsRunning() || precedesStop) ? Notice.News : null;
-        if (update is null) Notice = null;
-        _notified = Notice;
+        var update = _deliveredNotification != PendingNotification && (State.IsRunning() || precedesStop) ? PendingNotification.News : null;
+        if (update is null) PendingNotification = null;
+        _deliveredNotification = PendingNotification;
         return update;
     }
 
     public void RequestRestart()
     {
-        if (Demands == OnFail.Ignore && State.IsRunning()) Demands = OnFail.Restart;
+        if (RequiredRecovery == OnFail.Ignore && State.IsRunning()) RequiredRecovery = OnFail.Restart;
     }
 
     /// <summary>
@@ -574,85 +574,85 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// </summary>
     public void BlockIfBrokenSinceBoot()
     {
-        if (!_hasWorked && Definition.CloneOptions is { IsPromotable: false, Max: not 1 }) Demands = OnFail.Block;
+        if (!_hasBeenHealthy && Definition.CloneOptions is { IsPromotable: false, Max: not 1 }) RequiredRecovery = OnFail.Block;
     }
 
     /// <summary>Requests a reload if an instance may be running. One that starts later needs none.</summary>
-    public void RequestReload() => _isReloadWanted = Health is not null || MayBeFoundRunning;
+    public void RequestReload() => _isReloadRequested = Health is not null || MayBeFoundRunning;
 
     /// <summary>Returns true if a reload is to begin now, at an operator's request or for changed parameters.</summary>
     /// <param name="isDropped">Set if an operator has requested a reload that is not carried out now.</param>
     public bool TryBeginReload(bool mayApply, out bool isDropped)
     {
         Invariant.That(CallId == 0);
-        var hasReason = _isReloadWanted || (IsOutdated && mayApply);
-        var isDue = State.IsRunning() && !IsOrphan && !MustRestart && hasReason;
-        isDropped = _isReloadWanted && !isDue;
-        _isReloadWanted &= MayBeFoundRunning;
-        if (isDue && IsOutdated)
+        var hasReason = _isReloadRequested || (IsOutdated && mayApply);
+        var shouldReload = State.IsRunning() && !IsOrphan && !MustRestart && hasReason;
+        isDropped = _isReloadRequested && !shouldReload;
+        _isReloadRequested &= MayBeFoundRunning;
+        if (shouldReload && IsOutdated)
         {
             _reloadingTo = Definition;
-            IsInDoubt = true;
+            HasUnconfirmedReload = true;
         }
-        return isDue;
+        return shouldReload;
     }
 
     /// <summary>Records what went wrong, without counting it as a failure.</summary>
-    public void Blame(AgentAction action, AgentReply reply, ResourceBan ban) =>
-        Blame(AgentVerdict.Describe(action, reply), FailedAction.Of(action, reply), ban);
+    public void RecordError(AgentAction action, AgentReply reply, ResourceBan ban) =>
+        RecordError(AgentVerdict.Describe(action, reply), FailedAction.FromReply(action, reply), ban);
 
-    public void Blame(string reason, FailedAction? failed, ResourceBan ban)
+    public void RecordError(string reason, FailedAction? failed, ResourceBan ban)
     {
         Invariant.That(CallId == 0);
-        _failure++;
-        Reason = reason;
-        Failed = failed;
-        FailedAt = date();
-        Invariant.That(Reason != ""); // An empty reason means no failure.
+        _failureVersion++;
+        FailureReason = reason;
+        LastFailedAction = failed;
+        FailedAt = getUnixTime();
+        Invariant.That(FailureReason != ""); // An empty reason means no failure.
         if (ban > Ban) Ban = ban;
     }
 
     /// <summary>Counts the failure of the call that has just ended.</summary>
-    public void Fail(AgentReply reply, ResourceBan ban, Effects effects) =>
-        Fail(AgentVerdict.Describe(CallAction, reply), FailedAction.Of(CallAction, reply), ban, effects);
+    public void RecordFailure(AgentReply reply, ResourceBan ban, Effects effects) =>
+        RecordFailure(AgentVerdict.Describe(CallAction, reply), FailedAction.FromReply(CallAction, reply), ban, effects);
 
-    public void Fail(string reason, FailedAction? failed, ResourceBan ban, Effects effects)
+    public void RecordFailure(string reason, FailedAction? failed, ResourceBan ban, Effects effects)
     {
         Invariant.That(State != ResourceState.Unknown); // What a probe finds is no failure of this incarnation.
         FailCount = Math.Min(FailCount + 1, Score.Infinity);
-        Blame(reason, failed, ban);
+        RecordError(reason, failed, ban);
         var onFail = AgentVerdict.After(failed?.Action ?? AgentAction.Monitor, Definition.OnFail);
         // Every failure implies a restart, so Restart is not recorded: it would hide other demands.
-        if (Demands == OnFail.Restart) Demands = OnFail.Ignore;
-        if (onFail > Demands && onFail != OnFail.Restart) Demands = onFail;
-        ArmExpiry(effects);
+        if (RequiredRecovery == OnFail.Restart) RequiredRecovery = OnFail.Ignore;
+        if (onFail > RequiredRecovery && onFail != OnFail.Restart) RequiredRecovery = onFail;
+        ScheduleFailureExpiry(effects);
     }
 
     /// <summary>Restores the failures of an earlier incarnation, which still count.</summary>
-    public void Recall(FailuresRecalled recalled, Effects effects)
+    public void RestoreFailures(FailuresRecalled recalled, Effects effects)
     {
         Invariant.That(FailCount == 0 && Ban == ResourceBan.None);
         FailCount = recalled.FailCount;
         Ban = recalled.Ban;
-        Reason = recalled.Reason;
-        Demands = recalled.Demands;
-        Failed = recalled.Failed;
+        FailureReason = recalled.Reason;
+        RequiredRecovery = recalled.Demands;
+        LastFailedAction = recalled.Failed;
         FailedAt = recalled.At;
-        _failure++;
-        _keptFailure = _failure;
-        ArmExpiry(effects);
+        _failureVersion++;
+        _storedFailureVersion = _failureVersion;
+        ScheduleFailureExpiry(effects);
     }
 
     /// <summary>
     /// Clears the failures after <c>failure-timeout</c>. Returns false if the timer is stale, or the resource is
     /// blocked until an operator acts.
     /// </summary>
-    public bool TryExpire(FailureExpired expired)
+    public bool TryExpireFailures(FailureExpired expired)
     {
-        Invariant.That(expired.Failure <= _failure);
-        if (expired.Failure != _failure || Demands == OnFail.Block) return false;
+        Invariant.That(expired.Failure <= _failureVersion);
+        if (expired.Failure != _failureVersion || RequiredRecovery == OnFail.Block) return false;
         Invariant.That(FailCount > 0);
-        Forgive();
+        ClearFailures();
         return true;
     }
 
@@ -663,44 +663,44 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public void CleanUp()
     {
         if (IsOutdated && IsStuckOnDefinition) _mayHaveRun = false;
-        Forgive();
+        ClearFailures();
     }
 
     /// <summary>
     /// Records that the status was reported. If the failures have changed, it sends them to <see cref="FailureMemory"/>
     /// for the next incarnation, with any recovery that lasts until a cleanup.
     /// </summary>
-    public void NoteReported(Effects effects)
+    public void OnStatusReported(Effects effects)
     {
-        _reportedConcern = Health?.Concern;
-        if (_keptFailure == _failure || IsOrphan) return;
-        _keptFailure = _failure;
-        var lasting = Demands is OnFail.Block or OnFail.Stop or OnFail.Standby ? Demands : OnFail.Ignore;
-        effects.Raise(new FailuresChanged(Definition.Id, FailCount, Ban, lasting, Reason, Failed) { At = FailedAt });
+        _reportedConcern = Health?.DegradedReason;
+        if (_storedFailureVersion == _failureVersion || IsOrphan) return;
+        _storedFailureVersion = _failureVersion;
+        var lastingRecovery = RequiredRecovery is OnFail.Block or OnFail.Stop or OnFail.Standby ? RequiredRecovery : OnFail.Ignore;
+        effects.Raise(new FailuresChanged(Definition.Id, FailCount, Ban, lastingRecovery, FailureReason, LastFailedAction) { At = FailedAt });
     }
 
     /// <summary>Returns the status to report in that view.</summary>
     /// <param name="isManaged">
     /// If false, the instance keeps running with its old definition, and counts as healthy.
     /// </param>
-    /// <param name="endsWithOrphan">See <see cref="KnownResources.MayEndWithOrphan"/>.</param>
-    public ResourceStatus StatusIn(ViewId view, bool isManaged, bool endsWithOrphan)
+    /// <param name="endsWithOrphan">See <see cref="LocalResourceRegistry.MayShareInstanceWithOrphan"/>.</param>
+    public ResourceStatus BuildStatus(ViewId view, bool isManaged, bool endsWithOrphan)
     {
-        if (IsGone) return ResourceStatus.Unknown with { ActionId = LastActionIn(view) };
-        var restarts = isManaged && Demands == OnFail.Ignore && (MustRestart || endsWithOrphan) && State.IsRunning();
+        if (IsGone) return ResourceStatus.Unknown with { ActionId = GetLastActionId(view) };
+        var needsRestart = isManaged && RequiredRecovery == OnFail.Ignore && (MustRestart || endsWithOrphan) && State.IsRunning();
         // Report the pending restart, because the dry run of the command that manages the resource again has only this
         // report.
-        var restartsLater = !isManaged && endsWithOrphan && State.IsRunning();
+        var needsRestartLater = !isManaged && endsWithOrphan && State.IsRunning();
         return new ResourceStatus(
-            _isDoubted ? ResourceState.Unknown : State, FailCount, Ban, LastActionIn(view), Remark,
-            restarts ? OnFail.Restart : Demands, IsDegraded, Failed, IsOutdated || restartsLater, FailedAt: FailedAt,
+            _needsProbe ? ResourceState.Unknown : State, FailCount, Ban, GetLastActionId(view), StatusReason,
+            needsRestart ? OnFail.Restart : RequiredRecovery, IsDegraded, LastFailedAction, IsOutdated || needsRestartLater, FailedAt: FailedAt,
             IsFailedPrimary: IsFailedPrimary);
     }
 
     /// <summary>
     /// Sets the applied definition from an instance. The watched files and processes also belong to the instance.
     /// </summary>
-    private void Apply(Resource instance) => Applied = instance.HasSameDefinition(Definition)
+    private void SetAppliedDefinition(Resource instance) => AppliedDefinition = instance.HasSameDefinition(Definition)
         ? Definition
         : Definition with
         {
@@ -714,13 +714,13 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// Clears the failures of a definition that is being replaced, as a cleanup does. A restart that an operator
     /// requested stays pending.
     /// </summary>
-    private void RetireDefinition()
+    private void ResetForNewDefinition()
     {
-        var restarts = Demands == OnFail.Restart;
-        Forgive();
-        if (restarts) Demands = OnFail.Restart;
+        var needsRestart = RequiredRecovery == OnFail.Restart;
+        ClearFailures();
+        if (needsRestart) RequiredRecovery = OnFail.Restart;
         _cannotReload = false;
-        _isDoubted |= State == ResourceState.StopFailed;
+        _needsProbe |= State == ResourceState.StopFailed;
     }
 
     private void EndReload(AgentReply reply)
@@ -729,34 +729,34 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         _reloadingTo = null;
         if (AgentVerdict.Exited(reply, AgentVerdict.Success))
         {
-            IsInDoubt = false;
-            Apply(target ?? Applied);
+            HasUnconfirmedReload = false;
+            SetAppliedDefinition(target ?? AppliedDefinition);
         }
         else if (target is not null && AgentVerdict.Exited(reply, AgentVerdict.Unimplemented))
         {
-            IsInDoubt = false;
+            HasUnconfirmedReload = false;
             _cannotReload = target.HasSameDefinition(Definition);
         }
         else if (State.IsRunning())
         {
-            Blame(AgentAction.Reload, reply, ResourceBan.None);
+            RecordError(AgentAction.Reload, reply, ResourceBan.None);
             RequestRestart();
         }
     }
 
-    private void Forgive()
+    private void ClearFailures()
     {
         FailCount = 0;
         Ban = ResourceBan.None;
-        Reason = "";
-        Failed = null;
-        Demands = OnFail.Ignore;
-        _failure++;
+        FailureReason = "";
+        LastFailedAction = null;
+        RequiredRecovery = OnFail.Ignore;
+        _failureVersion++;
     }
 
-    private void ArmExpiry(Effects effects)
+    private void ScheduleFailureExpiry(Effects effects)
     {
         if (Definition.FailureTimeout > TimeSpan.Zero && FailCount > 0)
-            effects.After(Definition.FailureTimeout, new FailureExpired(number, _failure));
+            effects.After(Definition.FailureTimeout, new FailureExpired(number, _failureVersion));
     }
 }

@@ -9,24 +9,24 @@ namespace Ocf.Resources;
 /// the view (paper 4.4.1). A change is reported in the step in which it happens.
 /// </summary>
 internal sealed class LocalResources(ClusterConfiguration configuration, NodeId self)
-    : KnownResources(configuration, self)
+    : LocalResourceRegistry(configuration, self)
 {
     // The devices that have cut this node's storage.
-    private IReadOnlyList<FencingDevice> _cutBy = [];
-    private ulong _settings = SettingList.Of(configuration).Hash;
+    private IReadOnlyList<FencingDevice> _storageCutBy = [];
+    private ulong _settingsHash = SettingList.Of(configuration).Hash;
 
     // The number of the last operator's request that was applied in this view.
-    private ulong _heard;
+    private ulong _lastRequestNumber;
 
     // The statuses in the last part of a full report. A message holds this array, so it is never modified.
-    private NamedStatus[] _reported = [];
+    private NamedStatus[] _lastStatuses = [];
 
     // The configuration has changed. No action is accepted and nothing is reported until reporting is resumed, or the
     // next view begins.
-    private bool _isOutdated;
+    private bool _isReportingSuspended;
     private long _revokedUpTo;
     private bool _hasQuorum;
-    private long _weight;
+    private long _reportedWeight;
     private AdmissionChanged _admission = AdmissionChanged.Admitted;
 
     // The members that got a full report since the last configuration change. They get another after the next change,
@@ -45,14 +45,14 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private bool HasLease { get; set; } = true;
 
     /// <summary>Whether this node may activate a resource, here or (by migration) elsewhere.</summary>
-    private bool MayBegin => IsQuorate && HasLease;
+    private bool MayActivate => IsQuorate && HasLease;
 
     /// <summary>
     /// This node's access to its storage. Resources that need the storage do not start here without it.
     /// </summary>
     public StorageAccess Storage { get; private set; }
 
-    public LocalTickets Tickets => field ??= new LocalTickets(this);
+    public LocalTicketTracker Tickets => field ??= new LocalTicketTracker(this);
 
     /// <summary>The node is to leave: nothing is started here any more in this incarnation.</summary>
     public bool IsLeaving { get; set; }
@@ -69,64 +69,64 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private IReadOnlyList<string> OverdueScores { get; set; } = [];
 
     /// <summary>Whether a cluster topic is open that publishes the states of the resources.</summary>
-    public bool IsPublished { get; set; }
+    public bool PublishesStates { get; set; }
 
     /// <summary>An observer of the host records the states of the resources.</summary>
-    public bool IsObserved { get; set; }
+    public bool HasObserver { get; set; }
 
     /// <summary>Whether the resource is monitored: neither this node nor its group is under maintenance.</summary>
-    public bool IsWatched(int resource) => !Care.IsUnderMaintenance && !GroupOf(resource).IsUnderMaintenance;
+    public bool IsMonitored(int resource) => !ManagementState.IsUnderMaintenance && !GetGroup(resource).IsUnderMaintenance;
 
     /// <summary>The number of stops in progress.</summary>
-    public int Stopping { get; private set; }
+    public int StoppingCount { get; private set; }
 
     /// <summary>
     /// Returns the state of a resource that is not running here: Expected if it may still arrive by migration, and
     /// otherwise Stopped.
     /// </summary>
-    public ResourceState StateOfAbsent(LocalResource resource) =>
-        resource.MayBeForgotten && View is { Level: >= FeatureLevel.LiveMigration }
+    public ResourceState GetStateWhenAbsent(LocalResource resource) =>
+        resource.MayHaveUnrecordedMigration && View is { Level: >= FeatureLevel.LiveMigration }
             ? ResourceState.Expected
             : ResourceState.Stopped;
 
     /// <summary>Applies a quorum decision. In a new view, reports all resources to the coordinator.</summary>
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
-        var isNew = View is null || View.Id != decided.View.Id;
+        var isNewView = View is null || View.Id != decided.View.Id;
         Invariant.That(View is null || decided.View.Id.CompareTo(View.Id) >= 0);
         Invariant.That(decided.View.Contains(Self));
         // The full report is sent once per view, so the coordinator must not change within a view.
-        Invariant.That(isNew || decided.View.Coordinator == View?.Coordinator);
+        Invariant.That(isNewView || decided.View.Coordinator == View?.Coordinator);
         View = decided.View;
         _hasQuorum = decided.Quorate;
-        if (!isNew) return;
-        _heard = 0;
-        _isOutdated = false;
+        if (!isNewView) return;
+        _lastRequestNumber = 0;
+        _isReportingSuspended = false;
         _revokedUpTo = 0;
         _reportedTo = NodeSet.Empty;
         foreach (var resource in All)
-            if (resource is { State: ResourceState.Stopped, CallId: 0 } && StateOfAbsent(resource) != resource.State)
-                Enter(resource, ResourceState.Expected, effects);
+            if (resource is { State: ResourceState.Stopped, CallId: 0 } && GetStateWhenAbsent(resource) != resource.State)
+                EnterState(resource, ResourceState.Expected, effects);
         ReportAll(View.Coordinator, effects);
         if (View.Level >= FeatureLevel.Definitions) OpenStore(effects);
     }
 
     public void ApplyConfiguration(ClusterConfiguration next, Effects effects)
     {
-        Rearrange(next, effects);
+        RebuildForConfiguration(next, effects);
         Tickets.OnReconfigured();
-        _settings = SettingList.Of(next).Hash;
-        _isOutdated = true;
+        _settingsHash = SettingList.Of(next).Hash;
+        _isReportingSuspended = true;
         ReportWeight(effects);
     }
 
     /// <summary>
     /// Reports all resources under the new configuration. Called once the probes that it requires have begun.
     /// </summary>
-    public void Resume(Effects effects)
+    public void ResumeReporting(Effects effects)
     {
-        if (!_isOutdated || View is not { Level: >= FeatureLevel.ChangesInView }) return;
-        _isOutdated = false;
+        if (!_isReportingSuspended || View is not { Level: >= FeatureLevel.ChangesInView }) return;
+        _isReportingSuspended = false;
         foreach (var node in _reportedTo + View.Coordinator) ReportAll(node, effects);
         _reportedTo = NodeSet.Empty;
     }
@@ -142,8 +142,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// False for an action that was revoked, or was planned with a configuration whose vital settings differ from this
     /// node's.
     /// </summary>
-    public bool IsInForce(RunAction action) => action.ActionId > _revokedUpTo
-        && (action.Settings == 0 || SettingList.AgreeOnVital(action.Settings, _settings));
+    public bool IsActionValid(RunAction action) => action.ActionId > _revokedUpTo
+        && (action.Settings == 0 || SettingList.AgreeOnVital(action.Settings, _settingsHash));
 
     /// <summary>
     /// Applies a lease change. A regained lease triggers a full report, so that the coordinator retries refused
@@ -158,11 +158,11 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
 
     public void OnScoresOverdue(Groups.ScoresOverdue overdue, Effects effects)
     {
-        var last = OverdueScores;
+        var previous = OverdueScores;
         OverdueScores = overdue.Resources;
-        foreach (var id in last.Union(OverdueScores))
+        foreach (var id in previous.Union(OverdueScores))
             if (Find(id) is { } resource)
-                Report(resource, effects);
+                ReportStatus(resource, effects);
     }
 
     public void OnAdmissionChanged(AdmissionChanged changed, Effects effects)
@@ -173,29 +173,29 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
 
     public void OnStorageChanged(StorageChanged changed, Effects effects)
     {
-        Invariant.That(Storage != StorageAccess.Cut || changed.CutBy.Count > _cutBy.Count);
-        (Storage, _cutBy) = changed;
+        Invariant.That(Storage != StorageAccess.Cut || changed.CutBy.Count > _storageCutBy.Count);
+        (Storage, _storageCutBy) = changed;
         if (View is not null) ReportAll(View.Coordinator, effects);
     }
 
     /// <summary>Removes an orphan that is gone, or is left running.</summary>
-    public void Forget(LocalResource orphan, Effects effects)
+    public void ForgetOrphan(LocalResource orphan, Effects effects)
     {
-        Remove(orphan, effects);
-        Report(orphan, effects);
+        RemoveOrphan(orphan, effects);
+        ReportStatus(orphan, effects);
     }
 
     public bool IsFromCoordinator(NodeId from, ViewId view) =>
-        View is not null && View.Id == view && View.Coordinator == from && !_isOutdated;
+        View is not null && View.Id == view && View.Coordinator == from && !_isReportingSuspended;
 
     /// <summary>
     /// Accepts an operator's request if it is the next in sequence. After a gap none is accepted; the view is then
     /// renewed, and the operator's node asks again.
     /// </summary>
-    public bool TryAcceptRequest(NodeId from, IResourceRequest intent)
+    public bool TryAcceptRequest(NodeId from, IResourceRequest request)
     {
-        if (!IsFromCoordinator(from, intent.View) || intent.Number > _heard + 1) return false;
-        _heard = intent.Number;
+        if (!IsFromCoordinator(from, request.View) || request.Number > _lastRequestNumber + 1) return false;
+        _lastRequestNumber = request.Number;
         return true;
     }
 
@@ -203,24 +203,24 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
 
     public void OnFailureExpired(FailureExpired expired, Effects effects)
     {
-        if (Numbered(expired.Resource) is { } resource && resource.TryExpire(expired)) Report(resource, effects);
+        if (FindByNumber(expired.Resource) is { } resource && resource.TryExpireFailures(expired)) ReportStatus(resource, effects);
     }
 
     /// <summary>Whether the resource may start: only with quorum, and only if it is known to be stopped.</summary>
     public bool MayStart(LocalResource resource) =>
-        MayBegin && !IsLeaving && HasStorage(resource) && IsAdmitted(resource)
-        && resource is { State: ResourceState.Stopped, CallId: 0, IsUnprobed: false };
+        MayActivate && !IsLeaving && HasStorage(resource) && IsAdmitted(resource)
+        && resource is { State: ResourceState.Stopped, CallId: 0, IsProbingDisabled: false };
 
     /// <summary>Whether the resource may arrive by live migration, which is as dangerous as a start.</summary>
-    public bool MayTakeOver(LocalResource resource) =>
-        MayBegin && !IsLeaving && HasStorage(resource) && resource is { State: ResourceState.Expected, CallId: 0 };
+    public bool MayMigrateIn(LocalResource resource) =>
+        MayActivate && !IsLeaving && HasStorage(resource) && resource is { State: ResourceState.Expected, CallId: 0 };
 
     /// <summary>
     /// Whether the resource may be live-migrated to another node. The target uses the configured definition, so the
     /// instance must not be outdated.
     /// </summary>
-    public bool MayMove(LocalResource resource) =>
-        MayBegin && resource is { State: ResourceState.Started, Definition.AllowsMigration: true, IsOutdated: false };
+    public bool MayMigrateOut(LocalResource resource) =>
+        MayActivate && resource is { State: ResourceState.Started, Definition.AllowsMigration: true, IsOutdated: false };
 
     /// <summary>Whether the resource may be stopped. A promoted instance must be demoted first.</summary>
     public static bool MayStop(LocalResource resource) => resource.State is ResourceState.Started
@@ -232,58 +232,58 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// (an-instance-is-not-promoted-by-a-score-that-it-has-replaced).
     /// </summary>
     public bool MayPromote(LocalResource resource) =>
-        MayBegin && !IsLeaving && !IsQuorumEnding && resource.Definition.IsPromotable
+        MayActivate && !IsLeaving && !IsQuorumEnding && resource.Definition.IsPromotable
         && !OverdueScores.Contains(resource.Definition.Id);
 
     /// <summary>
     /// Whether all resources that match the filter are stopped. One that is only suspected of migrating here counts as
     /// stopped.
     /// </summary>
-    public bool AreAllStopped(Predicate<Resource> areMeant)
+    public bool AreAllStopped(Predicate<Resource> filter)
     {
         foreach (var resource in All)
-            if (areMeant(resource.Definition) && resource.State != ResourceState.Stopped
-                && resource is not { State: ResourceState.Expected, MayBeForgotten: true })
+            if (filter(resource.Definition) && resource.State != ResourceState.Stopped
+                && resource is not { State: ResourceState.Expected, MayHaveUnrecordedMigration: true })
                 return false;
         return true;
     }
 
     /// <summary>Changes a resource's state, stores what must survive a crash, and reports the change.</summary>
-    public void Enter(LocalResource resource, ResourceState state, Effects effects)
+    public void EnterState(LocalResource resource, ResourceState state, Effects effects)
     {
         Invariant.That(resource.State != state);
         // A change to a running resource may be decided during a monitor, and then waits for that call to end.
         Invariant.That(resource.CallId == 0 || (state.IsChanging() && state != ResourceState.Starting));
-        Invariant.That(state != ResourceState.Starting || MayStart(resource) || MayTakeOver(resource));
+        Invariant.That(state != ResourceState.Starting || MayStart(resource) || MayMigrateIn(resource));
         Invariant.That(state != ResourceState.Stopping || MayStop(resource));
         Invariant.That(
             state != ResourceState.Promoting || (resource.State == ResourceState.Started && MayPromote(resource)));
         Invariant.That(state != ResourceState.Demoting || resource.MayBeDemoted);
         // A resource that is or may be active counts as stopped only when its agent has reported that.
-        var isAsked = resource.State.IsChanging() || resource.State == ResourceState.Unknown;
-        Invariant.That(isAsked || state != ResourceState.Stopped);
-        Invariant.That(isAsked || !state.IsRunning() || resource.State.IsRunning());
+        var isAgentResult = resource.State.IsChanging() || resource.State == ResourceState.Unknown;
+        Invariant.That(isAgentResult || state != ResourceState.Stopped);
+        Invariant.That(isAgentResult || !state.IsRunning() || resource.State.IsRunning());
         Invariant.That(state != ResourceState.StopFailed || resource.State == ResourceState.Stopping);
         Invariant.That(state != ResourceState.Failed || resource.State != ResourceState.Stopped);
-        if (resource.State == ResourceState.Stopping) Stopping--;
-        if (state == ResourceState.Stopping) Stopping++;
+        if (resource.State == ResourceState.Stopping) StoppingCount--;
+        if (state == ResourceState.Stopping) StoppingCount++;
         var wasExpected = resource.State == ResourceState.Expected;
-        var isSuspicion = resource.MayBeForgotten;
-        resource.Become(state, effects);
+        var wasOnlySuspected = resource.MayHaveUnrecordedMigration;
+        resource.EnterState(state, effects);
         // Without a record, the next incarnation again suspects every resource of migrating here. Writing one early
         // would turn the remaining suspicions into real migrations, which keep a node fenced
         // (a-suspected-migration-keeps-no-node-from-unfencing).
-        var isNew = isSuspicion
-            ? wasExpected && !All.Any(each => each.MayBeForgotten)
+        var mustWriteRecord = wasOnlySuspected
+            ? wasExpected && !All.Any(each => each.MayHaveUnrecordedMigration)
             : wasExpected || state == ResourceState.Expected;
-        if (isNew) effects.Write(Expected());
-        Report(resource, effects);
-        if (resource.IsUnprobed) Store(resource, effects);
-        if (IsPublished) effects.Raise(new StateEntered(resource.Definition.Id, state));
-        if (IsObserved)
-            effects.Raise(new InstanceChanged(resource.Definition.Id, state, resource.FailCount, resource.Reason));
+        if (mustWriteRecord) effects.Write(BuildExpectedRecord());
+        ReportStatus(resource, effects);
+        if (resource.IsProbingDisabled) StoreDefinition(resource, effects);
+        if (PublishesStates) effects.Raise(new StateEntered(resource.Definition.Id, state));
+        if (HasObserver)
+            effects.Raise(new InstanceChanged(resource.Definition.Id, state, resource.FailCount, resource.FailureReason));
         ReportWeight(effects);
-        Invariant.That(Stopping >= 0);
+        Invariant.That(StoppingCount >= 0);
     }
 
     /// <summary>
@@ -296,62 +296,62 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         foreach (var group in Configuration.Groups)
         {
             var state = this[group.Members[0].Index].State;
-            if (state.IsRunning()) weight += ServiceWeight.Of(group, state == ResourceState.Promoted);
+            if (state.IsRunning()) weight += ServiceWeight.Compute(group, state == ResourceState.Promoted);
         }
 
         weight = Math.Min(weight, ServicesWeighed.MaxWeight);
-        if (weight == _weight) return;
-        _weight = weight;
+        if (weight == _reportedWeight) return;
+        _reportedWeight = weight;
         effects.Raise(new ServicesWeighed(weight));
     }
 
-    private ExpectedRecord Expected() => new(
+    private ExpectedRecord BuildExpectedRecord() => new(
     [
         .. from resource in All
-           where resource.State == ResourceState.Expected || resource.MayBeForgotten
+           where resource.State == ResourceState.Expected || resource.MayHaveUnrecordedMigration
            select resource.Definition.Id,
     ]);
 
-    public void Recall(FailuresRecalled recalled, Effects effects)
+    public void RestoreFailures(FailuresRecalled recalled, Effects effects)
     {
         if (Find(recalled.Resource) is not { FailCount: 0, Ban: ResourceBan.None } resource) return;
         Invariant.That(!resource.State.IsChanging() || resource.CallId != 0);
-        resource.Recall(recalled, effects);
-        Report(resource, effects);
+        resource.RestoreFailures(recalled, effects);
+        ReportStatus(resource, effects);
     }
 
-    public void Report(LocalResource resource, Effects effects, bool refused = false)
+    public void ReportStatus(LocalResource resource, Effects effects, bool refused = false)
     {
-        resource.NoteReported(effects);
-        if (View is null || _isOutdated) return;
+        resource.OnStatusReported(effects);
+        if (View is null || _isReportingSuspended) return;
         if (resource.IsOrphan)
         {
-            if (resource.Successor is { IsOrphan: false } successor) Report(successor, effects);
+            if (resource.Successor is { IsOrphan: false } successor) ReportStatus(successor, effects);
             if (View.Level >= FeatureLevel.Definitions)
-                effects.Send(View.Coordinator, new OrphanReport(View.Id, Part: 0, [OrphanStatusOf(resource, View.Id)]));
+                effects.Send(View.Coordinator, new OrphanReport(View.Id, Part: 0, [BuildOrphanStatus(resource, View.Id)]));
             return;
         }
 
         // The coordinator matches a refusal by its action id.
         Invariant.That(!refused || resource.ActionView == View.Id);
-        var status = StatusOf(resource, View.Id);
-        effects.Send(View.Coordinator, new ResourceReport(View.Id, resource.Definition.Id, status, refused, _heard));
+        var status = BuildStatus(resource, View.Id);
+        effects.Send(View.Coordinator, new ResourceReport(View.Id, resource.Definition.Id, status, refused, _lastRequestNumber));
     }
 
     /// <summary>
     /// Whether some fencing level has cut all of the resource's storage paths. A partly executed level may have left it
     /// a second path.
     /// </summary>
-    private bool IsFenced(Resource resource) => Configuration.LevelsOf(Self).Any(
+    private bool IsStorageFenced(Resource resource) => Configuration.LevelsOf(Self).Any(
         level => level.PathsOf(resource) is { Count: > 0 } paths
-            && paths.All(path => _cutBy.Any(device => device.Id == path.Id)));
+            && paths.All(path => _storageCutBy.Any(device => device.Id == path.Id)));
 
     /// <summary>
     /// Whether admission allows the resource to start. Only a group's first member needs it, so that a group that has
     /// begun to run here is completed rather than stopped.
     /// </summary>
     private bool IsAdmitted(LocalResource resource) => _admission.IsAdmitted || resource.IsOrphan
-        || GroupOf(resource.Definition.Index).Members[0].Index != resource.Definition.Index;
+        || GetGroup(resource.Definition.Index).Members[0].Index != resource.Definition.Index;
 
     private bool HasStorage(LocalResource resource) =>
         Storage == StorageAccess.Open || !resource.Definition.RequiresUnfencing;
@@ -360,12 +360,12 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// Returns the status to report. A resource that has lost its storage can do no harm, and is reported as stopped,
     /// because it may run on another node by now. This node gets the storage back once the resource is really gone.
     /// </summary>
-    private ResourceStatus StatusOf(LocalResource resource, ViewId view)
+    private ResourceStatus BuildStatus(LocalResource resource, ViewId view)
     {
-        var status = resource.StatusIn(view, IsManaged(resource), MayEndWithOrphan(resource));
+        var status = resource.BuildStatus(view, IsManaged(resource), MayShareInstanceWithOrphan(resource));
         if (status.State == ResourceState.Stopped)
         {
-            var state = StateWithOrphan(resource);
+            var state = GetStateIncludingOrphan(resource);
             if (state.IsRunning()) status = status with { State = state, IsOutdated = true };
         }
         if (status.IsDegraded && resource.Health is { IsUnmonitored: true })
@@ -382,24 +382,24 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
 
         if (HasStorage(resource) || status.State == ResourceState.Expected) return status;
         if (Storage == StorageAccess.Asked) return ResourceStatus.Unknown with { ActionId = status.ActionId };
-        if (status.State != ResourceState.Stopped && !IsFenced(resource.Definition))
+        if (status.State != ResourceState.Stopped && !IsStorageFenced(resource.Definition))
             return status with { MayBeFenced = Storage == StorageAccess.Unclear };
         Invariant.That(Storage != StorageAccess.Open);
-        const string why = "has no access to its storage";
-        return new ResourceStatus(ResourceState.Stopped, FailCount: 0, ResourceBan.Here, status.ActionId, why);
+        const string reason = "has no access to its storage";
+        return new ResourceStatus(ResourceState.Stopped, FailCount: 0, ResourceBan.Here, status.ActionId, reason);
     }
 
-    private OrphanStatus OrphanStatusOf(LocalResource orphan, ViewId view)
+    private OrphanStatus BuildOrphanStatus(LocalResource orphan, ViewId view)
     {
         Invariant.That(orphan.OrphanDependencies is not null);
         // An orphan that is left running or was removed counts as stopped. One that its successor may still adopt
         // counts as unknown.
         ResourceState state;
-        if (!StopsWhenDeleted(orphan) || Numbered(orphan.Number) is null) state = ResourceState.Stopped;
+        if (!IsStoppedOnDeletion(orphan) || FindByNumber(orphan.Number) is null) state = ResourceState.Stopped;
         else if (orphan.Successor?.Predecessor == orphan) state = ResourceState.Unknown;
-        else state = StatusOf(orphan, view).State;
+        else state = BuildStatus(orphan, view).State;
         return new OrphanStatus(
-            orphan.Definition.Id, ResourceStatus.Shortened(orphan.Applied.Agent), state, orphan.Reason,
+            orphan.Definition.Id, ResourceStatus.TruncateReason(orphan.AppliedDefinition.Agent), state, orphan.FailureReason,
             orphan.Definition.OnFail.Stop != OnFail.Block, orphan.OrphanDependencies);
     }
 
@@ -407,37 +407,37 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private int ReportOrphans(NodeId to, View view, Effects effects)
     {
         if (Orphans.Count == 0 || view.Level < FeatureLevel.Definitions) return 0;
-        var all = Orphans.Select(each => OrphanStatusOf(each, view.Id))
+        var statuses = Orphans.Select(each => BuildOrphanStatus(each, view.Id))
             .Where(each => each.State != ResourceState.Stopped).ToArray();
-        foreach (var (index, part) in all.Chunk(OrphanReport.MaxOrphans).Index())
+        foreach (var (index, part) in statuses.Chunk(OrphanReport.MaxOrphans).Index())
             effects.Send(to, new OrphanReport(view.Id, index + 1, part));
-        return all.Length;
+        return statuses.Length;
     }
 
     /// <summary>Sends a full report: first the orphans, and then all configured resources, in parts.</summary>
     public void ReportAll(NodeId to, Effects effects)
     {
         Invariant.That(View is not null && View.Contains(to));
-        if (_isOutdated) return;
+        if (_isReportingSuspended) return;
         _reportedTo += to;
         var first = 0;
-        var orphans = ReportOrphans(to, View, effects);
+        var orphanCount = ReportOrphans(to, View, effects);
         do
         {
             // Reuse the last array if nothing changed: the coordinator often asks for what was just sent, and most
             // views change nothing here.
             var count = Math.Min(Count - first, NodeReport.MaxStatuses);
-            var statuses = _reported.Length == count ? _reported : new NamedStatus[count];
+            var statuses = _lastStatuses.Length == count ? _lastStatuses : new NamedStatus[count];
             for (var i = 0; i < count; i++)
             {
-                var status = new NamedStatus(this[first + i].Definition.Id, StatusOf(this[first + i], View.Id));
+                var status = new NamedStatus(this[first + i].Definition.Id, BuildStatus(this[first + i], View.Id));
                 if (status == statuses[i]) continue;
-                if (statuses == _reported) statuses = [.. _reported];
+                if (statuses == _lastStatuses) statuses = [.. _lastStatuses];
                 statuses[i] = status;
             }
 
-            _reported = statuses;
-            effects.Send(to, new NodeReport(View.Id, first, statuses, _settings, orphans));
+            _lastStatuses = statuses;
+            effects.Send(to, new NodeReport(View.Id, first, statuses, _settingsHash, orphanCount));
             first += statuses.Length;
         }
         while (first < Count);

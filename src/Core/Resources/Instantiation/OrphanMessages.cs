@@ -47,7 +47,7 @@ internal sealed partial record StopOrphan(ViewId View, [Max(WireBounds.Id)] stri
     /// Returns the next action for an orphan in this state; null while an agent call is running, and after a failed
     /// stop.
     /// </summary>
-    public static AgentAction? NextIn(ResourceState state) => state switch
+    public static AgentAction? GetNextAction(ResourceState state) => state switch
     {
         ResourceState.Promoted => AgentAction.Demote,
         ResourceState.Started or ResourceState.Failed or ResourceState.Departed => AgentAction.Stop,

@@ -22,9 +22,9 @@ internal sealed partial record ProbesWanted(
     /// <summary>
     /// Returns what will be unmanaged or under maintenance on the given node, once its log has the command.
     /// </summary>
-    public CareChanged CareOn(KnownResources node) => new(
-        [.. node.Configuration.Groups.Select(IsManaged)],
-        node.Configuration.Properties.MaintenanceMode || Maintenance.Contains(node.Self)) { Maintenance = Maintenance };
+    public CareChanged GetManagementState(LocalResourceRegistry localResources) => new(
+        [.. localResources.Configuration.Groups.Select(IsManaged)],
+        localResources.Configuration.Properties.MaintenanceMode || Maintenance.Contains(localResources.Self)) { Maintenance = Maintenance };
 
     private bool IsManaged(ResourceGroup group) =>
         !group.IsUnderMaintenance && (group.IsManaged ? !Unmanaged.Contains(group.Id) : Managed.Contains(group.Id));

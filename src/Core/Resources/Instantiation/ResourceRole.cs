@@ -9,5 +9,5 @@ internal readonly record struct ResourceRole(int Resource, bool IsPromoted = fal
     /// <summary>A dense index for tables, with two entries for each resource.</summary>
     public int Index => 2 * Resource + (IsPromoted ? 1 : 0);
 
-    public static ResourceRole At(int index) => new(index / 2, index % 2 == 1);
+    public static ResourceRole FromIndex(int index) => new(index / 2, index % 2 == 1);
 }

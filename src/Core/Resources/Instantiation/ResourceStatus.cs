@@ -58,7 +58,7 @@ public static class ResourceStates
     };
 
     /// <summary>Whether the instance is promoted, or is being promoted or demoted.</summary>
-    internal static bool HasRole(this ResourceState state) =>
+    internal static bool MayBePromoted(this ResourceState state) =>
         state is ResourceState.Promoting or ResourceState.Promoted or ResourceState.Demoting;
 
     /// <summary>Whether the resource is running, in any role, as far as its agent knows.</summary>
@@ -125,7 +125,7 @@ public readonly partial record struct ResourceStatus(
     internal bool IsBeingProbed => State == ResourceState.Unknown && Failed?.Outcome != AgentOutcome.CouldNotRun;
 
     /// <summary>Truncates a reason to <see cref="MaxReason"/> characters, without splitting a surrogate pair.</summary>
-    internal static string Shortened(string reason) => reason.Length <= MaxReason
+    internal static string TruncateReason(string reason) => reason.Length <= MaxReason
         ? reason
         : reason[..(char.IsLowSurrogate(reason[MaxReason]) ? MaxReason - 1 : MaxReason)];
 

@@ -20,53 +20,53 @@ internal readonly record struct StopEdge(StopStep First, StopStep Then, bool IsM
 /// </summary>
 internal sealed class StopOrder
 {
-    private static readonly ConditionalWeakTable<ClusterConfiguration, StopOrder> Known = [];
+    private static readonly ConditionalWeakTable<ClusterConfiguration, StopOrder> Cache = [];
 
     private readonly ClusterConfiguration _cluster;
-    private readonly ILookup<int, StopEdge> _before;
+    private readonly ILookup<int, StopEdge> _incomingEdges;
 
     private StopOrder(ClusterConfiguration cluster)
     {
         _cluster = cluster;
-        Edges = [.. cluster.Groups.SelectMany(EdgesOf), .. cluster.Orders.SelectMany(EdgesOf)];
-        _before = Edges.ToLookup(edge => edge.Then.Index);
+        Edges = [.. cluster.Groups.SelectMany(GetEdges), .. cluster.Orders.SelectMany(GetEdges)];
+        _incomingEdges = Edges.ToLookup(edge => edge.Then.Index);
     }
 
     public IReadOnlyList<StopEdge> Edges { get; }
 
-    public static StopOrder Of(ClusterConfiguration cluster) => Known.GetValue(cluster, static each => new(each));
+    public static StopOrder ForConfiguration(ClusterConfiguration cluster) => Cache.GetValue(cluster, static each => new(each));
 
-    public IEnumerable<StopEdge> Before(StopStep step) => _before[step.Index];
+    public IEnumerable<StopEdge> GetIncomingEdges(StopStep step) => _incomingEdges[step.Index];
 
-    public static bool Ends(string action) => action is "stop" or "demote";
+    public static bool IsStopOrDemote(string action) => action is "stop" or "demote";
 
     /// <summary>Returns the stop or demotion that corresponds to an action in an order constraint.</summary>
     /// <param name="member">The member to use if the id names a group.</param>
-    public static StopStep StepOf(ClusterConfiguration cluster, string id, Index member, string action) => new(
+    public static StopStep GetStep(ClusterConfiguration cluster, string id, Index member, string action) => new(
         cluster.FindGroup(id) is >= 0 and var group
             ? cluster.Groups[group].Members[member].Index
             : cluster.FindResource(id),
         IsDemotion: action is "promote" or "demote");
 
     /// <summary>Returns the edges within a group: each member goes down before the member that precedes it.</summary>
-    private static IEnumerable<StopEdge> EdgesOf(ResourceGroup group) =>
+    private static IEnumerable<StopEdge> GetEdges(ResourceGroup group) =>
         from member in @group.Members.Skip(1)
         from isDemotion in @group.IsPromotable ? (bool[])[false, true] : [false]
         select new StopEdge(new(member.Index, isDemotion), new(member.Index - 1, isDemotion), IsMandatory: true);
 
     /// <summary>Returns the edges of an order constraint. A group stops from its last member to its first.</summary>
-    private IEnumerable<StopEdge> EdgesOf(OrderConstraint order)
+    private IEnumerable<StopEdge> GetEdges(OrderConstraint order)
     {
-        var earlier = order.FirstAction;
-        var later = order.ThenAction;
+        var firstAction = order.FirstAction;
+        var thenAction = order.ThenAction;
         var isMandatory = order is { Kind: OrderKind.Mandatory, Symmetrical: true };
         // An order between stops applies as written. A symmetrical order between starts applies in reverse.
         foreach (var first in order.Firsts)
-            if (Ends(earlier) && Ends(later))
-                yield return new(StepOf(first, member: 0, earlier), StepOf(order.Then, member: ^1, later), isMandatory);
-            else if (order is { Symmetrical: true, Kind: not OrderKind.Serialize } && !Ends(earlier) && !Ends(later))
-                yield return new(StepOf(order.Then, member: 0, later), StepOf(first, member: ^1, earlier), isMandatory);
+            if (IsStopOrDemote(firstAction) && IsStopOrDemote(thenAction))
+                yield return new(GetStep(first, member: 0, firstAction), GetStep(order.Then, member: ^1, thenAction), isMandatory);
+            else if (order is { Symmetrical: true, Kind: not OrderKind.Serialize } && !IsStopOrDemote(firstAction) && !IsStopOrDemote(thenAction))
+                yield return new(GetStep(order.Then, member: 0, thenAction), GetStep(first, member: ^1, firstAction), isMandatory);
     }
 
-    private StopStep StepOf(string id, Index member, string action) => StepOf(_cluster, id, member, action);
+    private StopStep GetStep(string id, Index member, string action) => GetStep(_cluster, id, member, action);
 }

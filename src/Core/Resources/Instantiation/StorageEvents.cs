@@ -27,8 +27,8 @@ public sealed record StorageChanged(StorageAccess Access, IReadOnlyList<FencingD
 {
     internal override string TopicName => Topics.Nodes;
 
-    internal override Announcement Announce(ComponentContext node) =>
-        Announcement.OfPart(node, "storage", string.Join(',', CutBy.Select(device => device.Id)), $"{Access}");
+    internal override Announcement ToAnnouncement(ComponentContext node) =>
+        Announcement.CreateForPart(node, "storage", string.Join(',', CutBy.Select(device => device.Id)), $"{Access}");
 }
 
 /// <summary>

@@ -12,26 +12,26 @@ internal sealed record TicketBinding(string Ticket, Resource Resource, bool IsPr
     /// running, but not those with a lease: nothing would stop them when it expires, and another site would start them
     /// too.
     /// </summary>
-    public static bool EndsWithDaemon(bool isLeaving, bool isManaged) => isLeaving && !isManaged;
+    public static bool MustStopWithDaemon(bool isLeaving, bool isManaged) => isLeaving && !isManaged;
 
     /// <summary>
     /// Returns the bindings of all arbitrated tickets. A constraint on a group's member also binds the members after
     /// it.
     /// </summary>
-    public static IEnumerable<TicketBinding> Of(ClusterConfiguration cluster) =>
-        from each in cluster.Tickets
-        where cluster.FindArbitrated(each.Ticket) is not null
-        let owner = cluster.Groups[cluster.FindGroupWith(each.Resource)]
-        from member in owner.Members.SkipWhile(one => owner.Id != each.Resource && one.Id != each.Resource)
-        select new TicketBinding(each.Ticket, member, each.Role == Role.Promoted && each.LossPolicy != "stop");
+    public static IEnumerable<TicketBinding> ListAll(ClusterConfiguration cluster) =>
+        from constraint in cluster.Tickets
+        where cluster.FindArbitratedTicket(constraint.Ticket) is not null
+        let owningGroup = cluster.Groups[cluster.FindGroupWith(constraint.Resource)]
+        from member in owningGroup.Members.SkipWhile(candidate => owningGroup.Id != constraint.Resource && candidate.Id != constraint.Resource)
+        select new TicketBinding(constraint.Ticket, member, constraint.Role == Role.Promoted && constraint.LossPolicy != "stop");
 
     /// <summary>Returns the resource, followed by all that stop before it by groups and order constraints.</summary>
-    public static List<Resource> WithDependents(Resource resource, ClusterConfiguration cluster)
+    public static List<Resource> ListWithDependents(Resource resource, ClusterConfiguration cluster)
     {
         var found = new List<Resource> { resource };
         var seen = new SortedSet<int> { resource.Index };
         for (var i = 0; i < found.Count; i++)
-            foreach (var id in Dependencies.Of(found[i], cluster).Dependents)
+            foreach (var id in Dependencies.ForResource(found[i], cluster).Dependents)
             {
                 var index = cluster.FindResource(id);
                 if (seen.Add(index)) found.Add(cluster.Resources[index]);

@@ -17,8 +17,8 @@ namespace Ocf.Resources;
 /// under way show as Starting or Stopping. A coordinator may therefore die between any two steps.
 /// <para>
 /// This folder holds the manager. <c>ManagerComponent</c> passes its inputs to the classes of the subfolders.
-/// <c>Coordinator</c> runs the control loop, <c>MemberReports</c> collects what runs, and <c>OrderedActions</c> tracks
-/// the requested actions. <c>OperatorCommands</c> serves operators, <c>Departure</c> handles a clean shutdown, and
+/// <c>Coordinator</c> runs the control loop, <c>MemberReports</c> collects what runs, and <c>PendingActionTracker</c> tracks
+/// the requested actions. <c>OperatorCommandForwarder</c> serves operators, <c>Departure</c> handles a clean shutdown, and
 /// <c>Forecast</c> predicts what the cluster would do.
 /// </para>
 /// </remarks>
@@ -26,47 +26,47 @@ internal sealed class ManagerComponent : IComponent
 {
     private readonly ManagerView _view;
     private readonly OperatorDecisions _decisions;
-    private readonly OperatorCommands _commands;
+    private readonly OperatorCommandForwarder _commands;
     private readonly Coordinator _coordinator;
-    private readonly ClockComparison _clocks;
+    private readonly ClockComparison _clockComparison;
     private readonly ClusterOverview _overview;
-    private readonly RemovalForecast _removals;
-    private readonly ReportIntake _reports;
-    private readonly QuorumLoss _quorumLoss;
-    private readonly LeaveCommands _leaveCommands;
-    private readonly Readiness _readiness;
-    private readonly SurvivalSurvey _survey;
-    private readonly SurvivalCalls _survival;
-    private readonly OwnDisk _disk = new();
+    private readonly RemovalForecast _removalForecast;
+    private readonly ReportRouter _reportIntake;
+    private readonly QuorumLossHandler _quorumLoss;
+    private readonly LeaveCommandHandler _leaveCommands;
+    private readonly RecoveryReadiness _readiness;
+    private readonly SurvivalSurvey _survivalSurvey;
+    private readonly SurvivalRequestHandler _survivalCalls;
+    private readonly LocalDiskMonitor _localDisk = new();
 
     public ManagerComponent(ClusterConfiguration configuration, NodeId self)
     {
         _view = new ManagerView(configuration, self);
         _decisions = new OperatorDecisions(_view);
-        _commands = new OperatorCommands(_view, _decisions);
+        _commands = new OperatorCommandForwarder(_view, _decisions);
         _coordinator = new Coordinator(_view, _decisions);
-        _clocks = new ClockComparison(_view);
+        _clockComparison = new ClockComparison(_view);
         _overview = new ClusterOverview(_view, _coordinator);
-        _removals = new RemovalForecast(_overview, _decisions);
-        _reports = new ReportIntake(_view, _decisions, _coordinator, _overview);
-        _quorumLoss = new QuorumLoss(_view);
-        _leaveCommands = new LeaveCommands(_view, _coordinator);
-        _readiness = new Readiness(_view);
-        _survey = new SurvivalSurvey(_view, _coordinator, _decisions, _readiness);
-        _survival = new SurvivalCalls(_view);
+        _removalForecast = new RemovalForecast(_overview, _decisions);
+        _reportIntake = new ReportRouter(_view, _decisions, _coordinator, _overview);
+        _quorumLoss = new QuorumLossHandler(_view);
+        _leaveCommands = new LeaveCommandHandler(_view, _coordinator);
+        _readiness = new RecoveryReadiness(_view);
+        _survivalSurvey = new SurvivalSurvey(_view, _coordinator, _decisions, _readiness);
+        _survivalCalls = new SurvivalRequestHandler(_view);
     }
 
     public ManagerView View => _view;
 
     public OperatorDecisions Decisions => _decisions;
 
-    public OperatorCommands Commands => _commands;
+    public OperatorCommandForwarder Commands => _commands;
 
     public Coordinator Coordinator => _coordinator;
 
     public ClusterOverview Overview => _overview;
 
-    public Readiness Readiness => _readiness;
+    public RecoveryReadiness Readiness => _readiness;
 
     /// <summary>Whether this node has been asked to leave the cluster.</summary>
     public bool IsLeaving => _coordinator.Departure.IsLeaving;
@@ -74,27 +74,27 @@ internal sealed class ManagerComponent : IComponent
     public bool HasLeft => _coordinator.Departure.HasLeft;
 
     /// <summary>The nodes in maintenance: all of them while the cluster is in maintenance mode.</summary>
-    public NodeSet Maintenance =>
+    public NodeSet NodesInMaintenance =>
         _view.Configuration.Properties.MaintenanceMode ? _view.Configuration.AllNodes : _decisions.State.Maintenance;
 
     /// <summary>The members, this node included, whose data directory is low on space or full.</summary>
-    public NodeSet ShortOfSpace
+    public NodeSet NodesShortOfSpace
     {
         get
         {
             var peers = ((_coordinator.Disks.Low | _coordinator.Disks.Full) & _view.Members) - _view.Self;
-            return _disk.Level == DiskLevel.Roomy ? peers : peers + _view.Self;
+            return _localDisk.Level == DiskLevel.Roomy ? peers : peers + _view.Self;
         }
     }
 
     /// <summary>The problems that the manager knows: first those of this node, then those of its peers.</summary>
     public IEnumerable<Finding> Findings =>
     [
-        .. _disk.Shortage is { } shortage ? [shortage] : Array.Empty<Finding>(),
-        .. _coordinator.Disks.FindingsOn(_view.Self, _view.Members),
+        .. _localDisk.Shortage is { } shortage ? [shortage] : Array.Empty<Finding>(),
+        .. _coordinator.Disks.GetPeerFindings(_view.Self, _view.Members),
         .. _coordinator.Departure.Findings,
         .. _quorumLoss.Findings,
-        .. _clocks.Findings,
+        .. _clockComparison.Findings,
         .. PeerFindings.Collect(_view, _coordinator, _decisions.State, _overview),
     ];
 
@@ -106,16 +106,16 @@ internal sealed class ManagerComponent : IComponent
                 OnStarted(input, started, effects);
                 break;
             case SelfFenceDue lost:
-                if (!IsLeaving && !Maintenance.Contains(_view.Self)) _quorumLoss.OnDue(lost, effects);
+                if (!IsLeaving && !NodesInMaintenance.Contains(_view.Self)) _quorumLoss.OnSelfFenceDue(lost, effects);
                 break;
             case ShutdownLockExpired expired:
                 if (_coordinator.Locks.OnExpired(expired)) _coordinator.InvalidatePlan();
                 break;
             case ConditionLasted lasted:
-                if (_coordinator.Degraded?.OnLasted(lasted) == true) _coordinator.InvalidatePlan();
+                if (_coordinator.DegradedNodes?.OnConditionLasted(lasted) == true) _coordinator.InvalidatePlan();
                 break;
             case MemberStays or RollCallOver:
-                if (_coordinator.Grants.Locked.Step(input)) _coordinator.InvalidatePlan();
+                if (_coordinator.DepartureGrants.Locked.Step(input)) _coordinator.InvalidatePlan();
                 break;
             case ElectorateEstablished or WitnessReached:
                 if (_view.TryUpdateQuorum(input.Event)) _coordinator.InvalidatePlan();
@@ -124,13 +124,13 @@ internal sealed class ManagerComponent : IComponent
                 if (_coordinator.ApplyLeases(leases)) _coordinator.InvalidatePlan();
                 break;
             case TicketSurveyDue:
-                _coordinator.Tickets.OnDue(effects);
+                _coordinator.Tickets.RunSurvey(effects);
                 break;
             case SiteClosed closed:
-                _coordinator.Tickets.OnClosed(closed, effects);
+                _coordinator.Tickets.OnTicketsReleased(closed, effects);
                 break;
             case DateDue due:
-                if (_coordinator.Dates.OnDue(due, effects)) _coordinator.InvalidatePlan();
+                if (_coordinator.DateRules.OnDue(due, effects)) _coordinator.InvalidatePlan();
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(input, decided, effects);
@@ -144,7 +144,7 @@ internal sealed class ManagerComponent : IComponent
                 break;
             case NodeReport or ResourceReport or MemberReport or MemberReportWanted or AskAgainDue or HeldTooLong:
             case ActionsRevoked or OrphanReport or ConfinedNodes or WitnessClaimants or ProbesBegun:
-                _reports.Step(input, effects);
+                _reportIntake.Step(input, effects);
                 break;
             case OperatorCommand or OrderGiven or AwaitSettled or StopCluster or RemovalLeaveWanted:
             case OperatorRequestDone or ClusterSettled or ForwardAgainDue or CommandOverdue or MoveOutcome:
@@ -157,10 +157,10 @@ internal sealed class ManagerComponent : IComponent
                 _leaveCommands.OnLockedOut(input.From, locked, effects);
                 break;
             case DepartureKnown or DetachDue or DeparturesOverdue:
-                _coordinator.Grants.OnTimer(input.Event, effects);
+                _coordinator.DepartureGrants.OnTimer(input.Event, effects);
                 break;
             case HandoverDone or HandoverOverdue:
-                _coordinator.Grants.OnHandover(input.Event, effects);
+                _coordinator.DepartureGrants.OnHandoverEvent(input.Event, effects);
                 break;
             case ReturnAnnounced or ReturnOverdue:
                 OnReturnEvent(input);
@@ -169,10 +169,10 @@ internal sealed class ManagerComponent : IComponent
                 _leaveCommands.OnQuorumEnding(input.From, ending, effects);
                 break;
             case LeaveRequired:
-                _leaveCommands.LeaveUnasked(effects);
+                _leaveCommands.LeaveWithoutVeto(effects);
                 break;
             case LeaveAloneRequired required:
-                _leaveCommands.LeaveAlone(required.Restarts, effects);
+                _leaveCommands.LeaveWithoutCoordinator(required.Restarts, effects);
                 break;
             case LaggingNodesChanged lagging:
                 OnLaggingNodesChanged(lagging);
@@ -181,26 +181,26 @@ internal sealed class ManagerComponent : IComponent
                 _leaveCommands.OnRollCall(input.From, call, effects);
                 break;
             case LeaveDecided decided:
-                _leaveCommands.OnDecided(decided, effects);
+                _leaveCommands.OnClientsDecided(decided, effects);
                 break;
             case LifetimeDue due:
-                if (_decisions.TryExpire(input.Now, due, _coordinator.Reports.AreComplete, effects))
-                    _coordinator.OnDecided(effects);
+                if (_decisions.TryExpireLifetimes(input.Now, due, _coordinator.Reports.AreComplete, effects))
+                    _coordinator.OnOperatorStateChanged(effects);
                 break;
             case MoveOutcomeWanted wanted:
-                _coordinator.Moves.OnWanted(input.From, wanted);
+                _coordinator.Moves.OnOutcomeQuery(input.From, wanted);
                 break;
             case ClockComparisonWanted or ClockRoundDue or ClockReadDue or ClockWanted or ClockReport:
-                _clocks.Step(input, effects);
+                _clockComparison.Step(input, effects);
                 break;
             case DecisionsLogged logged:
                 _coordinator.OnLogged(logged, effects);
                 break;
             case OperatorStateChosen chosen:
-                _decisions.OnChosen(input.From, chosen, effects);
+                _decisions.OnStateChosen(input.From, chosen, effects);
                 break;
             case OperatorStateKept kept:
-                if (_decisions.OnKept(input.From, kept)) _coordinator.Requests.ConfirmKept(effects);
+                if (_decisions.OnStateAcknowledged(input.From, kept)) _coordinator.Requests.ConfirmDurable(effects);
                 break;
             case ClusterSettledWanted wanted:
                 _coordinator.OnSettledWanted(input.From, wanted, effects);
@@ -215,19 +215,19 @@ internal sealed class ManagerComponent : IComponent
                 OnNodesDraining(draining);
                 break;
             case RemovalConsidered considered:
-                _removals.OnConsidered(considered, effects);
+                _removalForecast.OnRemovalQuery(considered, effects);
                 break;
             case ClusterPictureWanted:
-                _overview.OnWanted(effects);
+                _overview.RequestReports(effects);
                 break;
             case GetSurvival or SurvivalReport or SurvivalOverdue or SurvivalPollDue:
-                _survival.Step(input, effects);
+                _survivalCalls.Step(input, effects);
                 break;
             case SurvivalWanted wanted:
-                _survey.OnWanted(input.Now, input.From, wanted, effects);
+                _survivalSurvey.OnQuery(input.Now, input.From, wanted, effects);
                 break;
             case SurveyDue:
-                _survey.OnDue(effects);
+                _survivalSurvey.RunNextStep(effects);
                 break;
             case Reconfigured changed:
                 OnReconfigured(input.Now, changed, effects);
@@ -236,16 +236,16 @@ internal sealed class ManagerComponent : IComponent
                 _coordinator.OnAttributesChanged(changed, effects);
                 break;
             case DiskMeasured measured:
-                _disk.OnMeasured(measured, effects);
+                _localDisk.OnMeasured(measured, effects);
                 break;
             case FullDiskKnown known:
-                _disk.OnKnown(known);
+                _localDisk.OnFullDiskKnown(known);
                 break;
             case DisksSettled due:
                 if (_coordinator.Disks.OnSettled(due)) _coordinator.InvalidatePlan();
                 break;
             case AttributesCurrent or StateOverdue or StateBehind or RivalsChanged or StartsHeld:
-                _coordinator.OnStateChanged(input.Event);
+                _coordinator.OnReplicatedStateChanged(input.Event);
                 break;
             default:
                 ForwardToObservers(input, effects);
@@ -256,19 +256,19 @@ internal sealed class ManagerComponent : IComponent
     /// <summary>Handles a leaving node's announcement that it will return, or the timeout for that return.</summary>
     private void OnReturnEvent(in Input input)
     {
-        _coordinator.Grants.Returning.Handle(input.From, input.Event);
+        _coordinator.DepartureGrants.Returning.Handle(input.From, input.Event);
         _coordinator.InvalidatePlan();
     }
 
     private void OnLaggingNodesChanged(LaggingNodesChanged lagging)
     {
-        _coordinator.Lagging = lagging.Nodes;
+        _coordinator.LaggingNodes = lagging.Nodes;
         _coordinator.InvalidatePlan();
     }
 
     private void OnNodesDraining(NodesDraining draining)
     {
-        _coordinator.Draining = draining.Nodes;
+        _coordinator.DrainingNodes = draining.Nodes;
         _coordinator.InvalidatePlan();
     }
 
@@ -283,21 +283,21 @@ internal sealed class ManagerComponent : IComponent
     public void AfterStep(Instant now, Effects effects)
     {
         _coordinator.PlanIfOutdated(effects);
-        var mustLeaveForSpace = _disk.IsSpent
+        var mustLeaveForSpace = _localDisk.IsReserveSpent
             && !HasLeft
-            && OwnDisk.CanBeSpared(_view, _coordinator.Disks.Full, _decisions.State.Emptied);
-        if (mustLeaveForSpace) _leaveCommands.LeaveForSpace(effects);
+            && LocalDiskMonitor.CanOthersServe(_view, _coordinator.Disks.Full, _decisions.State.Emptied);
+        if (mustLeaveForSpace) _leaveCommands.LeaveForDiskSpace(effects);
         _leaveCommands.AnnounceReturn(effects);
         if (IsLeaving) TryFinishLeaving(effects);
         _coordinator.Moves.Advance(effects);
-        _removals.Advance(effects);
-        _commands.Calls.Advance(now, effects);
-        Invariant.That(_view.IsCoordinator || _coordinator.FencingWanted.IsEmpty);
+        _removalForecast.Advance(effects);
+        _commands.ClientCommands.Advance(now, effects);
+        Invariant.That(_view.IsCoordinator || _coordinator.NodesToFence.IsEmpty);
     }
 
     private void TryFinishLeaving(Effects effects)
     {
-        var awaitsOthers = _commands.AwaitsOthers && !_leaveCommands.IsAwaitedByLowerNode;
+        var awaitsOthers = _commands.IsAwaitingOtherNodes && !_leaveCommands.IsAwaitedByLowerNode;
         var hasLeft = _coordinator.Departure.TryFinish(awaitsOthers, effects);
         if (hasLeft) _commands.OnLeft(effects);
     }
@@ -306,8 +306,8 @@ internal sealed class ManagerComponent : IComponent
     {
         _decisions.Restore(started.Records, effects);
         _readiness.Step(input, effects);
-        _coordinator.Remembered.OnStarted(started);
-        _coordinator.Dates.OnClockRead(started.Date, effects);
+        _coordinator.RememberedNodes.OnStarted(started);
+        _coordinator.DateRules.OnClockRead(started.Date, effects);
     }
 
     private void OnFencingChanged(Instant now, FencingChanged changed, Effects effects)
@@ -320,15 +320,15 @@ internal sealed class ManagerComponent : IComponent
     /// <summary>Handles an event that bears on how long the coordinator waits for nodes outside the view.</summary>
     private void OnAbsenceEvent(in Input input, Effects effects)
     {
-        if (input.Event is ConnectivityChanged seen) _coordinator.Degraded?.OnHeard(seen.Connectivity, effects);
-        if (_coordinator.Missing.Step(input, effects)) _coordinator.InvalidatePlan();
-        if (_coordinator.Missing.UpdateMissed()) _coordinator.InvalidatePlan();
+        if (input.Event is ConnectivityChanged connectivityChanged) _coordinator.DegradedNodes?.OnConnectivityChanged(connectivityChanged.Connectivity, effects);
+        if (_coordinator.FencingGrace.Step(input, effects)) _coordinator.InvalidatePlan();
+        if (_coordinator.FencingGrace.UpdateGraceExpired()) _coordinator.InvalidatePlan();
     }
 
     /// <summary>Handles a command that a member has forwarded. One with an unknown subject is dropped.</summary>
     private void OnOperatorRequest(NodeId from, OperatorRequest request, Effects effects)
     {
-        if (!_commands.IsKnown(request.Action, request.Node, request.Subject)) return;
+        if (!_commands.HasValidSubject(request.Action, request.Node, request.Subject)) return;
         if (request.Action == OperatorAction.Leave) _leaveCommands.OnRequest(from, request, effects);
         else _coordinator.OnOperatorRequest(from, request, effects);
     }
@@ -337,7 +337,7 @@ internal sealed class ManagerComponent : IComponent
     {
         ApplyQuorum(input.Now, decided.WithRemotes(), effects);
         _readiness.Step(input, effects);
-        _survival.Step(input, effects);
+        _survivalCalls.Step(input, effects);
     }
 
     private void ApplyQuorum(Instant now, QuorumDecided decided, Effects effects)
@@ -346,18 +346,18 @@ internal sealed class ManagerComponent : IComponent
         var isNewView = _view.Apply(decided);
         if (isNewView)
         {
-            _decisions.Begin(effects);
-            _clocks.OnView(effects);
-            _coordinator.Begin(decided.View, effects);
-            _overview.Forget();
+            _decisions.OnViewBegun(effects);
+            _clockComparison.OnView(effects);
+            _coordinator.OnViewBegun(decided.View, effects);
+            _overview.Clear();
         }
 
-        _coordinator.State.OnQuorumDecided(decided, effects);
-        if (_view.IsQuorate) _coordinator.Missing.OnQuorate(effects);
-        if (_view.IsQuorate && !wasQuorate) _coordinator.Missing.AwaitRemoteNodes(now, effects);
+        _coordinator.StateCatchUp.OnQuorumDecided(decided, effects);
+        if (_view.IsQuorate) _coordinator.FencingGrace.OnQuorate(effects);
+        if (_view.IsQuorate && !wasQuorate) _coordinator.FencingGrace.AwaitRemoteNodes(now, effects);
         _coordinator.Departure.OnQuorumDecided(effects);
         _quorumLoss.OnQuorumDecided(effects);
-        _coordinator.Missing.UpdateMissed();
+        _coordinator.FencingGrace.UpdateGraceExpired();
         _commands.Forward(effects);
         _coordinator.InvalidatePlan();
     }
@@ -376,7 +376,7 @@ internal sealed class ManagerComponent : IComponent
         _commands.OnReconfigured(effects);
         _readiness.OnReconfigured();
         // Properties such as no-quorum-policy may change what the same view is allowed to do.
-        if (_view is { IsOutdated: false, Decided: { } decided }) ApplyQuorum(now, decided, effects);
-        Invariant.That(!_overview.IsWhole);
+        if (_view is { IsOutdated: false, LastQuorumDecision: { } decided }) ApplyQuorum(now, decided, effects);
+        Invariant.That(!_overview.HasAllReports);
     }
 }

@@ -11,9 +11,9 @@ public sealed record FailurePolicy(
     public static FailurePolicy Default { get; } = new();
 
     /// <summary>The actions whose response differs from the default.</summary>
-    public IEnumerable<(string Action, OnFail Response)> Special => All.Except(Default.All);
+    public IEnumerable<(string Action, OnFail Response)> Special => ResponsesByAction.Except(Default.ResponsesByAction);
 
-    private (string Action, OnFail Response)[] All =>
+    private (string Action, OnFail Response)[] ResponsesByAction =>
         [("start", Start), ("monitor", Monitor), ("promote", Promote), ("demote", Demote), ("stop", Stop)];
 
     /// <summary>Whether any action has the given response.</summary>

@@ -19,30 +19,30 @@ internal sealed class OptionTable<TOwner>(string section, TOwner defaults)
     public IReadOnlyList<ResourceOption<TOwner>> Options => _options;
 
     /// <summary>Declares an option, and returns this table for chaining.</summary>
-    /// <param name="with">Returns a copy of the record with the option set.</param>
+    /// <param name="withValue">Returns a copy of the record with the option set.</param>
     /// <param name="isListed">Replaces the rule of <see cref="ResourceOption{TOwner}.IsListed"/>.</param>
     public OptionTable<TOwner> Add<TValue>(
-        string name, OptionType<TValue> type, Func<TOwner, TValue> get, Func<TOwner, TValue, TOwner> with,
+        string name, OptionType<TValue> type, Func<TOwner, TValue> getValue, Func<TOwner, TValue, TOwner> withValue,
         string description, OptionTraits traits = OptionTraits.None, Func<TOwner, bool>? isListed = null)
         where TValue : notnull
     {
         isListed ??= owner => traits.HasFlag(OptionTraits.AlwaysListed)
-            || !EqualityComparer<TValue>.Default.Equals(get(owner), get(defaults));
+            || !EqualityComparer<TValue>.Default.Equals(getValue(owner), getValue(defaults));
         _options.Add(new ResourceOption<TOwner>(
-            name, type, description, traits, owner => get(owner), (owner, value) => with(owner, (TValue)value),
+            name, type, description, traits, owner => getValue(owner), (owner, value) => withValue(owner, (TValue)value),
             isListed));
         return this;
     }
 
     /// <summary>Returns the options whose values differ between the two records.</summary>
-    public IEnumerable<ResourceOption<TOwner>> Differing(TOwner owner, TOwner baseline) =>
-        _options.Where(option => !option.Get(owner).Equals(option.Get(baseline)));
+    public IEnumerable<ResourceOption<TOwner>> FindDifferingOptions(TOwner owner, TOwner baseline) =>
+        _options.Where(option => !option.GetValue(owner).Equals(option.GetValue(baseline)));
 
     /// <summary>The options that are not at their default, as meta attributes of a CIB.</summary>
-    public IEnumerable<(string Name, string Value)> Attributes(TOwner owner) =>
-        from option in Differing(owner, defaults)
+    public IEnumerable<(string Name, string Value)> ToMetaAttributes(TOwner owner) =>
+        from option in FindDifferingOptions(owner, defaults)
         where !option.Traits.HasFlag(OptionTraits.Summed)
-        select (option.Name, option.TextOf(owner));
+        select (option.Name, option.FormatValue(owner));
 }
 
 /// <summary>One row of an <see cref="OptionTable{TOwner}"/>.</summary>
@@ -55,11 +55,11 @@ internal sealed record ResourceOption<TOwner>(
     OptionType Type,
     string Description,
     OptionTraits Traits,
-    Func<TOwner, object> Get,
-    Func<TOwner, object, TOwner> With,
+    Func<TOwner, object> GetValue,
+    Func<TOwner, object, TOwner> WithValue,
     Func<TOwner, bool> IsListed)
 {
-    public string TextOf(TOwner owner) => Type.Format(Get(owner));
+    public string FormatValue(TOwner owner) => Type.Format(GetValue(owner));
 }
 
 /// <summary>Flags that change how an option is compared, listed, imported or exported.</summary>
@@ -110,16 +110,16 @@ internal sealed record TextType : OptionType<string>;
 
 internal sealed record ScoreType : OptionType<int>;
 
-internal sealed record NumberType(int Least, int Most) : OptionType<int>;
+internal sealed record NumberType(int Min, int Max) : OptionType<int>;
 
 /// <summary>A count for which zero and <c>INFINITY</c> both mean no limit. The model stores that as zero.</summary>
 internal sealed record LimitType : OptionType<int>;
 
 /// <summary>A time span.</summary>
-/// <param name="TimeoutOf">
+/// <param name="TimeoutActions">
 /// The agent actions for which this option is the timeout. A timeout cannot be zero; other durations can.
 /// </param>
-internal sealed record DurationType(params string[] TimeoutOf) : OptionType<TimeSpan>;
+internal sealed record DurationType(params string[] TimeoutActions) : OptionType<TimeSpan>;
 
 /// <summary>Gives access to a <see cref="ChoiceType{TValue}"/> without knowing its value type.</summary>
 internal interface IChoiceType

@@ -11,7 +11,7 @@ public static class ParameterName
     public const string FileSuffix = Secrets.FileSuffix;
 
     /// <summary>Stands in place of a secret.</summary>
-    public const string Redacted = Secrets.Masked;
+    public const string Redacted = Secrets.MaskText;
 
     public static bool IsFromFile(string name) => name.EndsWith(FileSuffix, StringComparison.Ordinal);
 
@@ -21,15 +21,15 @@ public static class ParameterName
     /// <summary>Whether a POSIX shell accepts the name for a variable.</summary>
     internal static bool IsShellVariable(ReadOnlySpan<char> name)
     {
-        foreach (var each in name)
-            if (!char.IsAsciiLetterOrDigit(each) && each != '_')
+        foreach (var character in name)
+            if (!char.IsAsciiLetterOrDigit(character) && character != '_')
                 return false;
         return name is [not (>= '0' and <= '9'), ..];
     }
 
-    /// <inheritdoc cref="Secrets.IsSuspect"/>
-    public static bool MayBeSecret(string name) => Secrets.IsSuspect(name);
+    /// <inheritdoc cref="Secrets.IsSuspectName"/>
+    public static bool MayBeSecret(string name) => Secrets.IsSuspectName(name);
 
-    /// <inheritdoc cref="Secrets.IsPassword"/>
-    public static bool IsPassword(string name) => Secrets.IsPassword(name);
+    /// <inheritdoc cref="Secrets.IsPasswordName"/>
+    public static bool IsPassword(string name) => Secrets.IsPasswordName(name);
 }

@@ -15,6 +15,6 @@ public sealed record ProcessOptions(string User, IReadOnlyList<KeyValuePair<stri
     /// Returns the agent's class. Each OCF agent is its own class. All systemd services form one class, and all init
     /// scripts another.
     /// </summary>
-    internal static ReadOnlySpan<char> ClassOf(string agent) =>
+    internal static ReadOnlySpan<char> GetAgentClass(string agent) =>
         agent.StartsWith("ocf:", StringComparison.Ordinal) ? agent : agent.AsSpan(0, agent.IndexOf(':') + 1);
 }

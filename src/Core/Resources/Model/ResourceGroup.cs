@@ -51,7 +51,7 @@ public sealed record ResourceGroup(
     /// The number of leading members that influence the group's node. The count stops at the first later member that is
     /// not critical.
     /// </summary>
-    internal int CriticalMembers
+    internal int CriticalMemberCount
     {
         get
         {
@@ -79,15 +79,15 @@ public sealed record ResourceGroup(
     }
 
     /// <summary>The sum of the stickiness of all members that are configured to run.</summary>
-    internal int TotalStickiness => Enumerable.Range(0, StartedMembers).Select(StickinessOf).Aggregate(0, Score.Add);
+    internal int TotalStickiness => Enumerable.Range(0, StartedMembers).Select(GetMemberStickiness).Aggregate(0, Score.Add);
 
     /// <summary>
     /// Returns the stickiness of the member at that position. The first member carries the group's stickiness, which is
     /// at least 1 so that nothing moves at equal scores.
     /// </summary>
-    internal int StickinessOf(int place) => place == 0
+    internal int GetMemberStickiness(int position) => position == 0
         ? Math.Max(1, Score.Add(Stickiness, Members[0].Stickiness))
-        : Math.Max(0, Members[place].Stickiness);
+        : Math.Max(0, Members[position].Stickiness);
 
     /// <summary>Whether <paramref name="id"/> names this group or one of its members.</summary>
     public bool Has(string id) => Id == id || Members.Any(member => member.Id == id);
@@ -97,7 +97,7 @@ public sealed record ResourceGroup(
     /// instance. The instances are consecutive in <paramref name="groups"/>.
     /// </summary>
     public IEnumerable<ResourceGroup> SiblingsIn(IReadOnlyList<ResourceGroup> groups) =>
-        Instance is { } own ? groups.Skip(Index - own.Number).Take(own.Owner.Max) : [];
+        Instance is { } instance ? groups.Skip(Index - instance.Number).Take(instance.Owner.Max) : [];
 
     /// <summary>
     /// Why a member cannot be live-migrated although it has <c>allow-migrate</c>; null if all such members can.

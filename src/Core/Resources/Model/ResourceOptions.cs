@@ -13,9 +13,9 @@ internal static class ResourceOptions
     private static readonly TextType Text = new();
     private static readonly ScoreType AnyScore = new();
     private static readonly DurationType Duration = new();
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(20);
 
-    private static readonly ChoiceType<bool> Roles = new(
+    private static readonly ChoiceType<bool> TargetRoleChoices = new(
         ("Started", true, "The resource runs."),
         ("Stopped", false, "The resource stays stopped until an operator enables it."))
     {
@@ -23,16 +23,16 @@ internal static class ResourceOptions
     };
 
     // The target-role of a group maps to two properties, Started and StaysUnpromoted.
-    private static readonly ChoiceType<(bool Runs, bool IsUnpromoted)> GroupRoles = new(
+    private static readonly ChoiceType<(bool Runs, bool IsUnpromoted)> GroupTargetRoleChoices = new(
     [
-        .. Roles.Rows.Select(row => (row.Word, (row.Value, false), row.Meaning)),
+        .. TargetRoleChoices.Rows.Select(row => (row.Word, (row.Value, false), row.Meaning)),
         ("Unpromoted", (true, true), "The resource runs, and no instance is promoted. Not for a member of a group."),
     ])
     {
         Unsupported = ["Promoted"],
     };
 
-    private static readonly ChoiceType<Requirement> Requirements = new(
+    private static readonly ChoiceType<Requirement> RequirementChoices = new(
         ("unfencing", Requirement.Unfencing, "Its shared storage. The resource starts only on a node that has it."),
         ("network", Requirement.Network, "Its network, as for an address."),
         ("fencing", Requirement.Fencing, "Its power. The resource also runs on a node without storage or network."))
@@ -40,7 +40,7 @@ internal static class ResourceOptions
         Unsupported = ["nothing", "quorum"],
     };
 
-    private static readonly ChoiceType<MultipleActivePolicy> Recoveries = new(
+    private static readonly ChoiceType<MultipleActivePolicy> MultipleActiveChoices = new(
         (MultipleActivePolicy.StopStart.Word(), MultipleActivePolicy.StopStart, "Stops all copies, and starts one."),
         (MultipleActivePolicy.StopOnly.Word(), MultipleActivePolicy.StopOnly, "Stops all copies until a cleanup."),
         (MultipleActivePolicy.Block.Word(), MultipleActivePolicy.Block, "Leaves all copies as they are."));
@@ -53,9 +53,9 @@ internal static class ResourceOptions
             Agent: "",
             Parameters: [],
             Monitor: TimeSpan.FromSeconds(10),
-            StartTimeout: Timeout,
-            StopTimeout: Timeout,
-            MonitorTimeout: Timeout,
+            StartTimeout: DefaultTimeout,
+            StopTimeout: DefaultTimeout,
+            MonitorTimeout: DefaultTimeout,
             MigrationThreshold: 0,
             FailureTimeout: TimeSpan.Zero);
 
@@ -104,7 +104,7 @@ internal static class ResourceOptions
             + "or what it is colocated with. It is the default of 'influence'.",
             OptionTraits.Vital)
         .Add(
-            "requires", Requirements, it => it.Requires, (it, value) => it with { Requires = value },
+            "requires", RequirementChoices, it => it.Requires, (it, value) => it with { Requires = value },
             "What a lost node must have lost at least, before the resource is recovered from it.",
             OptionTraits.Vital | OptionTraits.NotImported);
 
@@ -117,14 +117,14 @@ internal static class ResourceOptions
             + "cluster.",
             OptionTraits.AlwaysListed | OptionTraits.Summed | OptionTraits.DerivedDefault)
         .Add(
-            "target-role", GroupRoles, it => (Runs: it.Started, IsUnpromoted: it.Started && it.StaysUnpromoted),
+            "target-role", GroupTargetRoleChoices, it => (Runs: it.Started, IsUnpromoted: it.Started && it.StaysUnpromoted),
             (it, value) => it with { Started = value.Runs, StaysUnpromoted = value.IsUnpromoted },
             "Whether the resource should run.", OptionTraits.AlwaysListed)
         .Add(
             "priority", AnyScore, it => it.Priority, (it, value) => it with { Priority = value },
             "Where not all resources can run, those with the highest priority do.")
         .Add(
-            "multiple-active", Recoveries, it => it.MultipleActive, (it, value) => it with { MultipleActive = value },
+            "multiple-active", MultipleActiveChoices, it => it.MultipleActive, (it, value) => it with { MultipleActive = value },
             "What follows when the resource is found running on several nodes.")
         .Add(
             "is-managed", Flag, it => it.IsManaged, (it, value) => it with { IsManaged = value },
@@ -147,7 +147,7 @@ internal static class ResourceOptions
             "resource-stickiness", AnyScore, it => it.Stickiness, (it, value) => it with { Stickiness = value },
             "That of a member adds to that of its group while the member runs.", OptionTraits.Summed)
         .Add(
-            "target-role", Roles, it => it.Started, (it, value) => it with { Started = value },
+            "target-role", TargetRoleChoices, it => it.Started, (it, value) => it with { Started = value },
             "A member runs only if its group and the members before it do.");
 
     /// <summary>
@@ -178,7 +178,7 @@ internal static class ResourceOptions
             "cgroup", Flag, it => it.HasCgroup, (it, value) => it with { HasCgroup = value },
             "A timeout and a stop also end processes that have left the session of the agent.")
         .Add(
-            "at-once", new NumberType(Least: 1, int.MaxValue), it => it.AtOnce,
+            "at-once", new NumberType(Min: 1, int.MaxValue), it => it.AtOnce,
             (it, value) => it with { AtOnce = value },
             "An action waits while so many ordered actions of the same agent are under way on its node. All "
             + "services of systemd count as one agent, and so do all init scripts.");
@@ -211,7 +211,7 @@ internal static class ResourceOptions
             "The resource has failed when this control group is empty, such as /system.slice/nginx.service for a "
             + "unit of systemd.")
         .Add(
-            "port", new NumberType(Least: 1, ushort.MaxValue), it => it.Port, (it, value) => it with { Port = value },
+            "port", new NumberType(Min: 1, ushort.MaxValue), it => it.Port, (it, value) => it with { Port = value },
             "The resource has failed when no program listens at this TCP port any more.")
         .Add(
             "file", Text, it => it.File, (it, value) => it with { File = value },
@@ -221,13 +221,13 @@ internal static class ResourceOptions
     /// Returns the defaults for an agent. A database gets longer timeouts, as it writes a checkpoint when it stops. Its
     /// failures expire, because the copy that has failed may be the only one that can be promoted.
     /// </summary>
-    public static Resource DefaultsOf(string? agent) => agent != DatabaseAgent ? Defaults : Defaults with
+    public static Resource GetDefaultsForAgent(string? agent) => agent != DatabaseAgent ? Defaults : Defaults with
     {
         Monitor = TimeSpan.FromSeconds(1), StartTimeout = TimeSpan.FromMinutes(2),
         StopTimeout = TimeSpan.FromMinutes(2), FailureTimeout = TimeSpan.FromSeconds(30),
     };
 
     /// <summary>Returns the option that holds the timeout of the given agent action.</summary>
-    public static ResourceOption<Resource> TimeoutOf(string action) =>
-        Operations.Options.First(option => option.Type is DurationType type && type.TimeoutOf.Contains(action));
+    public static ResourceOption<Resource> GetTimeoutOption(string action) =>
+        Operations.Options.First(option => option.Type is DurationType type && type.TimeoutActions.Contains(action));
 }

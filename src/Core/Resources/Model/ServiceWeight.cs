@@ -8,12 +8,12 @@ namespace Ocf.Resources;
 internal static class ServiceWeight
 {
     // Each weight is 4096 times the previous one, so that it outweighs any realistic sum of the lesser kind.
-    private const long Instance = 1;
-    private const long Service = 1 << 12;
-    private const long Priority = 1 << 24;
+    private const long CloneInstanceWeight = 1;
+    private const long FailoverWeight = 1 << 12;
+    private const long WeightPerPriority = 1 << 24;
 
-    public static long Of(ResourceGroup group, bool isPromoted) =>
+    public static long Compute(ResourceGroup group, bool isPromoted) =>
         group.CloneOptions is { Max: not 1 } && !isPromoted
-            ? Instance
-            : Service + Priority * Math.Max(0, group.Priority);
+            ? CloneInstanceWeight
+            : FailoverWeight + WeightPerPriority * Math.Max(0, group.Priority);
 }

@@ -67,7 +67,7 @@ public sealed record WatchOptions
     /// <summary>The longest silence that has no consequence; zero if no heartbeat is expected.</summary>
     public TimeSpan HeartbeatLimit => HeartbeatWarning > TimeSpan.Zero ? HeartbeatWarning : HeartbeatTimeout;
 
-    internal bool Has(MonitorRole role) => Monitors.Any(each => each.Role == role);
+    internal bool HasMonitorFor(MonitorRole role) => Monitors.Any(each => each.Role == role);
 
     /// <summary>Compares by value. Record equality alone would compare <see cref="Monitors"/> by reference.</summary>
     internal bool IsSameAs(WatchOptions other) =>

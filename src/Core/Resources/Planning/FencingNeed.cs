@@ -17,15 +17,15 @@ public static class FencingNeed
     {
         foreach (var node in situation.Configuration.AllNodes - situation.Members)
         {
-            var standing = StandingRules.Of(node, situation);
+            var standing = StandingRules.Classify(node, situation);
             if (standing is not (NodeStanding.Off or NodeStanding.AssumedOff)) plan.NotKnownOff += node;
-            if (standing == NodeStanding.Detached) plan.Spared += node;
+            if (standing == NodeStanding.Detached) plan.SparedNodes += node;
             if (standing == NodeStanding.AwaitedAtStartup) plan.AwaitedUnseen += node;
             if (standing == NodeStanding.Lost) plan.Fence += node;
         }
 
         if (situation.Configuration.Properties is { FencingEnabled: true, MaintenanceMode: false })
-            plan.Fence |= Unstoppable(situation);
+            plan.Fence |= FindMembersToFence(situation);
         Invariant.That(!plan.NotKnownOff.Overlaps(situation.Members));
         Invariant.That(plan.NotKnownOff.Contains(plan.AwaitedUnseen));
         // At least one member must remain to do the fencing.
@@ -33,7 +33,7 @@ public static class FencingNeed
     }
 
     /// <summary>Returns the node sets that <see cref="Find"/> computes, for callers that have no plan.</summary>
-    internal static Losses In(in Situation situation)
+    internal static LostNodes FindLosses(in Situation situation)
     {
         var plan = new Plan(0);
         Find(situation, plan);
@@ -50,18 +50,18 @@ public static class FencingNeed
         var configuration = situation.Configuration;
         Invariant.That(configuration.AllNodes.Contains(nodes));
         // Ignore tie-breaking by a witness, because a half that has lost a tie fences no node.
-        var withoutTies = situation.Quorum with { Claimants = NodeSet.Empty };
+        var withoutTies = situation.Quorum with { MembersReachingWitness = NodeSet.Empty };
         var mayFenceBack = Authority.WouldManage(nodes, withoutTies, configuration);
         if (nodes.Overlaps(situation.Members) || !mayFenceBack) return TimeSpan.Zero;
         // The priorities of the groups that run on members, minus those of the groups that do not.
-        var lead = 0L;
+        var priorityBalance = 0L;
         foreach (var group in configuration.Groups)
         {
             if (!situation.IsWanted[group.Index] || group.CloneOptions is { IsPromotable: false }) continue;
-            lead += situation.HomesOf(group).IsEmpty ? -group.Priority : group.Priority;
+            priorityBalance += situation.HomesOf(group).IsEmpty ? -group.Priority : group.Priority;
         }
 
-        return lead < 0 ? configuration.Properties.PriorityFencingDelay : TimeSpan.Zero;
+        return priorityBalance < 0 ? configuration.Properties.PriorityFencingDelay : TimeSpan.Zero;
     }
 
     /// <summary>Returns a human-readable list of the nodes, each with the reason why it is fenced.</summary>
@@ -72,12 +72,12 @@ public static class FencingNeed
         {
             if (text != "") text += "; ";
             text += situation.Configuration.NameOf(node);
-            if (situation.Away.Contains(node))
+            if (situation.AbsentDetached.Contains(node))
                 text += " has detached, and its resources are managed again";
             else if (!situation.Members.Contains(node))
                 text += situation.Seen.Contains(node) ? " was lost and may still run resources" : " never showed up";
             else
-                text += StopFailure(situation, node);
+                text += DescribeMemberFailure(situation, node);
         }
 
         return text;
@@ -88,7 +88,7 @@ public static class FencingNeed
     /// the quorum: a fault that so many members share, such as a broken agent, is not fixed by fencing, and no quorum
     /// would be left to recover with.
     /// </summary>
-    private static NodeSet Unstoppable(in Situation situation)
+    private static NodeSet FindMembersToFence(in Situation situation)
     {
         Invariant.That(situation.Members.Contains(situation.Condemned));
         // A member that an earlier plan wanted fenced remains on the list until it has reported again.
@@ -101,25 +101,25 @@ public static class FencingNeed
                 nodes |= situation.Table.BeyondRepair(members[i].Index) - situation.Maintenance;
         }
 
-        foreach (var orphan in OrphanPlan.BeyondRepair(situation)) nodes += orphan.Node;
-        var ticketless = NodeSet.Empty;
-        foreach (var ticket in situation.Configuration.Tickets) ticketless |= LeftWithout(ticket, situation);
-        nodes = (nodes | ticketless) & situation.Members;
-        var rest = situation.Members - nodes;
+        foreach (var orphan in OrphanStopPlanner.FindOrphansRequiringFencing(situation)) nodes += orphan.Node;
+        var nodesWithoutTicket = NodeSet.Empty;
+        foreach (var ticket in situation.Configuration.Tickets) nodesWithoutTicket |= FindMembersRunningWithoutTicket(ticket, situation);
+        nodes = (nodes | nodesWithoutTicket) & situation.Members;
+        var survivors = situation.Members - nodes;
 
         // Do not count a member that has yet to report among the survivors, because it may share the fault (scenario
         // a-hung-file-server-causes-no-fence-loop). After the loss of a ticket, do not wait for that report, because
         // the other site does not.
-        if (ticketless.IsEmpty && !situation.Condemned.Contains(nodes)) rest &= situation.Reported;
+        if (nodesWithoutTicket.IsEmpty && !situation.Condemned.Contains(nodes)) survivors &= situation.Reported;
         if (nodes.IsEmpty) return nodes;
-        return Authority.WouldManage(rest, situation.Quorum, situation.Configuration) ? nodes : NodeSet.Empty;
+        return Authority.WouldManage(survivors, situation.Quorum, situation.Configuration) ? nodes : NodeSet.Empty;
     }
 
     /// <summary>
     /// Returns the members that still run a resource that needs the ticket, if this cluster lost the ticket and has
     /// <c>loss-policy: fence</c>. Another site may start the resource as soon as that policy allows.
     /// </summary>
-    private static NodeSet LeftWithout(TicketConstraint ticket, in Situation situation)
+    private static NodeSet FindMembersRunningWithoutTicket(TicketConstraint ticket, in Situation situation)
     {
         if (ticket.LossPolicy != TicketConstraint.Fences || !situation.KnowsState) return NodeSet.Empty;
         if (situation.Tickets.Any(held => held.Id == ticket.Ticket)) return NodeSet.Empty;
@@ -134,7 +134,7 @@ public static class FencingNeed
     }
 
     /// <summary>Returns why a member is fenced, as a clause that follows its name.</summary>
-    private static string StopFailure(in Situation situation, NodeId node)
+    private static string DescribeMemberFailure(in Situation situation, NodeId node)
     {
         foreach (var resource in situation.Configuration.Resources)
         {
@@ -144,9 +144,9 @@ public static class FencingNeed
         }
 
         foreach (var ticket in situation.Configuration.Tickets)
-            if (LeftWithout(ticket, situation).Contains(node))
+            if (FindMembersRunningWithoutTicket(ticket, situation).Contains(node))
                 return $" runs {ticket.Resource} without the ticket {ticket.Ticket}";
-        foreach (var orphan in OrphanPlan.BeyondRepair(situation))
+        foreach (var orphan in OrphanStopPlanner.FindOrphansRequiringFencing(situation))
             if (orphan.Node == node)
                 return $" could not stop the deleted {orphan.Id} ({orphan.Status.Reason})";
         Invariant.That(situation.Condemned.Contains(node)); // The node has yet to report in this view.

@@ -4,12 +4,12 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>Remembers the node on which each group was last placed, so that it restarts there (paper 4.4.5).</summary>
-internal sealed class LastTargets(int groups)
+internal sealed class LastTargets(int groupCount)
 {
-    private NodeId?[] _all = new NodeId?[groups];
+    private NodeId?[] _nodeByGroup = new NodeId?[groupCount];
 
     /// <summary>By group index: the last node; null if the group has not been placed.</summary>
-    public IReadOnlyList<NodeId?> All => _all;
+    public IReadOnlyList<NodeId?> NodeByGroup => _nodeByGroup;
 
     /// <summary>
     /// Whether new placements are too early to remember. After a configuration change, a group's first node is fixed
@@ -22,25 +22,25 @@ internal sealed class LastTargets(int groups)
     /// <summary>Carries the nodes over to the new group indexes, and forgets nodes that were removed.</summary>
     public void OnReconfigured(ClusterConfiguration previous, ClusterConfiguration next)
     {
-        Invariant.That(_all.Length == previous.Groups.Count);
-        _all =
-            [.. next.Groups.Select(group => previous.FindGroup(group.Id) is >= 0 and var known ? _all[known] : null)];
-        for (var i = 0; i < _all.Length; i++)
-            if (_all[i] is { } node && !next.AllNodes.Contains(node))
-                _all[i] = null;
+        Invariant.That(_nodeByGroup.Length == previous.Groups.Count);
+        _nodeByGroup =
+            [.. next.Groups.Select(group => previous.FindGroup(group.Id) is >= 0 and var previousIndex ? _nodeByGroup[previousIndex] : null)];
+        for (var i = 0; i < _nodeByGroup.Length; i++)
+            if (_nodeByGroup[i] is { } node && !next.AllNodes.Contains(node))
+                _nodeByGroup[i] = null;
     }
 
     /// <summary>Remembers the plan's targets, except a provisional first target of a group that is inactive.</summary>
     public void Record(in Situation situation, Plan plan)
     {
-        Invariant.That(plan.Targets.Length == _all.Length);
+        Invariant.That(plan.Targets.Length == _nodeByGroup.Length);
         var isProvisional = AreProvisional(situation)
             || (situation.Configuration.Agreed.IsNew && !plan.AwaitedUnseen.IsEmpty);
-        for (var i = 0; i < _all.Length; i++)
+        for (var i = 0; i < _nodeByGroup.Length; i++)
         {
-            var isFinal = !isProvisional || _all[i] is not null
+            var isFinal = !isProvisional || _nodeByGroup[i] is not null
                 || situation.IsActive(situation.Configuration.Groups[i]);
-            if (isFinal) _all[i] = plan.Targets[i] ?? _all[i];
+            if (isFinal) _nodeByGroup[i] = plan.Targets[i] ?? _nodeByGroup[i];
         }
     }
 }

@@ -12,32 +12,32 @@ internal static class LiveMigration
     /// <summary>
     /// Edits the actions that are due: fills in the peers, and adds or holds back steps as a migration needs.
     /// </summary>
-    public static void Complete(List<PlannedAction> next, in Situation situation, StepsAhead steps)
+    public static void AdjustActions(List<PlannedAction> actions, in Situation situation, StepTracker steps)
     {
         // Otherwise a resource that may be arriving somewhere would be overlooked.
         Invariant.That(situation.Reported == situation.Members);
-        for (var i = 0; i < next.Count; i++)
+        for (var i = 0; i < actions.Count; i++)
         {
-            var step = next[i];
-            if (IsOfClone(step.Resource, situation) && !IsItsTurn(step, situation, steps))
+            var step = actions[i];
+            if (IsMigratableClone(step.Resource, situation) && !MayCloneStepRun(step, situation, steps))
             {
-                next.RemoveAt(i);
+                actions.RemoveAt(i);
                 i--;
             }
-            else if (step.Action == AgentAction.MigrateTo) next[i] = Leave(step, situation, steps);
+            else if (step.Action == AgentAction.MigrateTo) actions[i] = PrepareDeparture(step, situation, steps);
             else if (step.Action == AgentAction.MigrateFrom)
-                next[i] = step with { Peer = SourceOf(step.Resource, situation) };
+                actions[i] = step with { Peer = GetSourceNode(step.Resource, situation) };
         }
 
         // Probe each node that expects a resource for which no migration is planned any more.
         if (!situation.Table.HasAny(ResourceState.Expected)) return;
         for (int resource = 0, count = situation.Configuration.Resources.Count; resource < count; resource++)
             foreach (var node in situation.Table.In(resource, ResourceState.Expected) & situation.Members)
-                if (!steps.NodesAwaiting(AgentAction.MigrateFrom, resource).Contains(node))
-                    next.Add(new PlannedAction(resource, node, AgentAction.Monitor));
+                if (!steps.GetNodesAwaiting(AgentAction.MigrateFrom, resource).Contains(node))
+                    actions.Add(new PlannedAction(resource, node, AgentAction.Monitor));
     }
 
-    public static bool IsOfClone(int resource, in Situation situation) =>
+    public static bool IsMigratableClone(int resource, in Situation situation) =>
         situation.Configuration.Resources[resource] is { AllowsMigration: true, CloneOptions: not null };
 
     /// <summary>
@@ -45,26 +45,26 @@ internal static class LiveMigration
     /// source belongs to which target. The leftover of a migration is stopped first, as the scheduler counts it as an
     /// instance and would stop a healthy one in its place.
     /// </summary>
-    private static bool IsItsTurn(in PlannedAction step, in Situation situation, StepsAhead steps)
+    private static bool MayCloneStepRun(in PlannedAction step, in Situation situation, StepTracker steps)
     {
         var table = situation.Table;
         var resource = step.Resource;
         if (table[step.Node, resource].State is not (ResourceState.Started or ResourceState.Stopped)) return true;
-        var remains = table.In(resource, ResourceState.Departed) | table.In(resource, ResourceState.Stopping);
-        if (step.Action != AgentAction.MigrateTo) return remains.IsEmpty;
-        Invariant.That(steps.NodesAwaiting(AgentAction.MigrateTo, resource).Contains(step.Node));
+        var leftovers = table.In(resource, ResourceState.Departed) | table.In(resource, ResourceState.Stopping);
+        if (step.Action != AgentAction.MigrateTo) return leftovers.IsEmpty;
+        Invariant.That(steps.GetNodesAwaiting(AgentAction.MigrateTo, resource).Contains(step.Node));
         foreach (var node in situation.Members)
             if (situation.UnderWay(resource, node) is not null)
                 return false;
-        return remains.IsEmpty && steps.NodesAwaiting(AgentAction.MigrateTo, resource).Lowest == step.Node;
+        return leftovers.IsEmpty && steps.GetNodesAwaiting(AgentAction.MigrateTo, resource).Lowest == step.Node;
     }
 
     /// <summary>
     /// Returns the <c>migrate_to</c> step with its target, or the step that must prepare the target first.
     /// </summary>
-    private static PlannedAction Leave(in PlannedAction step, in Situation situation, StepsAhead steps)
+    private static PlannedAction PrepareDeparture(in PlannedAction step, in Situation situation, StepTracker steps)
     {
-        var arrivals = steps.NodesAwaiting(AgentAction.MigrateFrom, step.Resource);
+        var arrivals = steps.GetNodesAwaiting(AgentAction.MigrateFrom, step.Resource);
         var expecting = arrivals & situation.Table.In(step.Resource, ResourceState.Expected);
         var target = (expecting.IsEmpty ? arrivals : expecting).Lowest;
         Invariant.That(target != step.Node);
@@ -76,7 +76,7 @@ internal static class LiveMigration
             : new PlannedAction(step.Resource, target, AgentAction.Expect) { Peer = step.Node };
     }
 
-    private static NodeId SourceOf(int resource, in Situation situation)
+    private static NodeId GetSourceNode(int resource, in Situation situation)
     {
         var departed = situation.Table.In(resource, ResourceState.Departed) & situation.Members;
         Invariant.That(!departed.IsEmpty);

@@ -13,7 +13,7 @@ internal readonly record struct OrderWait(ResourceRole Other, NodeSet Nodes);
 /// The final safety check of the mandatory orders (paper 4.4.5). It reads only the nodes' reports, so a mistake of the
 /// scheduler results in a wait rather than a violation. In an order, the user is the resource that depends on another
 /// one, its provider. A start or promotion is allowed only if its providers are certainly active, and a stop or
-/// demotion only if its users are certainly gone. <see cref="StepRules"/> keeps the order within a group.
+/// demotion only if its users are certainly gone. <see cref="StepGuard"/> keeps the order within a group.
 /// </summary>
 internal sealed class OrderGuard(SchedulerModel model)
 {
@@ -23,10 +23,10 @@ internal sealed class OrderGuard(SchedulerModel model)
     public void BeginBatch() => _batch.Clear();
 
     /// <summary>Records a step that has passed all checks.</summary>
-    public void Admit(in PlannedAction step)
+    public void RecordAdmittedStep(in PlannedAction step)
     {
-        var isEnd = step.Action is AgentAction.Stop or AgentAction.Demote;
-        if (isEnd && model.GroupOf(step.Resource).CloneOptions is not null) _batch.Add(step);
+        var isStopOrDemote = step.Action is AgentAction.Stop or AgentAction.Demote;
+        if (isStopOrDemote && model.GroupOf(step.Resource).CloneOptions is not null) _batch.Add(step);
     }
 
     /// <summary>Returns what the step must wait for; null if no order forbids it.</summary>
@@ -34,20 +34,20 @@ internal sealed class OrderGuard(SchedulerModel model)
     {
         if (model.Orders.All is []) return null;
         // No order can name the promoted role of a clone that has lost its roles, so its demotion counts as a stop.
-        var isOfRole =
+        var isPromotedRole =
             step.Action is AgentAction.Promote or AgentAction.Demote && model.GroupOf(step.Resource).IsPromotable;
-        var role = new ResourceRole(step.Resource, isOfRole);
-        if (step.Action is AgentAction.Start or AgentAction.Promote) return FindMissing(role, step.Node, situation);
+        var role = new ResourceRole(step.Resource, isPromotedRole);
+        if (step.Action is AgentAction.Start or AgentAction.Promote) return FindMissingProvider(role, step.Node, situation);
         var state = situation.Table[step.Node, step.Resource].State;
         // After a live migration the users are served by the target.
         if (step.Action is not (AgentAction.Stop or AgentAction.Demote) || state == ResourceState.Departed) return null;
         // A failed instance may be promoted, so its stop may be its demotion too.
-        return FindUser(role, step.Node, situation)
-            ?? (state == ResourceState.Failed ? FindUser(role with { IsPromoted = true }, step.Node, situation) : null);
+        return FindActiveUser(role, step.Node, situation)
+            ?? (state == ResourceState.Failed ? FindActiveUser(role with { IsPromoted = true }, step.Node, situation) : null);
     }
 
     /// <summary>Returns the nodes on which the role is reported active, and is not being stopped or demoted.</summary>
-    private static NodeSet CertainlyPresent(ResourceRole role, in Situation situation)
+    private static NodeSet FindCertainlyActiveNodes(ResourceRole role, in Situation situation)
     {
         var table = situation.Table;
         var nodes = table.In(role.Resource, ResourceState.Promoted);
@@ -55,84 +55,84 @@ internal sealed class OrderGuard(SchedulerModel model)
             nodes |= table.In(role.Resource, ResourceState.Started) | table.In(role.Resource, ResourceState.Promoting)
                 | table.In(role.Resource, ResourceState.Demoting);
         foreach (var node in nodes)
-            if (Ends(situation.UnderWay(role.Resource, node), role))
+            if (EndsRole(situation.UnderWay(role.Resource, node), role))
                 nodes -= node;
-        foreach (var node in situation.Away)
+        foreach (var node in situation.AbsentDetached)
         {
-            var left = situation.Detached.StateOf(node, situation.Configuration.Resources[role.Resource].Id);
-            if (role.IsPromoted ? left == ResourceState.Promoted : left.IsRunning()) nodes += node;
+            var lastState = situation.Detached.StateOf(node, situation.Configuration.Resources[role.Resource].Id);
+            if (role.IsPromoted ? lastState == ResourceState.Promoted : lastState.IsRunning()) nodes += node;
         }
 
         return nodes;
     }
 
-    private static bool Ends(AgentAction? action, ResourceRole role) =>
+    private static bool EndsRole(AgentAction? action, ResourceRole role) =>
         action == AgentAction.Stop || (action == AgentAction.Demote && role.IsPromoted);
 
     /// <summary>Whether the role may be active on the node. An unknown state counts as active.</summary>
-    private static bool MayBePresent(ResourceRole role, NodeId node, in Situation situation)
+    private static bool MayBeActive(ResourceRole role, NodeId node, in Situation situation)
     {
         var status = situation.Table[node, role.Resource];
         var underWay = situation.UnderWay(role.Resource, node);
         return role.IsPromoted
-            ? status.State == ResourceState.Unknown || status.State.HasRole() || status.IsFailedPrimary
+            ? status.State == ResourceState.Unknown || status.State.MayBePromoted() || status.IsFailedPrimary
                 || underWay == AgentAction.Promote
             : status.State != ResourceState.Stopped || underWay is not (null or AgentAction.Notify);
     }
 
-    private OrderWait? FindMissing(ResourceRole user, NodeId node, in Situation situation)
+    private OrderWait? FindMissingProvider(ResourceRole user, NodeId node, in Situation situation)
     {
-        foreach (var need in model.Orders.NeedsOf(user))
+        foreach (var requirement in model.Orders.GetRequirements(user))
         {
             var present = NodeSet.Empty;
-            foreach (var provider in need.Providers) present |= CertainlyPresent(provider, situation);
-            if (present.Count < need.MinInstances || (need.IsLocal && !present.Contains(node)))
-                return new OrderWait(need.Providers[0], NodeSet.Empty);
+            foreach (var provider in requirement.Providers) present |= FindCertainlyActiveNodes(provider, situation);
+            if (present.Count < requirement.MinInstances || (requirement.IsLocal && !present.Contains(node)))
+                return new OrderWait(requirement.Providers[0], NodeSet.Empty);
         }
 
         return null;
     }
 
-    private OrderWait? FindUser(ResourceRole provider, NodeId node, in Situation situation)
+    private OrderWait? FindActiveUser(ResourceRole provider, NodeId node, in Situation situation)
     {
-        foreach (var need in model.Orders.UsersOf(provider))
+        foreach (var requirement in model.Orders.GetRequirementsOnProvider(provider))
         {
             var users = NodeSet.Empty;
-            foreach (var other in NodesServed(need, provider, node, situation))
-                if (MayBePresent(need.User, other, situation) && !IsLeftAlone(need.User, other, situation))
+            foreach (var other in FindNodesWhereUserMustEnd(requirement, provider, node, situation))
+                if (MayBeActive(requirement.User, other, situation) && !MustNotBeStopped(requirement.User, other, situation))
                     users += other;
-            if (!users.IsEmpty) return new OrderWait(need.User, users);
+            if (!users.IsEmpty) return new OrderWait(requirement.User, users);
         }
 
         return null;
     }
 
     /// <summary>Returns the nodes on which the user must be gone before that instance of the provider ends.</summary>
-    private NodeSet NodesServed(OrderNeed need, ResourceRole provider, NodeId node, in Situation situation)
+    private NodeSet FindNodesWhereUserMustEnd(OrderRequirement requirement, ResourceRole provider, NodeId node, in Situation situation)
     {
-        if (need.IsLocal) return NodeSet.Of(node);
+        if (requirement.IsLocal) return NodeSet.Of(node);
         // No user has to end if another instance of a provider remains.
-        foreach (var other in need.Providers)
+        foreach (var other in requirement.Providers)
         {
-            var remaining = Remaining(other, situation);
+            var remaining = FindRemainingNodes(other, situation);
             if (other == provider) remaining -= NodeSet.Of(node);
             if (!remaining.IsEmpty) return NodeSet.Empty;
         }
 
-        var isDisabled = need.Providers is [_] && !situation.IsWanted[model.GroupOf(provider.Resource).Index];
-        if (need.HasSoleProvider || need.RestartsWithAnyInstance || isDisabled) return situation.Members;
+        var isDisabled = requirement.Providers is [_] && !situation.IsWanted[model.GroupOf(provider.Resource).Index];
+        if (requirement.HasSoleProvider || requirement.RestartsWithAnyInstance || isDisabled) return situation.Members;
 
         // As in Pacemaker, a healthy user on another node goes on while the last instance of a clone restarts or
         // moves. So an application is not restarted by each switchover of its database.
-        return situation.Members - situation.Table.RunningOn(need.User.Resource);
+        return situation.Members - situation.Table.RunningOn(requirement.User.Resource);
     }
 
     /// <summary>Returns the nodes on which the role is still active after the steps of the current batch.</summary>
-    private NodeSet Remaining(ResourceRole role, in Situation situation)
+    private NodeSet FindRemainingNodes(ResourceRole role, in Situation situation)
     {
-        var nodes = CertainlyPresent(role, situation);
+        var nodes = FindCertainlyActiveNodes(role, situation);
         foreach (var step in _batch)
-            if (step.Resource == role.Resource && Ends(step.Action, role))
+            if (step.Resource == role.Resource && EndsRole(step.Action, role))
                 nodes -= step.Node;
         return nodes;
     }
@@ -140,12 +140,12 @@ internal sealed class OrderGuard(SchedulerModel model)
     /// <summary>
     /// Whether the cluster must not stop that instance. The scheduler then decides what follows for the others.
     /// </summary>
-    private bool IsLeftAlone(ResourceRole user, NodeId node, in Situation situation)
+    private bool MustNotBeStopped(ResourceRole user, NodeId node, in Situation situation)
     {
         var group = model.GroupOf(user.Resource);
-        var isBlockedAsDouble =
+        var isBlockedByMultipleActive =
             group.MultipleActive == MultipleActivePolicy.Block && !situation.RunsTwiceOn(group).IsEmpty;
-        return !situation.IsManaged[group.Index] || situation.Maintenance.Contains(node) || isBlockedAsDouble
+        return !situation.IsManaged[group.Index] || situation.Maintenance.Contains(node) || isBlockedByMultipleActive
             || LossPolicies.IsFrozen(group, situation);
     }
 }

@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 public sealed class Plan(int groups)
 {
     // Survives Clear, because its schedule may still be valid for the next plan.
-    private ScheduledPlan? _lastScheduled;
+    private ScheduleExecutor? _lastScheduled;
 
     /// <summary>The resource actions that may be ordered now.</summary>
     public List<PlannedAction> Actions { get; } = [];
@@ -28,7 +28,7 @@ public sealed class Plan(int groups)
     /// <summary>
     /// The nodes of <c>NotKnownOff</c> that have detached, and whose resources are still to be left alone.
     /// </summary>
-    internal NodeSet Spared { get; set; }
+    internal NodeSet SparedNodes { get; set; }
 
     /// <summary>By group index: what keeps the group from running.</summary>
     public Obstacle[] Obstacles { get; } = new Obstacle[groups];
@@ -37,14 +37,14 @@ public sealed class Plan(int groups)
     public NodeId?[] Targets { get; } = new NodeId?[groups];
 
     /// <summary>The schedule behind this plan. Null while quorum, reports or the cluster state are missing.</summary>
-    internal ScheduledPlan? Scheduled { get; private set; }
+    internal ScheduleExecutor? Scheduled { get; private set; }
 
-    internal Losses Losses => new(Fence, NotKnownOff, Spared);
+    internal LostNodes Losses => new(Fence, NotKnownOff, SparedNodes);
 
     /// <summary>
     /// The explanations of the schedule. Only a plan with a schedule has actions or placement obstacles to explain.
     /// </summary>
-    internal Explanations Why => Scheduled?.Why ?? throw new InvariantViolation("nothing is scheduled");
+    internal ScheduleExplainer Explanations => Scheduled?.Explanations ?? throw new InvariantViolation("nothing is scheduled");
 
     /// <summary>Resets the plan for reuse. A coordinator keeps one plan object for its whole incarnation.</summary>
     public void Clear()
@@ -54,7 +54,7 @@ public sealed class Plan(int groups)
         Fence = NodeSet.Empty;
         NotKnownOff = NodeSet.Empty;
         AwaitedUnseen = NodeSet.Empty;
-        Spared = NodeSet.Empty;
+        SparedNodes = NodeSet.Empty;
         Array.Clear(Obstacles);
         Array.Clear(Targets);
     }
@@ -63,9 +63,9 @@ public sealed class Plan(int groups)
     internal void Schedule(in Situation situation)
     {
         Invariant.That(Scheduled is null && Actions.Count == 0);
-        _lastScheduled ??= new ScheduledPlan(situation, this);
+        _lastScheduled ??= new ScheduleExecutor(situation, this);
         Scheduled = _lastScheduled;
-        Scheduled.Begin(situation);
+        Scheduled.BeginPlan(situation);
     }
 
     /// <summary>Sets the same obstacle for every group.</summary>
@@ -73,6 +73,6 @@ public sealed class Plan(int groups)
 
     /// <summary>Whether there is nothing to do now, and no temporary obstacle to wait for.</summary>
     public bool IsSettled => Actions.Count == 0
-        && (Fence | (NotKnownOff - Spared)).IsEmpty
+        && (Fence | (NotKnownOff - SparedNodes)).IsEmpty
         && !Array.Exists(Obstacles, obstacle => obstacle.IsPassing);
 }

@@ -12,8 +12,8 @@ namespace Ocf.Resources;
 /// still run the resource; nothing is pending for it; the members of its group before it run on the same node.
 /// <para>
 /// This folder turns a <c>Situation</c> into a <c>Plan</c>. <c>Planner</c> first has <c>FencingNeed</c> and
-/// <c>StandingRules</c> find the nodes to fence. <c>ScheduledPlan</c> then takes the steps that are due from a
-/// <c>ClusterSchedule</c>, and <c>StepRules</c> and <c>OrderGuard</c> hold back any that are unsafe.
+/// <c>StandingRules</c> find the nodes to fence. <c>ScheduleExecutor</c> then takes the steps that are due from a
+/// <c>ClusterSchedule</c>, and <c>StepGuard</c> and <c>OrderGuard</c> hold back any that are unsafe.
 /// <c>Explanations</c> and <c>Refusals</c> give operators the reasons.
 /// </para>
 /// </remarks>
@@ -41,13 +41,13 @@ public static class Planner
         Invariant.That(situation.Members.Contains(situation.Leaving));
         FencingNeed.Find(situation, plan);
         Invariant.That(situation.Configuration.AllNodes.Contains(situation.Members));
-        var silent = situation.Members - situation.Reported;
-        if (!silent.IsEmpty) plan.Block(Obstacle.Of(ObstacleKind.WaitsForReports, silent));
-        else if (situation.Currency != StateCurrency.Awaited) plan.Schedule(situation);
+        var unreported = situation.Members - situation.Reported;
+        if (!unreported.IsEmpty) plan.Block(Obstacle.Of(ObstacleKind.WaitsForReports, unreported));
+        else if (situation.StateFreshness != StateFreshness.Awaited) plan.Schedule(situation);
         else plan.Block(Obstacle.Of(ObstacleKind.WaitsForState, situation.Members));
     }
 
     /// <summary>Returns the input from which a schedule for the situation would be computed.</summary>
-    internal static PlanningInput InputOf(in Situation situation) =>
-        new(SchedulerModel.Of(situation.Configuration), situation, FencingNeed.In(situation));
+    internal static PlanningInput CreateInput(in Situation situation) =>
+        new(SchedulerModel.GetOrCreate(situation.Configuration), situation, FencingNeed.FindLosses(situation));
 }

@@ -46,38 +46,38 @@ internal enum NodeStanding
 /// </summary>
 internal static class StandingRules
 {
-    public static NodeStanding Of(NodeId node, in Situation situation)
+    public static NodeStanding Classify(NodeId node, in Situation situation)
     {
         var properties = situation.Configuration.Properties;
         var isSeen = situation.Seen.Contains(node);
         if (situation.Members.Contains(node)) return NodeStanding.Member;
         if (situation.KnownOff.Contains(node)) return NodeStanding.Off;
-        if (IsLeftAlone(node, situation)) return NodeStanding.Detached;
+        if (IsSpared(node, situation)) return NodeStanding.Detached;
         if (!properties.FencingEnabled)
         {
             var isRejoining = isSeen && situation.Rejoining.Contains(node);
             return isRejoining ? NodeStanding.AwaitedToRejoin : NodeStanding.AssumedOff;
         }
 
-        if (!properties.StartupFencing && !HasWorked(node, situation) && !situation.Remembered.Contains(node))
+        if (!properties.StartupFencing && !IsKnownToHaveRun(node, situation) && !situation.SeenBeforeRestart.Contains(node))
             return NodeStanding.AssumedOff;
         if (!isSeen && !situation.DeadtimeOver) return NodeStanding.AwaitedAtStartup;
-        if (IsHeldByMaintenance(node, situation)) return NodeStanding.AwaitedUnderMaintenance;
-        if (AwaitsWinnerOfPair(node, situation)) return NodeStanding.AwaitedWithPeer;
+        if (IsPostponedByMaintenance(node, situation)) return NodeStanding.AwaitedUnderMaintenance;
+        if (WaitsForPairFencing(node, situation)) return NodeStanding.AwaitedWithPeer;
         return situation.Missed.Contains(node) ? NodeStanding.Lost : NodeStanding.AwaitedToRejoin;
     }
 
     /// <summary>Whether a member has seen the node in a view, or knows that it has detached.</summary>
-    private static bool HasWorked(NodeId node, in Situation situation) =>
-        (situation.Seen | situation.Away).Contains(node);
+    private static bool IsKnownToHaveRun(NodeId node, in Situation situation) =>
+        (situation.Seen | situation.AbsentDetached).Contains(node);
 
     /// <summary>
     /// Whether the node has detached and must not be fenced. It is also spared until all members have reported, because
     /// this node may not know of a maintenance before that.
     /// </summary>
-    private static bool IsLeftAlone(NodeId node, in Situation situation)
+    private static bool IsSpared(NodeId node, in Situation situation)
     {
-        if (!situation.Away.Contains(node)) return false;
+        if (!situation.AbsentDetached.Contains(node)) return false;
         var properties = situation.Configuration.Properties;
         if (properties is { MaintenanceMode: true } or { FencingEnabled: false }) return true;
         if (situation.Maintenance.Contains(node) || situation.Reported != situation.Members) return true;
@@ -87,7 +87,7 @@ internal static class StandingRules
         foreach (var member in group.Members)
             if (situation.IsManaged[group.Index] && situation.Detached.IsActiveOn(node, member.Id))
                 return false;
-        return situation.Detached.Described.Contains(node);
+        return situation.Detached.NodesWithKnownResources.Contains(node);
     }
 
     /// <summary>
@@ -95,22 +95,22 @@ internal static class StandingRules
     /// confirming that takes only a wait, and frees its clients' locks
     /// (scenario an-election-fails-over-by-a-watchdog-in-maintenance-mode).
     /// </summary>
-    private static bool IsHeldByMaintenance(NodeId node, in Situation situation) =>
+    private static bool IsPostponedByMaintenance(NodeId node, in Situation situation) =>
         situation.Configuration.Properties.MaintenanceMode
-        && !(HasWorked(node, situation) && ResetsItself(node, situation.Configuration));
+        && !(IsKnownToHaveRun(node, situation) && IsSelfFencing(node, situation.Configuration));
 
     /// <summary>Whether the node has a watchdog, and no fence device other than a plain watchdog.</summary>
-    private static bool ResetsItself(NodeId node, ClusterConfiguration cluster) =>
-        cluster.WatchdogOf(node) is not null
+    private static bool IsSelfFencing(NodeId node, ClusterConfiguration cluster) =>
+        cluster.FindWatchdog(node) is not null
         && !cluster.LevelsOf(node).Any(level => level.Devices.Any(device => device.IsShared));
 
     /// <summary>Whether the node is a remote node of a two-member cluster whose other member is to be fenced.</summary>
-    private static bool AwaitsWinnerOfPair(NodeId node, in Situation situation)
+    private static bool WaitsForPairFencing(NodeId node, in Situation situation)
     {
         var cluster = situation.Configuration;
         if (!PairRules.RemoteNodesFollowWinner(cluster) || !cluster.RemoteNodes.Contains(node)) return false;
-        foreach (var peer in PairRules.UnfencedPeer(cluster, situation.Members, situation.KnownOff))
-            if (HasWorked(peer, situation) && !IsLeftAlone(peer, situation) && !IsHeldByMaintenance(peer, situation))
+        foreach (var peer in PairRules.FindUnfencedPeer(cluster, situation.Members, situation.KnownOff))
+            if (IsKnownToHaveRun(peer, situation) && !IsSpared(peer, situation) && !IsPostponedByMaintenance(peer, situation))
                 return true;
         return false;
     }

@@ -8,30 +8,30 @@ namespace Ocf.Resources;
 /// ticket is new may have lost a reservation. It is therefore in quarantine for one reservation time, during which it
 /// only renews a lease that a site still has.
 /// </remarks>
-/// <param name="since">When this incarnation of the arbiter learnt of the ticket.</param>
+/// <param name="knownSince">When this incarnation of the arbiter learnt of the ticket.</param>
 /// <param name="stored">The ticket's record at that time.</param>
-internal sealed class ServedTicket(Instant since, TicketRecord stored)
+internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
 {
     /// <summary>
     /// The release delay for a site that has handed the ticket to itself, because it may only be restarting.
     /// </summary>
-    private static readonly TimeSpan RestartTime = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan RestartGracePeriod = TimeSpan.FromSeconds(10);
 
     private readonly CandidateSites _candidates = new();
 
     // By site: the reservation time in its last request.
-    private readonly SortedDictionary<string, TimeSpan> _asked = new(StringComparer.Ordinal);
-    private readonly Instant _since = since;
-    private Instant _reservedUntil = stored.Holder == "" ? since : since + stored.Reservation;
+    private readonly SortedDictionary<string, TimeSpan> _reservationBySite = new(StringComparer.Ordinal);
+    private readonly Instant _knownSince = knownSince;
+    private Instant _reservedUntil = stored.Holder == "" ? knownSince : knownSince + stored.Reservation;
 
     // When the term began here, or the quarantine ended.
-    private Instant _openedAt = since;
+    private Instant _termOpenedAt = knownSince;
 
     // When the lessee last asked. A lessee is the random id under which a site holds the ticket.
-    private Instant _heardAt = since;
+    private Instant _lesseeLastHeardAt = knownSince;
 
     // The period in which a series of requests by other lessees of the holding site counts as a clone of that site.
-    private (Instant From, Instant Until) _copy;
+    private (Instant From, Instant Until) _clonePeriod;
 
     // The last holder, if its last request reported that it cannot use the ticket.
     private string? _idleSite;
@@ -39,11 +39,11 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
     public TicketRecord Record { get; private set; } = stored;
 
     /// <summary>Returns the record, without its holder if the reservation has expired.</summary>
-    public TicketRecord RecordAt(Instant now) =>
+    public TicketRecord GetRecordAt(Instant now) =>
         now >= _reservedUntil ? Record with { Holder = "", Lessee = 0 } : Record;
 
     /// <summary>Whether a second cluster keeps asking under the name of the holder.</summary>
-    public bool HasCopyAt(Instant now) => now >= _copy.From && now < _copy.Until && now < _reservedUntil;
+    public bool IsCloneAskingAt(Instant now) => now >= _clonePeriod.From && now < _clonePeriod.Until && now < _reservedUntil;
 
     /// <summary>Whether the request describes the ticket with the same sites and number of arbiters.</summary>
     public bool Matches(TicketRequest request) =>
@@ -55,30 +55,30 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
     /// Handles a request: ends the quarantine if it is over, adopts a newer term, releases or reserves the ticket, and
     /// stores the record if it has changed.
     /// </summary>
-    public TicketAnswer Answer(Instant now, string site, TicketRequest request, Effects effects)
+    public TicketAnswer HandleRequest(Instant now, string site, TicketRequest request, Effects effects)
     {
-        var before = Record;
-        _asked[site] = request.Reservation;
-        _candidates.Note(now, site, request);
-        var quarantine = _since + _asked.Values.Max() - now;
-        if (Record.IsQuarantined && quarantine <= TimeSpan.Zero)
+        var previousRecord = Record;
+        _reservationBySite[site] = request.Reservation;
+        _candidates.RecordRequest(now, site, request);
+        var remainingQuarantine = _knownSince + _reservationBySite.Values.Max() - now;
+        if (Record.IsQuarantined && remainingQuarantine <= TimeSpan.Zero)
         {
             Record = Record with { IsQuarantined = false };
-            _openedAt = now;
+            _termOpenedAt = now;
         }
         if (Record.Term.Precedes(request.Newest))
         {
             Record = Record with { Term = request.Newest };
-            _openedAt = now;
+            _termOpenedAt = now;
         }
         if (request.Action == TicketAction.Release && IsHeldBy(site, request) && Record.HeldIn.Precedes(request.Term))
         {
             var isHandoverToSelf = request.Term.IsHandover && request.Term.Site == site;
-            ReleaseAt(isHandoverToSelf ? now + RestartTime : now);
+            ReleaseAt(isHandoverToSelf ? now + RestartGracePeriod : now);
         }
 
-        Record = RecordAt(now);
-        if (Record.Holder == site) NoteLessee(now, request);
+        Record = GetRecordAt(now);
+        if (Record.Holder == site) TrackLessee(now, request);
 
         var isLeased = request.Term.IsGrant && request.Action switch
         {
@@ -92,22 +92,22 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
         if (isLeased) Reserve(now, site, request);
         if (Record.Holder == site && request.Stance != TicketStance.Watches)
             _idleSite = request.Shortfall >= TicketUse.Unusable ? site : null;
-        if (Record != before && Record.Term != TicketTerm.None) effects.Write(Record);
+        if (Record != previousRecord && Record.Term != TicketTerm.None) effects.Write(Record);
 
-        var siteThatNeverAsked = Record.Sites.FirstOrDefault(each => !_asked.ContainsKey(each), "");
-        var siteWithOtherTimes = _asked.Keys.FirstOrDefault(each => _asked[each] != request.Reservation, "");
+        var siteThatNeverAsked = Record.Sites.FirstOrDefault(each => !_reservationBySite.ContainsKey(each), "");
+        var siteWithOtherTimes = _reservationBySite.Keys.FirstOrDefault(each => _reservationBySite[each] != request.Reservation, "");
         return new TicketAnswer(
             Record.Term,
             Record.Holder,
             Record.HeldIn,
             isLeased,
             MayAcquire(now, site, request),
-            Record.IsQuarantined ? quarantine : TimeSpan.Zero,
+            Record.IsQuarantined ? remainingQuarantine : TimeSpan.Zero,
             siteThatNeverAsked,
             siteWithOtherTimes,
             Record.Lessee,
-            HasCopyAt(now),
-            Record.IsQuarantined ? [] : _candidates.Beside(site, now),
+            IsCloneAskingAt(now),
+            Record.IsQuarantined ? [] : _candidates.GetOtherCandidates(site, now),
             IsHolderIdle: Record.Holder == _idleSite);
     }
 
@@ -123,17 +123,17 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
     /// Records which lessee of the holding site has asked, to detect a cloned site. A single request from another
     /// lessee does not count, because a new coordinator may have yet to learn the lessee.
     /// </summary>
-    private void NoteLessee(Instant now, TicketRequest request)
+    private void TrackLessee(Instant now, TicketRequest request)
     {
         if (Record.Lessee == request.Lessee)
         {
-            _heardAt = now;
+            _lesseeLastHeardAt = now;
         }
         else if (request.Stance != TicketStance.Watches)
         {
             // A series of requests counts once it has lasted for two silence periods, and ends after a gap of one.
-            var countsFrom = now < _copy.Until ? _copy.From : now + request.Silence + request.Silence;
-            _copy = (countsFrom, now + request.Silence);
+            var countsFrom = now < _clonePeriod.Until ? _clonePeriod.From : now + request.Silence + request.Silence;
+            _clonePeriod = (countsFrom, now + request.Silence);
         }
     }
 
@@ -147,7 +147,7 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
         if (Record.Holder != site) return false;
         var succeedsLessee = request.Predecessor != 0 && request.Predecessor == Record.Lessee;
         if (succeedsLessee) return true;
-        return request.Stance == TicketStance.Inherits && now - _heardAt >= request.Silence;
+        return request.Stance == TicketStance.Inherits && now - _lesseeLastHeardAt >= request.Silence;
     }
 
     /// <summary>
@@ -158,7 +158,7 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
     {
         if (Record is not { IsQuarantined: false, Term.IsGrant: true } || !IsFreeFor(now, site, request)) return false;
         var needsNoWait = Record.Term.Site == site || Record.HeldIn == Record.Term || Record.Term.IsHandover;
-        return needsNoWait || (now >= _openedAt + _asked[site] && now >= _reservedUntil + _asked[site]);
+        return needsNoWait || (now >= _termOpenedAt + _reservationBySite[site] && now >= _reservedUntil + _reservationBySite[site]);
     }
 
     /// <summary>
@@ -169,14 +169,14 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
         if (now + request.Reservation > _reservedUntil) _reservedUntil = now + request.Reservation;
         if (!IsHeldBy(site, request))
         {
-            _heardAt = now;
-            _copy = default;
+            _lesseeLastHeardAt = now;
+            _clonePeriod = default;
         }
         Record = Record with
         {
             Holder = site,
             Lessee = request.Lessee,
-            HeldIn = Record.Holder == site ? Record.HeldIn.OrLater(request.Term) : request.Term,
+            HeldIn = Record.Holder == site ? Record.HeldIn.MaxWith(request.Term) : request.Term,
             Reservation = _reservedUntil - now,
         };
     }

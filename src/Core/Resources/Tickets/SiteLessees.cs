@@ -5,32 +5,32 @@ namespace Ocf.Resources;
 /// the site's name and all its stored data, so a reservation names a lessee too. Each incarnation generates one, and
 /// nodes learn those of the others in their views. None is stored while it is in use, so no copy of a disk has it.
 /// </summary>
-/// <param name="own">The lessee of this incarnation.</param>
-internal sealed class SiteLessees(ulong own)
+/// <param name="ownLessee">The lessee of this incarnation.</param>
+internal sealed class SiteLessees(ulong ownLessee)
 {
     private const int MaxKnown = 256;
 
-    private readonly List<ulong> _known = new([own]);
-    private ulong _present = own;
+    private readonly List<ulong> _known = new([ownLessee]);
+    private ulong _current = ownLessee;
 
     /// <summary>
     /// Whether lessees are in use. Below <see cref="Kernel.FeatureLevel.TicketLessees"/> nodes cannot share a lessee,
     /// so the site's name alone identifies the holder.
     /// </summary>
-    public bool AreUsed { get; set; } = true;
+    public bool IsEnabled { get; set; } = true;
 
     /// <summary>The lessee that this node puts in its requests; zero if lessees are not in use.</summary>
-    public ulong Present => AreUsed ? _present : 0;
+    public ulong Current => IsEnabled ? _current : 0;
 
     /// <summary>
     /// The lessee that this node gave up when the site last shut down (<see cref="EndedLessee"/>); zero for none.
     /// </summary>
     public ulong Predecessor { get; set; }
 
-    public bool Contains(ulong lessee) => lessee == _present || _known.Contains(lessee);
+    public bool Contains(ulong lessee) => lessee == _current || _known.Contains(lessee);
 
     /// <summary>Records a peer's lessee. When the list is full, the least recently seen one is dropped.</summary>
-    public void Learn(ulong lessee)
+    public void Remember(ulong lessee)
     {
         _known.Remove(lessee);
         if (_known.Count == MaxKnown) _known.RemoveAt(0);
@@ -38,8 +38,8 @@ internal sealed class SiteLessees(ulong own)
     }
 
     /// <summary>Uses that lessee in this node's requests from now on. Zero, which means none, is ignored.</summary>
-    public void Become(ulong lessee)
+    public void Adopt(ulong lessee)
     {
-        if (lessee != 0) _present = lessee;
+        if (lessee != 0) _current = lessee;
     }
 }

@@ -15,93 +15,93 @@ namespace Ocf.Resources;
 /// <param name="lessee">See <see cref="SiteLessees"/>.</param>
 internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant graceUntil, ulong lessee)
 {
-    public const string Namesake = "reserved for another cluster with the name of this site, or for this one before "
+    public const string SameNameConflictText = "reserved for another cluster with the name of this site, or for this one before "
         + "all its daemons ended; stop any clone or restored backup, and wait until the reservation expires";
 
-    private static readonly FindingKind NoAnswer = new(
+    private static readonly FindingKind ArbiterUnreachableFinding = new(
         "ticket-arbiter-unreachable", "gets no answer for the ticket {ticket} from the arbiter {arbiter}",
         "check the network, and see 'ocf arbiter status' there");
 
-    private static readonly FindingKind TimesDiffer = new(
+    private static readonly FindingKind TimesDifferFinding = new(
         "ticket-times-differ", "has another 'expire' or 'acquire-after' for the ticket {ticket} than the site {site}",
         "set the same times at all sites");
 
-    private static readonly FindingKind AskedByClone = new(
+    private static readonly FindingKind AskedByCloneFinding = new(
         "ticket-asked-by-clone",
         "holds the ticket {ticket}, but a clone or a restored backup of this site asks for it too, and would get it "
         + "in a failover; {remedy}",
         "'ocf arbiter status' shows its address");
 
-    private static readonly FindingKind HolderIdle = new(
+    private static readonly FindingKind HolderIdleFinding = new(
         "ticket-holder-idle", "knows that {site} holds the ticket {ticket}, and cannot run its resources",
         "run 'ocf status' at {site}") { Form = FindingForm.Shared };
 
     // By node index: the last term in which that node was idle.
-    private readonly SortedDictionary<int, TicketTerm> _idleIn = [];
+    private readonly SortedDictionary<int, TicketTerm> _idleTermByNode = [];
     private Instant _graceUntil = graceUntil;
 
     // The operator's grant or revocation that is under way, if any.
     private TicketChange? _change;
 
     // The peers that have restarted and found resources of the ticket running.
-    private NodeSet _heirs;
+    private NodeSet _inheritingPeers;
 
     public TicketClient Client { get; } = new(site, ticket, lessee);
 
-    public ArbiterRoutes Routes => field ??= new ArbiterRoutes(Client);
+    public ArbiterCallRouter Router => field ??= new ArbiterCallRouter(Client);
 
     public TicketHandover Handover => field ??= new TicketHandover(site, Client);
 
     /// <summary>Whether this node has just restarted, and has found resources of the ticket running.</summary>
-    public bool Inherits { get; private set; }
+    public bool IsInheriting { get; private set; }
 
     public string Id => Client.Ticket.Id;
 
     /// <summary>The nodes that are idle, and will start nothing by a lease of an earlier term.</summary>
-    public NodeSet Drained => _idleIn
+    public NodeSet DrainedNodes => _idleTermByNode
         .Where(each => each.Value == Client.Term)
-        .Aggregate(NodeSet.Empty, (all, each) => all + new NodeId((byte)each.Key));
+        .Aggregate(NodeSet.Empty, (nodes, each) => nodes + new NodeId((byte)each.Key));
 
     public IEnumerable<Finding> Findings
     {
         get
         {
-            foreach (var fault in Client.Faults.Union(Routes.Faults).Order(StringComparer.Ordinal))
-                yield return NoAnswer.About(Id, fault);
-            if (Client.Answers.FirstOrDefault(each => each.Differing != "") is { Differing: var other })
-                yield return TimesDiffer.About(Id, other);
-            if (Client.Answers.Any(each => each.HasCopy && each.Holder == site) && !Client.IsHeldByNamesake)
-                yield return AskedByClone.About(Id);
+            foreach (var fault in Client.Faults.Union(Router.Faults).Order(StringComparer.Ordinal))
+                yield return ArbiterUnreachableFinding.About(Id, fault);
+            if (Client.Answers.FirstOrDefault(each => each.Differing != "") is { Differing: var otherSite })
+                yield return TimesDifferFinding.About(Id, otherSite);
+            if (Client.Answers.Any(each => each.HasCopy && each.Holder == site) && !Client.IsHeldUnderSameName)
+                yield return AskedByCloneFinding.About(Id);
             if (Client is { IsHeldElsewhere: true, Holder: { } holder }
                 && Client.Answers.Any(each => each.IsHolderIdle && each.Holder == holder))
-                yield return HolderIdle.Of(holder, Id) with { Subject = Id };
+                yield return HolderIdleFinding.Of(holder, Id) with { Subject = Id };
         }
     }
 
     public void OnViewChanged()
     {
-        _idleIn.Clear();
-        Routes.OnViewChanged();
-        _heirs = NodeSet.Empty;
+        _idleTermByNode.Clear();
+        Router.OnViewChanged();
+        _inheritingPeers = NodeSet.Empty;
         Client.PollSoon();
     }
 
-    public void OnShared(NodeId from, SharedTicket shared, Instant? askedAt)
+    public void OnPeerReport(NodeId from, SharedTicket shared, Instant? askedAt)
     {
-        Client.Adopt(shared, askedAt);
-        Routes.OnShared(from, shared);
-        Handover.OnShared(shared);
-        _heirs = shared.Inherits ? _heirs + from : _heirs - from;
-        if (shared.IsIdle) _idleIn[from.Index] = shared.Term;
-        else _idleIn.Remove(from.Index);
+        Client.ApplyPeerReport(shared, askedAt);
+        Router.OnPeerReport(from, shared);
+        Handover.OnPeerReport(shared);
+        _inheritingPeers = shared.Inherits ? _inheritingPeers + from : _inheritingPeers - from;
+        if (shared.IsIdle) _idleTermByNode[from.Index] = shared.Term;
+        else _idleTermByNode.Remove(from.Index);
     }
 
     /// <summary>Returns this node's state of the ticket, for the other nodes of the view.</summary>
-    public SharedTicket Share(Instant now, bool isIdle) =>
-        Client.Share(now, isIdle, Inherits) with { HasServed = Handover.HasServed, Unreached = Routes.Unreached };
+    public SharedTicket CreateReport(Instant now, bool isIdle) =>
+        Client.CreateReport(now, isIdle, IsInheriting) with { HasServed = Handover.HasServedStably, Unreached = Router.UnreachableMask };
 
     /// <summary>Begins an operator's grant or revocation. Returns false if another is under way.</summary>
-    public bool TryBegin(ChangeTicket request)
+    public bool TryBeginChange(ChangeTicket request)
     {
         if (_change is not null) return false;
         _change = new TicketChange(site, Client, request);
@@ -120,12 +120,12 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     /// </summary>
     public void Advance(Instant now, bool isRunning, Effects effects)
     {
-        Routes.Advance(now);
+        Router.Advance(now);
         if (now < Client.Lease.Until || Client.IsHeldElsewhere) _graceUntil = default;
-        Inherits = isRunning && now < _graceUntil;
-        var isHeir = now >= Client.Lease.Until && (Inherits || !_heirs.IsEmpty);
-        if (isHeir && !Client.Inherits) Client.PollSoon();
-        Client.Inherits = isHeir;
+        IsInheriting = isRunning && now < _graceUntil;
+        var isSiteInheriting = now >= Client.Lease.Until && (IsInheriting || !_inheritingPeers.IsEmpty);
+        if (isSiteInheriting && !Client.IsInheriting) Client.PollSoon();
+        Client.IsInheriting = isSiteInheriting;
         if (_change?.Advance() is not { } answer) return;
         effects.Answer(_change.Request.Call, answer);
         _change = null;
@@ -135,16 +135,16 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     /// Returns the state of the lease. It is pending during the grace period, and while <paramref name="awaitsPeers"/>
     /// is set, because a new coordinator may lack the lease that its members have.
     /// </summary>
-    public TicketLease LeaseAt(Instant now, bool awaitsPeers)
+    public TicketLease GetLeaseAt(Instant now, bool awaitsPeers)
     {
-        if (now < Client.Lease.Until) return new(Id, Client.StateAt(now), Client.Lease.Until);
+        if (now < Client.Lease.Until) return new(Id, Client.GetLeaseStateAt(now), Client.Lease.Until);
         if (now < _graceUntil) return new(Id, LeaseState.Pending, _graceUntil);
         return new(Id, awaitsPeers ? LeaseState.Pending : LeaseState.None, Until: default);
     }
 
-    public TicketStatus StatusAt(Instant now)
+    public TicketStatus GetStatusAt(Instant now)
     {
-        if (Client.StateAt(now) == LeaseState.Held) return new(Id, TicketStatus.Granted, site, "this site holds it");
+        if (Client.GetLeaseStateAt(now) == LeaseState.Held) return new(Id, TicketStatus.Granted, site, "this site holds it");
         if (Client.Holder is not { } holder)
             return new(
                 Id,
@@ -157,13 +157,13 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
                 Id, TicketStatus.Releasing, holder,
                 $"{holder} keeps it until its resources have stopped, or it expires");
         if (Client.IsHeldElsewhere) return new(Id, TicketStatus.Elsewhere, holder, $"{holder} holds it");
-        if (Client.IsHeldByNamesake) return new(Id, TicketStatus.Elsewhere, holder, $"it is {Namesake}");
+        if (Client.IsHeldUnderSameName) return new(Id, TicketStatus.Elsewhere, holder, $"it is {SameNameConflictText}");
         if (!Client.Term.IsGrant)
             return new(Id, TicketStatus.Revoked, Holder: "", "no site takes it until it is granted");
         // The time until a majority of the arbiters have ended their quarantine.
-        var wait = Client.Answers.Select(each => each.Quarantine.Ticks).Order().ElementAt(Client.Ticket.Majority - 1);
-        var explanation = wait > 0
-            ? $"it is new to the arbiters, which lease it in {wait / TimeSpan.TicksPerSecond + 1} s"
+        var quarantineTicks = Client.Answers.Select(each => each.Quarantine.Ticks).Order().ElementAt(Client.Ticket.Majority - 1);
+        var explanation = quarantineTicks > 0
+            ? $"it is new to the arbiters, which lease it in {quarantineTicks / TimeSpan.TicksPerSecond + 1} s"
             : "a site with quorum is to take it, if it can run the resources";
         return new(Id, "vacant", Holder: "", explanation);
     }

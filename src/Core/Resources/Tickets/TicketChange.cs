@@ -6,8 +6,8 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class TicketChange(string site, TicketClient client, ChangeTicket request)
 {
-    private bool _hasAsked;
-    private TicketTerm? _proposed;
+    private bool _hasStartedFirstRound;
+    private TicketTerm? _proposedTerm;
 
     public ChangeTicket Request => request;
 
@@ -17,8 +17,8 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
     /// </summary>
     public OrderAnswered? Advance()
     {
-        if (client.IsAsking) return null;
-        if (_proposed is { } proposed)
+        if (client.IsRoundInProgress) return null;
+        if (_proposedTerm is { } proposed)
         {
             if (client.Term == proposed) return new(OperatorOutcome.Done, Why: "");
             if (proposed.Precedes(client.Term))
@@ -26,40 +26,40 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
             return new(OperatorOutcome.Unknown, "too few arbiters have confirmed it; it may still take effect");
         }
 
-        if (_hasAsked)
+        if (_hasStartedFirstRound)
         {
-            if (Judge() is { } answer) return answer;
-            _proposed = client.Propose(request.IsGrant);
+            if (CheckFirstRound() is { } answer) return answer;
+            _proposedTerm = client.Propose(request.IsGrant);
         }
 
-        _hasAsked = true;
+        _hasStartedFirstRound = true;
         client.PollSoon();
         return null;
     }
 
-    public static OrderAnswered Refuse(string why) => new(OperatorOutcome.Refused, why);
+    public static OrderAnswered Refuse(string reason) => new(OperatorOutcome.Refused, reason);
 
     /// <summary>
     /// Checks the result of the first round. Returns the answer if the command is refused or has nothing to change, and
     /// null if a new term is to be proposed.
     /// </summary>
-    private OrderAnswered? Judge()
+    private OrderAnswered? CheckFirstRound()
     {
         if (client.Answers.Count < client.Ticket.Majority)
-            return Refuse($"no majority of the arbiters answers ({ResourceStatus.Shortened(client.Faults[0])})");
+            return Refuse($"no majority of the arbiters answers ({ResourceStatus.TruncateReason(client.Faults[0])})");
         // A holder counts only if it holds the ticket in the newest term.
-        var holder = client.Answers.Any(each => each.Holder == client.Holder && each.HeldIn == client.Newest)
+        var holder = client.Answers.Any(each => each.Holder == client.Holder && each.HeldIn == client.NewestTerm)
             ? client.Holder
             : "";
         var isInRequestedState = request.IsGrant ? holder == site : !client.Term.IsGrant;
-        if (client.Term == client.Newest && isInRequestedState)
+        if (client.Term == client.NewestTerm && isInRequestedState)
             return new OrderAnswered(OperatorOutcome.Done, Why: "", WasSoAlready: true);
         if (!request.IsGrant) return null;
         if (holder != "" && holder != site)
             return Refuse($"the site '{holder}' holds it; first run: ocf ticket revoke {request.Ticket}");
-        if (client.Newest != TicketTerm.None || request.IsForced) return null;
-        return FindDoubt() is { } doubt
-            ? Refuse($"the first grant checks that all sites have the same ticket, and {doubt}; --force skips that")
+        if (client.NewestTerm != TicketTerm.None || request.IsForced) return null;
+        return FindConfigurationMismatch() is { } mismatch
+            ? Refuse($"the first grant checks that all sites have the same ticket, and {mismatch}; --force skips that")
             : null;
     }
 
@@ -67,13 +67,13 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
     /// Returns why the sites may not all have the same ticket, or null. If each arbiter has seen each site with the
     /// same count, all sites have the same arbiters.
     /// </summary>
-    private string? FindDoubt()
+    private string? FindConfigurationMismatch()
     {
-        if (client.Faults is [var fault, ..]) return $"an arbiter does not answer ({ResourceStatus.Shortened(fault)})";
-        if (client.Answers.FirstOrDefault(each => each.Unseen != "") is { } lacking)
-            return $"'{lacking.Unseen}' has not asked each arbiter for it with these sites and arbiters";
-        if (client.Answers.FirstOrDefault(each => each.Differing != "") is { } other)
-            return $"'{other.Differing}' has another 'expire' or 'acquire-after'";
+        if (client.Faults is [var fault, ..]) return $"an arbiter does not answer ({ResourceStatus.TruncateReason(fault)})";
+        if (client.Answers.FirstOrDefault(each => each.Unseen != "") is { } incompleteAnswer)
+            return $"'{incompleteAnswer.Unseen}' has not asked each arbiter for it with these sites and arbiters";
+        if (client.Answers.FirstOrDefault(each => each.Differing != "") is { } differingAnswer)
+            return $"'{differingAnswer.Differing}' has another 'expire' or 'acquire-after'";
         return null;
     }
 }

@@ -51,12 +51,12 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
     // Whether a reservation without a lessee is this site's. An arbiter of release 0.2.0 stores no lessee.
     private bool _hasReserved;
-    private bool _hasEnded;
+    private bool _hasEndedLessee;
 
     public SiteLessees Lessees { get; private set; } = new(lessee);
 
     /// <summary>Whether the site has no lease, but still runs resources that an earlier incarnation started.</summary>
-    public bool Inherits { get; set; }
+    public bool IsInheriting { get; set; }
 
     /// <summary>
     /// How far this site falls short of running all of the ticket's resources; zero is best. See
@@ -65,12 +65,12 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     public int Shortfall { get; set; }
 
     /// <summary>The term in which this node has last completed a release.</summary>
-    public TicketTerm ReleasedIn { get; private set; } = TicketTerm.None;
+    public TicketTerm ReleasedTerm { get; private set; } = TicketTerm.None;
 
     public ArbitratedTicket Ticket { get; set; } = ticket;
 
     /// <summary>The greatest term that this node has seen or proposed.</summary>
-    public TicketTerm Newest { get; private set; } = TicketTerm.None;
+    public TicketTerm NewestTerm { get; private set; } = TicketTerm.None;
 
     /// <summary>The greatest term that a majority has, so that no lease of an earlier one can be acquired.</summary>
     public TicketTerm Term { get; private set; } = TicketTerm.None;
@@ -80,7 +80,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
     public Instant NextPoll { get; private set; }
 
-    public bool IsAsking => _round is not null;
+    public bool IsRoundInProgress => _round is not null;
 
     /// <summary>The answers of the last complete round.</summary>
     public IReadOnlyList<TicketAnswer> Answers { get; private set; } = [];
@@ -100,7 +100,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// Whether the ticket is reserved under this site's name, but for a clone of the site or for daemons that have
     /// ended.
     /// </summary>
-    public bool IsHeldByNamesake => IsMajority(each => each.Holder == site && !IsOurs(each));
+    public bool IsHeldUnderSameName => IsMajority(each => each.Holder == site && !IsReservedForThisCluster(each));
 
     /// <summary>
     /// The best of the sites that could run more of the resources than this one; null if there is none.
@@ -116,11 +116,11 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// </summary>
     private IEnumerable<CandidateSite> Candidates =>
         from name in Ticket.Sites
-        let named = Answers.SelectMany(each => each.Candidates).Where(each => each.Site == name).ToList()
-        where named.Count >= Ticket.Majority
-        select named.MaxBy(each => each.Shortfall);
+        let reports = Answers.SelectMany(each => each.Candidates).Where(each => each.Site == name).ToList()
+        where reports.Count >= Ticket.Majority
+        select reports.MaxBy(each => each.Shortfall);
 
-    public LeaseState StateAt(Instant now)
+    public LeaseState GetLeaseStateAt(Instant now)
     {
         if (now >= Lease.Until) return LeaseState.None;
         return Lease.Term == Term ? LeaseState.Held : LeaseState.Draining;
@@ -131,8 +131,8 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// </summary>
     public TicketTerm Propose(bool isGrant)
     {
-        Newest = Newest.AfterCommand(isGrant ? site : "");
-        return Newest;
+        NewestTerm = NewestTerm.NextForCommand(isGrant ? site : "");
+        return NewestTerm;
     }
 
     /// <summary>
@@ -141,61 +141,61 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// </summary>
     public void HandOver(string successor, int streak)
     {
-        if (Newest != Lease.Term) return;
-        Newest = Newest.AfterHandover(successor, streak);
+        if (NewestTerm != Lease.Term) return;
+        NewestTerm = NewestTerm.NextForHandover(successor, streak);
         PollSoon();
     }
 
     /// <summary>Gives the lease up, and returns its lessee, which this node never uses or shares again.</summary>
     public ulong EndLessee()
     {
-        var ended = Lessees.Present;
+        var ended = Lessees.Current;
         Lease = (Lease.Term, default);
         // The bitwise complement gives a different id without needing new randomness.
         Lessees = new SiteLessees(~lessee);
         _round = null;
         _hasReserved = false;
-        _hasEnded = true;
+        _hasEndedLessee = true;
         return ended;
     }
 
     public void PollSoon() => NextPoll = default;
 
-    public SharedTicket Share(Instant now, bool isIdle, bool inherits) => new(
-        Ticket.Id, Term, Lease.Term, now < Lease.Until ? Lease.Until - now : TimeSpan.Zero, isIdle, Lessees.Present,
+    public SharedTicket CreateReport(Instant now, bool isIdle, bool inherits) => new(
+        Ticket.Id, Term, Lease.Term, now < Lease.Until ? Lease.Until - now : TimeSpan.Zero, isIdle, Lessees.Current,
         inherits);
 
     /// <summary>
     /// Adopts the term, lessee and lease that a peer has reported. Its remaining lease counts from
     /// <paramref name="askedAt"/>, a time before the peer measured it, and is ignored if no such time is known.
     /// </summary>
-    public void Adopt(SharedTicket shared, Instant? askedAt)
+    public void ApplyPeerReport(SharedTicket shared, Instant? askedAt)
     {
-        Term = Term.OrLater(shared.Term);
-        Newest = Newest.OrLater(shared.Term);
-        Lessees.Learn(shared.Lessee);
+        Term = Term.MaxWith(shared.Term);
+        NewestTerm = NewestTerm.MaxWith(shared.Term);
+        Lessees.Remember(shared.Lessee);
         if (askedAt is { } start && shared.Remaining > TimeSpan.Zero)
-            Extend(shared.LeaseTerm, start + shared.Remaining, shared.Lessee);
+            ExtendLease(shared.LeaseTerm, start + shared.Remaining, shared.Lessee);
     }
 
     /// <summary>
     /// Begins a round if one is due, and returns its calls. After a query, any other action begins at once.
-    /// <paramref name="lastCall"/> is the id of the caller's last call, and is advanced.
+    /// <paramref name="lastCallId"/> is the id of the caller's last call, and is advanced.
     /// </summary>
-    public ArbiterCall[] Poll(Instant now, TicketDuty duty, ref long lastCall)
+    public ArbiterCall[] Poll(Instant now, TicketDuty duty, ref long lastCallId)
     {
-        if (IsAsking) return [];
-        var action = Choose(now, duty);
+        if (IsRoundInProgress) return [];
+        var action = ChooseAction(now, duty);
         var skipsWait = action != TicketAction.Query && _lastAction == TicketAction.Query;
         if (now < NextPoll && !skipsWait) return [];
         ResumeLessee(now);
-        var activeStance = Inherits ? TicketStance.Inherits : TicketStance.Wants;
+        var activeStance = IsInheriting ? TicketStance.Inherits : TicketStance.Wants;
         var stance = duty == TicketDuty.Watch ? TicketStance.Watches : activeStance;
         // An arbiter counts this lessee as silent after one and a half poll intervals without a request.
         var maxSilence = new TimeSpan(Ticket.PollInterval.Ticks * 3 / 2);
         var request = new TicketRequest(
-            Ticket.Id, [.. Ticket.Sites.Order(StringComparer.Ordinal)], Ticket.Arbiters.Count, Ticket.Reservation,
-            Newest, action, action == TicketAction.Renew ? Lease.Term : Term, Lessees.Present, stance, maxSilence,
+            Ticket.Id, [.. Ticket.Sites.Order(StringComparer.Ordinal)], Ticket.Arbiters.Count, Ticket.ReservationTime,
+            NewestTerm, action, action == TicketAction.Renew ? Lease.Term : Term, Lessees.Current, stance, maxSilence,
             Lessees.Predecessor, Shortfall);
         _hasReserved |= action == TicketAction.Acquire;
 
@@ -203,38 +203,38 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         // An acquisition that took longer could count an arbiter that was wiped meanwhile and has renewed another
         // site's lease.
         var deadline = action == TicketAction.Renew ? Lease.Until : now + Ticket.AcquireAfter;
-        var first = lastCall + 1;
-        _round = new Round(first, request, deadline, now + Ticket.Expire, Ticket.Arbiters, Lease.Until);
+        var firstCallId = lastCallId + 1;
+        _round = new Round(firstCallId, request, deadline, now + Ticket.Expire, Ticket.Arbiters, Lease.Until);
 
         // Poll faster when inheriting running resources, because they must be stopped soon without a lease.
         var pollFactor = stance == TicketStance.Inherits ? InheritingPollFactor : 1;
-        var pause = new TimeSpan(Ticket.PollInterval.Ticks / pollFactor);
+        var pollDelay = new TimeSpan(Ticket.PollInterval.Ticks / pollFactor);
         _lastAction = action;
-        NextPoll = now + pause;
-        lastCall += Ticket.Arbiters.Count;
-        return [.. Ticket.Arbiters.Select((each, i) => new ArbiterCall(first + i, each, request, Ticket.PollInterval))];
+        NextPoll = now + pollDelay;
+        lastCallId += Ticket.Arbiters.Count;
+        return [.. Ticket.Arbiters.Select((each, i) => new ArbiterCall(firstCallId + i, each, request, Ticket.PollInterval))];
     }
 
     public void OnReply(Instant now, ArbiterReply reply)
     {
-        if (_round is not { } round || reply.Id < round.FirstCall || reply.Id >= round.FirstCall + round.Asked.Count)
+        if (_round is not { } round || reply.Id < round.FirstCallId || reply.Id >= round.FirstCallId + round.Arbiters.Count)
             return;
         if (reply.Answer is TicketAnswer answer)
         {
             round.Answers.Add(answer);
-            Newest = Newest.OrLater(answer.Term);
+            NewestTerm = NewestTerm.MaxWith(answer.Term);
             if (round.Answers.Count(each => each.Term == answer.Term) >= Ticket.Majority)
-                Term = Term.OrLater(answer.Term);
+                Term = Term.MaxWith(answer.Term);
             if (round.Answers.Count(each => each.IsLeased) >= Ticket.Majority && now < round.Deadline)
-                Extend(round.Request.Term, round.LeaseEnd, round.Request.Lessee);
+                ExtendLease(round.Request.Term, round.LeaseEnd, round.Request.Lessee);
         }
         else
         {
-            var arbiter = round.Asked[(int)(reply.Id - round.FirstCall)];
+            var arbiter = round.Arbiters[(int)(reply.Id - round.FirstCallId)];
             round.Faults.Add($"{arbiter.Host}: {(reply.Answer as TicketRefused)?.Why ?? reply.Fault}");
         }
 
-        if (round.Answers.Count + round.Faults.Count < round.Asked.Count) return;
+        if (round.Answers.Count + round.Faults.Count < round.Arbiters.Count) return;
         CompleteRound(now, round);
     }
 
@@ -243,11 +243,11 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         Answers = round.Answers;
         Faults = round.Faults;
         _round = null;
-        if (round.Request.Action == TicketAction.Release) ReleasedIn = round.Request.Term;
+        if (round.Request.Action == TicketAction.Release) ReleasedTerm = round.Request.Term;
 
         // If another site holds the ticket and this round has not extended the lease, drop the lease. Either it was
         // released, or a clock has stood still, in which case this limits the harm.
-        if (IsHeldElsewhere && Lease.Until == round.PreviousEnd) Lease = (Lease.Term, default);
+        if (IsHeldElsewhere && Lease.Until == round.PreviousLeaseEnd) Lease = (Lease.Term, default);
         if (now >= Lease.Until && IsMajority(each => each.Holder != site)) _hasReserved = false;
         _vacantRounds = IsMajority(each => MayAcquire(each) && each.Term == Term)
             ? Math.Min(_vacantRounds + 1, MaxVacantRounds)
@@ -256,15 +256,15 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
     private bool IsMajority(Func<TicketAnswer, bool> agrees) => Answers.Count(agrees) >= Ticket.Majority;
 
-    private bool IsOurs(TicketAnswer answer) => answer.Holder == site
-        && (answer.Lessee == 0 ? Lessees.Present == 0 || _hasReserved : Lessees.Contains(answer.Lessee));
+    private bool IsReservedForThisCluster(TicketAnswer answer) => answer.Holder == site
+        && (answer.Lessee == 0 ? Lessees.Current == 0 || _hasReserved : Lessees.Contains(answer.Lessee));
 
     /// <summary>
     /// Whether an answer lets this node acquire. An arbiter of release 0.2.0 offers a reserved ticket to any cluster
     /// with the holder's name, so that needs an extra check.
     /// </summary>
     private bool MayAcquire(TicketAnswer answer) =>
-        answer.IsAvailable && (answer.Holder != site || answer.Lessee != 0 || IsOurs(answer) || Inherits);
+        answer.IsAvailable && (answer.Holder != site || answer.Lessee != 0 || IsReservedForThisCluster(answer) || IsInheriting);
 
     /// <summary>
     /// Adopts the lessee that the arbiters have for this site. A coordinator may have ended before it shared the lease
@@ -272,24 +272,24 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// </summary>
     private void ResumeLessee(Instant now)
     {
-        var most = Answers.Where(IsOurs).GroupBy(each => each.Lessee).MaxBy(each => each.Count());
-        if (most is not null && (now >= Lease.Until || most.Count() >= Ticket.Majority)) Lessees.Become(most.Key);
+        var largestGroup = Answers.Where(IsReservedForThisCluster).GroupBy(each => each.Lessee).MaxBy(each => each.Count());
+        if (largestGroup is not null && (now >= Lease.Until || largestGroup.Count() >= Ticket.Majority)) Lessees.Adopt(largestGroup.Key);
     }
 
     /// <summary>
     /// Chooses the action of the next round. A site tries to acquire only a ticket that it saw available, and only
     /// after the sites before it have had their turn. Otherwise rival sites could each keep a minority of the arbiters.
     /// </summary>
-    private TicketAction Choose(Instant now, TicketDuty duty)
+    private TicketAction ChooseAction(Instant now, TicketDuty duty)
     {
-        if (duty == TicketDuty.Watch || _hasEnded) return TicketAction.Query;
-        var state = StateAt(now);
+        if (duty == TicketDuty.Watch || _hasEndedLessee) return TicketAction.Query;
+        var state = GetLeaseStateAt(now);
         var renewal = Lease.Until - now <= Ticket.Expire - Ticket.RenewalFreq ? TicketAction.Renew : TicketAction.Query;
         if (state == LeaseState.Held) return renewal;
         // The holder goes first, then the site that the term names, then the others in their configured order.
         var rank = Holder == site ? 0 : Ticket.Sites.OrderBy(each => each != Term.Site).ToList().IndexOf(site);
-        if (Term.IsGrant && _vacantRounds > RoundsPerRank * rank && IsWanted()) return TicketAction.Acquire;
-        if (duty == TicketDuty.Release && Answers.Any(each => IsOurs(each) && each.HeldIn.Precedes(Term)))
+        if (Term.IsGrant && _vacantRounds > RoundsPerRank * rank && ShouldAcquire()) return TicketAction.Acquire;
+        if (duty == TicketDuty.Release && Answers.Any(each => IsReservedForThisCluster(each) && each.HeldIn.Precedes(Term)))
             return TicketAction.Release;
         return state == LeaseState.Draining && duty == TicketDuty.Keep ? renewal : TicketAction.Query;
     }
@@ -298,9 +298,9 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// Whether this site should acquire the ticket. It does not if it cannot use the ticket, or another site can use it
     /// better. An operator's grant is obeyed regardless, since the resources may be enabled only afterwards.
     /// </summary>
-    private bool IsWanted()
+    private bool ShouldAcquire()
     {
-        if (Inherits) return true;
+        if (IsInheriting) return true;
         var isGrantedHere = Term.Site == site && !Term.IsHandover;
         if (isGrantedHere && !IsMajority(each => each.HeldIn == Term)) return true;
         if (Shortfall >= TicketUse.Unusable || Successor is not null) return false;
@@ -308,13 +308,13 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         return !(Term.IsHandover && Candidates.Contains(new CandidateSite(Term.Site, Shortfall)));
     }
 
-    private void Extend(TicketTerm term, Instant until, ulong holder)
+    private void ExtendLease(TicketTerm term, Instant until, ulong holdingLessee)
     {
         var isLaterLease = Lease.Term.Precedes(term) || (Lease.Term == term && until > Lease.Until);
         if (!isLaterLease) return;
         Lease = (term, until);
         _hasReserved = true;
-        Lessees.Become(holder);
+        Lessees.Adopt(holdingLessee);
     }
 
     /// <summary>
@@ -322,8 +322,8 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// <paramref name="Deadline"/>, the lease lasts until <paramref name="LeaseEnd"/>.
     /// </summary>
     private sealed record Round(
-        long FirstCall, TicketRequest Request, Instant Deadline, Instant LeaseEnd, IReadOnlyList<ArbiterAddress> Asked,
-        Instant PreviousEnd)
+        long FirstCallId, TicketRequest Request, Instant Deadline, Instant LeaseEnd, IReadOnlyList<ArbiterAddress> Arbiters,
+        Instant PreviousLeaseEnd)
     {
         public List<TicketAnswer> Answers { get; } = [];
 

@@ -14,40 +14,40 @@ internal sealed class TicketHandover(string site, TicketClient client)
     /// </summary>
     private const int MaxStreak = 3;
 
-    private static readonly FindingKind WouldNotAcquire = new(
+    private static readonly FindingKind NotUsableFinding = new(
         "ticket-not-usable", "would not take the ticket {ticket}, because this site could not run {resource}",
         "run: ocf why {resource}");
 
-    private static readonly FindingKind HeldInVain = new(
+    private static readonly FindingKind HeldButUnusableFinding = new(
         "ticket-held-in-vain", "holds the ticket {ticket}, but this site cannot run {resource}; {outlook}",
         "run: ocf why {resource}");
 
     /// <summary>How long a service must run to end a streak of handovers.</summary>
-    private static readonly TimeSpan ProvingTime = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan StableServiceTime = TimeSpan.FromMinutes(10);
 
     private TicketUse _use = new(client.Ticket.Id, Shortfall: 0);
     // The last term in which the service has run at this site for long enough to end a streak.
-    private TicketTerm _servedIn = TicketTerm.None;
+    private TicketTerm _stableServiceTerm = TicketTerm.None;
     private Instant? _servingSince;
 
     // When another site was first and last seen to be better. A failure that expires interrupts that for a moment.
-    private (Instant First, Instant Last)? _outdone;
+    private (Instant First, Instant Last)? _betterSiteSeen;
 
     /// <summary>Whether the service has run long enough in this term to end a streak of handovers.</summary>
-    public bool HasServed => _servedIn == client.Term && client.Term.Streak > 0;
+    public bool HasServedStably => _stableServiceTerm == client.Term && client.Term.Streak > 0;
 
     /// <summary>The number of handovers in a row that have not led to a lasting service.</summary>
-    private int Streak => HasServed ? 0 : client.Term.Streak;
+    private int Streak => HasServedStably ? 0 : client.Term.Streak;
 
-    public Finding? FindingAt(Instant now)
+    public Finding? GetFindingAt(Instant now)
     {
         var id = client.Ticket.Id;
-        var state = client.StateAt(now);
+        var state = client.GetLeaseStateAt(now);
         if (state == LeaseState.None && client.Term.IsGrant
             && _use is { Shortfall: TicketUse.Unusable, Missing: not "" })
-            return WouldNotAcquire.About(id, _use.Missing);
+            return NotUsableFinding.About(id, _use.Missing);
         if (state != LeaseState.Held || !_use.MayMove) return null;
-        return HeldInVain.About(id, _use.Missing, DescribeOutlook());
+        return HeldButUnusableFinding.About(id, _use.Missing, DescribeOutlook());
     }
 
     private string DescribeOutlook()
@@ -59,9 +59,9 @@ internal sealed class TicketHandover(string site, TicketClient client)
             : "no other site is known to do better";
     }
 
-    public void OnShared(SharedTicket shared)
+    public void OnPeerReport(SharedTicket shared)
     {
-        if (shared.HasServed) _servedIn = _servedIn.OrLater(shared.Term);
+        if (shared.HasServed) _stableServiceTerm = _stableServiceTerm.MaxWith(shared.Term);
     }
 
     /// <summary>
@@ -73,18 +73,18 @@ internal sealed class TicketHandover(string site, TicketClient client)
     {
         _use = use;
         client.Shortfall = use.Shortfall;
-        var isHeld = client.StateAt(now) == LeaseState.Held;
+        var isHeld = client.GetLeaseStateAt(now) == LeaseState.Held;
         if (isHeld && use.IsServing) _servingSince ??= now;
         else _servingSince = null;
-        if (now - _servingSince >= ProvingTime) _servedIn = client.Term;
-        if (!isHeld || use.IsServing || now - _outdone?.Last > client.Ticket.Expire) _outdone = null;
+        if (now - _servingSince >= StableServiceTime) _stableServiceTerm = client.Term;
+        if (!isHeld || use.IsServing || now - _betterSiteSeen?.Last > client.Ticket.Expire) _betterSiteSeen = null;
         var mayHandOver = isHeld && mayAct && use.MayMove && Streak < MaxStreak;
         if (!mayHandOver || client.Successor is not { } successor) return;
 
         // A short standby, or the election of a primary, is not worth a change of sites.
-        var first = _outdone?.First ?? now;
-        _outdone = (first, now);
-        if (now - first >= client.Ticket.Expire) client.HandOver(successor, Streak + 1);
+        var firstSeen = _betterSiteSeen?.First ?? now;
+        _betterSiteSeen = (firstSeen, now);
+        if (now - firstSeen >= client.Ticket.Expire) client.HandOver(successor, Streak + 1);
     }
 
     /// <summary>
@@ -93,14 +93,14 @@ internal sealed class TicketHandover(string site, TicketClient client)
     /// <param name="now">The current time.</param>
     /// <param name="mayBeRestart">The site has one member, so each restart of a daemon looks like this.</param>
     /// <param name="mayRelease">No absent node stands in the way of a release.</param>
-    public bool TryClose(Instant now, bool mayBeRestart, bool mayRelease)
+    public bool TryHandOverForShutdown(Instant now, bool mayBeRestart, bool mayRelease)
     {
         client.Shortfall = TicketUse.Unusable;
-        var state = client.StateAt(now);
+        var state = client.GetLeaseStateAt(now);
         if (state == LeaseState.None || !mayRelease || client.Answers.Count < client.Ticket.Majority) return true;
-        if (state == LeaseState.Draining) return client.ReleasedIn == client.Term || client.Holder == "";
+        if (state == LeaseState.Draining) return client.ReleasedTerm == client.Term || client.Holder == "";
         if (client.Successor is { } successor) client.HandOver(mayBeRestart ? site : successor, Streak);
         // A handover that no majority has confirmed yet is worth waiting for.
-        return client.Newest == client.Term;
+        return client.NewestTerm == client.Term;
     }
 }

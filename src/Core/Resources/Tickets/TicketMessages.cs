@@ -15,7 +15,7 @@ namespace Ocf.Resources;
 /// </param>
 /// <param name="Site">Where the ticket was granted; empty if it was revoked.</param>
 [Wire]
-internal readonly partial record struct TicketTerm(ulong Number, [Max(ArbitratedTicket.MaxName)] string Site)
+internal readonly partial record struct TicketTerm(ulong Number, [Max(ArbitratedTicket.MaxNameLength)] string Site)
 {
     // The units of the bit fields in Number: commands from bit 40, handovers from bit 20, and the streak from bit 16.
     private const ulong CommandStep = 1UL << 40;
@@ -41,11 +41,11 @@ internal readonly partial record struct TicketTerm(ulong Number, [Max(Arbitrated
         Number < other.Number || (Number == other.Number && string.CompareOrdinal(Site, other.Site) < 0);
 
     /// <summary>Returns the later of the two terms.</summary>
-    public TicketTerm OrLater(TicketTerm other) => Precedes(other) ? other : this;
+    public TicketTerm MaxWith(TicketTerm other) => Precedes(other) ? other : this;
 
-    public TicketTerm AfterCommand(string site) => new((Number / CommandStep + 1) * CommandStep, site);
+    public TicketTerm NextForCommand(string site) => new((Number / CommandStep + 1) * CommandStep, site);
 
-    public TicketTerm AfterHandover(string site, int streak) =>
+    public TicketTerm NextForHandover(string site, int streak) =>
         new((Number / HandoverStep + 1) * HandoverStep + (ulong)streak * StreakStep, site);
 }
 
@@ -98,8 +98,8 @@ internal enum TicketStance
 /// </param>
 [Wire(42, 0), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketRequest(
-    [Max(ArbitratedTicket.MaxName)] string Ticket,
-    [Max(ArbitratedTicket.MaxSites, ArbitratedTicket.MaxName)] IReadOnlyList<string> Sites,
+    [Max(ArbitratedTicket.MaxNameLength)] string Ticket,
+    [Max(ArbitratedTicket.MaxSites, ArbitratedTicket.MaxNameLength)] IReadOnlyList<string> Sites,
     [Max(5)] int Arbiters,
     TimeSpan Reservation,
     TicketTerm Newest,
@@ -130,13 +130,13 @@ internal sealed partial record TicketRequest(
 [Wire(42, 1), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketAnswer(
     TicketTerm Term,
-    [Max(ArbitratedTicket.MaxName)] string Holder,
+    [Max(ArbitratedTicket.MaxNameLength)] string Holder,
     TicketTerm HeldIn,
     bool IsLeased,
     bool IsAvailable,
     TimeSpan Quarantine,
-    [Max(ArbitratedTicket.MaxName)] string Unseen,
-    [Max(ArbitratedTicket.MaxName)] string Differing,
+    [Max(ArbitratedTicket.MaxNameLength)] string Unseen,
+    [Max(ArbitratedTicket.MaxNameLength)] string Differing,
     [Since(FeatureLevel.TicketLessees), Fixed64] ulong Lessee,
     [Since(FeatureLevel.TicketLessees)] bool HasCopy,
     [Since(FeatureLevel.TicketHandovers), Max(ArbitratedTicket.MaxSites)] IReadOnlyList<CandidateSite> Candidates,
@@ -144,14 +144,14 @@ internal sealed partial record TicketAnswer(
     : Message, IWirePart<TicketAnswer>
 {
     internal override bool IsPlausible =>
-        Term.IsPlausible && Quarantine >= TimeSpan.Zero && Quarantine <= 3 * ArbitratedTicket.MaxTime;
+        Term.IsPlausible && Quarantine >= TimeSpan.Zero && Quarantine <= 3 * ArbitratedTicket.MaxDuration;
 }
 
 /// <summary>A site with quorum that asks for a ticket, and could use it.</summary>
 /// <param name="Shortfall">See <see cref="TicketUse"/>.</param>
 [Wire, Since(FeatureLevel.TicketHandovers)]
 internal readonly partial record struct CandidateSite(
-    [Max(ArbitratedTicket.MaxName)] string Site, [Max(TicketUse.Unusable)] int Shortfall);
+    [Max(ArbitratedTicket.MaxNameLength)] string Site, [Max(TicketUse.Unusable)] int Shortfall);
 
 /// <summary>An arbiter's refusal to serve the ticket to the sender, with the reason for operators.</summary>
 [Wire(42, 2), Since(FeatureLevel.Tickets)]
@@ -174,7 +174,7 @@ internal sealed partial record TicketsShared(
     public override Channel Channel => Channel.Reliable;
 
     internal override bool IsPlausible =>
-        Tickets.All(each => each.Term.IsPlausible && each.Remaining <= ArbitratedTicket.MaxTime);
+        Tickets.All(each => each.Term.IsPlausible && each.Remaining <= ArbitratedTicket.MaxDuration);
 }
 
 /// <summary>What a node knows of one ticket.</summary>
@@ -189,7 +189,7 @@ internal sealed partial record TicketsShared(
 /// <param name="Unreached">A bit for each arbiter, in the file's order, that does not answer the sender.</param>
 [Wire]
 internal readonly partial record struct SharedTicket(
-    [Max(ArbitratedTicket.MaxName)] string Ticket,
+    [Max(ArbitratedTicket.MaxNameLength)] string Ticket,
     TicketTerm Term,
     TicketTerm LeaseTerm,
     TimeSpan Remaining,
@@ -229,11 +229,11 @@ internal sealed partial record TicketRelayed(ViewId View, long Call, TicketAnswe
 [Wire(42, 32), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketRecord(
     ulong Slot,
-    [Max(ArbitratedTicket.MaxName)] string Ticket,
-    [Max(ArbitratedTicket.MaxSites, ArbitratedTicket.MaxName)] IReadOnlyList<string> Sites,
+    [Max(ArbitratedTicket.MaxNameLength)] string Ticket,
+    [Max(ArbitratedTicket.MaxSites, ArbitratedTicket.MaxNameLength)] IReadOnlyList<string> Sites,
     [Max(5)] int Arbiters,
     TicketTerm Term,
-    [Max(ArbitratedTicket.MaxName)] string Holder,
+    [Max(ArbitratedTicket.MaxNameLength)] string Holder,
     TicketTerm HeldIn,
     TimeSpan Reservation,
     bool IsQuarantined,
@@ -248,7 +248,7 @@ internal sealed partial record TicketRecord(
 /// </summary>
 [Wire, Since(FeatureLevel.TicketLessees)]
 internal readonly partial record struct EndedLessee(
-    [Max(ArbitratedTicket.MaxName)] string Ticket, [Fixed64] ulong Lessee);
+    [Max(ArbitratedTicket.MaxNameLength)] string Ticket, [Fixed64] ulong Lessee);
 
 /// <summary>
 /// Written by the last node of a site as it leaves, so that it need not wait for the reservation to expire when it

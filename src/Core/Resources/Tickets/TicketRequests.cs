@@ -10,13 +10,13 @@ namespace Ocf.Resources;
 /// <param name="IsForced">The first grant does not wait for all sites and arbiters.</param>
 [Wire(42, 4), Since(FeatureLevel.Tickets)]
 public sealed partial record ChangeTicket(
-    [Max(ArbitratedTicket.MaxName)] string Ticket,
+    [Max(ArbitratedTicket.MaxNameLength)] string Ticket,
     bool IsGrant,
     bool IsForced) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 
-    internal override string Audited =>
+    internal override string AuditText =>
         $"ticket {(IsGrant ? "grant" : "revoke")} {Ticket}{(IsForced ? " --force" : "")}";
 }
 
@@ -38,9 +38,9 @@ public sealed partial record TicketsListed(
 /// <param name="Detail">An explanation of the state, for people to read.</param>
 [Wire]
 public sealed partial record TicketStatus(
-    [Max(ArbitratedTicket.MaxName)] string Ticket,
+    [Max(ArbitratedTicket.MaxNameLength)] string Ticket,
     [Max(20)] string State,
-    [Max(ArbitratedTicket.MaxName)] string Holder,
+    [Max(ArbitratedTicket.MaxNameLength)] string Holder,
     [Max(400)] string Detail)
 {
     /// <summary>The state of a ticket that this site holds.</summary>

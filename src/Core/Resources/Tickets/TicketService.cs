@@ -26,54 +26,54 @@ internal sealed class TicketService : IArbiterService
         }
     }
 
-    public Message? Answer(Instant now, ArbiterCaller caller, Message request, Effects effects)
+    public Message? HandleRequest(Instant now, ArbiterCaller caller, Message request, Effects effects)
     {
-        if (request is not TicketRequest asked) return null;
+        if (request is not TicketRequest ticketRequest) return null;
         var site = caller.Cluster;
-        var known = _tickets.GetValueOrDefault(asked.Ticket);
-        if (IsInvalid(asked)) return new TicketRefused("the request is invalid");
-        if (!asked.Sites.Contains(site) || known?.Record.Sites.Contains(site) == false)
+        var existing = _tickets.GetValueOrDefault(ticketRequest.Ticket);
+        if (IsInvalid(ticketRequest)) return new TicketRefused("the request is invalid");
+        if (!ticketRequest.Sites.Contains(site) || existing?.Record.Sites.Contains(site) == false)
             return new TicketRefused($"'{site}' is no site of the ticket with that name; choose another name");
-        if (known is not null && known.Matches(asked)) return known.Answer(now, site, asked, effects);
+        if (existing is not null && existing.Matches(ticketRequest)) return existing.HandleRequest(now, site, ticketRequest, effects);
         // The sites or arbiters of a known ticket may be replaced only while the ticket is unused.
-        if (known is not null && !(known.IsUnused(now) && asked.Newest == TicketTerm.None))
+        if (existing is not null && !(existing.IsUnused(now) && ticketRequest.Newest == TicketTerm.None))
             return new TicketRefused("it has other 'sites', or another number of 'arbiters'; compare the files");
-        if (known is null && _tickets.Values.Count(each => each.Record.Sites.Contains(site)) >= MaxPerSite)
+        if (existing is null && _tickets.Values.Count(each => each.Record.Sites.Contains(site)) >= MaxPerSite)
             return new TicketRefused($"it has {MaxPerSite} tickets of '{site}'; remove and readmit that cluster");
 
-        if (known is not null) Remove(known.Record, effects);
+        if (existing is not null) Remove(existing.Record, effects);
         // A ticket that is new to this arbiter begins in quarantine, because a site may still have a lease on it.
         _lastSlot++;
         var record = new TicketRecord(
-            _lastSlot, asked.Ticket, asked.Sites, asked.Arbiters, TicketTerm.None, Holder: "", TicketTerm.None,
+            _lastSlot, ticketRequest.Ticket, ticketRequest.Sites, ticketRequest.Arbiters, TicketTerm.None, Holder: "", TicketTerm.None,
             TimeSpan.Zero, IsQuarantined: true);
         var ticket = new ServedTicket(now, record);
-        _tickets[asked.Ticket] = ticket;
-        return ticket.Answer(now, site, asked, effects);
+        _tickets[ticketRequest.Ticket] = ticket;
+        return ticket.HandleRequest(now, site, ticketRequest, effects);
     }
 
     /// <summary>
     /// Removes all tickets that name the cluster. To the other sites the arbiter has then lost the ticket, and it
     /// learns it again from their requests.
     /// </summary>
-    public void Forget(string cluster, Effects effects)
+    public void RemoveCluster(string cluster, Effects effects)
     {
         foreach (var ticket in _tickets.Values.Where(each => each.Record.Sites.Contains(cluster)).ToList())
             Remove(ticket.Record, effects);
     }
 
-    public IEnumerable<TicketRecord> StatusAt(Instant now, string site) =>
-        _tickets.Values.Where(each => each.Record.Sites.Contains(site)).Select(each => each.RecordAt(now));
+    public IEnumerable<TicketRecord> GetRecordsAt(Instant now, string site) =>
+        _tickets.Values.Where(each => each.Record.Sites.Contains(site)).Select(each => each.GetRecordAt(now));
 
     /// <summary>The tickets that this site holds, and that a clone of the site also asks for.</summary>
-    public IEnumerable<string> ContestedAt(Instant now, string site) => _tickets.Values
-        .Where(each => each.Record.Holder == site && each.HasCopyAt(now))
+    public IEnumerable<string> GetContestedTicketsAt(Instant now, string site) => _tickets.Values
+        .Where(each => each.Record.Holder == site && each.IsCloneAskingAt(now))
         .Select(each => each.Record.Ticket);
 
     private static bool IsInvalid(TicketRequest request)
     {
-        if (request.Reservation <= TimeSpan.Zero || request.Reservation > 3 * ArbitratedTicket.MaxTime) return true;
-        if (request.Silence < TimeSpan.Zero || request.Silence > ArbitratedTicket.MaxTime) return true;
+        if (request.Reservation <= TimeSpan.Zero || request.Reservation > 3 * ArbitratedTicket.MaxDuration) return true;
+        if (request.Silence < TimeSpan.Zero || request.Silence > ArbitratedTicket.MaxDuration) return true;
         return request.Newest.Precedes(request.Term);
     }
 

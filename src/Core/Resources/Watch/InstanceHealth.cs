@@ -9,55 +9,55 @@ namespace Ocf.Resources;
 /// clean record.
 /// </summary>
 /// <remarks>
-/// This folder holds the parts with which <c>ResourceWatch</c> monitors resources. <c>MonitorSchedule</c> decides when
+/// This folder holds the parts with which <c>ResourceMonitor</c> monitors resources. <c>MonitorSchedule</c> decides when
 /// a monitor runs, <c>InstanceHealth</c> decides when warning signs amount to a failure, and <c>ResourceTraces</c>
 /// keeps the evidence.
 /// </remarks>
 /// <param name="resource">The resource's definition.</param>
-/// <param name="number">Identifies the resource in timers.</param>
-internal sealed class InstanceHealth(Resource resource, int number)
+/// <param name="resourceNumber">Identifies the resource in timers.</param>
+internal sealed class InstanceHealth(Resource resource, int resourceNumber)
 {
-    private const int ChecksInLimit = 4;
+    private const int ChecksPerHeartbeatLimit = 4;
 
     // For each monitor (index 0 is the default monitor): one bit per recent result, set if it was bad, and the reason
     // for which it last reported trouble.
     private (uint Bad, string? Concern)[] _monitors = new (uint, string?)[resource.Watch.Monitors.Count + 1];
 
     // The concern in the client's last health report; null if there was none.
-    private string? _reported;
+    private string? _reportedConcern;
 
     // The generation in which the current start-grace period began; zero outside such a period.
-    private long _grace;
+    private long _graceGeneration;
 
     // The heartbeat checks since the last heartbeat.
     private int _silentChecks;
 
     /// <summary>See <see cref="HealthNoted.Instance"/>; null before the first report.</summary>
-    public ulong? Number { get; set; }
+    public ulong? InstanceNumber { get; set; }
 
     /// <summary>Whether the instance is in its <c>start-grace</c>, during which bad results do not count.</summary>
-    public bool IsInGrace => _grace != 0;
+    public bool IsInGrace => _graceGeneration != 0;
 
     /// <summary>A failure that is to be handled once the agent's current call has ended.</summary>
-    public FailureNoticed? Failure { get; set; }
+    public FailureNoticed? PendingFailure { get; set; }
 
     /// <summary>Why the instance is degraded; null if it is healthy.</summary>
-    public string? Concern => IsSilentFor(resource.Watch.HeartbeatWarning)
+    public string? DegradedReason => IsSilentFor(resource.Watch.HeartbeatWarning)
         ? "its heartbeat is late"
-        : _reported ?? Array.Find(_monitors, static each => each.Concern is not null).Concern;
+        : _reportedConcern ?? Array.Find(_monitors, static each => each.Concern is not null).Concern;
 
-    private TimeSpan CheckInterval => new(resource.Watch.HeartbeatLimit.Ticks / ChecksInLimit);
+    private TimeSpan CheckInterval => new(resource.Watch.HeartbeatLimit.Ticks / ChecksPerHeartbeatLimit);
 
     /// <summary>Restarts the tracking when the instance runs in a new role.</summary>
     public void Begin(long generation, bool hasStarted, Effects effects)
     {
-        Invariant.That(generation > _grace);
+        Invariant.That(generation > _graceGeneration);
         Array.Clear(_monitors);
         _silentChecks = 0;
-        if (CheckInterval > TimeSpan.Zero) effects.After(CheckInterval, new NoReportDue(number, generation));
+        if (CheckInterval > TimeSpan.Zero) effects.After(CheckInterval, new NoReportDue(resourceNumber, generation));
         if (!hasStarted || resource.Watch.StartGrace == TimeSpan.Zero) return;
-        _grace = generation;
-        effects.After(resource.Watch.StartGrace, new StartGraceOver(number, generation));
+        _graceGeneration = generation;
+        effects.After(resource.Watch.StartGrace, new StartGraceOver(resourceNumber, generation));
     }
 
     /// <summary>Applies changed watch options.</summary>
@@ -67,13 +67,13 @@ internal sealed class InstanceHealth(Resource resource, int number)
         resource = next;
         _monitors = new (uint, string?)[next.Watch.Monitors.Count + 1];
         _silentChecks = 0;
-        if (!next.Watch.TakesReports) _reported = null;
+        if (!next.Watch.TakesReports) _reportedConcern = null;
     }
 
-    public void OnGraceOver(StartGraceOver over)
+    public void OnGraceOver(StartGraceOver timer)
     {
-        Invariant.That(over.Generation > 0);
-        if (over.Generation == _grace) _grace = 0;
+        Invariant.That(timer.Generation > 0);
+        if (timer.Generation == _graceGeneration) _graceGeneration = 0;
     }
 
     /// <summary>Whether the node could not launch the agent for the last monitor.</summary>
@@ -82,37 +82,37 @@ internal sealed class InstanceHealth(Resource resource, int number)
     /// <summary>
     /// Records a monitor's result. Returns true if enough results in the window are bad to count as a failure.
     /// </summary>
-    public bool NoteResult(int monitor, bool isBad, string? concern)
+    public bool RecordMonitorResult(int monitor, bool isBad, string? concern)
     {
         Invariant.That(!isBad || concern is not null);
         Invariant.That(resource.Watch.Window is > 0 and <= WatchOptions.MaxWindow);
-        var counts = isBad && !IsInGrace;
-        var window = uint.MaxValue >> (WatchOptions.MaxWindow - resource.Watch.Window);
-        var bad = (_monitors[monitor].Bad << 1 | (counts ? 1u : 0)) & window;
-        _monitors[monitor] = (bad, concern);
-        return counts && BitOperations.PopCount(bad) >= resource.Watch.Failures;
+        var countsAsBad = isBad && !IsInGrace;
+        var windowMask = uint.MaxValue >> (WatchOptions.MaxWindow - resource.Watch.Window);
+        var badResults = (_monitors[monitor].Bad << 1 | (countsAsBad ? 1u : 0)) & windowMask;
+        _monitors[monitor] = (badResults, concern);
+        return countsAsBad && BitOperations.PopCount(badResults) >= resource.Watch.Failures;
     }
 
-    public void NoteHeartbeat(string? concern)
+    public void RecordHeartbeat(string? concern)
     {
         _silentChecks = 0;
-        _reported = concern;
+        _reportedConcern = concern;
     }
 
     /// <summary>
     /// Records a heartbeat check. Returns true once, when the silence has become a failure. It counts checks rather
     /// than time, because a node that was paused has yet to read the heartbeats of that period.
     /// </summary>
-    public bool NoteSilence(NoReportDue due, bool isExcused, Effects effects)
+    public bool RecordHeartbeatCheck(NoReportDue timer, bool isExcused, Effects effects)
     {
         Invariant.That(resource.Watch.TakesReports);
-        effects.After(CheckInterval, due);
+        effects.After(CheckInterval, timer);
         if (IsSilentFor(resource.Watch.HeartbeatTimeout)) return false;
         _silentChecks = isExcused || IsInGrace ? 0 : _silentChecks + 1;
         return IsSilentFor(resource.Watch.HeartbeatTimeout);
     }
 
     // One check is not counted, because the first may have come right after a heartbeat.
-    private bool IsSilentFor(TimeSpan span) =>
-        span > TimeSpan.Zero && (_silentChecks - 1) * CheckInterval.Ticks >= span.Ticks;
+    private bool IsSilentFor(TimeSpan duration) =>
+        duration > TimeSpan.Zero && (_silentChecks - 1) * CheckInterval.Ticks >= duration.Ticks;
 }

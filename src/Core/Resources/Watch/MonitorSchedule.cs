@@ -9,25 +9,25 @@ namespace Ocf.Resources;
 /// </summary>
 /// <param name="resource">The resource's definition.</param>
 /// <param name="self">This node, whose index makes its jitter differ from that of the others.</param>
-/// <param name="number">Identifies the resource in timers.</param>
-internal sealed class MonitorSchedule(Resource resource, NodeId self, int number)
+/// <param name="resourceNumber">Identifies the resource in timers.</param>
+internal sealed class MonitorSchedule(Resource resource, NodeId self, int resourceNumber)
 {
     /// <summary>A multiplier whose multiples spread evenly over all numbers (Knuth, TAOCP 6.4).</summary>
     private const uint GoldenRatio = 2654435769;
 
-    private static readonly TimeSpan Prompt = TimeSpan.FromMilliseconds(1);
+    private static readonly TimeSpan ImmediateDelay = TimeSpan.FromMilliseconds(1);
 
     // Grows with each change of the resource's state. A timer of an earlier generation is ignored.
     private long _generation;
 
     // One bit for each monitor that is due. Bit 0 is the default monitor.
-    private uint _due;
-    private uint _draws;
+    private uint _dueMask;
+    private uint _jitterCounter;
 
     /// <summary>The number of the monitor that runs, or ran last.</summary>
     public int Current { get; private set; }
 
-    public bool IsAnyDue => _due != 0;
+    public bool IsAnyDue => _dueMask != 0;
 
     /// <summary>Number 0 is the resource's default monitor, and the additional monitors follow from 1.</summary>
     public RecurringMonitor this[int monitor] =>
@@ -36,27 +36,27 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int number
     /// <summary>Restarts the schedule after the resource has changed state.</summary>
     /// <param name="role">The resource's new role; null in a state that no monitor checks.</param>
     /// <param name="generation">Identifies the new state, so that timers of earlier states are ignored.</param>
-    /// <param name="staggers">
+    /// <param name="staggersFirstRuns">
     /// Spreads the first runs over the interval. A starting node finds all resources at once, and must not check them
     /// all at once.
     /// </param>
-    /// <param name="isDue">The default monitor runs at once, even if it has no interval.</param>
-    /// <param name="isPrompt">Each monitor first runs at once, and not after its interval.</param>
+    /// <param name="isDefaultMonitorDue">The default monitor runs at once, even if it has no interval.</param>
+    /// <param name="runsImmediately">Each monitor first runs at once, and not after its interval.</param>
     /// <param name="effects">Receives the timers.</param>
-    public void Begin(MonitorRole? role, long generation, bool staggers, bool isDue, bool isPrompt, Effects effects)
+    public void Begin(MonitorRole? role, long generation, bool staggersFirstRuns, bool isDefaultMonitorDue, bool runsImmediately, Effects effects)
     {
         Invariant.That(generation > _generation);
         Invariant.That(role != MonitorRole.Started); // The caller names the exact role of a running resource.
         _generation = generation;
-        _due = isDue ? 1u : 0;
+        _dueMask = isDefaultMonitorDue ? 1u : 0;
         if (role is null) return;
-        for (var i = isDue ? 1 : 0; i <= resource.Watch.Monitors.Count; i++)
+        for (var i = isDefaultMonitorDue ? 1 : 0; i <= resource.Watch.Monitors.Count; i++)
         {
             var monitor = this[i];
             var applies = monitor.Role == role || (monitor.Role == MonitorRole.Started && role != MonitorRole.Stopped);
             if (!applies || monitor.Interval == TimeSpan.Zero) continue;
-            if (isPrompt) effects.After(Prompt, new MonitorDue(number, _generation, i));
-            else Arm(i, staggers ? monitor.Interval : resource.Watch.Jitter, effects);
+            if (runsImmediately) effects.After(ImmediateDelay, new MonitorDue(resourceNumber, _generation, i));
+            else SetTimer(i, staggersFirstRuns ? monitor.Interval : resource.Watch.Jitter, effects);
         }
     }
 
@@ -65,42 +65,42 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int number
     {
         resource = next;
         Current = 0;
-        _due = 0;
+        _dueMask = 0;
     }
 
     public void OnDue(MonitorDue due)
     {
         Invariant.That(due.Generation <= _generation);
-        if (due.Generation == _generation) _due |= 1u << due.Monitor;
+        if (due.Generation == _generation) _dueMask |= 1u << due.Monitor;
     }
 
-    public RecurringMonitor TakeNext()
+    public RecurringMonitor DequeueNext()
     {
         Invariant.That(IsAnyDue);
         // Prefer the first due monitor after the current one, and otherwise wrap around.
-        var later = _due & (~1u << Current);
-        Current = BitOperations.TrailingZeroCount(later != 0 ? later : _due);
-        _due &= ~(1u << Current);
+        var dueAfterCurrent = _dueMask & (~1u << Current);
+        Current = BitOperations.TrailingZeroCount(dueAfterCurrent != 0 ? dueAfterCurrent : _dueMask);
+        _dueMask &= ~(1u << Current);
         return this[Current];
     }
 
     /// <summary>Schedules the next run of the current monitor, which has ended without a change of state.</summary>
-    public void Repeat(Effects effects)
+    public void ScheduleNextRun(Effects effects)
     {
         Invariant.That(Current <= resource.Watch.Monitors.Count);
-        if (this[Current].Interval > TimeSpan.Zero) Arm(Current, resource.Watch.Jitter, effects);
+        if (this[Current].Interval > TimeSpan.Zero) SetTimer(Current, resource.Watch.Jitter, effects);
     }
 
     /// <summary>
     /// Sets a monitor's timer. Jitter makes it early and never late, so its interval stays a bound on detection time.
     /// </summary>
-    private void Arm(int monitor, TimeSpan spread, Effects effects)
+    private void SetTimer(int monitor, TimeSpan maxJitter, Effects effects)
     {
-        Invariant.That(spread <= this[monitor].Interval);
+        Invariant.That(maxJitter <= this[monitor].Interval);
         // The top 10 bits of a hash give a pseudo-random fraction of the spread, in 1024ths.
-        _draws = unchecked(_draws + 1);
-        var hash = unchecked(((uint)number + _draws * (uint)(self.Index + 1)) * GoldenRatio);
-        var early = new TimeSpan(spread.Ticks / 1024 * (hash >> 22));
-        effects.After(this[monitor].Interval - early, new MonitorDue(number, _generation, monitor));
+        _jitterCounter = unchecked(_jitterCounter + 1);
+        var hash = unchecked(((uint)resourceNumber + _jitterCounter * (uint)(self.Index + 1)) * GoldenRatio);
+        var jitter = new TimeSpan(maxJitter.Ticks / 1024 * (hash >> 22));
+        effects.After(this[monitor].Interval - jitter, new MonitorDue(resourceNumber, _generation, monitor));
     }
 }

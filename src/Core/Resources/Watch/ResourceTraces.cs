@@ -12,7 +12,7 @@ internal sealed class ResourceTraces
     private readonly SortedDictionary<int, List<TraceEntry>> _failures = [];
     private readonly List<(int Resource, ClientCall Call)> _followers = [];
 
-    public bool IsFollowed => _followers.Count > 0;
+    public bool HasFollowers => _followers.Count > 0;
 
     /// <summary>Sends the entry to the resource's followers, and stores it if it is a failure.</summary>
     public void Add(int resource, TraceEntry entry, Effects effects)
@@ -34,15 +34,15 @@ internal sealed class ResourceTraces
     }
 
     /// <summary>Answers with the stored failures, and registers the client as a follower if it asks for that.</summary>
-    public void Report(int resource, TraceResource request, Effects effects)
+    public void AnswerRequest(int resource, TraceResource request, Effects effects)
     {
         Invariant.That(resource >= 0);
-        TraceEntry[] failures = _failures.TryGetValue(resource, out var kept) ? [.. kept] : [];
+        TraceEntry[] failures = _failures.TryGetValue(resource, out var stored) ? [.. stored] : [];
         effects.Answer(request.Call, new ResourceTraced(Exists: true, failures), !request.Follows);
         if (request.Follows) _followers.Add((resource, request.Call));
     }
 
-    public void End(ClientCall call) => _followers.RemoveAll(follower => follower.Call == call);
+    public void RemoveFollower(ClientCall call) => _followers.RemoveAll(follower => follower.Call == call);
 
     public void Forget(int resource) => _failures.Remove(resource);
 
@@ -55,7 +55,7 @@ internal sealed class ResourceTraces
         foreach (var follower in _followers.FindAll(each => isDeleted(each.Resource)))
         {
             effects.Answer(follower.Call, new ResourceTraced(Exists: false, Entries: []));
-            End(follower.Call);
+            RemoveFollower(follower.Call);
         }
 
         Invariant.That(!_followers.Exists(each => isDeleted(each.Resource)));

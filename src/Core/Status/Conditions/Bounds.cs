@@ -5,24 +5,24 @@ namespace Ocf.Resources;
 /// <summary>
 /// A count of which only a range is known, such as the number of a clone's instances while a node is unclean.
 /// </summary>
-internal readonly record struct CountBounds(long Least, long Most)
+internal readonly record struct CountBounds(long Min, long Max)
 {
     /// <summary>The count if the range is a single number; otherwise null.</summary>
-    public int? Exact => Least == Most && Least <= int.MaxValue ? (int)Least : null;
+    public int? Exact => Min == Max && Min <= int.MaxValue ? (int)Min : null;
 
     /// <summary>Returns a range without an upper bound, represented by a maximum above <c>int.MaxValue</c>.</summary>
-    public static CountBounds AtLeast(long least) => new(least, int.MaxValue + 1L);
+    public static CountBounds AtLeast(long min) => new(min, int.MaxValue + 1L);
 
     /// <summary>Returns the range for an exact count, or the range of all counts if it is null (unknown).</summary>
-    public static CountBounds Of(int? count) => count is { } known ? new(known, known) : AtLeast(0);
+    public static CountBounds FromCount(int? count) => count is { } known ? new(known, known) : AtLeast(0);
 
     public static CountBounds operator +(CountBounds left, CountBounds right) =>
-        new(left.Least + right.Least, left.Most + right.Most);
+        new(left.Min + right.Min, left.Max + right.Max);
 
     public override string ToString()
     {
-        if (Least == Most) return $"{Least}";
-        return Most <= int.MaxValue ? $"{Least} to {Most}" : $"at least {Least}";
+        if (Min == Max) return $"{Min}";
+        return Max <= int.MaxValue ? $"{Min} to {Max}" : $"at least {Min}";
     }
 }
 

@@ -20,14 +20,14 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     /// <summary>The gauges that each member sends with its findings.</summary>
     public static IReadOnlyList<Gauge> Gauges { get; } =
     [
-        PeerReports.ImpairedLinks, GroupMessaging.MembersGauge, ReplicatedState.RevisionGauge,
+        PeerReporter.ImpairedLinks, GroupMessaging.MembersGauge, ReplicatedState.RevisionGauge,
         TransactionMonitor.CommitsGauge, NodeAttributes.KnownGauge, LockManager.LocksGauge, LockManager.GrantsGauge,
         LockManager.DeadlocksGauge,
     ];
 
     public ResourceConditions Resources { get; } = new(snapshot);
 
-    public NodeSet? Members => KnowsCluster ? Details.View?.Nodes : null;
+    public NodeSet? Members => IsAuthoritative ? Details.View?.Nodes : null;
 
     /// <summary>The coordinator as a set of one node; empty if there is none, and null if that is unknown.</summary>
     public NodeSet? Coordinator
@@ -35,7 +35,7 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
         get
         {
             if (Details is { IsQuorate: true, View: { } view }) return NodeSet.Of(view.Coordinator);
-            return KnowsCluster ? NodeSet.Empty : null;
+            return IsAuthoritative ? NodeSet.Empty : null;
         }
     }
 
@@ -51,11 +51,11 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
             if (snapshot.Facts.Members.Any(each => each.IsBusy && Details.IsQuorate)) return false;
             if (instances.Any(each => each.State.IsChanging())) return false;
             // A member that is fenced from its storage reports its resources as stopped while it still stops them.
-            if (snapshot.Findings.Any(each => each.Is(Unfencing.Fenced))) return null;
+            if (snapshot.Findings.Any(each => each.IsOfKind(Unfencing.FencedFinding))) return null;
             if (Details.IsCoordinator) return Details.IsStable;
             if (Details is not { IsQuorate: true, View: { } view }) return null;
             // A busy coordinator was detected above. If its facts are missing, all resources must be running.
-            return FactsOf(view.Coordinator) is not null || Resources.AreAllRunning ? true : null;
+            return FindMemberFacts(view.Coordinator) is not null || Resources.AreAllRunning ? true : null;
         }
     }
 
@@ -65,86 +65,86 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     /// Whether this node can speak for the cluster. Without quorum it cannot while a node is unclean, as the lost nodes
     /// may form the real cluster.
     /// </summary>
-    private bool KnowsCluster =>
+    private bool IsAuthoritative =>
         Details.View is not null && (Details.IsQuorate || !snapshot.Status.Nodes.Any(each => each.IsUnclean));
 
-    public NodeSet? MembersOf(NodeId node) => SummaryOf(node).IsRemote ? NodeSet.Empty : ViewOf(node)?.Nodes;
+    public NodeSet? GetMembersSeenBy(NodeId node) => GetNodeSummary(node).IsRemote ? NodeSet.Empty : FindViewContaining(node)?.Nodes;
 
-    public int? LevelOf(NodeId node) => ViewOf(node)?.Level;
+    public int? GetProtocolLevel(NodeId node) => FindViewContaining(node)?.Level;
 
     public bool? IsQuorate(NodeId node)
     {
-        if (SummaryOf(node) is { IsMember: true } or { IsPending: true }) return Details.IsQuorate;
-        return KnowsCluster ? false : null;
+        if (GetNodeSummary(node) is { IsMember: true } or { IsPending: true }) return Details.IsQuorate;
+        return IsAuthoritative ? false : null;
     }
 
-    public bool? IsStandby(NodeId node) => KnowsCluster ? SummaryOf(node).IsStandby : null;
+    public bool? IsStandby(NodeId node) => IsAuthoritative ? GetNodeSummary(node).IsStandby : null;
 
     /// <summary>
     /// Whether the node is fenced. A node that is fenced from the network keeps running, and does not know it.
     /// </summary>
-    public bool? IsFenced(NodeId node) => SummaryOf(node) switch
+    public bool? IsFenced(NodeId node) => GetNodeSummary(node) switch
     {
         _ when snapshot.Facts.Fenced.Contains(node) => true,
         // The node is offline and has been fenced at some time. For a snapshot of an earlier release, that history is
         // the only evidence. A later release would have listed the node as fenced, so the node has left by itself,
         // either before or after that fencing.
-        { Condition: NodeCondition.Offline } when Details.View is not null && FencingOf(node) is not null =>
+        { Condition: NodeCondition.Offline } when Details.View is not null && FindLastFencing(node) is not null =>
             snapshot.Facts.HasFindings ? null : true,
         // The node has rejoined, and no device has unfenced it yet.
         var summary when snapshot.MayLackStorage(summary) => null,
-        _ => KnowsCluster ? false : null,
+        _ => IsAuthoritative ? false : null,
     };
 
     /// <summary>Whether the node has access to its storage, from which a storage fence device can cut it off.</summary>
     public bool? HasStorage(NodeId node)
     {
-        var summary = SummaryOf(node);
+        var summary = GetNodeSummary(node);
         if (!snapshot.Facts.HasFindings) return null;
-        string[] devices =
+        string[] storageDevices =
         [
             .. Details.Devices.Where(each => each.Targets.Contains(summary.Name)).Select(each => each.Id)
                 .Intersect(snapshot.Facts.StorageDevices),
         ];
-        if (devices is []) return true;
+        if (storageDevices is []) return true;
         if (!summary.IsMember)
-            return IsFenced(node) == true && devices.Contains(FencingOf(node)?.Device) ? false : null;
+            return IsFenced(node) == true && storageDevices.Contains(FindLastFencing(node)?.Device) ? false : null;
         // A member that knows of its fencing asks to be unfenced, and learns the result only later.
-        return FactsOf(node) is not null && !snapshot.MayLackStorage(summary) ? true : null;
+        return FindMemberFacts(node) is not null && !snapshot.MayLackStorage(summary) ? true : null;
     }
 
     /// <summary>The number of locks held on the node. Clients lose their locks when their node loses quorum.</summary>
-    public int? LocksOn(NodeId node) =>
-        IsQuorate(node) switch { true => Read(LockManager.LocksGauge, node), false => 0, null => null };
+    public int? CountLocksOn(NodeId node) =>
+        IsQuorate(node) switch { true => ReadGauge(LockManager.LocksGauge, node), false => 0, null => null };
 
     /// <summary>Returns the number of clients that the node asks or waits for before it can leave.</summary>
-    public int? ClientsAwaitedBy(NodeId node)
+    public int? CountAwaitedClients(NodeId node)
     {
-        if (FactsOf(node) is null) return null;
-        return snapshot.AllFindings.Count(each => each.Node == SummaryOf(node).Name
-            && (each.Is(LeaveWatch.AsksClient) || each.Is(LeaveWatch.AwaitsClient)));
+        if (FindMemberFacts(node) is null) return null;
+        return snapshot.AllFindings.Count(each => each.Node == GetNodeSummary(node).Name
+            && (each.IsOfKind(LeaveWatch.AsksClientFinding) || each.IsOfKind(LeaveWatch.AwaitsClientFinding)));
     }
 
     /// <summary>
     /// Returns the value of one of the <see cref="Gauges"/> on a node, from the snapshot's own node or else from that
     /// member's report. Returns null if it is unknown.
     /// </summary>
-    public int? Read(Gauge gauge, NodeId node)
+    public int? ReadGauge(Gauge gauge, NodeId node)
     {
-        var number = SummaryOf(node).Name == Details.Node ? gauge.In(Details.Components) : null;
-        number ??= FactsOf(node)?.Gauges.Where(each => (each.Component, each.Key) == (gauge.Component, gauge.Key))
+        var number = GetNodeSummary(node).Name == Details.Node ? gauge.ReadFrom(Details.Components) : null;
+        number ??= FindMemberFacts(node)?.Gauges.Where(each => (each.Component, each.Key) == (gauge.Component, gauge.Key))
             .Sum(each => each.Number);
         return number <= int.MaxValue ? (int)number : null;
     }
 
-    private View? ViewOf(NodeId node) => Details.View is { } view && view.Contains(node) ? view : null;
+    private View? FindViewContaining(NodeId node) => Details.View is { } view && view.Contains(node) ? view : null;
 
-    private MemberFacts? FactsOf(NodeId node) => snapshot.Facts.Members.FirstOrDefault(each => each.Node == node);
+    private MemberFacts? FindMemberFacts(NodeId node) => snapshot.Facts.Members.FirstOrDefault(each => each.Node == node);
 
-    private NodeSummary SummaryOf(NodeId node) =>
+    private NodeSummary GetNodeSummary(NodeId node) =>
         snapshot.Status.Nodes.FirstOrDefault(each => each.Number == node.Index);
 
     /// <summary>Returns the node's last confirmed fencing.</summary>
-    private FenceLine? FencingOf(NodeId node) => Details.Fencing
-        .FirstOrDefault(each => each.Target == SummaryOf(node).Name && each.Outcome == FenceLine.Confirmed);
+    private FenceLine? FindLastFencing(NodeId node) => Details.Fencing
+        .FirstOrDefault(each => each.Target == GetNodeSummary(node).Name && each.Outcome == FenceLine.Confirmed);
 }

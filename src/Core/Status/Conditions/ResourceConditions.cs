@@ -11,42 +11,42 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     /// <summary>
     /// Whether every member has reported, each resource runs, and no instance has failed or is changing.
     /// </summary>
-    public bool AreAllRunning => Nodes.All(node => node.HasReported == node.IsMember) && All.All(IsRunningCleanly);
+    public bool AreAllRunning => Nodes.All(node => node.HasReported == node.IsMember) && Resources.All(IsRunningCleanly);
 
     private IReadOnlyList<NodeSummary> Nodes => snapshot.Status.Nodes;
 
-    private IReadOnlyList<ResourceSummary> All => snapshot.Status.Resources;
+    private IReadOnlyList<ResourceSummary> Resources => snapshot.Status.Resources;
 
-    private string[] WithoutStorage => field ??= [.. Nodes.Where(snapshot.MayLackStorage).Select(node => node.Name)];
+    private string[] NodesThatMayLackStorage => field ??= [.. Nodes.Where(snapshot.MayLackStorage).Select(node => node.Name)];
 
-    public NodeBounds ActiveOn(int[] resources) => NodesWhere(node => Any(resources, one => IsActive(one, node)));
+    public NodeBounds GetActiveNodes(int[] resources) => GetNodesWhere(node => AnyThreeValued(resources, resource => IsActive(resource, node)));
 
-    public NodeBounds PromotedOn(int[] resources) =>
-        NodesWhere(node => Any(resources, one => IsPromoted(one, node)));
+    public NodeBounds GetPromotedNodes(int[] resources) =>
+        GetNodesWhere(node => AnyThreeValued(resources, resource => IsPromoted(resource, node)));
 
     /// <summary>Whether all the resources are active on the same node, and on no other.</summary>
     public bool? AreRunning(int[] resources)
     {
-        if (resources.Any(each => ActiveOn([each]).Possible.IsEmpty) || ActiveOn(resources).Certain.Count > 1)
+        if (resources.Any(each => GetActiveNodes([each]).Possible.IsEmpty) || GetActiveNodes(resources).Certain.Count > 1)
             return false;
-        return resources.All(each => ActiveOn([each]).Exact is not null) ? true : null;
+        return resources.All(each => GetActiveNodes([each]).Exact is not null) ? true : null;
     }
 
     /// <summary>Counts how many of the resources, or of all resources for null, are active on the node.</summary>
     public CountBounds CountActiveOn(NodeId node, int[]? resources)
     {
         var summary = Nodes.FirstOrDefault(each => each.Number == node.Index);
-        var selected = resources?.Select(each => All[each]) ?? All;
-        bool?[] answers = [.. selected.Select(one => IsActive(one, summary))];
+        var selected = resources?.Select(each => Resources[each]) ?? Resources;
+        bool?[] answers = [.. selected.Select(resource => IsActive(resource, summary))];
         return new(answers.Count(each => each == true), answers.Count(each => each != false));
     }
 
     /// <summary>Sums the fail counts on the members. The count of a node that has left is not included.</summary>
-    public CountBounds FailCount(int[] resources)
+    public CountBounds GetFailCount(int[] resources)
     {
-        var reported = resources.Sum(each => All[each].Instances.Sum(one => one.FailCount));
+        var reported = resources.Sum(each => Resources[each].Instances.Sum(instance => instance.FailCount));
         var isComplete = Nodes.Any(node => node.IsMember) && Nodes.All(node => node.HasReported == node.IsMember);
-        return isComplete ? CountBounds.Of(reported) : CountBounds.AtLeast(reported);
+        return isComplete ? CountBounds.FromCount(reported) : CountBounds.AtLeast(reported);
     }
 
     private static bool IsRunningCleanly(ResourceSummary resource) => resource.RunsOn.Any()
@@ -54,10 +54,10 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
 
     private bool? IsActive(ResourceSummary resource, NodeSummary node)
     {
-        if (InstanceOf(resource, node) is { } instance) return IfWithStorage(instance.IsActive, node);
-        if (IsAccountedFor(node)) return false;
+        if (FindInstance(resource, node) is { } instance) return DoubtIfStorageLost(instance.IsActive, node);
+        if (IsFullyReported(node)) return false;
         var runsOnlyOnce = resource.InClone is not { IsUnique: false };
-        return runsOnlyOnce && HasReplaced(resource, node) ? false : null;
+        return runsOnlyOnce && HasFailedOverFrom(resource, node) ? false : null;
     }
 
     private bool? IsPromoted(ResourceSummary resource, NodeSummary node)
@@ -65,26 +65,26 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         // Only a promotable clone can be promoted. A status of release 0.1.0 names neither agents nor clones, so an
         // empty agent leaves that open.
         if (resource is { InClone: not { IsPromotable: true }, Agent: not "" }) return false;
-        if (InstanceOf(resource, node) is { } instance)
+        if (FindInstance(resource, node) is { } instance)
         {
-            if (instance.State == ResourceState.Promoted) return IfWithStorage(isActive: true, node);
+            if (instance.State == ResourceState.Promoted) return DoubtIfStorageLost(isActive: true, node);
             return instance.State == ResourceState.Started || instance.IsActive == false ? false : null;
         }
-        var most = snapshot.Facts.Targets.FirstOrDefault(each => each.Group == resource.Group)?.Promoted ?? 1;
-        return IsAccountedFor(node) || (most <= 1 && HasReplaced(resource, node)) ? false : null;
+        var maxPromoted = snapshot.Facts.Targets.FirstOrDefault(each => each.Group == resource.Group)?.Promoted ?? 1;
+        return IsFullyReported(node) || (maxPromoted <= 1 && HasFailedOverFrom(resource, node)) ? false : null;
     }
 
     /// <summary>
     /// Turns "active" into unknown on a node that may have lost its storage, because an agent does not notice that.
     /// </summary>
-    private bool? IfWithStorage(bool? isActive, NodeSummary node) =>
-        isActive == true && WithoutStorage.Contains(node.Name) ? null : isActive;
+    private bool? DoubtIfStorageLost(bool? isActive, NodeSummary node) =>
+        isActive == true && NodesThatMayLackStorage.Contains(node.Name) ? null : isActive;
 
     /// <summary>
     /// Whether the status lists everything that is not stopped on the node. An administrator who disables fencing has
     /// declared that a lost node runs nothing, and no fencing would ever resolve the doubt.
     /// </summary>
-    private bool IsAccountedFor(NodeSummary node)
+    private bool IsFullyReported(NodeSummary node)
     {
         if (node.Name == snapshot.Details.Node) return true;
         if (node.IsMember) return node.HasReported;
@@ -96,23 +96,23 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     /// Whether the resource runs on a member with quorum in place of this lost node. If it may run only once, it then
     /// does not run on the lost node.
     /// </summary>
-    private bool HasReplaced(ResourceSummary resource, NodeSummary node) =>
+    private bool HasFailedOverFrom(ResourceSummary resource, NodeSummary node) =>
         snapshot.Details.IsQuorate && !node.IsMember && resource.CompetingInstances.Any();
 
-    private static InstanceSummary? InstanceOf(ResourceSummary resource, NodeSummary node) =>
+    private static InstanceSummary? FindInstance(ResourceSummary resource, NodeSummary node) =>
         resource.Instances.Where(each => each.Node == node.Name).Cast<InstanceSummary?>().FirstOrDefault();
 
     /// <summary>A three-valued "or": true if any answer is true, otherwise null if any is null.</summary>
-    private bool? Any(int[] resources, Func<ResourceSummary, bool?> holds) =>
-        resources.Aggregate((bool?)false, (any, each) => any | holds(All[each]));
+    private bool? AnyThreeValued(int[] resources, Func<ResourceSummary, bool?> predicate) =>
+        resources.Aggregate((bool?)false, (result, each) => result | predicate(Resources[each]));
 
-    private NodeBounds NodesWhere(Func<NodeSummary, bool?> holds)
+    private NodeBounds GetNodesWhere(Func<NodeSummary, bool?> predicate)
     {
         var certain = NodeSet.Empty;
         var possible = NodeSet.Empty;
         foreach (var node in Nodes)
         {
-            var answer = holds(node);
+            var answer = predicate(node);
             if (answer == true) certain += new NodeId((byte)node.Number);
             if (answer != false) possible += new NodeId((byte)node.Number);
         }

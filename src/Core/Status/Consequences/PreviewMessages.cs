@@ -24,41 +24,41 @@ public abstract record PreviewRequest : HostedRequest
     /// The current input of the planner. Null if this node cannot plan, or if the manager comes from a plug-in, which
     /// provides only steps.
     /// </summary>
-    private protected Situation? Now => (Manager as IPlanningManager)?.Overview.Now;
+    private protected Situation? CurrentSituation => (Manager as IPlanningManager)?.Overview.CurrentSituation;
 
     /// <summary>Builds the answer from the steps of a dry run, and from their consequences for clients.</summary>
-    private protected Previewed[] Describe(DryRun run, bool isSoAlready) =>
-        Previewed.Of(run.Steps, Consequences.Of(run, HeldOn), isSoAlready);
+    private protected Previewed[] BuildAnswer(DryRun run, bool changesNothing) =>
+        Previewed.CreateParts(run.Steps, Consequences.DescribeCommand(run, DescribeClientHoldings), changesNothing);
 
     /// <summary>
     /// Builds the answer for a change from one configuration to the next: the steps before the change, and then those
     /// after it. A null change means that this node cannot plan.
     /// </summary>
-    private protected Previewed[] Describe(
-        ForeseenChange? change, ClusterConfiguration present, ClusterConfiguration next, bool isSoAlready = false) =>
-        Previewed.Of(
-            change?.Before.Select(step => PreviewStep.Of(step, present))
+    private protected Previewed[] BuildAnswer(
+        ForeseenChange? change, ClusterConfiguration current, ClusterConfiguration next, bool changesNothing = false) =>
+        Previewed.CreateParts(
+            change?.Before.Select(step => PreviewStep.Of(step, current))
                 .Concat(change.Run?.Steps ?? change.After.Select(step => PreviewStep.Of(step, next))),
-            (change?.Run is { } run ? Consequences.Of(run, HeldOn) : [])
-                .Concat(Consequences.OfArming(present, next)),
-            isSoAlready);
+            (change?.Run is { } run ? Consequences.DescribeCommand(run, DescribeClientHoldings) : [])
+                .Concat(Consequences.DescribeFencingArming(current, next)),
+            changesNothing);
 
     /// <summary>
     /// Describes what the clients on these nodes hold. Every node knows all holders and process groups, but only its
     /// own locks.
     /// </summary>
-    private protected IEnumerable<string> HeldOn(NodeSet nodes)
+    private protected IEnumerable<string> DescribeClientHoldings(NodeSet nodes)
     {
         var stack = Host.Stack;
         var gauge = LockManager.LocksGauge;
-        var heldEntries = stack.Components.OfType<ReplicatedState>().SelectMany(state => state.HeldOn(nodes));
+        var heldEntries = stack.Components.OfType<ReplicatedState>().SelectMany(state => state.GetKeysHeldOn(nodes));
         var joinedGroups =
             from messaging in stack.Components.OfType<GroupMessaging>()
-            from name in messaging.Table.Names
+            from name in messaging.Table.GroupNames
             where messaging.Table.MembersOf(name).Keys.Any(each => nodes.Contains(each.Node))
             select $"group {name}";
         var held = heldEntries.Concat(joinedGroups);
-        if (nodes.Contains(stack.Context.Self) && gauge.In(stack.StatusOf(gauge.Component)) is > 0 and var locks)
+        if (nodes.Contains(stack.Context.Self) && gauge.ReadFrom(stack.StatusOf(gauge.Component)) is > 0 and var locks)
             return held.Prepend(locks == 1 ? "1 lock" : $"{locks} locks");
         return held;
     }
@@ -70,11 +70,11 @@ internal sealed partial record PreviewStop : PreviewRequest
 {
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
     {
-        if (Manager is not IPlanningManager { View.Current: not null, Overview: { IsWhole: true } snapshot })
-            return Previewed.Of(steps: null);
-        var run = DryRun.OfClusterStop(snapshot.Now ?? snapshot.Known);
-        var steps = (run.Stuck.Any() ? [] : run.Steps).Concat(run.LeftRunning);
-        return Previewed.Of(steps, Consequences.OfClusterStop(run), isSoAlready: false);
+        if (Manager is not IPlanningManager { View.Current: not null, Overview: { HasAllReports: true } overview })
+            return Previewed.CreateParts(steps: null);
+        var run = DryRun.SimulateClusterStop(overview.CurrentSituation ?? overview.PartialSituation);
+        var steps = (run.FailedStops.Any() ? [] : run.Steps).Concat(run.LeftRunning);
+        return Previewed.CreateParts(steps, Consequences.DescribeClusterStop(run), changesNothing: false);
     }
 }
 
@@ -87,22 +87,22 @@ public sealed partial record PreviewCommand(
     {
         var kind = OperatorActionKind.Of(Action);
         if ((Node == "" ? Host.Stack.Context.Self : cluster.FindNode(Node)) is not { } node)
-            return Previewed.Refusal($"there is no node '{Node}'");
+            return Previewed.CreateRefusal($"there is no node '{Node}'");
         var subjects = ResolveSubjects(kind, cluster);
-        if (subjects is []) return Previewed.Refusal(CommandSubjects.WhyNotFound(kind, Subject, cluster));
-        if (kind.IsSwitchover) return Now is { } known ? OfSwitchover(known, node) : Previewed.Of(steps: null);
-        if (Now is not { } now)
+        if (subjects is []) return Previewed.CreateRefusal(CommandSubjectResolver.DescribeNotFound(kind, Subject, cluster));
+        if (kind.IsSwitchover) return CurrentSituation is { } known ? PreviewSwitchover(known, node) : Previewed.CreateParts(steps: null);
+        if (CurrentSituation is not { } situation)
         {
             // A manager from a plug-in may still provide the steps, though not their consequences.
-            if (CommandSubjects.IndexOf(kind, Subject, cluster) is >= 0 and var subject)
-                return Previewed.Of(
+            if (CommandSubjectResolver.FindIndex(kind, Subject, cluster) is >= 0 and var subject)
+                return Previewed.CreateParts(
                     Manager.Foresee(kind, node, subject)?.Select(step => PreviewStep.Of(step, cluster)));
-            return Previewed.Of(steps: null);
+            return Previewed.CreateParts(steps: null);
         }
 
-        var run = DryRun.OfCommand(now, Manager.Decisions, Action, node, subjects);
-        var parts = Describe(run, subjects.All(each => ChangesNothing(now, node, each)));
-        return [parts[0] with { Objection = ObjectionTo(now, node, subjects[0]) ?? "" }, .. parts[1..]];
+        var run = DryRun.SimulateCommand(situation, Manager.Decisions, Action, node, subjects);
+        var parts = BuildAnswer(run, subjects.All(each => ChangesNothing(situation, node, each)));
+        return [parts[0] with { Objection = FindObjection(situation, node, subjects[0]) ?? "" }, .. parts[1..]];
     }
 
     /// <summary>
@@ -111,46 +111,46 @@ public sealed partial record PreviewCommand(
     /// </summary>
     private string[] ResolveSubjects(OperatorActionKind kind, ClusterConfiguration cluster)
     {
-        if (CommandSubjects.Accepts(kind, Subject, cluster)) return [Subject];
+        if (CommandSubjectResolver.IsValidSubject(kind, Subject, cluster)) return [Subject];
         if (Action == OperatorAction.Move || kind.IsSwitchover) return [];
-        return [.. CommandSubjects.InstancesOf(kind, Subject, cluster)];
+        return [.. CommandSubjectResolver.ExpandInstances(kind, Subject, cluster)];
     }
 
-    private Previewed[] OfSwitchover(Situation now, NodeId named)
+    private Previewed[] PreviewSwitchover(Situation situation, NodeId requestedNode)
     {
-        var check = new SwitchoverCheck(now, Manager.Decisions, Action, Subject);
-        var node = Node == "" && Action == OperatorAction.Switchover ? check.Choose() : named;
-        var why = (Manager as IPlanningManager)?.View.Current?.Level < FeatureLevel.Switchovers
-            ? OperatorCommands.TooNew
+        var check = new SwitchoverValidator(situation, Manager.Decisions, Action, Subject);
+        var node = Node == "" && Action == OperatorAction.Switchover ? check.ChooseCandidate() : requestedNode;
+        var objection = (Manager as IPlanningManager)?.View.Current?.Level < FeatureLevel.Switchovers
+            ? OperatorCommandForwarder.TooNewMessage
             : check.WhyRefused(node);
-        if (why is not null) return [new Previewed(OperatorOutcome.Done, Why: "", Steps: []) { Objection = why }];
-        var run = check.Foresee(node);
-        return Previewed.Of(
-            run.Steps, Consequences.Of(run, HeldOn).Concat(check.LossOf(node)).Concat(check.SlotsLostTo(node)),
+        if (objection is not null) return [new Previewed(OperatorOutcome.Done, Why: "", Steps: []) { Objection = objection }];
+        var run = check.Simulate(node);
+        return Previewed.CreateParts(
+            run.Steps, Consequences.DescribeCommand(run, DescribeClientHoldings).Concat(check.GetDataLoss(node)).Concat(check.GetSlotLoss(node)),
             check.IsAlreadyPrimary(node));
     }
 
     /// <summary>Returns why the command would be refused unless it is forced; null if it would be accepted.</summary>
-    private string? ObjectionTo(Situation now, NodeId node, string subject) => Action switch
+    private string? FindObjection(Situation situation, NodeId node, string subject) => Action switch
     {
         OperatorAction.Move when (Manager as IPlanningManager)?.View.Current?.Level >= FeatureLevel.CheckedMoves =>
-            MoveCheck.WhyRefused(
-                now, Manager.Decisions, new OperatorRequest(View: default, Id: 0, Action, node, subject)),
-        OperatorAction.Restart when now.Configuration.Properties.MaintenanceMode
-            || !now.IsManaged[now.Configuration.FindGroupWith(subject)] => OperatorCommands.Unmanaged,
-        OperatorAction.Leave when !(now.Members | now.KnownOff | now.Away).Contains(node) =>
+            MoveValidator.WhyRefused(
+                situation, Manager.Decisions, new OperatorRequest(View: default, Id: 0, Action, node, subject)),
+        OperatorAction.Restart when situation.Configuration.Properties.MaintenanceMode
+            || !situation.IsManaged[situation.Configuration.FindGroupWith(subject)] => OperatorCommandForwarder.UnmanagedMessage,
+        OperatorAction.Leave when !(situation.Members | situation.KnownOff | situation.AbsentDetached).Contains(node) =>
             "that node is no member of this node's view",
         _ => null,
     };
 
-    private bool ChangesNothing(Situation now, NodeId node, string subject)
+    private bool ChangesNothing(Situation situation, NodeId node, string subject)
     {
         var kind = OperatorActionKind.Of(Action);
         var before = Manager.Decisions;
         // An action without a Change function leaves the operators' decisions as they are.
-        if (kind.Change is null) return Action == OperatorAction.Leave && !now.Members.Contains(node);
+        if (kind.Change is null) return Action == OperatorAction.Leave && !situation.Members.Contains(node);
         var after = before.After(before.Epoch, Action, node, subject);
-        return (after.Pruned(now.Configuration) ?? after).DecidesAs(before, subject);
+        return (after.PruneOrNull(situation.Configuration) ?? after).HasSameDecisionsAs(before, subject);
     }
 }
 
@@ -161,9 +161,9 @@ public sealed partial record PreviewLoss([Max(MemberTold.MaxName)] string Node) 
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
     {
         if (cluster.FindNode(Node) is not { } lost || lost == Host.Stack.Context.Self)
-            return Previewed.Refusal($"there is no other node '{Node}'");
-        if (Now is { } now) return Describe(DryRun.OfFencing(now, lost), isSoAlready: now.KnownOff.Contains(lost));
-        return Previewed.Of(Manager.ForeseeLoss(lost)?.Select(step => PreviewStep.Of(step, cluster)));
+            return Previewed.CreateRefusal($"there is no other node '{Node}'");
+        if (CurrentSituation is { } situation) return BuildAnswer(DryRun.SimulateFencing(situation, lost), changesNothing: situation.KnownOff.Contains(lost));
+        return Previewed.CreateParts(Manager.ForeseeLoss(lost)?.Select(step => PreviewStep.Of(step, cluster)));
     }
 }
 
@@ -176,34 +176,34 @@ public sealed partial record PreviewAttribute(
 {
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
     {
-        if (AttributeName.Of(Key) is not { } name) return Previewed.Refusal($"'{Key}' is no key of an attribute");
-        if (name == AttributeName.Ticket(name.Owner)) return OfTicket(name.Owner, cluster);
-        if (cluster.FindNode(name.Owner) is null) return Previewed.Refusal("there is no such node");
-        var present = Host.Stack.Of<IAttributes>().All;
-        var supposed = present with { Changes = [.. present.Changes, new AttributeValue(name, Value)] };
-        return Describe(
-            Manager.Foresee(cluster, supposed, Host.Date, toStop: []), cluster, cluster, ChangesNothing(name));
+        if (AttributeName.Of(Key) is not { } name) return Previewed.CreateRefusal($"'{Key}' is no key of an attribute");
+        if (name == AttributeName.Ticket(name.Owner)) return PreviewTicket(name.Owner, cluster);
+        if (cluster.FindNode(name.Owner) is null) return Previewed.CreateRefusal("there is no such node");
+        var current = Host.Stack.Of<IAttributes>().All;
+        var proposed = current with { Changes = [.. current.Changes, new AttributeValue(name, Value)] };
+        return BuildAnswer(
+            Manager.Foresee(cluster, proposed, Host.Date, toStop: []), cluster, cluster, ChangesNothing(name));
     }
 
     private bool ChangesNothing(AttributeName name) => Value == Host.Stack.Of<IAttributes>().All.Changes
         .Where(each => each.Name == name).Select(each => each.Value).LastOrDefault();
 
-    private Previewed[] OfTicket(string ticket, ClusterConfiguration cluster)
+    private Previewed[] PreviewTicket(string ticket, ClusterConfiguration cluster)
     {
-        var isSoAlready = ChangesNothing(AttributeName.Ticket(ticket));
-        var isArbitrated = cluster.FindArbitrated(ticket) is not null;
+        var changesNothing = ChangesNothing(AttributeName.Ticket(ticket));
+        var isArbitrated = cluster.FindArbitratedTicket(ticket) is not null;
         // A stored ticket may still be revoked when no constraint names it.
-        var needsConstraint = !isArbitrated && (isSoAlready || Value is not null);
+        var needsConstraint = !isArbitrated && (changesNothing || Value is not null);
         if (needsConstraint && cluster.Tickets.All(each => each.Ticket != ticket))
-            return Previewed.Refusal($"no constraint of the cluster names the ticket '{ticket}'");
+            return Previewed.CreateRefusal($"no constraint of the cluster names the ticket '{ticket}'");
         var next = Value is null
             ? null
             : new Scheduling.TicketState(ticket, Granted: true, Standby: Value != AttributeName.Granted);
-        var parts = PreviewLocally(ticket, next, cluster, isSoAlready);
+        var parts = PreviewLocally(ticket, next, cluster, changesNothing);
         if (!isArbitrated) return parts;
-        var known = Host.Stack.Components.OfType<ITicketStates>().SelectMany(each => each.Tickets)
+        var ticketStatus = Host.Stack.Components.OfType<ITicketStates>().SelectMany(each => each.Tickets)
             .FirstOrDefault(each => each.Ticket == ticket, new TicketStatus(ticket, State: "", Holder: "", Detail: ""));
-        parts[0] = Consequences.AtOtherSites(parts[0], known, next is not null, cluster.Name);
+        parts[0] = Consequences.AddTicketConsequences(parts[0], ticketStatus, next is not null, cluster.Name);
         return parts;
     }
 
@@ -211,20 +211,20 @@ public sealed partial record PreviewAttribute(
     private Previewed[] PreviewLocally(
         string ticket, Scheduling.TicketState? next, ClusterConfiguration cluster, bool changesNothing)
     {
-        if (Now is { } now)
+        if (CurrentSituation is { } situation)
         {
-            var run = DryRun.OfTicket(now, ticket, next);
+            var run = DryRun.SimulateTicketChange(situation, ticket, next);
 
             // Outages are not listed, because stopping the ticket's resources is the purpose of the command.
-            return Previewed.Of(
+            return Previewed.CreateParts(
                 run.Steps,
-                Consequences.Of(run, HeldOn).Where(each => each.Kind is not (Consequence.Outage or Consequence.Site)),
+                Consequences.DescribeCommand(run, DescribeClientHoldings).Where(each => each.Kind is not (Consequence.Outage or Consequence.Site)),
                 changesNothing);
         }
 
-        if (Manager.Foresee(ticket, next) is not var (fenced, steps)) return Previewed.Of(steps: null);
+        if (Manager.Foresee(ticket, next) is not var (fenced, steps)) return Previewed.CreateParts(steps: null);
         var fencing = fenced.Select(node => new PreviewStep(PreviewStep.Fence, Resource: "", cluster.NameOf(node)));
-        return Previewed.Of(fencing.Concat(steps.Select(step => PreviewStep.Of(step, cluster))));
+        return Previewed.CreateParts(fencing.Concat(steps.Select(step => PreviewStep.Of(step, cluster))));
     }
 }
 
@@ -252,19 +252,19 @@ public sealed partial record Previewed(
 
     internal override bool IsObservation => true;
 
-    internal static Previewed[] Refusal(string why) => [new(OperatorOutcome.Refused, why, Steps: [])];
+    internal static Previewed[] CreateRefusal(string why) => [new(OperatorOutcome.Refused, why, Steps: [])];
 
     /// <summary>Splits the steps into the parts of an answer. Null steps mean that this node cannot plan.</summary>
-    internal static Previewed[] Of(IEnumerable<PreviewStep>? steps) => steps is null
+    internal static Previewed[] CreateParts(IEnumerable<PreviewStep>? steps) => steps is null
         ? [new(OperatorOutcome.Unknown, NotKnown, Steps: [])]
         : [.. steps.Chunk(MaxSteps).DefaultIfEmpty([])
-            .Select(some => new Previewed(OperatorOutcome.Done, Why: "", some))];
+            .Select(chunk => new Previewed(OperatorOutcome.Done, Why: "", chunk))];
 
-    internal static Previewed[] Of(
-        IEnumerable<PreviewStep>? steps, IEnumerable<Consequence> consequences, bool isSoAlready)
+    internal static Previewed[] CreateParts(
+        IEnumerable<PreviewStep>? steps, IEnumerable<Consequence> consequences, bool changesNothing)
     {
-        var parts = Of(steps);
-        parts[0] = parts[0] with { Consequences = [.. consequences], IsSoAlready = isSoAlready };
+        var parts = CreateParts(steps);
+        parts[0] = parts[0] with { Consequences = [.. consequences], IsSoAlready = changesNothing };
         return parts;
     }
 }

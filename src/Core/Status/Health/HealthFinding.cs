@@ -17,7 +17,7 @@ internal sealed record HealthFinding(Finding Finding, string Reason = "")
     public bool IsReported => Finding.Form != FindingForm.OfCluster;
 
     /// <summary>What the finding is about, such as "web" or "web on alice"; empty if its sentence names that.</summary>
-    public string Where { get; init; } = Finding switch
+    public string Location { get; init; } = Finding switch
     {
         { Form: not FindingForm.OfCluster } => "",
         { Subject: not "", Node: not "" } => $"{Finding.Subject} on {Finding.Node}",
@@ -26,5 +26,5 @@ internal sealed record HealthFinding(Finding Finding, string Reason = "")
     };
 
     /// <summary>The finding's sentence, followed by what it is about.</summary>
-    public string Text => Where == "" ? Finding.Sentence : $"{Finding.Sentence}: {Where}";
+    public string Text => Location == "" ? Finding.Sentence : $"{Finding.Sentence}: {Location}";
 }

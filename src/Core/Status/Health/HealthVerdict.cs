@@ -7,16 +7,16 @@ namespace Ocf.Resources;
 /// show this one verdict, and the invariant L8 compares it with the cluster's actual state.
 /// </summary>
 /// <remarks>
-/// This folder judges the health of a cluster. <c>ServiceTargets</c> says what should run, and <c>ResourceJudge</c>
+/// This folder judges the health of a cluster. <c>ServiceTargetCalculator</c> says what should run, and <c>ResourceHealthEvaluator</c>
 /// compares that with what runs. <c>HealthVerdict</c> gives the overall result, with a <c>HealthFinding</c> for each
 /// problem.
 /// </remarks>
 internal sealed class HealthVerdict
 {
-    private const int MaxSummarized = 20;
+    private const int MaxFindingsInSummary = 20;
 
     // Each kind of finding has a code, a text and a remedy. The Of and About methods fill in its placeholders.
-    private static readonly FindingKind NoDc = new(
+    private static readonly FindingKind NoCoordinator = new(
         "no-dc", "no DC", "start the other nodes, or fix the network between them")
     { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
 
@@ -56,7 +56,7 @@ internal sealed class HealthVerdict
         "primary-disk-full", "primary's disk full", "make room on the primary of {resource}, or on a standby")
     { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
 
-    private static readonly FindingKind CommitsWait = new(
+    private static readonly FindingKind CommitsBlocked = new(
         "commits-wait", "commits wait", "fix the disk of the primary, or bring a standby of {resource} back")
     { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
 
@@ -96,9 +96,9 @@ internal sealed class HealthVerdict
         _status = snapshot.Status;
         _details = snapshot.Details;
         _facts = snapshot.Facts;
-        Resources = [.. _status.Resources.Select(new ResourceJudge(_status, _facts).Judge)];
-        var derived = OfNodes().Concat(OfResources()).Concat(OfDatabases()).Concat(OfFencing())
-            .Concat(OfForecast(forecast)).Select(UnderMaintenanceMode);
+        Resources = [.. _status.Resources.Select(new ResourceHealthEvaluator(_status, _facts).Evaluate)];
+        var derived = CheckNodes().Concat(CheckResources()).Concat(CheckDatabases()).Concat(CheckFencing())
+            .Concat(CheckForecast(forecast)).Select(AdjustForMaintenanceMode);
         var reported = snapshot.Findings.Select(each => new HealthFinding(each));
         Findings = [.. derived.Concat(reported).OrderByDescending(each => each.Level)];
     }
@@ -113,8 +113,8 @@ internal sealed class HealthVerdict
 
     /// <summary>The first findings in one line; empty if there are none.</summary>
     public string Summary =>
-        string.Join(", ", Findings.Take(MaxSummarized).Select(each => each.Text)).ReplaceLineEndings(" ")
-        + (Findings.Count > MaxSummarized ? $", and {Findings.Count - MaxSummarized} more" : "");
+        string.Join(", ", Findings.Take(MaxFindingsInSummary).Select(each => each.Text)).ReplaceLineEndings(" ")
+        + (Findings.Count > MaxFindingsInSummary ? $", and {Findings.Count - MaxFindingsInSummary} more" : "");
 
     public static HealthLevel LevelOf(NodeSummary node) => node.Condition switch
     {
@@ -138,16 +138,16 @@ internal sealed class HealthVerdict
     /// Replaces the remedy of a maintenance finding while the whole cluster is in maintenance mode, because no command
     /// for a single node or resource ends that mode.
     /// </summary>
-    private HealthFinding UnderMaintenanceMode(HealthFinding each) =>
-        _facts.EndOfMaintenance != "" && (each.Finding.Is(NodeMaintenance) || each.Finding.Is(ResourceJudge.Unmanaged))
-            ? each with { Finding = each.Finding with { Remedy = $"after the work run: {_facts.EndOfMaintenance}" } }
-            : each;
+    private HealthFinding AdjustForMaintenanceMode(HealthFinding healthFinding) =>
+        _facts.EndOfMaintenance != "" && (healthFinding.Finding.IsOfKind(NodeMaintenance) || healthFinding.Finding.IsOfKind(ResourceHealthEvaluator.Unmanaged))
+            ? healthFinding with { Finding = healthFinding.Finding with { Remedy = $"after the work run: {_facts.EndOfMaintenance}" } }
+            : healthFinding;
 
-    private IEnumerable<HealthFinding> OfNodes()
+    private IEnumerable<HealthFinding> CheckNodes()
     {
         // The cluster-wide wait is for quorum or, if there is quorum, for fencing.
-        var remedies = _details.Waits.FirstOrDefault(each => each.Subject == WaitSummary.OfCluster)?.Remedies ?? [];
-        if (_details.View is null) yield return new(NoDc.Of(), $"{_details.Node} has not joined the cluster");
+        var remedies = _details.Waits.FirstOrDefault(each => each.Subject == WaitSummary.ClusterSubject)?.Remedies ?? [];
+        if (_details.View is null) yield return new(NoCoordinator.Of(), $"{_details.Node} has not joined the cluster");
         else if (!_details.IsQuorate)
             yield return new(NoQuorum.Of(), "another partition may have it") { Remedies = remedies };
         foreach (var node in _status.Nodes)
@@ -158,20 +158,20 @@ internal sealed class HealthVerdict
                     Remedies = _details.IsQuorate ? remedies : [],
                 };
             else if (node.Condition != NodeCondition.Online)
-                yield return new(NotOnline(node) with { Node = node.Name });
+                yield return new(DescribeNodeNotOnline(node) with { Node = node.Name });
             if (node.IsMember && (!node.HasReported || _facts.Silent.Contains(node.Name)))
                 yield return new(NodeSilent.Of(node.Name) with { Node = node.Name });
         }
     }
 
-    private static Finding NotOnline(NodeSummary node) => node.Condition switch
+    private static Finding DescribeNodeNotOnline(NodeSummary node) => node.Condition switch
     {
         NodeCondition.Standby => NodeStandby.Of(node.Name),
         NodeCondition.Maintenance => NodeMaintenance.Of(node.Name),
         _ => NodeAbsent.Of(node.Condition.ToString().ToLowerInvariant(), node.Name),
     };
 
-    private IEnumerable<HealthFinding> OfResources()
+    private IEnumerable<HealthFinding> CheckResources()
     {
         foreach (var verdict in Resources)
         {
@@ -179,12 +179,12 @@ internal sealed class HealthVerdict
             var failures = resource.Instances.Where(each => each.FailCount > 0).ToList();
             var wait = _details.Waits.FirstOrDefault(each => each.Subject == resource.Group);
             // A plain "failed" verdict is left out if the loop below lists the failures node by node.
-            if (verdict.Problem is { } problem && (!problem.Is(ResourceJudge.Failed) || failures.Count == 0))
+            if (verdict.Problem is { } problem && (!problem.IsOfKind(ResourceHealthEvaluator.Failed) || failures.Count == 0))
                 yield return new(problem, wait?.Reason ?? resource.Obstacle) { Remedies = wait?.Remedies ?? [] };
             else if (!resource.IsManaged)
-                yield return new(ResourceJudge.Unmanaged.Of(resource.Group) with { Subject = resource.Id });
+                yield return new(ResourceHealthEvaluator.Unmanaged.Of(resource.Group) with { Subject = resource.Id });
             foreach (var failure in failures)
-                yield return new(ResourceJudge.Failed.About(resource.Id) with { Node = failure.Node }, failure.Reason);
+                yield return new(ResourceHealthEvaluator.Failed.About(resource.Id) with { Node = failure.Node }, failure.Reason);
         }
     }
 
@@ -192,11 +192,11 @@ internal sealed class HealthVerdict
     /// Lists the findings about databases. The resource state is not enough, because an instance counts as started
     /// while its agent waits, rewinds or copies.
     /// </summary>
-    private IEnumerable<HealthFinding> OfDatabases()
+    private IEnumerable<HealthFinding> CheckDatabases()
     {
         foreach (var database in _facts.Databases)
         {
-            if (database.Copies.Any(copy => copy.Phase == CopyPhase.Stopped && HasRole(database, copy)))
+            if (database.Copies.Any(copy => copy.Phase == CopyPhase.Stopped && IsPromotedCopy(database, copy)))
                 yield return new(ServerEnded.About(database.Id), "its server or its agent has ended");
             if (database.IsUnreachable)
                 yield return new(PrimaryUnreachable.About(database.Id), "it listens on no address of its node");
@@ -204,9 +204,9 @@ internal sealed class HealthVerdict
                 yield return new(
                     PrimaryDiskFull.About(database.Id), "writes fail until a standby with room takes over");
             if (database.CannotFlush)
-                yield return new(CommitsWait.About(database.Id), "the primary cannot flush its WAL");
+                yield return new(CommitsBlocked.About(database.Id), "the primary cannot flush its WAL");
             else if (database.IsBlocked)
-                yield return new(CommitsWait.About(database.Id), "no synchronous standby streams");
+                yield return new(CommitsBlocked.About(database.Id), "no synchronous standby streams");
             if (database.Procedure is { IsOpen: true, IsCheckOnly: false } procedure)
                 yield return new(ProcedureOpen.About(database.Id), $"{procedure.Name}: {procedure.Activity}");
             foreach (var copy in database.Copies.Where(each => each.Facts is { Unarchived: > 0 }))
@@ -215,22 +215,22 @@ internal sealed class HealthVerdict
                     $"WAL files that wait: {copy.Facts?.Unarchived}");
             foreach (var copy in database.Copies.Where(each => LevelOf(each) > HealthLevel.Ok))
             {
-                var found = copy.Phase is CopyPhase.Running or CopyPhase.Streaming
+                var finding = copy.Phase is CopyPhase.Running or CopyPhase.Streaming
                     ? CopyDegraded.Of()
                     : CopyNotStreaming.Of();
                 yield return new(
-                    found with { Subject = database.Id, Node = copy.Node },
+                    finding with { Subject = database.Id, Node = copy.Node },
                     copy.Fault == "" ? copy.Activity : copy.Fault);
             }
         }
     }
 
     /// <summary>Whether the resource manager counts this copy as the promoted instance of its database.</summary>
-    private bool HasRole(DatabaseSummary database, CopySummary copy) => _status.Resources
+    private bool IsPromotedCopy(DatabaseSummary database, CopySummary copy) => _status.Resources
         .Where(each => each.Id == database.Id).SelectMany(each => each.Instances)
         .Any(each => each.Node == copy.Node && each.State == ResourceState.Promoted);
 
-    private IEnumerable<HealthFinding> OfFencing()
+    private IEnumerable<HealthFinding> CheckFencing()
     {
         foreach (var device in _details.Devices.Where(each => each.IsUsable == false))
             yield return new(DeviceFailing.About(device.Id));
@@ -243,7 +243,7 @@ internal sealed class HealthVerdict
     /// cluster and a service that constraints tie to one node are treated as intended. Outages that only follow from
     /// the loss of another service are left out too.
     /// </summary>
-    private IEnumerable<HealthFinding> OfForecast(IReadOnlyList<NodeSurvival> forecast) =>
+    private IEnumerable<HealthFinding> CheckForecast(IReadOnlyList<NodeSurvival> forecast) =>
         from node in _status.Nodes.Count(each => !each.IsRemote) > 1 ? forecast : []
         from outage in node.Outages.Where(each => each.Cause is not (OutageCause.Constraint or OutageCause.Dependency))
             .Take(1)

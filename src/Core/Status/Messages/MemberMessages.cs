@@ -17,7 +17,7 @@ internal sealed partial record WarningsWanted : HostedMessage
 /// </summary>
 [Wire(7, 19), Since(FeatureLevel.MemberWarnings)]
 internal sealed partial record WarningsReport(
-    [Max(WarningsReport.MaxWarnings, StatusSection.MaxWarning)] IReadOnlyList<string> Warnings) : Message
+    [Max(WarningsReport.MaxWarnings, StatusSection.MaxWarningBytes)] IReadOnlyList<string> Warnings) : Message
 {
     public const int MaxWarnings = 10;
 

@@ -49,7 +49,7 @@ internal sealed partial record GetDatabases : HostedRequest;
 internal sealed partial record HealthFacts(
     bool IsFencingDisabled,
     [Max(NodeSet.Capacity, MemberTold.MaxName)] IReadOnlyList<string> Silent,
-    [Max(HealthFacts.MaxItems, StatusSection.MaxWarning)] IReadOnlyList<string> Warnings,
+    [Max(HealthFacts.MaxItems, StatusSection.MaxWarningBytes)] IReadOnlyList<string> Warnings,
     [Max(HealthFacts.MaxItems)] IReadOnlyList<ServiceTarget> Targets,
     [Max(HealthFacts.MaxItems, WireBounds.Id)] IReadOnlyList<string> Disabled,
     [Max(1)] IReadOnlyList<DatabaseSummary> Databases,
@@ -106,13 +106,13 @@ internal sealed partial record HealthFacts(
             IsFencingDisabled = IsFencingDisabled, Silent = Silent, Members = Members, Fenced = Fenced,
             EndOfMaintenance = EndOfMaintenance,
         },
-        .. Warnings.Chunk(MaxItems).Select(some => None with { Warnings = some }),
-        .. Targets.Chunk(MaxItems).Select(some => None with { Targets = some }),
-        .. Disabled.Chunk(MaxItems).Select(some => None with { Disabled = some }),
-        .. Databases.Select(one => None with { Databases = [one] }),
-        .. Findings.Chunk(MaxFindings).Select(some => None with { Findings = some }),
-        .. StorageDevices.Chunk(MaxItems).Select(some => None with { StorageDevices = some }),
-        .. Notices.Chunk(MaxFindings).Select(some => None with { Notices = some }),
+        .. Warnings.Chunk(MaxItems).Select(chunk => None with { Warnings = chunk }),
+        .. Targets.Chunk(MaxItems).Select(chunk => None with { Targets = chunk }),
+        .. Disabled.Chunk(MaxItems).Select(chunk => None with { Disabled = chunk }),
+        .. Databases.Select(database => None with { Databases = [database] }),
+        .. Findings.Chunk(MaxFindings).Select(chunk => None with { Findings = chunk }),
+        .. StorageDevices.Chunk(MaxItems).Select(chunk => None with { StorageDevices = chunk }),
+        .. Notices.Chunk(MaxFindings).Select(chunk => None with { Notices = chunk }),
     ];
 }
 

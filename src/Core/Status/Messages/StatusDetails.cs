@@ -86,18 +86,18 @@ public sealed partial record StatusDetails(
     /// <summary>Splits the details into parts that each fit in one frame.</summary>
     internal IReadOnlyList<StatusDetails> Split()
     {
-        var bare = WithListsOf([]);
+        var withoutLists = WithListsOf([]);
         return
         [
-            bare with { Places = Places, Waits = Waits },
-            .. Fencing.Chunk(MaxItems).Select(some => bare with { Fencing = some }),
-            .. Devices.Chunk(MaxDevices).Select(some => bare with { Devices = some }),
-            .. Bans.Chunk(MaxItems).Select(some => bare with { Bans = some }),
-            .. Moves.Chunk(MaxItems).Select(some => bare with { Moves = some }),
-            .. Components.Select(one => bare with { Components = [one] }),
-            .. Missing.Chunk(MaxItems).Select(some => bare with { Missing = some }),
-            .. Mismatches.Chunk(MaxItems).Select(some => bare with { Mismatches = some }),
-            .. Concerns.Chunk(MaxItems).Select(some => bare with { Concerns = some }),
+            withoutLists with { Places = Places, Waits = Waits },
+            .. Fencing.Chunk(MaxItems).Select(chunk => withoutLists with { Fencing = chunk }),
+            .. Devices.Chunk(MaxDevices).Select(chunk => withoutLists with { Devices = chunk }),
+            .. Bans.Chunk(MaxItems).Select(chunk => withoutLists with { Bans = chunk }),
+            .. Moves.Chunk(MaxItems).Select(chunk => withoutLists with { Moves = chunk }),
+            .. Components.Select(section => withoutLists with { Components = [section] }),
+            .. Missing.Chunk(MaxItems).Select(chunk => withoutLists with { Missing = chunk }),
+            .. Mismatches.Chunk(MaxItems).Select(chunk => withoutLists with { Mismatches = chunk }),
+            .. Concerns.Chunk(MaxItems).Select(chunk => withoutLists with { Concerns = chunk }),
         ];
     }
 
@@ -169,7 +169,7 @@ public sealed partial record WaitSummary(
     [Max(WaitSummary.MaxRemedies)] IReadOnlyList<Remedy> Remedies)
 {
     /// <summary>The subject of the wait that concerns the whole cluster.</summary>
-    internal const string OfCluster = "cluster";
+    internal const string ClusterSubject = "cluster";
     internal const int MaxRemedies = 8;
 
     /// <summary>The maximum number of waits in a status. Each resource also reports its own obstacle.</summary>

@@ -24,9 +24,9 @@ public sealed partial record GetStatus(
     [Since(3)] bool IsDetailed,
     [Since(3)] TimeSpan Timeout,
     [Since(3), Max(WireBounds.Id)] string Explain,
-    [Since(4), Max(GetStatus.MaxOnly, WireBounds.Id)] IReadOnlyList<string> Only) : HostedRequest
+    [Since(4), Max(GetStatus.MaxSelectedIds, WireBounds.Id)] IReadOnlyList<string> Only) : HostedRequest
 {
-    internal const int MaxOnly = 1000;
+    internal const int MaxSelectedIds = 1000;
 
     /// <summary>The timeout for interactive use, where a partial status is better than a long wait.</summary>
     public static readonly TimeSpan InteractiveTimeout = TimeSpan.FromSeconds(1);
@@ -74,13 +74,13 @@ public sealed partial record StatusTold(
     /// Describes how the status falls short of what a finished command intended, such as the obstacle of its subject,
     /// or of a resource that is still on a node in standby. Returns null if nothing falls short.
     /// </summary>
-    public string? ShortfallOf(OrderGiven command) => new CommandedState(this, command).Shortfall;
+    public string? ShortfallOf(OrderGiven command) => new CommandEffectCheck(this, command).Shortfall;
 
     /// <summary>Splits the status into parts that each fit in one frame.</summary>
     internal IReadOnlyList<StatusTold> Split() =>
     [
         .. Resources.Chunk(MaxResources).DefaultIfEmpty([])
-            .Select((some, index) => new StatusTold(index == 0 ? Nodes : [], some)),
+            .Select((chunk, index) => new StatusTold(index == 0 ? Nodes : [], chunk)),
         .. (Details?.Split() ?? []).Select(part => new StatusTold(Nodes: [], Resources: [], part)),
     ];
 }
@@ -156,7 +156,7 @@ public sealed partial record ResourceSummary(
 
     /// <summary>Whether the id is its own, or that of its group, unique clone or bundle.</summary>
     public bool IsPartOf(string id) =>
-        id == Id || id == Group || (InClone is { IsUnique: true, Id: var all } && (all == id || all == $"{id}-clone"));
+        id == Id || id == Group || (InClone is { IsUnique: true, Id: var cloneId } && (cloneId == id || cloneId == $"{id}-clone"));
 
     /// <summary>Whether that node reports any state but stopped.</summary>
     public bool MayBeOn(string node) => Instances.Any(each => each.Node == node && each.State != ResourceState.Stopped);

@@ -46,7 +46,7 @@ internal sealed record Advice(AdviceKind Kind, string Subject = "", string Nodes
     };
 
     /// <summary>Creates the advice to give a command about a resource or, without a subject, about a node.</summary>
-    public static Advice Order(OperatorAction action, string subject, string node = "") =>
+    public static Advice AdviseCommand(OperatorAction action, string subject, string node = "") =>
         new(AdviceKind.Order, subject, node) { Action = action };
 }
 

@@ -12,14 +12,14 @@ namespace Ocf.Resources;
 /// </remarks>
 /// <param name="members">The members of the view, and the remote nodes.</param>
 /// <param name="givenUp">
-/// The nodes that a recovery of the cluster has given up (<see cref="Readiness.GivenUp"/>).
+/// The nodes that a recovery of the cluster has given up (<see cref="RecoveryReadiness.DeclaredLost"/>).
 /// </param>
-/// <param name="recoverers">The members that would accept <c>ocf cluster recover</c> now.</param>
+/// <param name="recoveryNodes">The members that would accept <c>ocf cluster recover</c> now.</param>
 internal sealed class Waits(
     ClusterConfiguration cluster, NodeId self, NodeSet members, NodeSet givenUp, OperatorState decisions,
-    NodeSet recoverers)
+    NodeSet recoveryNodes)
 {
-    private const string OfCluster = WaitSummary.OfCluster;
+    private const string ClusterSubject = WaitSummary.ClusterSubject;
 
     // The lost nodes that recovery waits for.
     private NodeSet _unclean;
@@ -29,303 +29,303 @@ internal sealed class Waits(
     /// known to be off, the last node of a pair commits no change, and every cluster refuses to arm fencing. In those
     /// cases the advice is to fence the node first.
     /// </summary>
-    private Advice EndMaintenanceMode
+    private Advice EndMaintenanceAdvice
     {
         get
         {
             var needsFencingFirst = PairRules.SurvivorCommitsAlone(cluster) || cluster.Properties.IsFencingDisarmed;
             var lost = _unclean - members;
-            if (needsFencingFirst && !lost.IsEmpty) return Fence(lost.Lowest);
+            if (needsFencingFirst && !lost.IsEmpty) return AdviseFence(lost.Lowest);
             if (cluster.Properties.IsFencingDisarmed) return new(AdviceKind.Arm);
             return new(AdviceKind.Edit, "property set maintenance-mode=false");
         }
     }
 
-    private NodeSet Absent => cluster.MemberNodes - members;
+    private NodeSet AbsentNodes => cluster.MemberNodes - members;
 
     /// <summary>
     /// The advice to recover without the absent nodes. Its condition warns of the data loss, because with <c>--lost</c>
     /// the command acts at once and its own warning comes too late.
     /// </summary>
-    private Advice Recover => new(AdviceKind.Recover, Nodes: string.Join(',', Absent.Select(cluster.NameOf)))
+    private Advice RecoveryAdvice => new(AdviceKind.Recover, Nodes: string.Join(',', AbsentNodes.Select(cluster.NameOf)))
     {
         Condition = "only to give up the changes and database writes that the survivors lack, "
             + "if the absent nodes are off and permanently lost",
     };
 
     /// <summary>The advice to recover, naming another member if only others would accept it; else empty.</summary>
-    private Advice[] RecoverIfAccepted
+    private Advice[] AcceptedRecoveryAdvice
     {
         get
         {
-            if (recoverers.IsEmpty) return [];
-            if (recoverers.Contains(self)) return [Recover];
-            return [Recover with { Condition = $"on {cluster.NameOf(recoverers.Lowest)}, {Recover.Condition}" }];
+            if (recoveryNodes.IsEmpty) return [];
+            if (recoveryNodes.Contains(self)) return [RecoveryAdvice];
+            return [RecoveryAdvice with { Condition = $"on {cluster.NameOf(recoveryNodes.Lowest)}, {RecoveryAdvice.Condition}" }];
         }
     }
 
     /// <summary>The remedy of a wait that no single command ends.</summary>
-    public static Advice AskWhy(string group) => Inquire("for details", $"ocf why {group}");
+    public static Advice AdviseWhyCommand(string group) => AdviseInquiry("for details", $"ocf why {group}");
 
     /// <summary>
     /// Describes the wait of a partition without quorum. The remedies are to start absent nodes, or to go on without
     /// them: by confirming that they are off if the members have enough votes and only wait for all nodes to appear,
     /// and otherwise by a recovery.
     /// </summary>
-    public AdvisedWait ForQuorum(NodeSet knownOff, bool waitsForAll)
+    public AdvisedWait DescribeQuorumWait(NodeSet knownOff, bool waitsForAll)
     {
-        var hasVotes = default(QuorumForecast).WouldWin(cluster, members);
-        Advice[] without = waitsForAll && hasVotes && !(Absent - knownOff).IsEmpty
-            ? (Absent - knownOff).Select(ConfirmWithLoss)
-            : RecoverIfAccepted;
-        var needed = givenUp.Contains(Absent) ? Absent : Absent - givenUp;
+        var hasVotes = default(QuorumForecast).WouldHaveQuorum(cluster, members);
+        Advice[] alternatives = waitsForAll && hasVotes && !(AbsentNodes - knownOff).IsEmpty
+            ? (AbsentNodes - knownOff).Select(AdviseConfirmWithLoss)
+            : AcceptedRecoveryAdvice;
+        var needed = givenUp.Contains(AbsentNodes) ? AbsentNodes : AbsentNodes - givenUp;
         // Use at most half of the list, so that there is room for the other remedies.
-        var starts = needed.Select(Start).Take(WaitSummary.MaxRemedies / 2);
-        return WaitOf(OfCluster, $"no quorum without {Names(needed)}", starts.Concat(without));
+        var starts = needed.Select(AdviseStart).Take(WaitSummary.MaxRemedies / 2);
+        return CreateWait(ClusterSubject, $"no quorum without {FormatNames(needed)}", starts.Concat(alternatives));
     }
 
     /// <summary>Lists the waits of a quorate partition in which every member has reported.</summary>
-    /// <param name="history">The last attempts to fence, oldest first.</param>
-    public IEnumerable<AdvisedWait> In(Situation now, ClusterOverview snapshot, Func<IReadOnlyList<FenceLine>> history)
+    /// <param name="fenceHistory">The last attempts to fence, oldest first.</param>
+    public IEnumerable<AdvisedWait> FindWaits(Situation situation, ClusterOverview overview, Func<IReadOnlyList<FenceLine>> fenceHistory)
     {
-        var fencing = FencingNeed.In(now);
+        var fencing = FencingNeed.FindLosses(situation);
         _unclean = cluster.Properties.FencingEnabled ? fencing.NotKnownOff - fencing.Spared : NodeSet.Empty;
-        if (!_unclean.IsEmpty) yield return ForRecovery(history());
+        if (!_unclean.IsEmpty) yield return DescribeFencingWait(fenceHistory());
         foreach (var group in cluster.Groups)
         {
-            var obstacle = snapshot.ObstacleOf(group);
+            var obstacle = overview.GetObstacle(group);
             // The cluster-wide wait already covers all resources that a lost node blocks.
             if (obstacle is { Nodes.IsEmpty: false, Kind: not ObstacleKind.NoZoneQuorum }
                 && _unclean.Contains(obstacle.Nodes)) continue;
             // Detached nodes that are spared from fencing may still run the primary, unless they had stopped the group.
             var lacksPrimary = group is { CloneOptions.IsPromotable: true, StaysUnpromoted: false }
-                && now.HomesOf(group).IsEmpty && now.Detached.Without(group.Members).Contains(fencing.Spared);
+                && situation.HomesOf(group).IsEmpty && situation.Detached.GetNodesWithAllStopped(group.Members).Contains(fencing.Spared);
             // A stuck election shows as one promotion after another, each of which seems about to succeed.
             var seemsBusy = lacksPrimary && obstacle.Kind == ObstacleKind.WaitsForAction;
-            if (seemsBusy && FindStuckElection(group, now) is { } election)
+            if (seemsBusy && FindStuckElection(group, situation) is { } election)
                 yield return election;
-            else if (snapshot.WhyNotAsWanted(group) is not "" and var why)
-                yield return WaitOf(group.Id, why, RemediesFor(obstacle, group, now, snapshot.Plan));
+            else if (overview.ExplainDeviation(group) is not "" and var why)
+                yield return CreateWait(group.Id, why, ListObstacleRemedies(obstacle, group, situation, overview.Plan));
             else if (obstacle.Kind == ObstacleKind.None && lacksPrimary)
-                yield return ForCopies(group, now)
-                    ?? WaitOf(group.Id, "no instance may be promoted", ForPromotion(group, now, snapshot.Plan));
+                yield return FindDatabaseWait(group, situation)
+                    ?? CreateWait(group.Id, "no instance may be promoted", ListPromotionRemedies(group, situation, overview.Plan));
         }
     }
 
     /// <summary>Returns the wait of a database with no electable primary, if a copy is busy; else null.</summary>
     private AdvisedWait? FindStuckElection(ResourceGroup group, Situation situation)
     {
-        if (DatabaseCopies.Of(group, situation) is not { } copies) return null;
-        return (copies.Promoting | copies.Starting).IsEmpty ? null : ForCopies(group, situation);
+        if (DatabaseCopies.Create(group, situation) is not { } copies) return null;
+        return (copies.PromotingNodes | copies.StartingNodes).IsEmpty ? null : FindDatabaseWait(group, situation);
     }
 
     /// <summary>Describes the cluster-wide wait for the fencing of the unclean nodes.</summary>
-    private AdvisedWait ForRecovery(IReadOnlyList<FenceLine> history)
+    private AdvisedWait DescribeFencingWait(IReadOnlyList<FenceLine> fenceHistory)
     {
-        var reason = $"recovery needs the fencing of {Names(_unclean)}";
-        var failed = _unclean.Select(node => history.LastOrDefault(line => line.Target == cluster.NameOf(node)))
+        var reason = $"recovery needs the fencing of {FormatNames(_unclean)}";
+        var failed = _unclean.Select(node => fenceHistory.LastOrDefault(line => line.Target == cluster.NameOf(node)))
             .FirstOrDefault(line => line is { Outcome: not FenceLine.Confirmed });
-        if (failed is null) return WaitOf(OfCluster, reason, ForFencing(_unclean));
-        var repair = Inquire("to see why, and then repair the device", "ocf fence history");
-        return WaitOf(
-            OfCluster, $"{reason}, and the last attempt to fence {failed.Target} has failed",
-            ForFencing(_unclean).Append(repair));
+        if (failed is null) return CreateWait(ClusterSubject, reason, ListFencingRemedies(_unclean));
+        var repair = AdviseInquiry("to see why, and then repair the device", "ocf fence history");
+        return CreateWait(
+            ClusterSubject, $"{reason}, and the last attempt to fence {failed.Target} has failed",
+            ListFencingRemedies(_unclean).Append(repair));
     }
 
-    private static AdvisedWait WaitOf(string subject, string reason, IEnumerable<Advice> remedies) =>
+    private static AdvisedWait CreateWait(string subject, string reason, IEnumerable<Advice> remedies) =>
         new(subject, reason, [.. remedies.Distinct().Take(WaitSummary.MaxRemedies)]);
 
     /// <summary>Lists the commands that remove an obstacle; none if it goes away by itself.</summary>
-    private IEnumerable<Advice> RemediesFor(Obstacle obstacle, ResourceGroup group, Situation now, Plan plan)
+    private IEnumerable<Advice> ListObstacleRemedies(Obstacle obstacle, ResourceGroup group, Situation situation, Plan plan)
     {
         var id = obstacle.Resource >= 0 ? cluster.Resources[obstacle.Resource].Id : group.Id;
-        var where = Names(obstacle.Nodes);
-        var refresh = Order(OperatorAction.Refresh, id);
+        var nodeNames = FormatNames(obstacle.Nodes);
+        var refresh = AdviseCommand(OperatorAction.Refresh, id);
         var surplus = obstacle.Nodes.IsEmpty ? NodeSet.Empty : obstacle.Nodes - obstacle.Nodes.Lowest;
         return obstacle.Kind switch
         {
-            ObstacleKind.None => [Order(OperatorAction.Unmove, group.Id) with { Condition = "to cancel the move" }],
-            ObstacleKind.WaitsForFencing => ForFencing(obstacle.Nodes),
-            ObstacleKind.WaitsForState when now.IsStale && !Absent.IsEmpty =>
-                [.. Absent.Select(Start), .. RecoverIfAccepted],
+            ObstacleKind.None => [AdviseCommand(OperatorAction.Unmove, group.Id) with { Condition = "to cancel the move" }],
+            ObstacleKind.WaitsForFencing => ListFencingRemedies(obstacle.Nodes),
+            ObstacleKind.WaitsForState when situation.IsStale && !AbsentNodes.IsEmpty =>
+                [.. AbsentNodes.Select(AdviseStart), .. AcceptedRecoveryAdvice],
             ObstacleKind.WaitsForProbe =>
                 from node in obstacle.Nodes.Select(each => each)
-                let reason = now.Table[node, obstacle.Resource].Reason
+                let reason = situation.Table[node, obstacle.Resource].Reason
                 where !string.IsNullOrEmpty(reason)
                 select refresh with { Condition = $"after fixing {cluster.NameOf(node)} ({reason})" },
-            ObstacleKind.Blocked or ObstacleKind.KeptDown or ObstacleKind.Invalid => [CleanUp(id)],
+            ObstacleKind.Blocked or ObstacleKind.KeptDown or ObstacleKind.Invalid => [AdviseCleanup(id)],
             ObstacleKind.StopFailed =>
-                [CleanUp(id) with { Condition = $"after stopping it by hand on {where}", StopByHand = obstacle.Nodes }],
-            ObstacleKind.RanTwice => [CleanUp(id) with { Condition = "after checking its data" }],
+                [AdviseCleanup(id) with { Condition = $"after stopping it by hand on {nodeNames}", StopByHand = obstacle.Nodes }],
+            ObstacleKind.RanTwice => [AdviseCleanup(id) with { Condition = "after checking its data" }],
             ObstacleKind.RunsTwice =>
                 [refresh with { Condition = "after stopping all but one by hand", StopByHand = surplus }],
             ObstacleKind.ShutdownLock =>
-                [.. obstacle.Nodes.Select(Start), refresh with { Condition = "to run it elsewhere" }],
-            ObstacleKind.Detached => [.. obstacle.Nodes.Select(Start), .. obstacle.Nodes.Select(Confirm)],
-            ObstacleKind.NoTicket => [Grant(obstacle.Detail)],
-            ObstacleKind.NoZoneQuorum => obstacle.Nodes.Select(Start),
+                [.. obstacle.Nodes.Select(AdviseStart), refresh with { Condition = "to run it elsewhere" }],
+            ObstacleKind.Detached => [.. obstacle.Nodes.Select(AdviseStart), .. obstacle.Nodes.Select(AdviseConfirm)],
+            ObstacleKind.NoTicket => [AdviseGrant(obstacle.Detail)],
+            ObstacleKind.NoZoneQuorum => obstacle.Nodes.Select(AdviseStart),
             ObstacleKind.AllStopped => [new(AdviceKind.Edit, "property set stop-all-resources=false")],
-            ObstacleKind.Unmanaged => [Manage(group)],
-            ObstacleKind.NoNodeMayRunIt => ForPlacement(group, now, plan).DefaultIfEmpty(Inquire(
+            ObstacleKind.Unmanaged => [AdviseManage(group)],
+            ObstacleKind.NoNodeMayRunIt => ListPlacementRemedies(group, situation, plan).DefaultIfEmpty(AdviseInquiry(
                 "after changing the constraints, node health or capacity that forbid it", "ocf config apply FILE")),
             ObstacleKind.NoQuorum or ObstacleKind.NotCoordinator => [], // The plan for this view has not been made yet.
             _ when obstacle.IsPassing => [],
-            _ => [AskWhy(group.Id)], // Do not throw: a status request must not crash the node.
+            _ => [AdviseWhyCommand(group.Id)], // Do not throw: a status request must not crash the node.
         };
     }
 
-    private Advice ConfirmWithLoss(NodeId node) =>
-        Confirm(node) with { Condition = $"{Confirm(node).Condition} (--dry-run says what may be lost)" };
+    private Advice AdviseConfirmWithLoss(NodeId node) =>
+        AdviseConfirm(node) with { Condition = $"{AdviseConfirm(node).Condition} (--dry-run says what may be lost)" };
 
-    private IEnumerable<Advice> ForFencing(NodeSet nodes) =>
+    private IEnumerable<Advice> ListFencingRemedies(NodeSet nodes) =>
     [
-        .. (nodes - members).Select(Start), .. nodes.Select(Confirm),
-        .. cluster.Properties.MaintenanceMode ? [EndMaintenanceMode] : Array.Empty<Advice>(),
+        .. (nodes - members).Select(AdviseStart), .. nodes.Select(AdviseConfirm),
+        .. cluster.Properties.MaintenanceMode ? [EndMaintenanceAdvice] : Array.Empty<Advice>(),
     ];
 
     /// <summary>Returns the wait of a database that cannot elect a primary; null for any other group.</summary>
-    private AdvisedWait? ForCopies(ResourceGroup group, Situation now)
+    private AdvisedWait? FindDatabaseWait(ResourceGroup group, Situation situation)
     {
-        if (DatabaseCopies.Of(group, now) is not { } copies) return null;
-        if (ForProcedure(group, now, copies) is { } procedure) return procedure;
-        if (new ForcedPromotion(cluster, copies) is not { WhyNeeded: { } why } forced) return null;
+        if (DatabaseCopies.Create(group, situation) is not { } copies) return null;
+        if (FindProcedureWait(group, situation, copies) is { } procedure) return procedure;
+        if (new ForcedPromotion(cluster, copies) is not { ElectionObstacle: { } why } forced) return null;
         // An agent that runs without its data may just be looking in the wrong place, and a forced promotion would
         // discard that data.
-        var emptied = forced.Missing & members & now.Table.RunningOn(group.Members[0].Index);
-        var lookAgain = Order(OperatorAction.Restart, group.Id) with
+        var nodesWithoutData = forced.MissingNodes & members & situation.Table.RunningOn(group.Members[0].Index);
+        var restartAdvice = AdviseCommand(OperatorAction.Restart, group.Id) with
         {
-            Condition = $"after mounting or moving back the data of {Names(emptied)}, or undoing a change of 'pgdata'",
+            Condition = $"after mounting or moving back the data of {FormatNames(nodesWithoutData)}, or undoing a change of 'pgdata'",
         };
-        var returns = (forced.Missing & cluster.AllNodes)
-            .Select(node => emptied.Contains(node) ? [lookAgain] : ForNode(group, node, now));
-        var losses = forced.Candidates.Select(node => Order(OperatorAction.ForcePromote, group.Id, cluster.NameOf(node))
-            with { Condition = $"only to {forced.LossOf(node)}" });
-        Advice[] restore = copies.Settings.HasBackups && !emptied.IsEmpty
-            ? [Inquire("if no copy has the data any more", $"ocf database restore {group.Id} latest")]
+        var nodeRemedies = (forced.MissingNodes & cluster.AllNodes)
+            .Select(node => nodesWithoutData.Contains(node) ? [restartAdvice] : ListNodeRemedies(group, node, situation));
+        var forcedPromotions = forced.Candidates.Select(node => AdviseCommand(OperatorAction.ForcePromote, group.Id, cluster.NameOf(node))
+            with { Condition = $"only to {forced.DescribeLoss(node)}" });
+        Advice[] restore = copies.Settings.HasBackups && !nodesWithoutData.IsEmpty
+            ? [AdviseInquiry("if no copy has the data any more", $"ocf database restore {group.Id} latest")]
             : [];
-        return WaitOf(
+        return CreateWait(
             group.Id, why,
-            [.. returns.SelectMany(each => each).Take(WaitSummary.MaxRemedies / 2), .. restore, .. losses]);
+            [.. nodeRemedies.SelectMany(each => each).Take(WaitSummary.MaxRemedies / 2), .. restore, .. forcedPromotions]);
     }
 
     /// <summary>
     /// Returns the wait if a procedure keeps the database from having a primary; else null. A forced promotion is not
     /// advised then, because it would discard data.
     /// </summary>
-    private AdvisedWait? ForProcedure(ResourceGroup group, Situation now, DatabaseCopies copies)
+    private AdvisedWait? FindProcedureWait(ResourceGroup group, Situation situation, DatabaseCopies copies)
     {
         if (copies.UndoneInPart is { } upgraded)
-            return WaitOf(
+            return CreateWait(
                 group.Id, $"its data is of version {upgraded.Version}, and its parameters are not",
                 [new Advice(AdviceKind.Cancel, copies.Id) { Condition = "to go on with that data" }]);
-        if (copies.State.Record.Procedure is not { } open || copies.Procedure is not { } summary) return null;
-        var canCancel = open.Goal.Task == DatabaseTask.Restore
-            || (open.Goal.Task == DatabaseTask.Undo && copies.State.Record.Former?.Successor is not null);
-        var end = new Advice(canCancel ? AdviceKind.Cancel : AdviceKind.Undo, copies.Id)
+        if (copies.State.Record.Procedure is not { } procedure || copies.Procedure is not { } summary) return null;
+        var canCancel = procedure.Goal.Task == DatabaseTask.Restore
+            || (procedure.Goal.Task == DatabaseTask.Undo && copies.State.Record.Former?.Successor is not null);
+        var endAdvice = new Advice(canCancel ? AdviceKind.Cancel : AdviceKind.Undo, copies.Id)
         {
             Condition = "to go on with the data from before",
         };
 
         // An upgrade has ended without new data, but copies already run with the parameters of the new version.
-        if (copies.Stranded is { Version: var version })
-            return WaitOf(group.Id, $"its data is of version {version}, and its parameters are not", [end]);
+        if (copies.StrandedDataPlace is { Version: var version })
+            return CreateWait(group.Id, $"its data is of version {version}, and its parameters are not", [endAdvice]);
 
         // Concerns is true for a copy that runs the version which the procedure aims at.
-        var isMoved = open.Stage == DatabaseStage.Ready
-            && !copies.Present.Where(node => open.Concerns(copies.CopyOn(node))).IsEmpty;
-        if (!open.HoldsElections && !isMoved) return null;
-        var needed = open.Goal.Task == DatabaseTask.Undo ? NodeSet.Of(open.Node) & cluster.AllNodes : copies.Awaited;
-        var absent = needed - copies.Present - copies.Starting;
+        var isReadyOnGoalVersion = procedure.Stage == DatabaseStage.Ready
+            && !copies.RunningNodes.Where(node => procedure.AppliesTo(copies.GetReportedCopy(node))).IsEmpty;
+        if (!procedure.HoldsElections && !isReadyOnGoalVersion) return null;
+        var needed = procedure.Goal.Task == DatabaseTask.Undo ? NodeSet.Of(procedure.Node) & cluster.AllNodes : copies.AwaitedNodes;
+        var absent = needed - copies.RunningNodes - copies.StartingNodes;
 
         // Advise ending the procedure only if it has failed, has no node to wait for, or needs a node that is absent or
         // runs another version.
-        var isStuck = open.Failure != "" || !absent.IsEmpty || needed.IsEmpty
-            || !(needed & copies.Present).Where(node => !open.Concerns(copies.CopyOn(node))).IsEmpty;
-        return WaitOf(
+        var isStuck = procedure.Failure != "" || !absent.IsEmpty || needed.IsEmpty
+            || !(needed & copies.RunningNodes).Where(node => !procedure.AppliesTo(copies.GetReportedCopy(node))).IsEmpty;
+        return CreateWait(
             group.Id, $"{summary.Name}: {summary.Activity}",
-            absent.Select(node => ForNode(group, node, now)).SelectMany(each => each).Concat(isStuck ? [end] : []));
+            absent.Select(node => ListNodeRemedies(group, node, situation)).SelectMany(each => each).Concat(isStuck ? [endAdvice] : []));
     }
 
     /// <summary>Lists the remedies for a promotable group of which no instance may be promoted.</summary>
-    private IEnumerable<Advice> ForPromotion(ResourceGroup group, Situation now, Plan plan)
+    private IEnumerable<Advice> ListPromotionRemedies(ResourceGroup group, Situation situation, Plan plan)
     {
-        if (!now.IsManaged[group.Index] || cluster.Properties.MaintenanceMode) return [Manage(group)];
-        if (now.MissingTicket(group, forPromotion: true) is { } ticket) return [Grant(ticket)];
+        if (!situation.IsManaged[group.Index] || cluster.Properties.MaintenanceMode) return [AdviseManage(group)];
+        if (situation.FindMissingTicket(group, forPromotion: true) is { } ticket) return [AdviseGrant(ticket)];
         // The surviving node of a pair without fencing commits no promotion score until its peer is back or confirmed
         // off (the-last-node-of-an-unfenced-pair-promotes-after-a-confirmation).
         if (PairRules.SurvivorCommitsAlone(cluster) && !cluster.Properties.FencingEnabled
-            && Absent - now.KnownOff is { IsEmpty: false } peer)
-            return ForFencing(peer).Concat(ForPlacement(group, now, plan));
-        if (DatabaseCopies.Of(group, now) is not null)
-            return ForPlacement(group, now, plan).Append(AskWhy(group.Id));
-        var score = Inquire(
+            && AbsentNodes - situation.KnownOff is { IsEmpty: false } peer)
+            return ListFencingRemedies(peer).Concat(ListPlacementRemedies(group, situation, plan));
+        if (DatabaseCopies.Create(group, situation) is not null)
+            return ListPlacementRemedies(group, situation, plan).Append(AdviseWhyCommand(group.Id));
+        var score = AdviseInquiry(
             "if the agent sets no promotion score, and NODE is certain to have the newest data",
             $"ocf node attribute master-{group.Members[0].Id} 100 --until-boot --node NODE");
-        return ForPlacement(group, now, plan).Append(score);
+        return ListPlacementRemedies(group, situation, plan).Append(score);
     }
 
     /// <summary>
     /// Lists the remedies that would let the group be placed, including those for the stopped groups that it depends
     /// on.
     /// </summary>
-    private IEnumerable<Advice> ForPlacement(ResourceGroup group, Situation now, Plan plan)
+    private IEnumerable<Advice> ListPlacementRemedies(ResourceGroup group, Situation situation, Plan plan)
     {
         // A breadth-first walk: the list begins with the group itself, and grows by the stopped groups that it needs.
-        var chain = new List<ResourceGroup> { group };
-        for (var i = 0; i < chain.Count && i < WaitSummary.MaxRemedies; i++)
+        var groups = new List<ResourceGroup> { group };
+        for (var i = 0; i < groups.Count && i < WaitSummary.MaxRemedies; i++)
         {
-            var each = chain[i];
-            foreach (var id in i > 0 ? ServiceTargets.DisabledIn(each, decisions) : [])
-                yield return Order(OperatorAction.Enable, id);
-            if (i > 0 && !now.IsManaged[each.Index]) yield return Manage(each);
-            if (now.MissingTicket(each) is { } ticket) yield return Grant(ticket);
+            var current = groups[i];
+            foreach (var id in i > 0 ? ServiceTargetCalculator.ListDisabledIds(current, decisions) : [])
+                yield return AdviseCommand(OperatorAction.Enable, id);
+            if (i > 0 && !situation.IsManaged[current.Index]) yield return AdviseManage(current);
+            if (situation.FindMissingTicket(current) is { } ticket) yield return AdviseGrant(ticket);
             foreach (var node in cluster.AllNodes)
-                if (!plan.Why.Schedule.OwnBanOn(each, node).IsConfigured)
-                    foreach (var remedy in ForNode(each, node, now))
+                if (!plan.Explanations.Schedule.GetBanReasonIfAvailable(current, node).IsConfigured)
+                    foreach (var remedy in ListNodeRemedies(current, node, situation))
                         yield return remedy;
-            foreach (var needed in OutageCauses.NeededBy(each, cluster))
-                if (now.Table.RunningOn(needed.Members[^1].Index).IsEmpty && !chain.Contains(needed))
-                    chain.Add(needed);
+            foreach (var needed in OutageDiagnoser.GetDependencies(current, cluster))
+                if (situation.Table.RunningOn(needed.Members[^1].Index).IsEmpty && !groups.Contains(needed))
+                    groups.Add(needed);
         }
     }
 
     /// <summary>Lists the remedies that would make this node eligible to run the group.</summary>
-    private IEnumerable<Advice> ForNode(ResourceGroup group, NodeId node, Situation now)
+    private IEnumerable<Advice> ListNodeRemedies(ResourceGroup group, NodeId node, Situation situation)
     {
         var name = cluster.NameOf(node);
-        if (now.Locked.Contains(node)) yield return Order(OperatorAction.Unlock, subject: "", name);
-        else if (now.Standby.Contains(node)) yield return Order(OperatorAction.Unstandby, subject: "", name);
-        else if (!members.Contains(node)) yield return Start(node);
-        if (now.Maintenance.Contains(node)) yield return Order(OperatorAction.Unmaintenance, subject: "", name);
-        if (now.Banned[group.Index].Contains(node)) yield return Order(OperatorAction.Unmove, group.Id);
+        if (situation.Locked.Contains(node)) yield return AdviseCommand(OperatorAction.Unlock, subject: "", name);
+        else if (situation.Standby.Contains(node)) yield return AdviseCommand(OperatorAction.Unstandby, subject: "", name);
+        else if (!members.Contains(node)) yield return AdviseStart(node);
+        if (situation.Maintenance.Contains(node)) yield return AdviseCommand(OperatorAction.Unmaintenance, subject: "", name);
+        if (situation.Banned[group.Index].Contains(node)) yield return AdviseCommand(OperatorAction.Unmove, group.Id);
         if (!members.Contains(node)) yield break;
         foreach (var member in group.Members)
-            if (now.Table.BannedOn(member.Index).Contains(node)
-                || now.Table[node, member.Index].Demands is OnFail.Stop or OnFail.Block)
-                yield return CleanUp(member.Id);
+            if (situation.Table.BannedOn(member.Index).Contains(node)
+                || situation.Table[node, member.Index].Demands is OnFail.Stop or OnFail.Block)
+                yield return AdviseCleanup(member.Id);
         foreach (var resource in cluster.Resources)
-            if (now.Table.Demanding(resource.Index, OnFail.Standby).Contains(node))
-                yield return CleanUp(resource.Id);
+            if (situation.Table.Demanding(resource.Index, OnFail.Standby).Contains(node))
+                yield return AdviseCleanup(resource.Id);
     }
 
     /// <summary>Advises the command that ends whatever keeps the group unmanaged.</summary>
-    private Advice Manage(ResourceGroup group)
+    private Advice AdviseManage(ResourceGroup group)
     {
-        if (cluster.Properties.MaintenanceMode) return EndMaintenanceMode;
+        if (cluster.Properties.MaintenanceMode) return EndMaintenanceAdvice;
         if (group.IsUnderMaintenance) return new(AdviceKind.Edit, $"resource update {group.Id} meta maintenance=false");
-        return Order(OperatorAction.Manage, group.Id);
+        return AdviseCommand(OperatorAction.Manage, group.Id);
     }
 
-    private static Advice CleanUp(string id) =>
-        Order(OperatorAction.Cleanup, id) with { Condition = "after fixing the cause" };
+    private static Advice AdviseCleanup(string id) =>
+        AdviseCommand(OperatorAction.Cleanup, id) with { Condition = "after fixing the cause" };
 
-    private static Advice Grant(string ticket) =>
+    private static Advice AdviseGrant(string ticket) =>
         new(AdviceKind.Grant, ticket) { Condition = "if no other site holds it" };
 
-    private static Advice Inquire(string condition, string command) =>
+    private static Advice AdviseInquiry(string condition, string command) =>
         new(AdviceKind.Inquiry, command) { Condition = condition };
 
-    private Advice Start(NodeId node) => new(AdviceKind.Start, Nodes: cluster.NameOf(node))
+    private Advice AdviseStart(NodeId node) => new(AdviceKind.Start, Nodes: cluster.NameOf(node))
     {
         Condition = givenUp.Contains(node)
             ? $"on the replacement of {cluster.NameOf(node)}, with no data directory from before the recovery"
@@ -336,14 +336,14 @@ internal sealed class Waits(
     /// Advises fencing the node, or confirming that it is off if every fencing level needs a watchdog. A watchdog is
     /// disarmed together with fencing, so it proves nothing.
     /// </summary>
-    private Advice Fence(NodeId node) => cluster.LevelsOf(node).Any(level => !level.Devices.Any(it => it.IsWatchdog))
+    private Advice AdviseFence(NodeId node) => cluster.LevelsOf(node).Any(level => !level.Devices.Any(device => device.IsWatchdog))
         ? new(AdviceKind.Fence, Nodes: cluster.NameOf(node))
-        : Confirm(node);
+        : AdviseConfirm(node);
 
-    private Advice Confirm(NodeId node) => new(AdviceKind.Confirm, Nodes: cluster.NameOf(node))
+    private Advice AdviseConfirm(NodeId node) => new(AdviceKind.Confirm, Nodes: cluster.NameOf(node))
     {
         Condition = $"after making sure that {cluster.NameOf(node)} is off",
     };
 
-    private string Names(NodeSet nodes) => string.Join(", ", nodes.Select(cluster.NameOf));
+    private string FormatNames(NodeSet nodes) => string.Join(", ", nodes.Select(cluster.NameOf));
 }

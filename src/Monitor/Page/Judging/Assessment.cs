@@ -27,7 +27,7 @@ internal sealed class Assessment
             .. from each in verdict.Findings
                group each by (each.Level, each.Finding.Sentence, each.Reason,
                    string.Concat(each.Remedies)) into duplicates
-               select duplicates.First() with { Where = ListFirst(duplicates.Select(each => each.Where)) },
+               select duplicates.First() with { Location = ListFirst(duplicates.Select(each => each.Location)) },
         ];
     }
 

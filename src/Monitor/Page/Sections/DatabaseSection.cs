@@ -21,10 +21,10 @@ internal static class DatabaseSection
 
     private static Html RenderRow(CopySummary copy) => $"""
         <tr data-key="{copy.Node}"><th scope="row" class="sign {HealthVerdict.LevelOf(copy)}">{copy.Node}</th>
-        <td>{(copy.Role == CopyRole.None ? "" : copy.Role.Word())}</td>
+        <td>{(copy.Role == CopyRole.None ? "" : copy.Role.ToDisplayName())}</td>
         <td>{copy.Activity}<p class="quiet">{JoinRemarks(copy)}</p></td>
         <td>{Html.If(copy.Timeline > 0, $"{copy.Timeline}")}</td>
-        <td>{(copy.Timeline > 0 ? CopyWords.Lsn(copy.Position) : "")}</td>
-        <td>{(copy.Lag is { } lag ? CopyWords.Size(lag) : "")}</td></tr>
+        <td>{(copy.Timeline > 0 ? DatabaseCopyFormatter.FormatLsn(copy.Position) : "")}</td>
+        <td>{(copy.Lag is { } lag ? DatabaseCopyFormatter.FormatSize(lag) : "")}</td></tr>
         """;
 }

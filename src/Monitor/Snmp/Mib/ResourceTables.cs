@@ -28,7 +28,7 @@ internal static class ResourceTables
 
     public static MibTable[] Build(Snapshot snapshot) =>
     [
-        BuildResourceTable(snapshot.Status, ResourceJudge.IsAllKnown(snapshot.Status.Nodes)),
+        BuildResourceTable(snapshot.Status, ResourceHealthEvaluator.AreReportsComplete(snapshot.Status.Nodes)),
         BuildInstanceTable(snapshot.Status),
         BuildGroupTable(snapshot.Status), BuildDeviceTable(snapshot), BuildFenceTable(snapshot.Status),
         BuildOutageTable(snapshot),

@@ -4,7 +4,7 @@ using Ocf.Client;
 namespace Ocf.Native;
 
 /// <summary>The events of a topic in the replicated state.</summary>
-internal sealed class TopicSource(TopicReading reading) : IEventSource
+internal sealed class TopicSource(TopicEventStream reading) : IEventSource
 {
     public async IAsyncEnumerable<TopicEvent> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
     {

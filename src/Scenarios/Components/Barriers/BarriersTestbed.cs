@@ -10,7 +10,7 @@ public static class BarriersTestbed
     /// <summary>The workload of clients that enter barriers.</summary>
     public static WorkloadKind Parties { get; } = new("barrier-parties");
 
-    /// <summary>The invariant S11, which <see cref="BarrierAgreement"/> checks.</summary>
+    /// <summary>The invariant S11, which <see cref="BarrierAgreementChecker"/> checks.</summary>
     public static Promise Agreement { get; } = new(
         "S11",
         "barrier-agreement",
@@ -18,7 +18,7 @@ public static class BarriersTestbed
         "no party passes a barrier before all have entered",
         "A party has passed a barrier too early, was told another end of a generation than the others, or was told "
         + "none. Look at the parties that were lost or had withdrawn just before.",
-        static truth => truth is IProgramTruth played ? new BarrierAgreement(played) : null)
+        static truth => truth is IProgramTruth clientTruth ? new BarrierAgreementChecker(clientTruth) : null)
     {
         Exemptions = [ClientOfDegradedNodeExemption.Definition],
         WhyUnknown = "this world plays no clients",

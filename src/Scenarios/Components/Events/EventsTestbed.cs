@@ -13,7 +13,7 @@ public static class EventsTestbed
     /// <summary>The workload of clients that read the cluster's built-in topics.</summary>
     public static WorkloadKind ClusterReaders { get; } = new("cluster-topics");
 
-    /// <summary>The invariant S9, which <see cref="EventOrder"/> checks.</summary>
+    /// <summary>The invariant S9, which <see cref="EventOrderChecker"/> checks.</summary>
     public static Promise Order { get; } = new(
         "S9",
         "event-order",
@@ -21,7 +21,7 @@ public static class EventsTestbed
         "every event comes once, in one order, and no gap is silent",
         "A client was told an event twice, at another place than others were, or not at all. Look at requests that "
         + "were repeated, and at nodes that have fetched the replicated state.",
-        static truth => truth is IProgramTruth played ? new EventOrder(played) : null)
+        static truth => truth is IProgramTruth clientTruth ? new EventOrderChecker(clientTruth) : null)
     {
         Exemptions = [ClientOfDegradedNodeExemption.Definition, RemovedPublisherExemption.Definition],
         WhyUnknown = "this world plays no clients",

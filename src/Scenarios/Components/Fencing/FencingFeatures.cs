@@ -9,17 +9,17 @@ namespace Ocf.Scenarios;
 internal static class FencingFeatures
 {
     /// <summary>The names of the features that cannot work without fencing.</summary>
-    private static readonly string[] NeedFencing = ["on-fail", "a ticket", "no-quorum-policy", "remote nodes"];
+    private static readonly string[] FeaturesNeedingFencing = ["on-fail", "a ticket", "no-quorum-policy", "remote nodes"];
 
     /// <summary>The features with which a node can drop out of the view while its resources keep running.</summary>
-    private static readonly string[] LoseLiveNodes =
+    private static readonly string[] FeaturesLosingLiveNodes =
     [
         "a restart of all nodes", "an upgrade", "a noisy network", "a pulled cable", "operators' commands",
         "a burst of faults", "a firewall that rejects", "a node that cannot follow a change",
     ];
 
     /// <summary>The kinds of fencing, of which a run gets at most one. The first must be "no fencing".</summary>
-    private static readonly Feature[] Kinds =
+    private static readonly Feature[] FencingKinds =
     [
         new("no fencing", OneIn: 20, draft =>
         {
@@ -30,29 +30,29 @@ internal static class FencingFeatures
         })
         {
             Fits = draft => !draft.HasAllObjects,
-            Excludes = NeedFencing,
+            Excludes = FeaturesNeedingFencing,
         },
-        new("storage fencing", OneIn: 8, draft => Use(draft, "id: san, agent: fence_scsi")),
-        new("an agent that asks for unfencing", OneIn: 20, draft => Use(draft, "id: lun, agent: 'sim:unfencing'")),
-        new("network fencing", OneIn: 16, draft => Use(draft, "id: port, agent: fence_ifmib, cuts: network")),
+        new("storage fencing", OneIn: 8, draft => ReplaceDevices(draft, "id: san, agent: fence_scsi")),
+        new("an agent that asks for unfencing", OneIn: 20, draft => ReplaceDevices(draft, "id: lun, agent: 'sim:unfencing'")),
+        new("network fencing", OneIn: 16, draft => ReplaceDevices(draft, "id: port, agent: fence_ifmib, cuts: network")),
         new("a poison pill", OneIn: 8, draft =>
-            Use(draft, $"id: pill, agent: fence_poison_pill, timeout: {Timeout(draft)}")),
-        new("watchdogs", OneIn: 4, draft => Use(draft, $"id: dog, agent: fence_watchdog, timeout: {Timeout(draft)}"))
+            ReplaceDevices(draft, $"id: pill, agent: fence_poison_pill, timeout: {DeviceTimeout(draft)}")),
+        new("watchdogs", OneIn: 4, draft => ReplaceDevices(draft, $"id: dog, agent: fence_watchdog, timeout: {DeviceTimeout(draft)}"))
         {
             Fits = draft => !draft.IsPair,
             Excludes = ["a pair"],
         },
         // Not for a pair, whose fencing delays would not decide a race between two kinds of device.
-        new("mixed kinds of fencing", OneIn: 4, Mix) { Fits = draft => !draft.IsPair, Excludes = ["a pair"] },
+        new("mixed kinds of fencing", OneIn: 4, MixDeviceKinds) { Fits = draft => !draft.IsPair, Excludes = ["a pair"] },
         new("fencing levels", OneIn: 8, draft =>
         {
-            Use(draft, [.. "board left right".Split().Select(id => $"id: {id}, agent: 'sim:power-switch'")]);
+            ReplaceDevices(draft, [.. "board left right".Split().Select(id => $"id: {id}, agent: 'sim:power-switch'")]);
             draft.Set("fencing-topology", "{all: [board, [left, right]]}");
         }),
         new("a fenced path", OneIn: 16, draft =>
         {
             draft.Add("resources", "id: share, agent: 'ocf:heartbeat:Dummy', meta: {requires: unfencing}");
-            Use(draft, "id: export, agent: 'sim:storage', resources: [share]", "id: san, agent: 'sim:storage'");
+            ReplaceDevices(draft, "id: export, agent: 'sim:storage', resources: [share]", "id: san, agent: 'sim:storage'");
             draft.Set("fencing-topology", "{all: [[export, san]]}");
         }),
         new("fencing by reboot", OneIn: 3, draft =>
@@ -73,13 +73,13 @@ internal static class FencingFeatures
         },
         new("kdump", OneIn: 8, draft =>
         {
-            Use(draft, "id: dump, agent: fence_kdump, timeout: 5s", "id: pdu, agent: 'sim:power-switch'");
+            ReplaceDevices(draft, "id: dump, agent: fence_kdump, timeout: 5s", "id: pdu, agent: 'sim:power-switch'");
             draft.Set("fencing-topology", "{all: [dump, pdu]}");
         }),
         new("a fencing heuristic", OneIn: 16, draft =>
         {
             var agent = draft.OneOf("'sim:power-switch'", "fence_scsi");
-            Use(draft, $"id: main, agent: {agent}", "id: ping, agent: fence_heuristics_ping");
+            ReplaceDevices(draft, $"id: main, agent: {agent}", "id: ping, agent: fence_heuristics_ping");
             draft.Set("fencing-topology", "{all: [[main, ping]]}");
         }),
     ];
@@ -87,13 +87,13 @@ internal static class FencingFeatures
     public static IReadOnlyList<Feature> All { get; } =
     [
         // The kinds of fencing exclude each other.
-        .. Kinds.Select(kind => kind with { Excludes = [.. kind.Excludes, .. Kinds.Select(each => each.Name)] }),
-        Feature.Property("priority-fencing-delay", 12, "10s"),
-        Feature.Property("fence-loop-window", 16, "0s", "10s"),
-        Feature.Property("impaired-node-waits", 16, "false"),
-        Feature.Property("startup-fencing", 8, "false") with
+        .. FencingKinds.Select(kind => kind with { Excludes = [.. kind.Excludes, .. FencingKinds.Select(each => each.Name)] }),
+        Feature.ForProperty("priority-fencing-delay", 12, "10s"),
+        Feature.ForProperty("fence-loop-window", 16, "0s", "10s"),
+        Feature.ForProperty("impaired-node-waits", 16, "false"),
+        Feature.ForProperty("startup-fencing", 8, "false") with
         {
-            Fits = draft => draft.Get("properties", "no-quorum-policy") != "ignore",
+            Fits = draft => draft.GetSetting("properties", "no-quorum-policy") != "ignore",
             Excludes = ["no fencing"],
         },
         new("random fencing delays", OneIn: 8, draft =>
@@ -114,7 +114,7 @@ internal static class FencingFeatures
         new("links that stay lossy", OneIn: 24, draft => draft.AddStep(
             $"at: 20s, for: 60s..100s, link: {{from: {draft.OneOf(draft.Members)}, both-ways: true, loss: 35%}}"))
         {
-            IsLate = true, Fits = draft => draft.ChoosesFaults && draft.Members.Length > 1 && !IsUnfenced(draft),
+            IsLate = true, Fits = draft => draft.MayChooseFaults && draft.Members.Length > 1 && !IsUnfenced(draft),
             Excludes = ["no fencing", "a cluster at rest"],
         },
         new("a leave beside a node that returns", OneIn: 12, draft =>
@@ -125,23 +125,23 @@ internal static class FencingFeatures
             draft.AddStep($"at: 10s..13s, restart: {{node: {second}, down-for: 1s..10s, join-timeout: 20s}}");
         })
         {
-            IsLate = true, Fits = draft => draft.ChoosesFaults && draft.Members.Length > 1,
+            IsLate = true, Fits = draft => draft.MayChooseFaults && draft.Members.Length > 1,
             Excludes = ["a node that never starts"],
         },
-        new("changes of fence devices", OneIn: 5, ChangeDevice),
+        new("changes of fence devices", OneIn: 5, AddDeviceChange),
         new("a node that an agent terminates", OneIn: 16, draft =>
             draft.AddStep($"at: 5s..25s, for: 5s..10s, terminate: {draft.OneOf(draft.Nodes)}"))
         {
             Excludes = ["no fencing", "an upgrade", "an upgrade by clean restarts"],
         },
         // A node's resources stop when it loses power, so under these faults S1 and S2 hold without fencing.
-        Unfenced("failover without fencing", LoseLiveNodes, draft => draft.SuggestToChaos(
+        CreateUnfencedFeature("failover without fencing", FeaturesLosingLiveNodes, draft => draft.SetOnChaosIfAbsent(
             "mix", "[blackout, fast-reboot, crash, power-off, restart, standby, move, resource-die]")) with
         {
-            Fits = draft => IsUnfenced(draft) && draft.ChoosesFaults,
+            Fits = draft => IsUnfenced(draft) && draft.MayChooseFaults,
         },
         // S1 and S2 hold under any fault for a resource pinned to one node, and for a clone that runs on all nodes.
-        Unfenced("pinned resources without fencing", ["failover without fencing"], draft =>
+        CreateUnfencedFeature("pinned resources without fencing", ["failover without fencing"], draft =>
         {
             var others = string.Join(", ", draft.Nodes.Skip(1).Select(node => $"{node}: INFINITY"));
             draft.SetOnEach("resources", "avoid", $"{{{others}}}");
@@ -151,25 +151,25 @@ internal static class FencingFeatures
         new("elections without fencing", OneIn: 1, draft =>
         {
             draft.AddWorkload(
-                $"id: candidates, kind: state-holder, clients: 9, keys: 2, think: 500ms..3s, until: {Draft.End}");
+                $"id: candidates, kind: state-holder, clients: 9, keys: 2, think: 500ms..3s, until: {ScenarioDraft.WorkloadEnd}");
             foreach (var at in (string[])["3s..5s", "15s..17s", "27s..29s"])
                 draft.AddStep($"at: {at}, for: 5s..10s, unplug: {draft.OneOf(draft.Members)}");
         })
         {
             IsLate = true,
             Fits = draft => IsUnfenced(draft) && draft.Members.Length > 2,
-            Excludes = ["failover without fencing", "a pair", .. WithFencing],
+            Excludes = ["failover without fencing", "a pair", .. FeaturesWithFencing],
         },
     ];
 
     /// <summary>The names of the features that need fencing, or configure a kind of it.</summary>
-    private static string[] WithFencing =>
-        [.. NeedFencing, "startup-fencing", .. Kinds.Skip(1).Select(each => each.Name)];
+    private static string[] FeaturesWithFencing =>
+        [.. FeaturesNeedingFencing, "startup-fencing", .. FencingKinds.Skip(1).Select(each => each.Name)];
 
-    private static bool IsUnfenced(Draft draft) => draft.Get("properties", "fencing-enabled") == "false";
+    private static bool IsUnfenced(ScenarioDraft draft) => draft.GetSetting("properties", "fencing-enabled") == "false";
 
     /// <summary>Creates a feature that runs resources in a cluster without fencing.</summary>
-    private static Feature Unfenced(string name, string[] excludes, Action<Draft> add) => new(name, OneIn: 1, draft =>
+    private static Feature CreateUnfencedFeature(string name, string[] excludes, Action<ScenarioDraft> add) => new(name, OneIn: 1, draft =>
     {
         draft.SetProperty("stop-all-resources", "false");
         add(draft);
@@ -177,31 +177,31 @@ internal static class FencingFeatures
     {
         IsLate = true,
         Fits = IsUnfenced,
-        Excludes = [.. excludes, .. WithFencing, "a cluster at rest"],
+        Excludes = [.. excludes, .. FeaturesWithFencing, "a cluster at rest"],
     };
 
     /// <summary>
     /// Configures two kinds of device: one as the other's fallback, both in one level, or each for some of the nodes.
     /// </summary>
-    private static void Mix(Draft draft)
+    private static void MixDeviceKinds(ScenarioDraft draft)
     {
-        string[] switches = ["'sim:power-switch'", "fence_scsi", "fence_ifmib, cuts: network"];
-        string[] resets =
-            [$"fence_watchdog, timeout: {Timeout(draft)}", $"fence_poison_pill, timeout: {Timeout(draft)}"];
+        string[] switchAgents = ["'sim:power-switch'", "fence_scsi", "fence_ifmib, cuts: network"];
+        string[] selfResetAgents =
+            [$"fence_watchdog, timeout: {DeviceTimeout(draft)}", $"fence_poison_pill, timeout: {DeviceTimeout(draft)}"];
         var layout = draft.OneOf("fallback", "fallback", "together", draft.Nodes.Length > 1 ? "by node" : "fallback");
-        var first = draft.OneOf(switches);
-        var second = draft.OneOf([.. switches.Except([first]), .. layout == "together" ? [] : resets]);
+        var first = draft.OneOf(switchAgents);
+        var second = draft.OneOf([.. switchAgents.Except([first]), .. layout == "together" ? [] : selfResetAgents]);
         if (layout == "by node")
         {
-            var odd = draft.OneOf(draft.Nodes);
-            var (some, others) = draft.OneOf("one", "most") == "one" ? (first, second) : (second, first);
-            Use(
-                draft, $"id: first, agent: {some}, targets: [{odd}]",
-                $"id: second, agent: {others}, targets: [{string.Join(", ", draft.Nodes.Except([odd]))}]");
+            var singledOutNode = draft.OneOf(draft.Nodes);
+            var (singledOutAgent, otherAgent) = draft.OneOf("one", "most") == "one" ? (first, second) : (second, first);
+            ReplaceDevices(
+                draft, $"id: first, agent: {singledOutAgent}, targets: [{singledOutNode}]",
+                $"id: second, agent: {otherAgent}, targets: [{string.Join(", ", draft.Nodes.Except([singledOutNode]))}]");
             return;
         }
 
-        Use(draft, $"id: first, agent: {first}", $"id: second, agent: {second}");
+        ReplaceDevices(draft, $"id: first, agent: {first}", $"id: second, agent: {second}");
         draft.Set("fencing-topology", layout == "together" ? "{all: [[first, second]]}" : "{all: [first, second]}");
         if (layout == "fallback") draft.AddStep("at: 0s..20s, for: 10s..20s, fail-device: {device: first}");
     }
@@ -210,11 +210,11 @@ internal static class FencingFeatures
     /// Adds a step that changes a device's timeout. If a spare power switch is added, the step may change the device's
     /// targets instead.
     /// </summary>
-    private static void ChangeDevice(Draft draft)
+    private static void AddDeviceChange(ScenarioDraft draft)
     {
         if (draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().ToArray() is not [.., var last] devices) return;
         // The timeout must fit the token, so it is longer if the token is long.
-        var change = $"timeout: {(draft.Get("timing", "token") == "5s" ? 80 : 40)}s";
+        var change = $"timeout: {(draft.GetSetting("timing", "token") == "5s" ? 80 : 40)}s";
         // Not for a pair, whose fencing delays would not decide a race between two kinds of device.
         if (devices.Length == 1 && !draft.IsPair && last.TextOf("id") is "dog" or "pill")
         {
@@ -230,11 +230,11 @@ internal static class FencingFeatures
     /// Returns a device timeout that is long enough for the cluster's token, and for the longest token that a generated
     /// change can set.
     /// </summary>
-    private static string Timeout(Draft draft) =>
-        $"{WatchdogTimes.LeastTokens * (draft.Get("timing", "token") == "5s" ? 5 : 2)}s";
+    private static string DeviceTimeout(ScenarioDraft draft) =>
+        $"{WatchdogTimes.LeastTokens * (draft.GetSetting("timing", "token") == "5s" ? 5 : 2)}s";
 
     /// <summary>Replaces all fence devices. In a pair one node gets a delay, which decides a fencing race.</summary>
-    private static void Use(Draft draft, params string[] devices)
+    private static void ReplaceDevices(ScenarioDraft draft, params string[] devices)
     {
         draft.Set("fencing", "[]");
         foreach (var device in devices) draft.Add("fencing", device);

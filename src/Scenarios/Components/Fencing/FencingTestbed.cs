@@ -16,7 +16,7 @@ public static class FencingTestbed
         "nothing is recovered from a node that may still run it",
         "A resource was started while a node that may still run it had power. It may have gone well this time. Look "
         + "for what made the starting node believe that the other one was off.",
-        static truth => new FenceFirst(truth))
+        static truth => new FenceBeforeTakeoverChecker(truth))
     {
         Exemptions = [SwitchoverWithoutStopExemption.Definition],
     };
@@ -29,7 +29,7 @@ public static class FencingTestbed
         "nothing is fenced or stopped without need",
         "A node was fenced that was well, or was fenced over and over, or a resource that was well was stopped. Look "
         + "for a stale decision.",
-        static truth => truth is IServiceTruth exact ? new NeedlessFencingChecker(exact) : null)
+        static truth => truth is IServiceTruth serviceTruth ? new NeedlessFencingChecker(serviceTruth) : null)
     {
         Exemptions =
         [
@@ -40,9 +40,9 @@ public static class FencingTestbed
         WhyUnknown = "no report shows whether a node was well when it was fenced",
     };
 
-    public static Metric FenceSeconds { get; } = Metric.OfOutages(
-        "fence_seconds", "from the first request to cut a node to its being confirmed off", FenceTimes.Of,
-        FenceTimes.WithOpenOnes);
+    public static Metric FenceSeconds { get; } = Metric.ForOutages(
+        "fence_seconds", "from the first request to cut a node to its being confirmed off", FenceTimes.ListCompleted,
+        FenceTimes.ListIncludingUnfinished);
 
     public static Metric FencingCount { get; } = Metric.AtEnd(
         "fencing_count",

@@ -5,7 +5,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks L2: no node is fenced without need. <see cref="NeedlessStops"/> checks the rest of the invariant.
+/// Checks L2: no node is fenced without need. <see cref="NeedlessStopChecker"/> checks the rest of the invariant.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -24,92 +24,92 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
 {
     // By requester: the targets that were reported off to it, those that it is fencing again nevertheless, and those
     // for which that one allowed repetition has been answered.
-    private readonly NodeSet[] _heardOff = new NodeSet[truth.Cluster.Nodes.Count];
+    private readonly NodeSet[] _reportedOff = new NodeSet[truth.Cluster.Nodes.Count];
     private readonly NodeSet[] _repeating = new NodeSet[truth.Cluster.Nodes.Count];
-    private readonly NodeSet[] _repeated = new NodeSet[truth.Cluster.Nodes.Count];
+    private readonly NodeSet[] _repetitionAnswered = new NodeSet[truth.Cluster.Nodes.Count];
 
     // By requester: the incarnation to which the sets above belong.
     private readonly int[] _incarnations = new int[truth.Cluster.Nodes.Count];
 
     // By target: the incarnation in which it was last fenced, and by which node.
-    private readonly int[] _cutIncarnations = new int[truth.Cluster.Nodes.Count];
-    private readonly NodeId[] _cutBy = new NodeId[truth.Cluster.Nodes.Count];
+    private readonly int[] _fencedIncarnations = new int[truth.Cluster.Nodes.Count];
+    private readonly NodeId[] _fencedBy = new NodeId[truth.Cluster.Nodes.Count];
 
     // By requester and target: the target's latest incarnation in the requester's view, as of the last request.
-    private readonly ulong[,] _askedFor = new ulong[truth.Cluster.Nodes.Count, truth.Cluster.Nodes.Count];
+    private readonly ulong[,] _requestedIncarnations = new ulong[truth.Cluster.Nodes.Count, truth.Cluster.Nodes.Count];
 
     // By requester and target: the requester's defect, if its last request must not succeed against that healthy
     // target.
     private readonly string?[,] _defects = new string?[truth.Cluster.Nodes.Count, truth.Cluster.Nodes.Count];
-    private readonly StopCauses _causes = new(truth);
-    private readonly LossyLinkExemption _lossy = new(truth);
-    private long _seen;
+    private readonly StopCauseTracker _causes = new(truth);
+    private readonly LossyLinkExemption _lossyLink = new(truth);
+    private long _checkedEntryCount;
 
     public Aspect Judges => Aspect.Fencing | Aspect.Resources | Aspect.Views | Aspect.Machines | Aspect.Raised;
 
-    private NeedlessStops Stops => field ??= new NeedlessStops(truth, _causes);
+    private NeedlessStopChecker StopChecker => field ??= new NeedlessStopChecker(truth, _causes);
 
-    private KeptByZones Kept => field ??= new KeptByZones(truth, Stops);
+    private ZoneStopChecker ZoneChecker => field ??= new ZoneStopChecker(truth, StopChecker);
 
     public string? Look()
     {
-        _causes.Check();
+        _causes.Update();
         var entries = truth.Fencing.Entries;
-        var fresh = (int)Math.Min(entries.Count, truth.Fencing.Count - _seen);
-        _seen = truth.Fencing.Count;
-        for (var i = entries.Count - fresh; i < entries.Count; i++)
-            if (Judge(entries[i]) is { } offence)
-                return offence;
-        return Stops.Check() ?? Kept.Check();
+        var newEntryCount = (int)Math.Min(entries.Count, truth.Fencing.Count - _checkedEntryCount);
+        _checkedEntryCount = truth.Fencing.Count;
+        for (var i = entries.Count - newEntryCount; i < entries.Count; i++)
+            if (CheckEntry(entries[i]) is { } violation)
+                return violation;
+        return StopChecker.Check() ?? ZoneChecker.Check();
     }
 
-    private string? Judge(FencingEntry entry) => entry.Kind switch
+    private string? CheckEntry(FencingEntry entry) => entry.Kind switch
     {
-        FencingKind.Asked => OnAsked(entry),
-        FencingKind.Cut => OnCut(entry),
+        FencingKind.Asked => CheckRequest(entry),
+        FencingKind.Cut => CheckPowerCut(entry),
         FencingKind.Told => OnReported(entry),
         FencingKind.Restored => OnRestored(entry.Target),
         _ => null,
     };
 
     /// <summary>Checks a fencing request: whether it repeats an answered one, and whether it has a cause.</summary>
-    private string? OnAsked(FencingEntry entry)
+    private string? CheckRequest(FencingEntry entry)
     {
-        var by = truth.Cluster.NameOf(entry.By);
+        var requester = truth.Cluster.NameOf(entry.By);
         var target = truth.Cluster.NameOf(entry.Target);
-        Refresh(entry.By);
+        ResetIfRestarted(entry.By);
         _defects[entry.By.Index, entry.Target.Index] = null;
-        ref var askedFor = ref _askedFor[entry.By.Index, entry.Target.Index];
+        ref var requestedIncarnation = ref _requestedIncarnations[entry.By.Index, entry.Target.Index];
         var incarnation = truth.ViewOf(entry.By)?.LastLifeOf(entry.Target) ?? 0;
-        if (incarnation > askedFor) _repeated[entry.By.Index] -= entry.Target;
-        askedFor = Math.Max(askedFor, incarnation);
-        var isRepeated = _heardOff[entry.By.Index].Contains(entry.Target);
-        var wasRepeated = _repeated[entry.By.Index].Contains(entry.Target);
+        if (incarnation > requestedIncarnation) _repetitionAnswered[entry.By.Index] -= entry.Target;
+        requestedIncarnation = Math.Max(requestedIncarnation, incarnation);
+        var isRepeated = _reportedOff[entry.By.Index].Contains(entry.Target);
+        var wasRepeated = _repetitionAnswered[entry.By.Index].Contains(entry.Target);
         if ((isRepeated || wasRepeated) && !FencedOnceMoreExemption.Excuses(truth, wasRepeated))
-            return $"{by} has {target} fenced again and again, though it was told that {target} is off";
+            return $"{requester} has {target} fenced again and again, though it was told that {target} is off";
         if (isRepeated) _repeating[entry.By.Index] += entry.Target;
 
         // An operator's command, the no-quorum policy or a failure on the target justifies the request.
         if (truth.IsOrderedFenced(entry.Target)) return null;
         var fencesItself = entry.By == entry.Target && truth.Cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Fence;
-        if ((fencesItself && !truth.Quorate(entry.By)) || _causes.CallsForFencing(entry.Target)) return null;
-        if (_lossy.IsSecondEnd(entry.Target))
-            return $"{by} fences {target}, although {truth.Cluster.NameOf(_lossy.Fenced)} at the other end of the "
+        if ((fencesItself && !truth.Quorate(entry.By)) || _causes.RequiresFencing(entry.Target)) return null;
+        if (_lossyLink.IsOtherEndOfFencedLink(entry.Target))
+            return $"{requester} fences {target}, although {truth.Cluster.NameOf(_lossyLink.LastFencedNode)} at the other end of the "
                 + "lossy link is fenced already";
-        var decidedAt = DecidedAt(entry);
+        var decidedAt = GetDecisionTime(entry);
         if (ShouldHaveLost(entry, decidedAt)) _defects[entry.By.Index, entry.Target.Index] = DescribeDefect(entry.By);
-        if (!truth.HadLasted(truth.WellSince(entry.Target), decidedAt))
+        if (!truth.HadLastedLongEnough(truth.WellSince(entry.Target), decidedAt))
         {
             // A node without any fault still counts as unwell if too few others run to form a majority with it.
-            var wasFaultless = truth.HadLasted(truth.FaultlessSince(entry.Target), decidedAt);
+            var wasFaultless = truth.HadLastedLongEnough(truth.FaultlessSince(entry.Target), decidedAt);
             if (!wasFaultless || DegradedMemberExemption.ExcusesMinority(truth, entry.Target, decidedAt)) return null;
-            return $"{by} has {target} fenced, which had no fault, while too few others were running";
+            return $"{requester} has {target} fenced, which had no fault, while too few others were running";
         }
-        var isExempt = _lossy.Excuses(entry.Target)
+        var isExempt = _lossyLink.Excuses(entry.Target)
             || NotAdmittedExemption.ExcusesFencing(truth, _causes.Nodes, entry.Target)
             || DegradedMemberExemption.ExcusesAbsence(truth, entry, decidedAt);
         if (isExempt) return null;
-        return $"{by} has {target} fenced, which is healthy and has good links, and had nothing failed";
+        return $"{requester} has {target} fenced, which is healthy and has good links, and had nothing failed";
     }
 
     /// <summary>
@@ -118,9 +118,9 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     /// applies once per device, and a repetition counts as a new decision
     /// (scenario <c>a-delayed-fencing-is-judged-as-of-its-decision</c>).
     /// </summary>
-    private long DecidedAt(FencingEntry entry)
+    private long GetDecisionTime(FencingEntry entry)
     {
-        if (truth.FencingDecidedAt(entry.Target) is not { } at || IsInView(entry)) return truth.Now;
+        if (truth.FencingDecidedAt(entry.Target) is not { } at || IsTargetInRequesterView(entry)) return truth.Now;
         var requests = truth.Fencing.Entries.Count(
             each => each.Kind == FencingKind.Asked && each.Target == entry.Target && each.Time >= at);
         var devices = truth.Cluster.Fencing.Count(each => !each.IsHeuristic && each.Targets.Contains(entry.Target));
@@ -132,7 +132,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     /// nothing kept it from fencing first.
     /// </summary>
     private bool ShouldHaveLost(FencingEntry entry, long decidedAt) =>
-        truth.Cluster.Properties.ImpairedNodeWaits && truth.HadLasted(truth.FaultlessSince(entry.Target), decidedAt)
+        truth.Cluster.Properties.ImpairedNodeWaits && truth.HadLastedLongEnough(truth.FaultlessSince(entry.Target), decidedAt)
         && (truth.Quorate(entry.Target) || !HasQuorumAlone(entry.By))
         && !truth.Cluster.Fencing.Any(device => truth.FailsRequest(device.Index, entry.Target, entry.By));
 
@@ -155,40 +155,40 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     private string? DescribeDefect(NodeId node)
     {
         if (truth.Unplugged.Contains(node)) return "no carrier";
-        return truth.Starved.Contains(node) ? "a slow processor" : null;
+        return truth.SlowNodes.Contains(node) ? "a slow processor" : null;
     }
 
-    private bool IsInView(FencingEntry entry) => truth.ViewOf(entry.By)?.Nodes.Contains(entry.Target) == true;
+    private bool IsTargetInRequesterView(FencingEntry entry) => truth.ViewOf(entry.By)?.Nodes.Contains(entry.Target) == true;
 
     /// <summary>Checks a power cut: its requester must have no defect, and must not be fenced by its target.</summary>
-    private string? OnCut(FencingEntry entry)
+    private string? CheckPowerCut(FencingEntry entry)
     {
-        var by = entry.By.Index;
+        var requester = entry.By.Index;
         var target = entry.Target.Index;
         // The fencing is mutual only if the requester was fenced in its current incarnation, since otherwise it lost
         // power for another reason. Nor does a request of an earlier incarnation count, which a slow device executes
         // now.
         var incarnation = truth.LifeOf(entry.By);
-        var isStillCut =
-            _cutIncarnations[by] == incarnation && entry.ByLife == incarnation && !truth.HasPower(entry.By);
-        var mutual = isStillCut && _cutBy[by] == entry.Target;
-        _cutIncarnations[target] = truth.LifeOf(entry.Target);
-        _cutBy[target] = entry.By;
-        if (_defects[by, target] is { } defect)
+        var isRequesterStillOff =
+            _fencedIncarnations[requester] == incarnation && entry.ByLife == incarnation && !truth.HasPower(entry.By);
+        var isMutual = isRequesterStillOff && _fencedBy[requester] == entry.Target;
+        _fencedIncarnations[target] = truth.LifeOf(entry.Target);
+        _fencedBy[target] = entry.By;
+        if (_defects[requester, target] is { } defect)
             return $"{truth.Cluster.NameOf(entry.By)}, which has {defect}, fences the healthy "
                 + truth.Cluster.NameOf(entry.Target);
-        return mutual ? $"{truth.Cluster.NamesOf(NodeSet.Of(entry.By) + entry.Target)} cut each other off" : null;
+        return isMutual ? $"{truth.Cluster.NamesOf(NodeSet.Of(entry.By) + entry.Target)} cut each other off" : null;
     }
 
     /// <summary>Records the outcome that a requester has learned. This is never a violation.</summary>
     private string? OnReported(FencingEntry entry)
     {
-        var by = entry.By.Index;
-        Refresh(entry.By);
+        var requester = entry.By.Index;
+        ResetIfRestarted(entry.By);
         if (entry.Outcome != PowerOutcome.Off)
         {
             // The device retracts, or cannot confirm, its earlier report, so a new request is justified.
-            Forget(by, entry.Target);
+            ForgetReports(requester, entry.Target);
             return null;
         }
 
@@ -196,29 +196,29 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
 
         // While the target is still in the requester's view, this report says nothing about the next view.
         if (truth.ViewOf(entry.By)?.Contains(entry.Target) == true) return null;
-        if (_repeating[by].Contains(entry.Target)) _repeated[by] += entry.Target;
-        _heardOff[by] += entry.Target;
+        if (_repeating[requester].Contains(entry.Target)) _repetitionAnswered[requester] += entry.Target;
+        _reportedOff[requester] += entry.Target;
         return null;
     }
 
     private string? OnRestored(NodeId target)
     {
-        foreach (var by in truth.Cluster.AllNodes) Forget(by.Index, target);
+        foreach (var requester in truth.Cluster.AllNodes) ForgetReports(requester.Index, target);
         return null;
     }
 
     // Forgets what was reported to an earlier incarnation of the requester.
-    private void Refresh(NodeId by)
+    private void ResetIfRestarted(NodeId requester)
     {
-        if (_incarnations[by.Index] == truth.LifeOf(by)) return;
-        _incarnations[by.Index] = truth.LifeOf(by);
-        foreach (var target in _heardOff[by.Index]) Forget(by.Index, target);
+        if (_incarnations[requester.Index] == truth.LifeOf(requester)) return;
+        _incarnations[requester.Index] = truth.LifeOf(requester);
+        foreach (var target in _reportedOff[requester.Index]) ForgetReports(requester.Index, target);
     }
 
-    private void Forget(int by, NodeId target)
+    private void ForgetReports(int requester, NodeId target)
     {
-        _heardOff[by] -= target;
-        _repeating[by] -= target;
-        _repeated[by] -= target;
+        _reportedOff[requester] -= target;
+        _repeating[requester] -= target;
+        _repetitionAnswered[requester] -= target;
     }
 }

@@ -22,10 +22,10 @@ internal static class HostingFeatures
         // A kill completes immediately, so without a pause all nodes restart together and releases are never mixed.
         new("an upgrade", OneIn: 12, draft =>
             AddUpgrade(draft, draft.OneOf("", "after: 1s..4s, ") + "kill: {node: $node, down-for: 100ms..2s}")),
-        new("a clean restart of all nodes", OneIn: 16, draft => draft.AddStep($"at: 8s..30s, {CleanRestart("all")}")),
+        new("a clean restart of all nodes", OneIn: 16, draft => draft.AddStep($"at: 8s..30s, {FormatCleanRestart("all")}")),
         new("a rolling restart", OneIn: 20, draft =>
-            draft.AddStep($"at: 5s..15s, rolling: {{each: [{{{CleanRestart("$node")}}}]}}")),
-        new("an upgrade by clean restarts", OneIn: 20, draft => AddUpgrade(draft, CleanRestart("$node")))
+            draft.AddStep($"at: 5s..15s, rolling: {{each: [{{{FormatCleanRestart("$node")}}}]}}")),
+        new("an upgrade by clean restarts", OneIn: 20, draft => AddUpgrade(draft, FormatCleanRestart("$node")))
         {
             Excludes = ["an upgrade", "a rolling restart"],
         },
@@ -63,13 +63,13 @@ internal static class HostingFeatures
     /// Returns a restart step with a join timeout, because faults may keep the node away until the run ends. L1 judges
     /// whether it should be back.
     /// </summary>
-    private static string CleanRestart(string node) =>
+    private static string FormatCleanRestart(string node) =>
         $"restart: {{node: {node}, down-for: 100ms..3s, join-timeout: 5s}}";
 
-    private static void AddUpgrade(Draft draft, string restart)
+    private static void AddUpgrade(ScenarioDraft draft, string restart)
     {
         // These are the protocol levels of the releases that support a rolling upgrade.
-        draft.Suggest("protocol-levels", $"{{from: {draft.OneOf("2", "3", "4", "5")}, to: {ProtocolLevel.Newest}}}");
+        draft.SetIfAbsent("protocol-levels", $"{{from: {draft.OneOf("2", "3", "4", "5")}, to: {ProtocolLevel.Newest}}}");
         draft.AddStep($"at: 5s..15s, rolling: {{nodes: all, each: [{{upgrade: $node}}, {{{restart}}}]}}");
     }
 }

@@ -5,7 +5,7 @@ public static class HostingTestbed
 {
     public static TestbedSlice Slice { get; } = new("hosting")
     {
-        Features = [.. HostingFeatures.All, .. PortFeatures.All],
+        Features = [.. HostingFeatures.All, .. LocalFaultFeatures.All],
         Probes = HostingProbes.All,
         Facts =
         [

@@ -8,7 +8,7 @@ internal static class LivenessFeatures
         new("several networks", OneIn: 8, draft => draft.Set("networks", draft.OneOf("[lan, backup]", "[a, b, c]"))),
         new("the adaptive detector", OneIn: 8, draft => draft.Set("components", "{liveness: adaptive}")),
         new("a noisy network", OneIn: 3, draft =>
-            draft.Suggest("network", "{default: {latency: 200us..3ms, loss: 1%, duplicate: 1%, reorder: 2%}}")),
+            draft.SetIfAbsent("network", "{default: {latency: 200us..3ms, loss: 1%, duplicate: 1%, reorder: 2%}}")),
         new("a pulled cable", OneIn: 10, draft => draft.AddStep("at: 5s..25s, for: 100ms..10s, unplug: any")),
         new("a firewall that rejects", OneIn: 10, draft => draft.AddStep("at: 5s..25s, for: 100ms..10s, reject: any")),
         new("fast-detection", OneIn: 4, draft =>
@@ -19,6 +19,6 @@ internal static class LivenessFeatures
             draft.Add("constraints", "location: g1 if routers gt 0, score: 1000");
             draft.AddStep($"at: 5s..25s, for: 1s..10s, lose-route: {draft.OneOf("any", "all")}");
         }),
-        Feature.Property("sick-node-handover", 12, "3s", "10s"),
+        Feature.ForProperty("sick-node-handover", 12, "3s", "10s"),
     ];
 }

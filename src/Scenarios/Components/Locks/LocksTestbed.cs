@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 /// <summary>Declares the invariant, workload, coverage probes and facts for the locks that clients hold.</summary>
 public static class LocksTestbed
 {
-    /// <summary>The invariant S7, which <see cref="LockExclusion"/> checks.</summary>
+    /// <summary>The invariant S7, which <see cref="LockExclusionChecker"/> checks.</summary>
     public static Promise Exclusion { get; } = new(
         "S7",
         "lock-exclusion",
@@ -14,7 +14,7 @@ public static class LocksTestbed
         "no two clients have locks that exclude each other, and no value of a lock is stale without a word",
         "Two clients could act at once for what only one may do, or one could take an old value for the newest. Look "
         + "for a lock that was passed on before the node of its holder was known to be off.",
-        static truth => truth is IProgramTruth played ? new LockExclusion(played) : null)
+        static truth => truth is IProgramTruth clientTruth ? new LockExclusionChecker(clientTruth) : null)
     {
         WhyUnknown = "this world plays no clients",
         Exemptions = [UnfencedPairExemption.Definition, FrozenNodeExemption.Definition],

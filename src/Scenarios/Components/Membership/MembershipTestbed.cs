@@ -13,7 +13,7 @@ public static class MembershipTestbed
         "members that install a view install the same one",
         "Nodes that think themselves in the same view do not agree about it. Look for something said before it was "
         + "durable, or for a stale message that was believed.",
-        static truth => new ViewAgreement(truth))
+        static truth => new ViewAgreementChecker(truth))
     {
         Exemptions = [BeforeLevel3Exemption.Definition, FoundedAnewExemption.Definition],
     };
@@ -22,7 +22,7 @@ public static class MembershipTestbed
         "view_count",
         MetricUnit.Count,
         "how many different views were installed in a run",
-        static truth => new ViewCounter(truth, leastMembers: 1));
+        static truth => new ViewCounter(truth, minMembers: 1));
 
     /// <summary>
     /// Counts only views of two or more members, because a node that is alone for a while disturbs no other.
@@ -31,7 +31,7 @@ public static class MembershipTestbed
         "shared_view_count",
         MetricUnit.Count,
         "how many different views of two or more members were installed in a run",
-        static truth => new ViewCounter(truth, leastMembers: 2));
+        static truth => new ViewCounter(truth, minMembers: 2));
 
     /// <summary>
     /// Counts epochs. Far more epochs than views means that nodes keep making proposals that the others reject.

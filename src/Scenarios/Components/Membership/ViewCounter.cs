@@ -1,7 +1,7 @@
 namespace Ocf.Scenarios;
 
 /// <summary>Counts the distinct views installed in a run that have at least a given number of members.</summary>
-internal sealed class ViewCounter(ITruth truth, int leastMembers) : IMeter
+internal sealed class ViewCounter(ITruth truth, int minMembers) : IMeter
 {
     private const int MaxViews = 10_000;
 
@@ -10,7 +10,7 @@ internal sealed class ViewCounter(ITruth truth, int leastMembers) : IMeter
     public void Look()
     {
         for (var i = 0; i < truth.NewlyInstalled.Count && _installed.Count < MaxViews; i++)
-            if (truth.NewlyInstalled[i].View.Members.Count >= leastMembers)
+            if (truth.NewlyInstalled[i].View.Members.Count >= minMembers)
                 _installed.Add(truth.NewlyInstalled[i].View.Id.Packed);
     }
 

@@ -13,7 +13,7 @@ public static class MessagingTestbed
         "members that stay together hear the same, in the same order",
         "Two nodes told their clients different things, or in another order, or one left a view with less than those "
         + "that left it with it. Look at how the last order of the view was ended.",
-        static truth => truth is IExactTruth exact ? new GroupOrder(exact) : null)
+        static truth => truth is IExactTruth exact ? new GroupOrderChecker(exact) : null)
     {
         WhyUnknown = "the reports of the nodes do not name what is said in groups",
     };
@@ -25,7 +25,7 @@ public static class MessagingTestbed
         FailureKind.Safety,
         "at most one partition has the quorum of a group",
         "Members of a group could act in two partitions at once. Look at what each node knew of the last primary.",
-        static truth => truth is IServiceTruth exact ? new GroupPrimaries(exact) : null)
+        static truth => truth is IServiceTruth exact ? new GroupPrimaryChecker(exact) : null)
     {
         Exemptions = [BeforeLevel3Exemption.Definition],
         WhyUnknown = "the reports of the nodes do not name the quorum of groups",

@@ -10,18 +10,18 @@ namespace Ocf.Scenarios;
 internal sealed class PrimaryHistory(IExactTruth truth)
 {
     // By group: all primaries that were attempted, and the formed one with the highest number.
-    private readonly Dictionary<string, List<GroupPrimary>> _tried = [];
-    private readonly Dictionary<string, GroupPrimary> _last = [];
+    private readonly Dictionary<string, List<GroupPrimary>> _attemptsByGroup = [];
+    private readonly Dictionary<string, GroupPrimary> _lastFormedByGroup = [];
 
     // The last primary that each node saw formed, with the node's incarnation and disk at that time.
-    private readonly Dictionary<(string Group, NodeId Node), (ulong Number, int Incarnation, int Disk)> _seen = [];
+    private readonly Dictionary<(string Group, NodeId Node), (ulong Number, int Incarnation, int Disk)> _lastSeenByNode = [];
 
     // The nodes that have joined others with an empty disk, and so cannot know what they have forgotten.
     private NodeSet _newcomers;
 
     /// <summary>Records the views and primaries of the latest step.</summary>
     /// <returns>True if a view or a primary is new.</returns>
-    public bool Check()
+    public bool Update()
     {
         var hasChanged = truth.NewlyInstalled.Count > 0;
         for (var i = 0; i < truth.NewlyInstalled.Count; i++)
@@ -45,67 +45,67 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     /// Returns true if the members on these nodes must have quorum, false if they must not, and null if either is
     /// correct.
     /// </summary>
-    public bool? MayAct(string group, NodeSet nodes)
+    public bool? ExpectedQuorum(string group, NodeSet nodes)
     {
-        if (MustForm(group, nodes)) return true;
-        var containsLastPrimary = _last.TryGetValue(group, out var last) && nodes.Contains(last.Nodes);
+        if (MustFormPrimary(group, nodes)) return true;
+        var containsLastPrimary = _lastFormedByGroup.TryGetValue(group, out var last) && nodes.Contains(last.Nodes);
         return containsLastPrimary ? null : false;
     }
 
     private void Record(GroupPrimaryTried tried)
     {
-        if (!_tried.TryGetValue(tried.Group, out var all))
+        if (!_attemptsByGroup.TryGetValue(tried.Group, out var attempts))
         {
-            all = [];
-            _tried.Add(tried.Group, all);
+            attempts = [];
+            _attemptsByGroup.Add(tried.Group, attempts);
         }
-        if (!all.Contains(tried.Primary)) all.Add(tried.Primary);
+        if (!attempts.Contains(tried.Primary)) attempts.Add(tried.Primary);
     }
 
     private void Record(NodeId node, GroupPrimaryFormed formed)
     {
-        _seen[(formed.Group, node)] = (formed.Primary.Number, truth.LifeOf(node), DiskOf(node));
-        if (formed.Primary.Number > _last.GetValueOrDefault(formed.Group).Number) _last[formed.Group] = formed.Primary;
+        _lastSeenByNode[(formed.Group, node)] = (formed.Primary.Number, truth.LifeOf(node), DiskOf(node));
+        if (formed.Primary.Number > _lastFormedByGroup.GetValueOrDefault(formed.Group).Number) _lastFormedByGroup[formed.Group] = formed.Primary;
     }
 
     /// <summary>
     /// Returns whether these nodes must form a primary. They must if those that still remember are a majority of the
     /// last primary that any of them has seen, and of each attempt since.
     /// </summary>
-    private bool MustForm(string group, NodeSet nodes)
+    private bool MustFormPrimary(string group, NodeSet nodes)
     {
         // An intact node still has its first disk, so it has forgotten nothing. A remembering node still has the disk
         // on which it last saw a primary formed.
-        var known = 0UL;
+        var highestKnownNumber = 0UL;
         var intact = NodeSet.Empty;
         var remembering = NodeSet.Empty;
         var hasSameNodes = (truth.AddedNodes | truth.RemovedNodes).IsEmpty;
         foreach (var node in nodes)
         {
             if (hasSameNodes && !_newcomers.Contains(node) && DiskOf(node) == 0) intact += node;
-            if (!_seen.TryGetValue((group, node), out var seen)) continue;
+            if (!_lastSeenByNode.TryGetValue((group, node), out var seen)) continue;
             if (seen.Disk == DiskOf(node)) remembering += node;
-            if (seen.Incarnation == truth.LifeOf(node)) known = Math.Max(known, seen.Number);
+            if (seen.Incarnation == truth.LifeOf(node)) highestKnownNumber = Math.Max(highestKnownNumber, seen.Number);
         }
 
         var voters = truth.Cluster.MemberNodes;
         // If no primary is known, the first one needs a majority of the configured nodes.
-        if (known == 0)
+        if (highestKnownNumber == 0)
         {
             var firstVoters = nodes == voters ? nodes : intact;
             if (!hasSameNodes || !IsMajority(firstVoters, voters)) return false;
         }
 
-        return (_tried.GetValueOrDefault(group) ?? [])
-            .TrueForAll(tried => tried.Number < known || IsMajority(intact | remembering, tried.Nodes));
+        return (_attemptsByGroup.GetValueOrDefault(group) ?? [])
+            .TrueForAll(tried => tried.Number < highestKnownNumber || IsMajority(intact | remembering, tried.Nodes));
     }
 
     /// <summary>
-    /// Returns whether <paramref name="some"/> is a majority of <paramref name="all"/>; the lowest node breaks a tie.
+    /// Returns whether <paramref name="subset"/> is a majority of <paramref name="voters"/>; the lowest node breaks a tie.
     /// This does not use Core's rule, because that rule is under test.
     /// </summary>
-    private static bool IsMajority(NodeSet some, NodeSet all) =>
-        2 * (some & all).Count + (some.Contains(all.Lowest) ? 1 : 0) > all.Count;
+    private static bool IsMajority(NodeSet subset, NodeSet voters) =>
+        2 * (subset & voters).Count + (subset.Contains(voters.Lowest) ? 1 : 0) > voters.Count;
 
     /// <summary>Returns the number of the node's current disk, counted from zero; -1 if it has no view.</summary>
     private int DiskOf(NodeId node) =>

@@ -21,80 +21,80 @@ internal interface IConditionTruth
 /// </summary>
 internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth fencing) : IChecker
 {
-    private string? _offence;
+    private string? _violation;
 
     public Aspect Judges => Aspect.Scenario;
 
     public bool IsExercised { get; private set; }
 
-    public string? Look() => _offence;
+    public string? Look() => _violation;
 
     /// <summary>Returns the true value of each fact. Called at the moment of a request.</summary>
     public IReadOnlyDictionary<string, object?> ReadTruth() =>
-        Questions().ToDictionary(each => each.Text, each => Ask(LiveFacts.All[each.Fact], each.Of(each.Resource)));
+        ListQueries().ToDictionary(each => each.Text, each => Evaluate(LiveFacts.All[each.Fact], each.BuildArguments(each.Resource)));
 
     /// <summary>Compares a node's snapshot with the ground truth, and records the first difference.</summary>
-    public void Compare(NodeId asked, ClusterSnapshot snapshot, IReadOnlyDictionary<string, object?> before)
+    public void Compare(NodeId queriedNode, ClusterSnapshot snapshot, IReadOnlyDictionary<string, object?> truthAtRequest)
     {
-        var live = new StatusFacts(snapshot).All;
-        var listed = snapshot.Status.Resources.Select(each => each.Id).ToList();
-        foreach (var question in Questions())
+        var snapshotFacts = new StatusFacts(snapshot).All;
+        var snapshotResourceIds = snapshot.Status.Resources.Select(each => each.Id).ToList();
+        foreach (var query in ListQueries())
         {
-            var place = question.Resource < 0 ? -1 : listed.IndexOf(truth.Cluster.Resources[question.Resource].Id);
+            var snapshotIndex = query.Resource < 0 ? -1 : snapshotResourceIds.IndexOf(truth.Cluster.Resources[query.Resource].Id);
             // That node's cluster file may lack the resource.
-            if (question.Resource >= 0 && place < 0) continue;
-            if (question.Node is { } node && snapshot.Status.Nodes.All(each => each.Number != node.Index)) continue;
-            var real = Ask(LiveFacts.All[question.Fact], question.Of(question.Resource));
-            if (Ask(live[question.Fact], question.Of(place)) is not { } reported) continue;
-            var hasChangedSinceRequest = !Equals(real, before.GetValueOrDefault(question.Text));
+            if (query.Resource >= 0 && snapshotIndex < 0) continue;
+            if (query.Node is { } node && snapshot.Status.Nodes.All(each => each.Number != node.Index)) continue;
+            var actual = Evaluate(LiveFacts.All[query.Fact], query.BuildArguments(query.Resource));
+            if (Evaluate(snapshotFacts[query.Fact], query.BuildArguments(snapshotIndex)) is not { } reported) continue;
+            var hasChangedSinceRequest = !Equals(actual, truthAtRequest.GetValueOrDefault(query.Text));
             if (hasChangedSinceRequest) continue;
             IsExercised = true;
-            if (Agree(question, reported, real, snapshot.Details.Waits.Count > 0)) continue;
-            if (IsExcused(question, asked, snapshot)) continue;
-            _offence ??=
-                $"{truth.Cluster.NameOf(asked)} says that {question.Text} is {Show(reported)}, and it is {Show(real)}";
+            if (MatchesTruth(query, reported, actual, snapshot.Details.Waits.Count > 0)) continue;
+            if (IsExcused(query, queriedNode, snapshot)) continue;
+            _violation ??=
+                $"{truth.Cluster.NameOf(queriedNode)} says that {query.Text} is {FormatValue(reported)}, and it is {FormatValue(actual)}";
         }
     }
 
-    private bool Agree(
-        Question question, object reported, object? real, bool isWaiting) => (question.Name, reported) switch
+    private bool MatchesTruth(
+        FactQuery query, object reported, object? actual, bool isWaiting) => (query.Name, reported) switch
     {
         // The ground truth counts all failures, but a node only those since its start and the last expiry.
-        ("failcount", int count) => count <= (int?)real,
-        (_, CountBounds bounds) => real is not int count || (bounds.Least <= count && count <= bounds.Most),
+        ("failcount", int count) => count <= (int?)actual,
+        (_, CountBounds bounds) => actual is not int count || (bounds.Min <= count && count <= bounds.Max),
         (_, NodeBounds bounds) =>
-            real is NodeSet nodes && (bounds.Certain - nodes).IsEmpty && (nodes - bounds.Possible).IsEmpty,
+            actual is NodeSet nodes && (bounds.Certain - nodes).IsEmpty && (nodes - bounds.Possible).IsEmpty,
         // The ground truth sees only calls of agents and devices, but a waiting plan (as between retries) is
         // unfinished.
         ("stable", false) when isWaiting || fencing.IsFencingPending => true,
-        _ => reported.Equals(real),
+        _ => reported.Equals(actual),
     };
 
-    private bool IsExcused(Question question, NodeId asked, ClusterSnapshot snapshot)
+    private bool IsExcused(FactQuery query, NodeId queriedNode, ClusterSnapshot snapshot)
     {
-        var members = snapshot.Details.View is { } view ? view.Nodes | view.Remotes : NodeSet.Of(asked);
+        var members = snapshot.Details.View is { } view ? view.Nodes | view.Remotes : NodeSet.Of(queriedNode);
         var hasAbandonedCall = fencing is { IsFenceDeviceBusy: true, IsFencingPending: false };
         var answer = new StatusAnswer(
-            question.Name, question.Node, question.Resource, snapshot, truth.Nodes - members, hasAbandonedCall);
-        return StatusDoubts.Excuse(truth, answer);
+            query.Name, query.Node, query.Resource, snapshot, truth.Nodes - members, hasAbandonedCall);
+        return StatusExemptions.Excuses(truth, answer);
     }
 
     /// <summary>Lists each fact once for every node and resource that it accepts as an argument.</summary>
-    private IEnumerable<Question> Questions() =>
+    private IEnumerable<FactQuery> ListQueries() =>
         from fact in LiveFacts.All.Index()
-        let takes = fact.Item.Parameters
-        from node in takes.Contains(ParameterKind.Nodes) ? truth.Nodes.Select(each => (NodeId?)each) : [null]
-        from resource in takes.Contains(ParameterKind.Resource) ? Enumerable.Range(0, truth.ResourceCount) : [-1]
-        let words = new[]
+        let parameterKinds = fact.Item.Parameters
+        from node in parameterKinds.Contains(ParameterKind.Nodes) ? truth.Nodes.Select(each => (NodeId?)each) : [null]
+        from resource in parameterKinds.Contains(ParameterKind.Resource) ? Enumerable.Range(0, truth.ResourceCount) : [-1]
+        let argumentNames = new[]
         {
             node is { } known ? truth.Cluster.NameOf(known) : null,
             resource >= 0 ? truth.Cluster.Resources[resource].Id : null,
         }.OfType<string>()
-        let text = takes.Count == 0 ? fact.Item.Name : $"{fact.Item.Name}({string.Join(", ", words)})"
-        select new Question(fact.Index, fact.Item.Name, node, resource, text);
+        let text = parameterKinds.Count == 0 ? fact.Item.Name : $"{fact.Item.Name}({string.Join(", ", argumentNames)})"
+        select new FactQuery(fact.Index, fact.Item.Name, node, resource, text);
 
     /// <summary>The value of a fact, or its bounds if only those are known.</summary>
-    private object? Ask(Fact fact, Argument[] arguments)
+    private object? Evaluate(Fact fact, Argument[] arguments)
     {
         var scope = new Scope(truth, LoopNode: default);
         return fact.CreateNode(arguments, "") switch
@@ -106,10 +106,10 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
         };
     }
 
-    private string Show(object? value) => value switch
+    private string FormatValue(object? value) => value switch
     {
         NodeSet nodes => $"[{truth.Cluster.NamesOf(nodes)}]",
-        NodeBounds bounds => $"between {Show(bounds.Certain)} and {Show(bounds.Possible)}",
+        NodeBounds bounds => $"between {FormatValue(bounds.Certain)} and {FormatValue(bounds.Possible)}",
         bool holds => holds ? "true" : "false",
         _ => $"{value ?? "undefined"}",
     };
@@ -117,10 +117,10 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
     /// <summary>One fact, applied to a particular node and resource.</summary>
     /// <param name="Fact">The fact's index, which is the same in both lists of facts.</param>
     /// <param name="Resource">The resource's index in the ground truth; negative for none.</param>
-    private sealed record Question(int Fact, string Name, NodeId? Node, int Resource, string Text)
+    private sealed record FactQuery(int Fact, string Name, NodeId? Node, int Resource, string Text)
     {
         /// <param name="resource">The index of the resource in the facts that are asked.</param>
-        public Argument[] Of(int resource) =>
+        public Argument[] BuildArguments(int resource) =>
         [
             .. Node is { } node ? [new(new ConstantNodes(NodeSet.Of(node)), Quantifier.Each)] : Array.Empty<Argument>(),
             .. resource >= 0 ? [new([resource])] : Array.Empty<Argument>(),

@@ -33,9 +33,9 @@ internal static class OperatorFeatures
             draft.AddStep("at: 4s, for: 30s, chaos: {mean-gap: 8s, mix: [set-parameter], then: nothing}")),
         new("a client that dies in an update", OneIn: 12, draft =>
         {
-            var second = draft.OneOf("6", "14", "25");
-            draft.AddStep($"at: {second}s, edit: property set batch-limit=2");
-            draft.AddStep($"at: {second}s..{second}010ms, kill-client: config");
+            var startSecond = draft.OneOf("6", "14", "25");
+            draft.AddStep($"at: {startSecond}s, edit: property set batch-limit=2");
+            draft.AddStep($"at: {startSecond}s..{startSecond}010ms, kill-client: config");
         }),
         new("a restart under maintenance", OneIn: 6, RestartUnderMaintenance),
         new("a stop of the cluster", OneIn: 12, draft => draft.AddStep(
@@ -50,29 +50,29 @@ internal static class OperatorFeatures
     ];
 
     /// <summary>Restarts a node under maintenance. The maintenance may end before or after the node is back.</summary>
-    private static void RestartUnderMaintenance(Draft draft)
+    private static void RestartUnderMaintenance(ScenarioDraft draft)
     {
         var node = draft.OneOf(draft.OneOf(draft.Nodes), draft.Members[0], "all");
         draft.AddStep($"at: 4s..8s, for: 5s..30s, maintenance: {node}");
-        var down = draft.OneOf("100ms..3s", "3s..50s");
-        draft.AddStep($"at: 8s..14s, restart: {{node: {node}, down-for: {down}, join-timeout: 60s}}");
+        var downtime = draft.OneOf("100ms..3s", "3s..50s");
+        draft.AddStep($"at: 8s..14s, restart: {{node: {node}, down-for: {downtime}, join-timeout: 60s}}");
     }
 
     /// <summary>Adds a step that starts a procedure. Its client then waits, cancels the procedure or dies.</summary>
-    private static void AddProcedure(Draft draft, string step)
+    private static void AddProcedure(ScenarioDraft draft, string step)
     {
-        var second = draft.OneOf("2", "3", "6", "14");
-        draft.AddStep($"at: {second}s, {step}");
-        var soon = $"{second}s..{second}900ms";
-        var client = draft.OneOf("waits", "cancels", "dies");
-        if (client == "dies") draft.AddStep($"at: {soon}, kill-client: config");
-        if (client == "cancels") draft.AddStep($"at: {soon}, cancel-procedure: {draft.Members[0]}");
+        var startSecond = draft.OneOf("2", "3", "6", "14");
+        draft.AddStep($"at: {startSecond}s, {step}");
+        var shortlyAfterStart = $"{startSecond}s..{startSecond}900ms";
+        var clientBehaviour = draft.OneOf("waits", "cancels", "dies");
+        if (clientBehaviour == "dies") draft.AddStep($"at: {shortlyAfterStart}, kill-client: config");
+        if (clientBehaviour == "cancels") draft.AddStep($"at: {shortlyAfterStart}, cancel-procedure: {draft.Members[0]}");
     }
 
     /// <summary>
     /// Removes a node and adds it again later. Meanwhile three members may become a pair, and a pair a single node.
     /// </summary>
-    private static void RemoveNode(Draft draft)
+    private static void RemoveNode(ScenarioDraft draft)
     {
         // Never remove the first member. Two members that are not configured as a pair both stay.
         var firstRemovable = draft.Members.Length == 2 && !draft.IsPair ? 2 : 1;
@@ -89,10 +89,10 @@ internal static class OperatorFeatures
         }
 
         var canPair = draft.Members.Length == 3 && draft.Members.Contains(node)
-            && draft.Members.All(each => each == node || draft.GetOfNode(each, "votes") is "" or "1")
+            && draft.Members.All(each => each == node || draft.GetNodeSetting(each, "votes") is "" or "1")
             && draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>()
                 .All(device => device.TextOf("agent") != FencingDevice.WatchdogAgent);
-        var pair = canPair ? $", two-node: {draft.OneOf("true", "true", "false")}" : "";
-        draft.AddStep($"at: 3s..15s, for: 5s..20s, reconfigure: {{without: [{node}]{pair}}}");
+        var twoNodeOption = canPair ? $", two-node: {draft.OneOf("true", "true", "false")}" : "";
+        draft.AddStep($"at: 3s..15s, for: 5s..20s, reconfigure: {{without: [{node}]{twoNodeOption}}}");
     }
 }

@@ -14,7 +14,7 @@ public static class OperatorsTestbed
         FailureKind.Liveness,
         "every command of an operator is answered once, in time",
         "A client was left without an answer, or got two. Look at what became of its command.",
-        static truth => new Answered(truth))
+        static truth => new CommandAnswerChecker(truth))
     {
         Exemptions =
         [

@@ -32,18 +32,18 @@ internal abstract class ClientChecker<T>(IProgramTruth truth) : IChecker
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
-            if (truth.NewlyRaised[i] is not (var node, ProgramTalked(var client, var what))) continue;
-            if (what is null)
+            if (truth.NewlyRaised[i] is not (var node, ProgramTalked(var client, var message))) continue;
+            if (message is null)
             {
                 // The client has ended.
                 _clients.Remove(client);
                 continue;
             }
 
-            if (!_clients.ContainsKey(client) && Begin(what) is { } known) _clients.Add(client, (node, known));
-            if (!_clients.TryGetValue(client, out var seen)) continue;
+            if (!_clients.ContainsKey(client) && CreateClientState(message) is { } state) _clients.Add(client, (node, state));
+            if (!_clients.TryGetValue(client, out var tracked)) continue;
             IsExercised = true;
-            if (Judge(seen.Known, what) is { } wrong) return $"a client on {truth.Cluster.NameOf(node)} {wrong}";
+            if (CheckMessage(tracked.Known, message) is { } violation) return $"a client on {truth.Cluster.NameOf(node)} {violation}";
         }
 
         return null;
@@ -51,24 +51,24 @@ internal abstract class ClientChecker<T>(IProgramTruth truth) : IChecker
 
     public string? Missing()
     {
-        foreach (var (node, known) in _clients.Values)
-            if (Awaited(known) is { } what && !ClientOfDegradedNodeExemption.Excuses(truth, node, WaitsForQuorum))
-                return $"a client on {truth.Cluster.NameOf(node)} still waits for {what}";
+        foreach (var (node, state) in _clients.Values)
+            if (DescribeAwaitedAnswer(state) is { } awaitedAnswer && !ClientOfDegradedNodeExemption.Excuses(truth, node, WaitsForQuorum))
+                return $"a client on {truth.Cluster.NameOf(node)} still waits for {awaitedAnswer}";
         return null;
     }
 
     /// <summary>Records the first value seen for a key, and returns whether this value equals it.</summary>
-    protected static bool Agrees<TKey, TValue>(Dictionary<TKey, TValue> seen, TKey key, TValue value)
+    protected static bool MatchesFirstSeen<TKey, TValue>(Dictionary<TKey, TValue> seen, TKey key, TValue value)
         where TKey : notnull => seen.TryAdd(key, value) || Equals(seen[key], value);
 
     /// <summary>
     /// Creates the state for a client from its first message. Returns null if the client is of another kind.
     /// </summary>
-    protected abstract T? Begin(Message first);
+    protected abstract T? CreateClientState(Message firstMessage);
 
     /// <returns>The violation, as text that continues a sentence about the client; null if there is none.</returns>
-    protected abstract string? Judge(T client, Message what);
+    protected abstract string? CheckMessage(T client, Message what);
 
     /// <summary>Describes the answer that the client must eventually receive; null if it is owed none.</summary>
-    protected abstract string? Awaited(T client);
+    protected abstract string? DescribeAwaitedAnswer(T client);
 }

@@ -7,7 +7,7 @@ public static class QueuesTestbed
 {
     public static WorkloadKind Users { get; } = new("queues");
 
-    internal static WorkloadKind Failing { get; } = new("failing-queues");
+    internal static WorkloadKind FailingQueues { get; } = new("failing-queues");
 
     public static Promise Delivery { get; } = new(
         "S12",
@@ -16,7 +16,7 @@ public static class QueuesTestbed
         "each message of a queue is finished once, and none is lost",
         "A message went to two workers in one attempt, came again after it was finished, or never came. Look at "
         + "requests that were repeated, and at workers that were lost just before.",
-        static truth => truth is IProgramTruth played ? new QueueDelivery(played) : null)
+        static truth => truth is IProgramTruth clientTruth ? new QueueDeliveryChecker(clientTruth) : null)
     {
         Exemptions = [ClientOfDegradedNodeExemption.Definition],
         WhyUnknown = "this world plays no clients",
@@ -26,7 +26,7 @@ public static class QueuesTestbed
     {
         Promises = [Delivery],
         Observes = [typeof(ProgramTalked)],
-        Workloads = [Users, Failing],
+        Workloads = [Users, FailingQueues],
         Probes =
             [ProgramTalked.Probe<QueuedMessage>("queues: a message is given again", message => message.Attempt > 1)],
     };

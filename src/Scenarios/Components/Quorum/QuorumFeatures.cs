@@ -7,14 +7,14 @@ internal static class QuorumFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
     [
-        Feature.Trait("a pair", cluster => cluster.Quorum.TwoNode),
-        Feature.Trait("wait-for-all", cluster => cluster.Quorum.WaitForAll),
-        Feature.Trait("remote nodes", cluster => !cluster.RemoteNodes.IsEmpty),
-        Feature.Trait("unequal votes", cluster => cluster.Nodes.Any(node => node.Votes > 1)) with
+        Feature.CreateTrait("a pair", cluster => cluster.Quorum.TwoNode),
+        Feature.CreateTrait("wait-for-all", cluster => cluster.Quorum.WaitForAll),
+        Feature.CreateTrait("remote nodes", cluster => !cluster.RemoteNodes.IsEmpty),
+        Feature.CreateTrait("unequal votes", cluster => cluster.Nodes.Any(node => node.Votes > 1)) with
         {
-            Excludes = Feature.OfPairs,
+            Excludes = Feature.PairFeatureNames,
         },
-        Feature.Trait(
+        Feature.CreateTrait(
             "resources that outlast quorum",
             cluster => cluster.Properties.NoQuorumPolicy is NoQuorumPolicy.Freeze or NoQuorumPolicy.Demote),
         new("no-quorum-policy", OneIn: 10, draft => draft.SetProperty(

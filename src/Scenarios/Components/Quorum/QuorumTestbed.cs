@@ -15,9 +15,9 @@ public static class QuorumTestbed
         "Two partitions took decisions at once. Look at the votes that each side counted.",
         static truth => truth switch
         {
-            IServiceTruth exact => new OnePrimary(exact),
+            IServiceTruth exact => new SingleQuorumChecker(exact),
             { Cluster.Quorum.TwoNode: true } => null,
-            _ => new ReportedQuorum(truth),
+            _ => new ReportedQuorumChecker(truth),
         })
     {
         Exemptions =
@@ -32,7 +32,7 @@ public static class QuorumTestbed
 
     public static TestbedSlice Slice { get; } = new("quorum")
     {
-        Features = [.. QuorumFeatures.All, .. RuleFeatures.All],
+        Features = [.. QuorumFeatures.All, .. QuorumRuleFeatures.All],
         Promises = [OnePrimary],
         Observes = [typeof(HandoverWanted)],
         Probes = QuorumProbes.All,

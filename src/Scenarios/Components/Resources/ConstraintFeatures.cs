@@ -5,81 +5,81 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class ConstraintFeatures
 {
-    private const string Drbd = "ocf:linbit:drbd";
-    private const string Service = "agent: 'ocf:heartbeat:anything', monitor: 3s";
+    private const string DrbdAgent = "ocf:linbit:drbd";
+    private const string ServiceKeys = "agent: 'ocf:heartbeat:anything', monitor: 3s";
 
-    private static readonly string[] Upgrades = ["an upgrade", "an upgrade by clean restarts"];
+    private static readonly string[] UpgradeFeatures = ["an upgrade", "an upgrade by clean restarts"];
 
-    private static readonly Feature Stack =
-        new("a file system on replicated storage", OneIn: 6, AddStack) { Excludes = Upgrades };
+    private static readonly Feature StorageStack =
+        new("a file system on replicated storage", OneIn: 6, AddStorageStack) { Excludes = UpgradeFeatures };
 
     public static IReadOnlyList<Feature> All { get; } =
     [
-        Stack,
-        OnStack("a failed primary under its users", oneIn: 3, draft => draft.AddStep(
+        StorageStack,
+        CreateStackFeature("a failed primary under its users", oneIn: 3, draft => draft.AddStep(
             "at: 3s..30s, fail-resource: {id: disk, node: primary(disk), action: monitor, count: 1, "
             + $"rc: {draft.OneOf("9", "1")}}}")),
-        OnStack("a role that changes by itself", oneIn: 3, draft => draft.AddStep("at: 3s..30s, by-hand: {id: disk, "
+        CreateStackFeature("a role that changes by itself", oneIn: 3, draft => draft.AddStep("at: 3s..30s, by-hand: {id: disk, "
             + draft.OneOf("node: random, action: promote}", "node: primary(disk), action: demote}"))),
-        OnStack(
+        CreateStackFeature(
             "disabled storage", oneIn: 4, draft => draft.AddStep("at: 3s..20s, for: 2s..10s, config: {disable: disk}")),
-        OnStack("renames", oneIn: 2, AddRename),
+        CreateStackFeature("renames", oneIn: 2, AddRename),
         new("a move by hand", OneIn: 16, AddMoveByHand)
         {
-            Excludes = Upgrades, Fits = draft => draft.Get("properties", "fencing-enabled") != "false",
+            Excludes = UpgradeFeatures, Fits = draft => draft.GetSetting("properties", "fencing-enabled") != "false",
         },
         new("replicas that promote themselves", OneIn: 24, draft =>
         {
             draft.Add(
                 "resources",
-                $"id: rogue, agent: '{draft.ReplicaAgent(Drbd)}', params: {{drbd_resource: r1}}, monitor: 1s, "
+                $"id: rogue, agent: '{draft.ChooseReplicaAgent(DrbdAgent)}', params: {{drbd_resource: r1}}, monitor: 1s, "
                 + "clone: {promotable: true}");
 
             // Move the role first, because the first node would keep it between two primaries with equal scores. The
             // late variant exists because L5 accepts most demotions until the cluster has been at rest.
-            var (moved, promoted) = draft.OneOf("early", "late") == "early" ? ("2s", "3s..30s") : ("65s", "110s");
-            draft.AddStep($"at: {moved}, for: 3s, move: {{resource: rogue, to: {draft.Nodes[^1]}}}");
-            draft.AddStep($"at: {promoted}, by-hand: {{id: rogue, node: random, action: promote}}");
+            var (moveTime, promoteTime) = draft.OneOf("early", "late") == "early" ? ("2s", "3s..30s") : ("65s", "110s");
+            draft.AddStep($"at: {moveTime}, for: 3s, move: {{resource: rogue, to: {draft.Nodes[^1]}}}");
+            draft.AddStep($"at: {promoteTime}, by-hand: {{id: rogue, node: random, action: promote}}");
         }),
         new("a rename of a single resource", OneIn: 24, draft =>
         {
-            draft.Add("resources", $"id: single, {Service}, params: {{binfile: single}}");
+            draft.Add("resources", $"id: single, {ServiceKeys}, params: {{binfile: single}}");
             draft.AddStep("at: 3s..15s, reconfigure: {rename: single}");
-        }) { Excludes = Upgrades },
+        }) { Excludes = UpgradeFeatures },
         new("full nodes", OneIn: 20, AddFullNodes),
-        OnStack("a rival of the promoted role", oneIn: 4, draft =>
+        CreateStackFeature("a rival of the promoted role", oneIn: 4, draft =>
         {
-            draft.Add("resources", $"id: backup, {Service}, params: {{binfile: backup}}");
+            draft.Add("resources", $"id: backup, {ServiceKeys}, params: {{binfile: backup}}");
             draft.Add("constraints", "colocation: backup with promoted disk, score: -INFINITY");
             draft.AddStep("at: 3s..25s, for: 2s..10s, move: {resource: disk, to: random}");
         }),
     ];
 
-    /// <summary>Creates a feature that applies only to a draft that has <see cref="Stack"/>.</summary>
-    private static Feature OnStack(string name, int oneIn, Action<Draft> add) =>
-        new(name, oneIn, add) { Fits = draft => draft.Has(Stack), Excludes = Upgrades };
+    /// <summary>Creates a feature that applies only to a draft that has <see cref="StorageStack"/>.</summary>
+    private static Feature CreateStackFeature(string name, int oneIn, Action<ScenarioDraft> add) =>
+        new(name, oneIn, add) { Fits = draft => draft.Has(StorageStack), Excludes = UpgradeFeatures };
 
     /// <summary>
     /// Adds a replicated disk, a file system with a server on its primary, and a client of that server.
     /// </summary>
-    private static void AddStack(Draft draft)
+    private static void AddStorageStack(ScenarioDraft draft)
     {
         draft.Add(
             "resources",
-            $"id: disk, agent: '{draft.ReplicaAgent(Drbd)}', params: {{drbd_resource: r0}}, monitor: 2s, "
+            $"id: disk, agent: '{draft.ChooseReplicaAgent(DrbdAgent)}', params: {{drbd_resource: r0}}, monitor: 2s, "
             + $"clone: {{promotable: true, notify: {draft.OneOf("true", "false")}}}");
         draft.Add(
             "resources",
             "id: store, group: [{id: fs, agent: 'ocf:heartbeat:Filesystem', params: {directory: /srv}, monitor: 60s}, "
-            + $"{{id: server, {Service}, params: {{binfile: server}}}}]");
-        draft.Add("resources", $"id: client, {Service}{draft.OneOf("", ", params: {binfile: client}")}");
+            + $"{{id: server, {ServiceKeys}, params: {{binfile: server}}}}]");
+        draft.Add("resources", $"id: client, {ServiceKeys}{draft.OneOf("", ", params: {binfile: client}")}");
         draft.Add("constraints", "colocation: store with promoted disk");
         draft.Add("constraints", "order: promote disk then store");
         draft.Add("constraints", "order: store then client");
         if (draft.OneOf("near", "far") == "near") draft.Add("constraints", "colocation: client with store");
     }
 
-    private static void AddRename(Draft draft)
+    private static void AddRename(ScenarioDraft draft)
     {
         var id = draft.OneOf("store", "store", "client", "disk");
         var command =
@@ -89,20 +89,20 @@ internal static class ConstraintFeatures
         draft.AddStep($"at: 4s..15s, {draft.OneOf("", "for: 1s..20s, ")}reconfigure: {{{change}: {id}}}");
     }
 
-    private static void AddMoveByHand(Draft draft)
+    private static void AddMoveByHand(ScenarioDraft draft)
     {
-        draft.Add("resources", $"id: handled, {Service}, params: {{binfile: handled}}");
-        var time = draft.OneOf("3s", "2s..20s");
-        draft.AddStep($"at: 3s, for: {time}, {draft.OneOf("unmanage: handled", "maintenance: owner(handled)")}");
+        draft.Add("resources", $"id: handled, {ServiceKeys}, params: {{binfile: handled}}");
+        var duration = draft.OneOf("3s", "2s..20s");
+        draft.AddStep($"at: 3s, for: {duration}, {draft.OneOf("unmanage: handled", "maintenance: owner(handled)")}");
         draft.AddStep("at: 4s..5s, by-hand: {id: handled, node: random, action: move}");
         // Stall the disk of the node that now runs it, so that it is the last to learn that it is managed again.
-        if (time == "3s") draft.AddStep("at: 5900ms, for: 1s, disk: {node: owner(handled), how: stall}");
+        if (duration == "3s") draft.AddStep("at: 5900ms, for: 1s, disk: {node: owner(handled), how: stall}");
     }
 
     /// <summary>
     /// Adds two virtual machines of which each node can hold only one, so that moving one displaces the other.
     /// </summary>
-    private static void AddFullNodes(Draft draft)
+    private static void AddFullNodes(ScenarioDraft draft)
     {
         draft.SetProperty("placement-strategy", "utilization");
         foreach (var node in draft.Nodes) draft.AddCapacity(node, "slots", "3");

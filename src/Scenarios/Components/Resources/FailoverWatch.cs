@@ -15,12 +15,12 @@ namespace Ocf.Scenarios;
 public sealed class FailoverWatch(int nodes, int resources)
 {
     // By node: the members of its quorate views in this incarnation that have not been confirmed off since.
-    private readonly NodeSet[] _met = new NodeSet[nodes];
+    private readonly NodeSet[] _knownMembers = new NodeSet[nodes];
 
     // By node: its loss until it is confirmed off, and from then on until the resources run again.
     private readonly Loss?[] _losses = new Loss?[nodes];
     private readonly Loss?[] _recoveries = new Loss?[nodes];
-    private readonly bool[] _ran = new bool[resources];
+    private readonly bool[] _wasRunning = new bool[resources];
     private readonly List<TimeSpan> _failovers = [];
     private NodeSet _lost;
 
@@ -37,19 +37,19 @@ public sealed class FailoverWatch(int nodes, int resources)
         _lost = lost;
         foreach (var node in facts.Nodes)
         {
-            Follow(facts, node, lost, troubledSince(node));
-            if (lost.Contains(node) && facts.Fenced(node)) Confirm(node);
+            TrackLoss(facts, node, lost, troubledSince(node));
+            if (lost.Contains(node) && facts.Fenced(node)) BeginRecovery(node);
         }
 
         for (var i = 0; i < _recoveries.Length; i++)
         {
-            if (_recoveries[i] is not { } recovery || !AllRun(facts, recovery, lost)) continue;
+            if (_recoveries[i] is not { } recovery || !AreAllRunningAgain(facts, recovery, lost)) continue;
             _failovers.Add(now - recovery.Since);
             _recoveries[i] = null;
         }
 
         // Remember what runs now, because a power cut stops a node's resources in the same instant as the fault.
-        for (var i = 0; i < _ran.Length; i++) _ran[i] = !facts.ActiveOn(i).IsEmpty;
+        for (var i = 0; i < _wasRunning.Length; i++) _wasRunning[i] = !facts.ActiveOn(i).IsEmpty;
     }
 
     /// <summary>
@@ -63,7 +63,7 @@ public sealed class FailoverWatch(int nodes, int resources)
         foreach (var node in facts.Nodes)
         {
             var loss = _recoveries[node.Index] ?? (_lost.Contains(node) || lacksQuorum ? _losses[node.Index] : null);
-            if (loss is not null && !AllRun(facts, loss, _lost)) count++;
+            if (loss is not null && !AreAllRunningAgain(facts, loss, _lost)) count++;
         }
 
         return count;
@@ -75,11 +75,11 @@ public sealed class FailoverWatch(int nodes, int resources)
         var lost = NodeSet.Empty;
         foreach (var node in facts.Nodes)
         {
-            ref var met = ref _met[node.Index];
-            if (!facts.IsUp(node)) met = NodeSet.Empty;
+            ref var knownMembers = ref _knownMembers[node.Index];
+            if (!facts.IsUp(node)) knownMembers = NodeSet.Empty;
             if (!facts.Quorate(node) || facts.ViewOf(node) is not { } view) continue;
-            met |= view.Nodes;
-            lost |= met - view.Nodes;
+            knownMembers |= view.Nodes;
+            lost |= knownMembers - view.Nodes;
         }
 
         return lost;
@@ -89,35 +89,35 @@ public sealed class FailoverWatch(int nodes, int resources)
     /// Tracks when the loss of a node began. A rebooted machine is healthy again but stays lost until it is a member,
     /// so the time of its first fault is kept.
     /// </summary>
-    private void Follow(IFacts facts, NodeId node, NodeSet lost, TimeSpan? troubledSince)
+    private void TrackLoss(IFacts facts, NodeId node, NodeSet lost, TimeSpan? troubledSince)
     {
         ref var loss = ref _losses[node.Index];
-        if (troubledSince is { } since) loss ??= new Loss(since, WhatRan(facts));
+        if (troubledSince is { } since) loss ??= new Loss(since, CaptureRunningResources(facts));
         else if (!lost.Contains(node)) loss = null;
     }
 
-    private void Confirm(NodeId node)
+    private void BeginRecovery(NodeId node)
     {
         _recoveries[node.Index] ??= _losses[node.Index];
         _losses[node.Index] = null;
-        for (var i = 0; i < _met.Length; i++) _met[i] -= node;
+        for (var i = 0; i < _knownMembers.Length; i++) _knownMembers[i] -= node;
     }
 
-    private bool[] WhatRan(IFacts facts)
+    private bool[] CaptureRunningResources(IFacts facts)
     {
-        var ran = new bool[_ran.Length];
-        for (var i = 0; i < ran.Length; i++) ran[i] = _ran[i] || !facts.ActiveOn(i).IsEmpty;
-        return ran;
+        var wasRunning = new bool[_wasRunning.Length];
+        for (var i = 0; i < wasRunning.Length; i++) wasRunning[i] = _wasRunning[i] || !facts.ActiveOn(i).IsEmpty;
+        return wasRunning;
     }
 
-    private static bool AllRun(IFacts facts, Loss loss, NodeSet lost)
+    private static bool AreAllRunningAgain(IFacts facts, Loss loss, NodeSet lost)
     {
-        for (var i = 0; i < loss.Ran.Length; i++)
-            if (loss.Ran[i] && (facts.ActiveOn(i) - lost).IsEmpty)
+        for (var i = 0; i < loss.WasRunning.Length; i++)
+            if (loss.WasRunning[i] && (facts.ActiveOn(i) - lost).IsEmpty)
                 return false;
         return true;
     }
 
     /// <summary>The time of a node's fault and, by resource index, whether the resource ran then.</summary>
-    private sealed record Loss(TimeSpan Since, bool[] Ran);
+    private sealed record Loss(TimeSpan Since, bool[] WasRunning);
 }

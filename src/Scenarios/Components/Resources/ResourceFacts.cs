@@ -13,32 +13,32 @@ internal static class ResourceFacts
         Fact.OfResources(
             "served", "served(app): its clients are served, by the measure of downtime_seconds", IsServed),
         Fact.OfResources(
-            "previous_owner", "previous_owner(vip): the node that ran it before", PreviousOwners),
+            "previous_owner", "previous_owner(vip): the node that ran it before", GetPreviousOwners),
         Fact.OfResources(
             "takeover", "takeover(vip): it is being recovered from a node that did not stop it", IsTakenOver),
         Fact.OfResources(
             "missed_news",
             "missed_news(db): how many changes of its instances another one was not told of in time (notify)",
-            MissedUpdates),
+            CountMissedNotifications),
         Fact.OfResources(
             "outdated",
             "outdated(vip): on how many nodes it runs without a parameter that has changed",
-            Outdated),
-        OfCopies("writable", "on how many nodes it acknowledges writes", each => each.Acknowledging.Count),
-        OfCopies("streaming", "how many of its standbys have caught up with a primary", each => each.Streaming.Count),
-        OfCopies("repairing", "how many of its copies are being rewound or copied", each => each.Repairing.Count),
-        OfCopies("finished", "how many of its procedures have ended well", each => each.Finished),
+            CountOutdatedInstances),
+        CreateDatabaseFact("writable", "on how many nodes it acknowledges writes", each => each.Acknowledging.Count),
+        CreateDatabaseFact("streaming", "how many of its standbys have caught up with a primary", each => each.Streaming.Count),
+        CreateDatabaseFact("repairing", "how many of its copies are being rewound or copied", each => each.Repairing.Count),
+        CreateDatabaseFact("finished", "how many of its procedures have ended well", each => each.CompletedProcedureCount),
     ];
 
     /// <summary>
     /// Creates a fact that counts something about a PostgreSQL resource. It has no value for other resources.
     /// </summary>
-    private static Fact OfCopies(string name, string meaning, Func<IDatabaseTruth, int> count)
+    private static Fact CreateDatabaseFact(string name, string meaning, Func<IDatabaseTruth, int> count)
     {
         return Fact.OfResources(name, $"{name}(db): {meaning} (ocf:ocf:postgresql)", Count);
 
         int? Count(IFacts facts, int[] resources) =>
-            (facts as IServiceTruth)?.Database(resources[0]) is { } database ? count(database) : null;
+            (facts as IServiceTruth)?.FindDatabase(resources[0]) is { } database ? count(database) : null;
     }
 
     /// <summary>
@@ -49,10 +49,10 @@ internal static class ResourceFacts
         if (facts is not ITruth truth) return null;
         var cluster = truth.Cluster;
         return resources.Select(each => cluster.Groups[cluster.FindGroupWith(cluster.Resources[each].Id)])
-            .All(group => truth.Availability.IsServed(ClientService.IdOf(group)));
+            .All(group => truth.Availability.IsServed(ClientService.GetServiceId(group)));
     }
 
-    private static NodeSet? PreviousOwners(IFacts facts, int[] resources)
+    private static NodeSet? GetPreviousOwners(IFacts facts, int[] resources)
     {
         var nodes = NodeSet.Empty;
         foreach (var resource in resources)
@@ -69,10 +69,10 @@ internal static class ResourceFacts
         return false;
     }
 
-    private static int? MissedUpdates(IFacts facts, int[] resources) =>
+    private static int? CountMissedNotifications(IFacts facts, int[] resources) =>
         facts is IExactTruth exact ? resources.Sum(exact.MissedNews) : null;
 
-    private static int? Outdated(IFacts facts, int[] resources)
+    private static int? CountOutdatedInstances(IFacts facts, int[] resources)
     {
         if (facts is IExactTruth exact) return resources.Sum(exact.Outdated);
         if (facts is ITruth truth) return resources.Sum(each => truth.OutdatedOn(each).Count);

@@ -5,8 +5,8 @@ namespace Ocf.Scenarios;
 /// <summary>The swarm features that add resources, constraints and policies to the generated cluster.</summary>
 internal static class ResourceFeatures
 {
-    private const string Dummy = "agent: 'ocf:heartbeat:Dummy'";
-    private const string Stateful = "agent: 'ocf:heartbeat:Stateful'";
+    private const string DummyAgent = "agent: 'ocf:heartbeat:Dummy'";
+    private const string StatefulAgent = "agent: 'ocf:heartbeat:Stateful'";
 
     /// <summary>
     /// The features that cannot be combined with PostgreSQL. Storage fencing by reservations would leave a primary
@@ -17,38 +17,38 @@ internal static class ResourceFeatures
 
     public static IReadOnlyList<Feature> All { get; } =
     [
-        Feature.Trait("resource groups", cluster => cluster.Groups.Any(each => each.Members.Count > 1)),
-        Feature.Trait("clones", cluster => cluster.Groups.Any(each => each.CloneOptions is not null)),
-        Feature.Trait("unique clones", cluster => cluster.Groups.Any(each => each.Instance is not null)),
-        Feature.Trait("live migration", cluster => cluster.Resources.Any(each => each.AllowsMigration)),
-        Feature.Trait("colocations", cluster => cluster.Colocations.Count > 0),
-        Feature.Trait("orders", cluster => cluster.Orders.Count > 0),
+        Feature.CreateTrait("resource groups", cluster => cluster.Groups.Any(each => each.Members.Count > 1)),
+        Feature.CreateTrait("clones", cluster => cluster.Groups.Any(each => each.CloneOptions is not null)),
+        Feature.CreateTrait("unique clones", cluster => cluster.Groups.Any(each => each.Instance is not null)),
+        Feature.CreateTrait("live migration", cluster => cluster.Resources.Any(each => each.AllowsMigration)),
+        Feature.CreateTrait("colocations", cluster => cluster.Colocations.Count > 0),
+        Feature.CreateTrait("orders", cluster => cluster.Orders.Count > 0),
         new("a database", OneIn: 2, AddDatabase),
         new("a ticket", OneIn: 5, draft =>
         {
-            draft.Add("resources", $"id: sited, {Dummy}");
+            draft.Add("resources", $"id: sited, {DummyAgent}");
             draft.Add("constraints", $"ticket: sited needs site, loss-policy: {draft.OneOf("stop", "stop", "fence")}");
             draft.AddStep("at: 2s..5s, for: 5s..35s, grant: {ticket: site}");
         }),
         new("node attributes", OneIn: 8, AddAttributes),
         new("node health", OneIn: 20, AddHealth),
-        new("a watched resource", OneIn: 12, AddWatched),
+        new("a watched resource", OneIn: 12, AddWatchedResource),
         new("a unit that keeps dying", OneIn: 12, draft =>
         {
             draft.Add("resources", "id: unit, agent: 'systemd:unit', monitor: 1s");
             foreach (var second in (int[])[5, 10, 15, 20])
                 draft.AddStep($"at: {second}s, fail-resource: {{id: unit, how: die}}");
         }),
-        Feature.Property("agent-environment", 20, "{TZ: UTC}"),
+        Feature.ForProperty("agent-environment", 20, "{TZ: UTC}"),
         new("on-fail", OneIn: 12, AddOnFail),
         new("rare resource options", OneIn: 20, AddRareOptions),
         new("a node without the software", OneIn: 20, draft =>
         {
             var node = draft.OneOf(draft.Nodes);
             // The OCF exit codes for invalid arguments (2) and for software that is not installed (5).
-            var code = draft.OneOf("2", "5");
-            draft.Add("resources", $"id: picky, {Dummy}, avoid: {{{node}: INFINITY}}");
-            draft.AddStep($"at: 0s, for: 30s, fail-resource: {{id: picky, node: {node}, action: monitor, rc: {code}}}");
+            var exitCode = draft.OneOf("2", "5");
+            draft.Add("resources", $"id: picky, {DummyAgent}, avoid: {{{node}: INFINITY}}");
+            draft.AddStep($"at: 0s, for: 30s, fail-resource: {{id: picky, node: {node}, action: monitor, rc: {exitCode}}}");
         }),
         new("a virtual machine", OneIn: 16, draft =>
         {
@@ -61,7 +61,7 @@ internal static class ResourceFeatures
             draft.SetProperty("shutdown-lock-limit", "20s");
         })
         {
-            Fits = draft => draft.Get("properties", "no-quorum-policy") != "ignore",
+            Fits = draft => draft.GetSetting("properties", "no-quorum-policy") != "ignore",
         },
         new("an opt-in cluster", OneIn: 30, draft =>
         {
@@ -76,27 +76,27 @@ internal static class ResourceFeatures
             Fits = draft => !draft.UsesReservations,
             Excludes = NotWithPostgreSql,
         },
-        new("promotion bans", OneIn: 10, AddPromotionBans) { Fits = draft => PromotableClones(draft).Length > 0 },
+        new("promotion bans", OneIn: 10, AddPromotionBans) { Fits = draft => GetPromotableClones(draft).Length > 0 },
         new("a primary that serves until its stop", OneIn: 10, AddLingeringPrimary),
         new("a database that heals itself", OneIn: 6, AddPostgreSql)
         {
             Fits = draft => !draft.UsesReservations,
             Excludes = NotWithPostgreSql,
         },
-        new("switchovers", OneIn: 2, AddSwitchovers) { Fits = draft => Switchable(draft).Length > 0 },
+        new("switchovers", OneIn: 2, AddSwitchovers) { Fits = draft => GetResourcesWithPrimary(draft).Length > 0 },
         new("a forced promotion", OneIn: 4, AddForcedPromotion)
         {
-            Fits = draft => draft.Members.Length > 1 && Switchable(draft).Contains("pg"),
+            Fits = draft => draft.Members.Length > 1 && GetResourcesWithPrimary(draft).Contains("pg"),
             Excludes = ["storage fencing"],
         },
         new("procedures of a database", OneIn: 2, AddDatabaseProcedures)
         {
-            Fits = draft => Switchable(draft).Contains("pg"),
+            Fits = draft => GetResourcesWithPrimary(draft).Contains("pg"),
             Excludes = NotWithPostgreSql,
         },
         new("faults of a database", OneIn: 2, AddDatabaseFaults)
         {
-            Fits = draft => Switchable(draft).Contains("pg"),
+            Fits = draft => GetResourcesWithPrimary(draft).Contains("pg"),
             Excludes = NotWithPostgreSql,
         },
     ];
@@ -104,17 +104,17 @@ internal static class ResourceFeatures
     /// <summary>
     /// Returns the ids of the resources that have a primary: promotable clones and PostgreSQL databases.
     /// </summary>
-    private static string[] Switchable(Draft draft) =>
+    private static string[] GetResourcesWithPrimary(ScenarioDraft draft) =>
     [
-        .. PromotableClones(draft),
+        .. GetPromotableClones(draft),
         .. from resource in draft.Cluster.ItemsOf("resources").OfType<YamlMapping>()
            where resource.TextOf("agent") == DatabaseSettings.Agent
            select resource.TextOf("id"),
     ];
 
-    private static void AddSwitchovers(Draft draft)
+    private static void AddSwitchovers(ScenarioDraft draft)
     {
-        foreach (var id in Switchable(draft))
+        foreach (var id in GetResourcesWithPrimary(draft))
         {
             draft.AddStep($"at: 6s..30s, switchover: {{resource: {id}, to: random}}");
             draft.AddStep($"after: 100ms..8s, switchover: {{resource: {id}, to: random}}");
@@ -124,14 +124,14 @@ internal static class ResourceFeatures
     /// <summary>
     /// Lets one copy continue alone, makes it absent when the others return, and forces the promotion of one of those.
     /// </summary>
-    private static void AddForcedPromotion(Draft draft)
+    private static void AddForcedPromotion(ScenarioDraft draft)
     {
         draft.AddStep($"at: 10s..14s, for: 12s, standby: [{string.Join(", ", draft.Members[1..])}]");
         draft.AddStep($"at: 20s, for: 8s..18s, standby: {draft.Members[0]}");
         draft.AddStep($"at: 26s..32s, force-promote: {{resource: pg, to: {draft.Members[^1]}}}");
     }
 
-    private static void AddDatabaseProcedures(Draft draft)
+    private static void AddDatabaseProcedures(ScenarioDraft draft)
     {
         var first = draft.OneOf("restart", "restore", "restore-latest", "upgrade");
         draft.AddStep($"at: 8s..25s, database: {{id: pg, do: {first}}}");
@@ -139,15 +139,15 @@ internal static class ResourceFeatures
         draft.AddStep($"after: 100ms..20s, database: {{id: pg, do: {next}}}");
     }
 
-    private static void AddDatabaseFaults(Draft draft)
+    private static void AddDatabaseFaults(ScenarioDraft draft)
     {
-        string[] kinds = [.. FailDatabase.Kinds.Select(each => each.Word)];
+        string[] kinds = [.. FailDatabase.FaultNames.Select(each => each.Word)];
         foreach (var node in (string[])["random", "random", "primary(pg)"])
             draft.AddStep(
                 $"at: 6s..25s, for: 1s..35s, fail-database: {{id: pg, node: {node}, how: {draft.OneOf(kinds)}}}");
     }
 
-    private static string[] PromotableClones(Draft draft) =>
+    private static string[] GetPromotableClones(ScenarioDraft draft) =>
     [
         .. from resource in draft.Cluster.ItemsOf("resources").OfType<YamlMapping>()
            where resource.Find("clone") is YamlMapping clone
@@ -156,24 +156,24 @@ internal static class ResourceFeatures
     ];
 
     /// <summary>Adds two promotion bans. They may overlap, and then leave no node that can be promoted.</summary>
-    private static void AddPromotionBans(Draft draft)
+    private static void AddPromotionBans(ScenarioDraft draft)
     {
-        var ban = $"attribute: {{node: any, name: {PromotionBan.Scope}/{draft.OneOf(PromotableClones(draft))}}}";
+        var ban = $"attribute: {{node: any, name: {PromotionBan.Scope}/{draft.OneOf(GetPromotableClones(draft))}}}";
         draft.AddStep($"at: 3s..10s, {draft.OneOf("", "for: 5s..30s, ")}{ban}");
         draft.AddStep($"at: 10s..30s, for: 100ms..10s, {ban}");
     }
 
-    private static void AddDatabase(Draft draft)
+    private static void AddDatabase(ScenarioDraft draft)
     {
         // Without replication all instances have the same promotion score, so that any other score decides.
         var mode = draft.OneOf("sync", "sync", "async", "none");
-        var agent = draft.ReplicaAgent("ocf:heartbeat:pgsql");
+        var agent = draft.ChooseReplicaAgent("ocf:heartbeat:pgsql");
         draft.Add(
             "resources",
             $"id: db, agent: '{agent}', params: {{rep_mode: {mode}}}, "
             + $"monitor: 3s, clone: {{promotable: true, notify: {draft.OneOf("true", "false")}}}");
         if (draft.OneOf("alone", "address") == "alone") return;
-        draft.Add("resources", $"id: vip, {AddressAgent(draft)}");
+        draft.Add("resources", $"id: vip, {ChooseAddressAgent(draft)}");
         draft.Add("constraints", "colocation: vip with promoted db");
         draft.Add("constraints", "order: promote db then start vip");
     }
@@ -182,22 +182,22 @@ internal static class ResourceFeatures
     /// Returns the agent for an IP address. It is a dummy if fencing cuts only the storage, because a real address
     /// would then run twice.
     /// </summary>
-    private static string AddressAgent(Draft draft) =>
-        draft.CutsStorage ? Dummy : "agent: 'ocf:heartbeat:IPaddr2'";
+    private static string ChooseAddressAgent(ScenarioDraft draft) =>
+        draft.CutsStorage ? DummyAgent : "agent: 'ocf:heartbeat:IPaddr2'";
 
-    private static void AddPostgreSql(Draft draft)
+    private static void AddPostgreSql(ScenarioDraft draft)
     {
         var mode = draft.OneOf("sync", "sync", draft.Members.Length > 2 ? "strict" : "sync", "async, max_lag: 256kB");
-        var more = draft.OneOf("", ", settings: jit = off", ", settings: max_connections = 50")
+        var extraParameters = draft.OneOf("", ", settings: jit = off", ", settings: max_connections = 50")
             + draft.OneOf("", ", pgbackrest: main", ", pgbackrest: main")
             + (draft.Members.Length > 2 ? draft.OneOf("", "", $", never_sync: {draft.Members[^1]}") : "");
-        draft.Add("resources", $"id: pg, agent: '{DatabaseSettings.Agent}', params: {{replication: {mode}{more}}}");
+        draft.Add("resources", $"id: pg, agent: '{DatabaseSettings.Agent}', params: {{replication: {mode}{extraParameters}}}");
         draft.AddStep("at: 8s..30s, " + draft.OneOf(
             "fail-resource: {id: pg, node: primary(pg), how: die}", "for: 2s..10s, move: {resource: pg, to: random}",
             "for: 2s..10s, ban: {resource: pg, node: primary(pg)}", "switchover: {resource: pg, to: random}"));
         draft.AddStep("at: 10s..40s, chance: 25%, force-promote: {resource: pg, to: random}");
         if (draft.OneOf("alone", "address") == "alone") return;
-        draft.Add("resources", $"id: pg-vip, {AddressAgent(draft)}");
+        draft.Add("resources", $"id: pg-vip, {ChooseAddressAgent(draft)}");
         draft.Add("constraints", "colocation: pg-vip with promoted pg");
     }
 
@@ -205,7 +205,7 @@ internal static class ResourceFeatures
     /// Adds a primary that serves until it is stopped. Its stop is slow, so that faults hit the time between the
     /// demotion and the next promotion.
     /// </summary>
-    private static void AddLingeringPrimary(Draft draft)
+    private static void AddLingeringPrimary(ScenarioDraft draft)
     {
         const string Agent = "agent: 'ocf:heartbeat:db2'";
         draft.AddAgent($"{Agent}, stop: 100ms..3s, demote: 50ms, primary-until-stopped: true");
@@ -215,9 +215,9 @@ internal static class ResourceFeatures
         draft.AddStep("at: 5s..25s, for: 2s..10s, ban: {resource: hadr, node: primary(hadr)}");
     }
 
-    private static void AddAttributes(Draft draft)
+    private static void AddAttributes(ScenarioDraft draft)
     {
-        draft.Add("resources", $"id: ruled, {Dummy}");
+        draft.Add("resources", $"id: ruled, {DummyAgent}");
         draft.SetOnNode(draft.OneOf(draft.Nodes), "attributes", draft.OneOf("{weak: 1}", "{weak: 2}", "{rack: a}"));
         draft.Add("constraints", draft.OneOf(
             "location: ruled if not_defined weak, score: -INFINITY",
@@ -228,7 +228,7 @@ internal static class ResourceFeatures
             + $"{draft.OneOf("until-boot: true", "until-boot: false", "dampen: 1s")}}}");
     }
 
-    private static void AddHealth(Draft draft)
+    private static void AddHealth(ScenarioDraft draft)
     {
         var strategy = draft.OneOf("progressive", "custom");
         draft.SetProperty("node-health-strategy", strategy);
@@ -240,7 +240,7 @@ internal static class ResourceFeatures
             + $"attribute: {{node: any, name: '#health-disk', value: {draft.OneOf("red", "yellow", "green")}}}");
     }
 
-    private static void AddWatched(Draft draft)
+    private static void AddWatchedResource(ScenarioDraft draft)
     {
         var watch = draft.OneOf(
             "reports: true, heartbeat-warning: 1s, heartbeat-timeout: 2s, start-grace: 1s",
@@ -249,39 +249,39 @@ internal static class ResourceFeatures
         var role = draft.OneOf("Started", "Promoted", "Unpromoted", "Stopped");
         draft.Add(
             "resources",
-            $"id: watched, {Stateful}, monitor: 3s, clone: {{promotable: true, clone-max: 1}}, "
+            $"id: watched, {StatefulAgent}, monitor: 3s, clone: {{promotable: true, clone-max: 1}}, "
             + $"watch: {{{watch}, monitors: [{{interval: 2s, timeout: 5s, depth: 10, role: {role}}}]}}");
     }
 
-    private static void AddOnFail(Draft draft)
+    private static void AddOnFail(ScenarioDraft draft)
     {
-        var any = draft.OneOf("restart", "block", "stop", "standby", "fence");
+        var reaction = draft.OneOf("restart", "block", "stop", "standby", "fence");
         var policy = draft.OneOf(
             "monitor: demote", "start: ignore", "monitor: ignore", "stop: block",
-            $"start: {any}", $"monitor: {any}", $"promote: {any}", $"demote: {any}");
+            $"start: {reaction}", $"monitor: {reaction}", $"promote: {reaction}", $"demote: {reaction}");
         draft.Add(
             "resources",
-            $"id: fragile, {Stateful}, monitor: 2s, start-timeout: 10s, monitor-timeout: 5s, "
+            $"id: fragile, {StatefulAgent}, monitor: 2s, start-timeout: 10s, monitor-timeout: 5s, "
             + $"clone: {{promotable: true}}, on-fail: {{{policy}}}");
     }
 
-    private static void AddRareOptions(Draft draft)
+    private static void AddRareOptions(ScenarioDraft draft)
     {
         // A bundle's IP addresses would run twice if fencing cuts only the storage.
         var network = draft.CutsStorage
             ? ""
             : ", network: {ip-range-start: 192.0.2.50, host-netmask: 24, host-interface: eth0}";
         draft.Add("resources", "id: rare, " + draft.OneOf(
-            $"{Dummy}, meta: {{is-managed: false}}",
-            $"{Dummy}, meta: {{maintenance: true}}",
-            $"{Stateful}, clone: {{promotable: true}}, meta: {{target-role: Unpromoted}}",
-            $"group: [{{id: vital, {Dummy}}}, {{id: minor, {Dummy}}}], "
+            $"{DummyAgent}, meta: {{is-managed: false}}",
+            $"{DummyAgent}, meta: {{maintenance: true}}",
+            $"{StatefulAgent}, clone: {{promotable: true}}, meta: {{target-role: Unpromoted}}",
+            $"group: [{{id: vital, {DummyAgent}}}, {{id: minor, {DummyAgent}}}], "
             + "meta: {critical: false, migration-threshold: 1}",
-            $"{Dummy}, meta: {{allow-migrate: true}}, migrate-timeout: 5s, process: {{at-once: 1}}",
-            $"{Stateful}, clone: {{globally-unique: true, promotable: true, clone-max: 3, clone-node-max: 2, "
+            $"{DummyAgent}, meta: {{allow-migrate: true}}, migrate-timeout: 5s, process: {{at-once: 1}}",
+            $"{StatefulAgent}, clone: {{globally-unique: true, promotable: true, clone-max: 3, clone-node-max: 2, "
             + "promoted-max: 2, promoted-node-max: 2}",
-            $"group: [{{id: in-rare, {Dummy}}}], bundle: {{replicas: 3, replicas-per-host: 2{network}}}"));
-        draft.Add("resources", $"id: base, {Dummy}, clone: {{}}");
+            $"group: [{{id: in-rare, {DummyAgent}}}], bundle: {{replicas: 3, replicas-per-host: 2{network}}}"));
+        draft.Add("resources", $"id: base, {DummyAgent}, clone: {{}}");
         draft.Add("constraints", draft.OneOf(
             "order: base then rare, symmetrical: false",
             "order: base then rare, require-all: false",

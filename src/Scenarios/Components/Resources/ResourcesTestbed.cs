@@ -13,7 +13,7 @@ public static class ResourcesTestbed
         "a resource is never active on two nodes",
         "Two nodes wrote to what only one may have. Look for a recovery that did not wait for fencing, or a node that "
         + "went on after it had lost quorum.",
-        static truth => new Exclusive(truth))
+        static truth => new ExclusivityChecker(truth))
     {
         Exemptions = [SwitchoverWithoutStopExemption.Definition, ByHandExemption.Definition],
     };
@@ -25,7 +25,7 @@ public static class ResourcesTestbed
         "no action breaks a mandatory order, colocation, ban or capacity",
         "A resource was started before what it needs, or stopped under what needs it. Look at who ordered the action, "
         + "and at what that node knew of the other resource.",
-        static truth => truth is IServiceTruth exact ? new KeptConstraints(exact) : null)
+        static truth => truth is IServiceTruth exact ? new ConstraintChecker(exact) : null)
     {
         Exemptions =
         [
@@ -42,12 +42,12 @@ public static class ResourcesTestbed
         "after the last fault everything runs that can",
         "After the last fault the cluster did not come together, or did not start what can run. Look at what is sent "
         + "again and again.",
-        static truth => new Converges(truth))
+        static truth => new ConvergenceChecker(truth))
     {
         Exemptions =
         [
             UnclearCoreExemption.Definition, MissedChangeExemption.Definition, WaitsForAllExemption.Definition,
-            EmptyDisksExemption.Definition, .. RecoveryDoubts.Exemptions, QuorumMovedExemption.Definition,
+            EmptyDisksExemption.Definition, .. RecoveryExemptions.Exemptions, QuorumMovedExemption.Definition,
             ReplicatedStateLostExemption.Definition, LeftAloneExemption.Definition,
         ],
     };
@@ -64,27 +64,27 @@ public static class ResourcesTestbed
         "confirmed off and every resource that ran when the fault came runs again",
         static truth => new FailoverMeter(truth));
 
-    public static Metric UnavailableSeconds { get; } = Metric.OfOutages(
+    public static Metric UnavailableSeconds { get; } = Metric.ForOutages(
         "unavailable_seconds",
         "how long, in a whole run, a resource that had been active was active nowhere",
-        static truth => OfEachResource(truth, resource => Unavailability(resource, truth)),
-        static truth => OfEachResource(
-            truth, resource => resource.IsUnavailable ? OpenOutage.Duration : Unavailability(resource, truth)));
+        static truth => MeasureEachResource(truth, resource => GetUnavailableMicroseconds(resource, truth)),
+        static truth => MeasureEachResource(
+            truth, resource => resource.IsUnavailable ? OpenOutage.Duration : GetUnavailableMicroseconds(resource, truth)));
 
     /// <summary>
     /// The total downtime of each service as its clients see it. See <see cref="ServiceAvailability"/>.
     /// </summary>
-    internal static Metric DowntimeSeconds { get; } = Metric.OfOutages(
+    internal static Metric DowntimeSeconds { get; } = Metric.ForOutages(
         "downtime_seconds",
         "how long, in a whole run, the clients of a service were not served; a service that an operator has disabled "
         + "is not down",
-        static truth => [.. truth.Availability.Services.Select(service => Downtime(service, truth))],
+        static truth => [.. truth.Availability.Services.Select(service => GetDowntimeMicroseconds(service, truth))],
         static truth =>
         [
             .. truth.Availability.Services.Select(service =>
-                service.IsWanted(truth) && !truth.Availability.IsServed(service.Id)
+                service.ShouldRun(truth) && !truth.Availability.IsServed(service.Id)
                     ? OpenOutage.Duration
-                    : Downtime(service, truth)),
+                    : GetDowntimeMicroseconds(service, truth)),
         ]);
 
     public static TestbedSlice Slice { get; } = new("resources")
@@ -97,13 +97,13 @@ public static class ResourcesTestbed
         Probes = [.. AgentProbes.All, .. ManagerProbes.All],
     };
 
-    private static long[] OfEachResource(ITruth truth, Func<ResourceTruth, long> measure) =>
+    private static long[] MeasureEachResource(ITruth truth, Func<ResourceTruth, long> measure) =>
         [.. Enumerable.Range(0, truth.ResourceCount).Select(truth.Resource).Select(measure)];
 
-    private static long Downtime(ClientService service, ITruth truth) =>
-        truth.Availability.OutagesSince(service.Id, time: 0).Sum(each => each.Until - each.From)
+    private static long GetDowntimeMicroseconds(ClientService service, ITruth truth) =>
+        truth.Availability.GetOutagesSince(service.Id, time: 0).Sum(each => each.Until - each.From)
         / TimeSpan.TicksPerMicrosecond;
 
-    private static long Unavailability(ResourceTruth resource, ITruth truth) =>
+    private static long GetUnavailableMicroseconds(ResourceTruth resource, ITruth truth) =>
         resource.Unavailable(truth.Now) / TimeSpan.TicksPerMicrosecond;
 }

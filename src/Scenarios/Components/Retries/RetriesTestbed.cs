@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class RetriesTestbed
 {
-    public static WorkloadKind Changes { get; } = new("retried-changes");
+    public static WorkloadKind RetriedChanges { get; } = new("retried-changes");
 
     public static Promise AtMostOnce { get; } = new(
         "S13",
@@ -16,25 +16,25 @@ internal static class RetriesTestbed
         "a retried request takes effect at most once",
         "A change was applied twice, or its client got an answer that is not true. Look at the attempts that got no "
         + "answer, and at the sessions that expired before the retry.",
-        static truth => truth is IProgramTruth played ? new AtMostOnce(played) : null)
+        static truth => truth is IProgramTruth clientTruth ? new AtMostOnceChecker(clientTruth) : null)
     {
         WhyUnknown = "this world plays no clients",
     };
 
     public static TestbedSlice Slice { get; } = new("retries")
     {
-        Features = [Feature.Property("client-sessions", 3, "1", "2", "4")],
+        Features = [Feature.ForProperty("client-sessions", 3, "1", "2", "4")],
         Promises = [AtMostOnce],
         Observes = [typeof(ProgramTalked)],
-        Workloads = [Changes],
+        Workloads = [RetriedChanges],
         Probes =
         [
-            Retry("retries: a retry is answered as done", StateOutcome.Done),
-            Retry("retries: a retry finds its session expired", StateOutcome.SessionExpired),
+            CreateRetryProbe("retries: a retry is answered as done", StateOutcome.Done),
+            CreateRetryProbe("retries: a retry finds its session expired", StateOutcome.SessionExpired),
         ],
     };
 
-    private static Probe Retry(string name, StateOutcome outcome) => Probe.Of<ProgramTalked>(
+    private static Probe CreateRetryProbe(string name, StateOutcome outcome) => Probe.Of<ProgramTalked>(
         name,
         talked =>
             talked is (ChangeRetry { IsInDoubt: true }, StateChanged changed) && changed.Result.Outcome == outcome);

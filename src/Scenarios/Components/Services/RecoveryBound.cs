@@ -14,36 +14,36 @@ internal static class RecoveryBound
 
     /// <summary>The sum of what may come one after another: detection, fencing, and the actions of agents.</summary>
     /// <param name="syncTime">How long a write to a disk may take.</param>
-    public static TimeSpan Of(ClientService service, IServiceTruth truth, TimeSpan syncTime)
+    public static TimeSpan ForService(ClientService service, IServiceTruth truth, TimeSpan syncTime)
     {
         var cluster = truth.Cluster;
-        var resources = service.Parts.SelectMany(part => TiedGroups.Of(part.Group, cluster).Append(part.Group))
+        var resources = service.Parts.SelectMany(part => RelatedGroups.Find(part.Group, cluster).Append(part.Group))
             .DistinctBy(group => group.Index).SelectMany(group => group.Members).ToList();
-        var actions = resources.Sum(each => ActionsOf(each, truth).Ticks);
-        var nodes = truth.Configurations.Max(OfNodes);
-        return nodes + resources.Max(MonitorsOf) + new TimeSpan(actions) + SequentialWrites * syncTime;
+        var actionTicks = resources.Sum(each => GetActionTime(each, truth).Ticks);
+        var nodeLossTime = truth.Configurations.Max(ForNodeLoss);
+        return nodeLossTime + resources.Max(GetDetectionTime) + new TimeSpan(actionTicks) + SequentialWrites * syncTime;
     }
 
     /// <summary>The longest time until a lost node is noticed, outvoted and fenced.</summary>
-    public static TimeSpan OfNodes(ClusterConfiguration cluster)
+    public static TimeSpan ForNodeLoss(ClusterConfiguration cluster)
     {
-        var detection = Settling.Memory * (cluster.Timing.Token + cluster.Timing.Consensus)
+        var detection = SettlingTracker.DecisionWindowFactor * (cluster.Timing.Token + cluster.Timing.Consensus)
             + (cluster.Quorum.Witness?.Timeout ?? TimeSpan.Zero) + cluster.Properties.SickNodeHandover;
-        var delays = cluster.Properties.PriorityFencingDelay + PairLead.Of(cluster);
-        var levels = cluster.AllNodes.Select(node => cluster.LevelsOf(node).Sum(level =>
+        var delays = cluster.Properties.PriorityFencingDelay + PairHeadStart.GetDefault(cluster);
+        var fencingTicksByNode = cluster.AllNodes.Select(node => cluster.LevelsOf(node).Sum(level =>
             (level.AttemptTimeout + level.Devices.Max(device => device.LongestDelay)).Ticks));
-        return detection + delays + new TimeSpan(levels.Max());
+        return detection + delays + new TimeSpan(fencingTicksByNode.Max());
     }
 
     /// <summary>The longest time until the monitors of a resource have reported it as failed.</summary>
-    private static TimeSpan MonitorsOf(Resource resource) => Math.Max(1, resource.Watch.Failures)
+    private static TimeSpan GetDetectionTime(Resource resource) => Math.Max(1, resource.Watch.Failures)
         * resource.Watch.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max();
 
     /// <summary>
     /// Returns the time allowed for a resource's agent actions: twice their usual duration, plus their timeouts if the
     /// agent is faulty.
     /// </summary>
-    private static TimeSpan ActionsOf(Resource resource, IServiceTruth truth)
+    private static TimeSpan GetActionTime(Resource resource, IServiceTruth truth)
     {
         var model = truth.Agents.Of(resource.Agent);
         AgentAction[] actions =

@@ -19,7 +19,7 @@ public static class StateTestbed
         "what was once agreed on is never lost, changed or put in another order",
         "Two nodes have applied different commands at the same place of the log, or came to different results. Look at "
         + "the members that held the command when it was taken for agreed on.",
-        static truth => truth is IExactTruth exact ? new StateAgreement(exact) : null)
+        static truth => truth is IExactTruth exact ? new StateAgreementChecker(exact) : null)
     {
         Exemptions = [SurvivorGivenUpExemption.Definition, ClientOfDegradedNodeExemption.Definition],
         WhyUnknown = "the reports of the nodes do not name every command that they apply",
@@ -29,7 +29,7 @@ public static class StateTestbed
         "state_revision",
         MetricUnit.Count,
         "how many commands the replicated state had applied at the end of a run, on the node that knows most",
-        static truth => [NewestOf(truth)]);
+        static truth => [GetNewestRevision(truth)]);
 
     public static TestbedSlice Slice { get; } = new("state")
     {
@@ -37,7 +37,7 @@ public static class StateTestbed
         [
             // At any moment most nodes host a leader, and other candidates wait for each lead.
             new("long-lived leaders", OneIn: 3, draft => draft.AddWorkload(
-                $"id: leaders, kind: state-holder, clients: 12, keys: 4, think: 5s..15s, until: {Draft.End}")),
+                $"id: leaders, kind: state-holder, clients: 12, keys: 4, think: 5s..15s, until: {ScenarioDraft.WorkloadEnd}")),
         ],
         Promises = [StateAgreement],
         Metrics = [Revision],
@@ -50,13 +50,13 @@ public static class StateTestbed
         Facts = LiveFacts.State,
     };
 
-    private static long RevisionOf(IFacts facts, NodeId node) =>
-        ReplicatedState.RevisionGauge.In(facts.StatusOf(node, ReplicatedState.RevisionGauge.Component)) ?? 0;
+    private static long GetRevision(IFacts facts, NodeId node) =>
+        ReplicatedState.RevisionGauge.ReadFrom(facts.StatusOf(node, ReplicatedState.RevisionGauge.Component)) ?? 0;
 
-    private static long NewestOf(IFacts facts)
+    private static long GetNewestRevision(IFacts facts)
     {
         var newest = 0L;
-        foreach (var node in facts.Nodes) newest = Math.Max(newest, RevisionOf(facts, node));
+        foreach (var node in facts.Nodes) newest = Math.Max(newest, GetRevision(facts, node));
         return newest;
     }
 }

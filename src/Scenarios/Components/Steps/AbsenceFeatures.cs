@@ -11,20 +11,20 @@ internal static class AbsenceFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
     [
-        Absence("a missed change of a watchdog", oneIn: 6, draft => WatchdogOf(draft) != "", AddMissedChange),
-        Absence("a crash loop", oneIn: 8, draft => WatchdogOf(draft) != "", AddCrashLoop),
-        Absence(
-            "a return with an old file", 5, draft => WatchdogOf(draft) != "" && !draft.IsPair, AddOldFile, "a pair"),
-        Absence("a hang that cannot be fenced", 8, draft => draft.Members.Length > 2, AddHang, "a pair"),
-        Absence("a missed command", oneIn: 12, _ => true, AddMissedCommand),
-        Absence("work on the network", oneIn: 10, _ => true, AddNetworkWork),
-        Absence("an outdated coordinator", 4, MayLeadWithOldState, AddOutdatedCoordinator, "a pair"),
-        Absence("a missed attribute", oneIn: 16, draft => draft.IsPair && WatchdogOf(draft) == "", AddMissedAttribute),
+        CreateAbsenceFeature("a missed change of a watchdog", oneIn: 6, draft => FindWatchdogId(draft) != "", AddMissedWatchdogChange),
+        CreateAbsenceFeature("a crash loop", oneIn: 8, draft => FindWatchdogId(draft) != "", AddCrashLoop),
+        CreateAbsenceFeature(
+            "a return with an old file", 5, draft => FindWatchdogId(draft) != "" && !draft.IsPair, AddReturnWithOldFile, "a pair"),
+        CreateAbsenceFeature("a hang that cannot be fenced", 8, draft => draft.Members.Length > 2, AddHang, "a pair"),
+        CreateAbsenceFeature("a missed command", oneIn: 12, _ => true, AddMissedCommand),
+        CreateAbsenceFeature("work on the network", oneIn: 10, _ => true, AddNetworkMaintenance),
+        CreateAbsenceFeature("an outdated coordinator", 4, CanHaveOutdatedCoordinator, AddOutdatedCoordinator, "a pair"),
+        CreateAbsenceFeature("a missed attribute", oneIn: 16, draft => draft.IsPair && FindWatchdogId(draft) == "", AddMissedAttribute),
     ];
 
-    private static Feature Absence(
-        string name, int oneIn, Func<Draft, bool> fits, Action<Draft> add, params string[] excludes) =>
-        DisasterFeatures.Disaster(name, oneIn, draft => draft.Members.Length > 1 && fits(draft), draft =>
+    private static Feature CreateAbsenceFeature(
+        string name, int oneIn, Func<ScenarioDraft, bool> fits, Action<ScenarioDraft> add, params string[] excludes) =>
+        DisasterFeatures.CreateDisaster(name, oneIn, draft => draft.Members.Length > 1 && fits(draft), draft =>
         {
             draft.AddStep("at: 120s, power-on: all");
             add(draft);
@@ -33,23 +33,23 @@ internal static class AbsenceFeatures
             Excludes = [.. SwarmEndings.All, "a last split", "successive losses", "no fencing", .. excludes],
         };
 
-    private static IEnumerable<YamlMapping> Devices(Draft draft) =>
+    private static IEnumerable<YamlMapping> GetFenceDevices(ScenarioDraft draft) =>
         draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>();
 
     private static bool IsWatchdog(YamlMapping device) =>
         device.TextOf("agent") is FencingDevice.WatchdogAgent or FencingDevice.PoisonPillAgent;
 
     /// <summary>The id of a device that resets by a watchdog; empty if there is none.</summary>
-    private static string WatchdogOf(Draft draft) => Devices(draft).FirstOrDefault(IsWatchdog)?.TextOf("id") ?? "";
+    private static string FindWatchdogId(ScenarioDraft draft) => GetFenceDevices(draft).FirstOrDefault(IsWatchdog)?.TextOf("id") ?? "";
 
     /// <summary>
     /// Freezes the daemon from 160 s on, for longer than any wait before a fencing, and fails all fence devices other
     /// than watchdogs.
     /// </summary>
-    private static void Hang(Draft draft, string node)
+    private static void FreezeUnfenceableNode(ScenarioDraft draft, string node)
     {
         draft.AddStep($"at: 160s, for: 110s, pause: {node}");
-        foreach (var device in Devices(draft).Where(each => !IsWatchdog(each)))
+        foreach (var device in GetFenceDevices(draft).Where(each => !IsWatchdog(each)))
             draft.AddStep($"at: 160s, for: 110s, fail-device: {{device: {device.TextOf("id")}}}");
         draft.AddStep("at: 275s, power-on: all");
     }
@@ -57,7 +57,7 @@ internal static class AbsenceFeatures
     /// <summary>
     /// Removes an attribute that a resource needs while its node's disk is stalled, and then powers off the peer.
     /// </summary>
-    private static void AddMissedAttribute(Draft draft)
+    private static void AddMissedAttribute(ScenarioDraft draft)
     {
         var survivor = draft.Members[0];
         var peer = draft.Members[1];
@@ -70,12 +70,12 @@ internal static class AbsenceFeatures
         draft.AddStep("at: 210s, power-on: all");
     }
 
-    private static void AddHang(Draft draft)
+    private static void AddHang(ScenarioDraft draft)
     {
         var node = draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
-        var others = DisasterFeatures.ListOf(draft.Members.Except([node]));
+        var others = DisasterFeatures.FormatList(draft.Members.Except([node]));
         draft.AddStep($"at: 135s, move: {{resource: g1, to: {node}}}");
-        Hang(draft, node);
+        FreezeUnfenceableNode(draft, node);
         draft.AddStep("at: 275s, unmove: g1");
         draft.AddStep($"at: 165s..190s, {draft.OneOf("kill", "crash")}: {{node: {others}, down-for: 100ms..3s}}");
     }
@@ -84,26 +84,26 @@ internal static class AbsenceFeatures
     /// Freezes a node that has armed its watchdog with a longer timeout, or not at all, so that it misses the return to
     /// the usual settings.
     /// </summary>
-    private static void AddMissedChange(Draft draft)
+    private static void AddMissedWatchdogChange(ScenarioDraft draft)
     {
         var change = "timeout: 300s";
 
         // Not for a pair, whose fencing delays would not decide a race between two kinds of device.
-        if (!draft.IsPair && Devices(draft).Count() == 1 && draft.OneOf("longer", "none") == "none")
+        if (!draft.IsPair && GetFenceDevices(draft).Count() == 1 && draft.OneOf("longer", "none") == "none")
         {
             draft.Add("fencing", "id: spare, agent: 'sim:power-switch'");
             change = "targets: []";
         }
 
-        draft.AddStep($"at: 145s, for: 16s..20s, reconfigure: {{fencing: [{{id: {WatchdogOf(draft)}, {change}}}]}}");
-        Hang(draft, "owner(g1)");
+        draft.AddStep($"at: 145s, for: 16s..20s, reconfigure: {{fencing: [{{id: {FindWatchdogId(draft)}, {change}}}]}}");
+        FreezeUnfenceableNode(draft, "owner(g1)");
     }
 
     /// <summary>
     /// Disarms fencing for network maintenance and arms it again. The cables may be unplugged too early, or for too
     /// long.
     /// </summary>
-    private static void AddNetworkWork(Draft draft)
+    private static void AddNetworkMaintenance(ScenarioDraft draft)
     {
         draft.AddStep("at: 145s, for: 60s, edit: property set fencing-disarmed=true");
         draft.AddStep(
@@ -115,15 +115,15 @@ internal static class AbsenceFeatures
     /// <summary>
     /// Disconnects a node from the network, and perhaps from its shared disk, and kills its daemon repeatedly.
     /// </summary>
-    private static void AddCrashLoop(Draft draft)
+    private static void AddCrashLoop(ScenarioDraft draft)
     {
         var node = draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
         draft.AddStep($"at: 160s, for: 50s, unplug: {node}");
         if (draft.OneOf("reads", "fails", "fails") == "fails"
-            && Devices(draft).FirstOrDefault(each => each.TextOf("agent") == FencingDevice.PoisonPillAgent) is { } pill)
+            && GetFenceDevices(draft).FirstOrDefault(each => each.TextOf("agent") == FencingDevice.PoisonPillAgent) is { } pill)
             draft.AddStep($"at: 160s, for: 50s, fail-device: {{device: {pill.TextOf("id")}, from: {node}}}");
-        var pace = draft.OneOf("every: 250ms, times: 160", "every: 250ms, times: 160", "every: 4s, times: 10");
-        draft.AddStep($"at: 160s, {pace}, kill: {{node: {node}, down-for: 150ms}}");
+        var repetition = draft.OneOf("every: 250ms, times: 160", "every: 250ms, times: 160", "every: 4s, times: 10");
+        draft.AddStep($"at: 160s, {repetition}, kill: {{node: {node}, down-for: 150ms}}");
         draft.AddStep("at: 215s, power-on: all");
     }
 
@@ -131,14 +131,14 @@ internal static class AbsenceFeatures
     /// Lets a node return with an old cluster file just after the others have restarted, and then permanently
     /// disconnects one of those.
     /// </summary>
-    private static void AddOldFile(Draft draft)
+    private static void AddReturnWithOldFile(ScenarioDraft draft)
     {
         var absent = draft.OneOf(draft.Members);
         string[] others = [.. draft.Members.Except([absent])];
         var lost = draft.OneOf(others);
         draft.AddStep($"at: 140s, leave: {absent}");
         draft.AddStep("at: 150s, edit: property set batch-limit=3");
-        draft.AddStep($"at: 160s, kill: {{node: {DisasterFeatures.ListOf(others)}, down-for: 1s}}");
+        draft.AddStep($"at: 160s, kill: {{node: {DisasterFeatures.FormatList(others)}, down-for: 1s}}");
         draft.AddStep($"at: 161s, restart: {absent}");
         draft.AddStep($"when: 'at_vote({lost})', from: 161s, until: 180s, after: 0ms..5ms, unplug: {lost}");
     }
@@ -147,34 +147,34 @@ internal static class AbsenceFeatures
     /// Returns whether the cluster has a database whose standby keeps running without quorum, and so could be promoted
     /// as soon as quorum returns.
     /// </summary>
-    private static bool HasFrozenDatabase(Draft draft) =>
-        draft.HasResource("db") && draft.Get("properties", "no-quorum-policy") == "freeze";
+    private static bool HasFrozenDatabase(ScenarioDraft draft) =>
+        draft.HasResource("db") && draft.GetSetting("properties", "no-quorum-policy") == "freeze";
 
-    private static bool MayLeadWithOldState(Draft draft) => draft.Members.Length > 2
-        && !Devices(draft).Any(IsWatchdog) && (draft.HasResource("sited") || HasFrozenDatabase(draft));
+    private static bool CanHaveOutdatedCoordinator(ScenarioDraft draft) => draft.Members.Length > 2
+        && !GetFenceDevices(draft).Any(IsWatchdog) && (draft.HasResource("sited") || HasFrozenDatabase(draft));
 
     /// <summary>
     /// The first member cannot be fenced, and misses a revocation or the writes of a database. The others restart as it
     /// returns, so it coordinates them before its copy of the state is current.
     /// </summary>
-    private static void AddOutdatedCoordinator(Draft draft)
+    private static void AddOutdatedCoordinator(ScenarioDraft draft)
     {
         var absent = draft.Members[0];
-        var next = draft.Members[1];
+        var secondMember = draft.Members[1];
         var restarted = draft.Members[1..];
-        foreach (var device in Devices(draft))
+        foreach (var device in GetFenceDevices(draft))
             draft.AddStep($"at: 149s, for: 25s, fail-device: {{device: {device.TextOf("id")}}}");
-        draft.AddStep($"at: 150s, for: 20s, partition: [[{absent}], {DisasterFeatures.ListOf(draft.Nodes[1..])}]");
-        if (draft.HasResource("sited")) draft.AddStep($"at: 140s, for: 17s, grant: {{ticket: site, node: {next}}}");
+        draft.AddStep($"at: 150s, for: 20s, partition: [[{absent}], {DisasterFeatures.FormatList(draft.Nodes[1..])}]");
+        if (draft.HasResource("sited")) draft.AddStep($"at: 140s, for: 17s, grant: {{ticket: site, node: {secondMember}}}");
         if (HasFrozenDatabase(draft))
         {
             restarted = restarted[1..];
-            draft.AddStep($"at: 130s, for: 10s, move: {{resource: db, to: {next}}}");
-            draft.AddStep($"at: 142s, for: 60s, ban: {{resource: db, node: {DisasterFeatures.ListOf(restarted)}}}");
-            draft.AddStep($"at: 161s, for: 40s, leave: {next}");
+            draft.AddStep($"at: 130s, for: 10s, move: {{resource: db, to: {secondMember}}}");
+            draft.AddStep($"at: 142s, for: 60s, ban: {{resource: db, node: {DisasterFeatures.FormatList(restarted)}}}");
+            draft.AddStep($"at: 161s, for: 40s, leave: {secondMember}");
         }
 
-        draft.AddStep($"at: 168s, kill: {{node: {DisasterFeatures.ListOf(restarted)}, down-for: 4s}}");
+        draft.AddStep($"at: 168s, kill: {{node: {DisasterFeatures.FormatList(restarted)}, down-for: 4s}}");
         draft.AddStep("at: 210s, power-on: all");
     }
 
@@ -183,37 +183,37 @@ internal static class AbsenceFeatures
     /// the minority has quorum again.
     /// </summary>
     /// <remarks>The holders are the nodes that have the command.</remarks>
-    private static void AddMissedCommand(Draft draft)
+    private static void AddMissedCommand(ScenarioDraft draft)
     {
         var first = draft.OneOf(draft.Members);
         string[] nodes = [first, .. draft.Members.Except([first])];
         var absent = nodes[..Math.Max(1, (nodes.Length - 1) / 2)];
         var holders = nodes[absent.Length..];
-        var awaited = first;
-        draft.AddStep($"at: 150s, power-off: {DisasterFeatures.ListOf(absent)}");
+        var awaitedNode = first;
+        draft.AddStep($"at: 150s, power-off: {DisasterFeatures.FormatList(absent)}");
         draft.AddStep("at: 165s, config: {disable: g1}");
-        if (holders is [var forgetful, _, ..])
+        if (holders is [var nodeLosingItsCopy, _, ..])
         {
             var how = draft.OneOf("replaced", "rolled-back");
             if (how == "rolled-back")
             {
-                draft.AddStep($"at: 135s, disk: {{node: {forgetful}, how: snapshot}}");
-                draft.AddStep($"at: 136s, kill: {{node: {forgetful}, down-for: 100ms}}");
+                draft.AddStep($"at: 135s, disk: {{node: {nodeLosingItsCopy}, how: snapshot}}");
+                draft.AddStep($"at: 136s, kill: {{node: {nodeLosingItsCopy}, down-for: 100ms}}");
 
                 // Without the other holders, only the minority can detect that the store was rolled back.
                 if (draft.OneOf("stay", "lost") == "lost")
-                    draft.AddStep($"at: 170s, power-off: {DisasterFeatures.ListOf(holders[1..])}");
+                    draft.AddStep($"at: 170s, power-off: {DisasterFeatures.FormatList(holders[1..])}");
             }
 
-            draft.AddStep($"at: 170s, disk: {{node: {forgetful}, how: {how}, takes: 2s}}");
+            draft.AddStep($"at: 170s, disk: {{node: {nodeLosingItsCopy}, how: {how}, takes: 2s}}");
             holders = holders[1..];
-            awaited = forgetful;
+            awaitedNode = nodeLosingItsCopy;
         }
 
-        draft.AddStep($"at: 180s, power-on: {DisasterFeatures.ListOf(absent)}");
+        draft.AddStep($"at: 180s, power-on: {DisasterFeatures.FormatList(absent)}");
         draft.AddStep(
-            $"when: 'quorate({awaited})', from: 180s, until: 200s, after: {draft.OneOf("0ms", "0ms..5ms")}, "
-            + $"power-off: {DisasterFeatures.ListOf(holders)}");
+            $"when: 'quorate({awaitedNode})', from: 180s, until: 200s, after: {draft.OneOf("0ms", "0ms..5ms")}, "
+            + $"power-off: {DisasterFeatures.FormatList(holders)}");
         draft.AddStep("at: 230s, power-on: all");
         draft.AddStep("at: 250s, config: {enable: g1}");
     }

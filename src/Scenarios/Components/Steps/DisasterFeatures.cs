@@ -9,32 +9,32 @@ internal static class DisasterFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
     [
-        Disaster("a blackout of a pair", oneIn: 20, draft => draft.IsPair, AddBlackout),
-        Disaster("a pair that serves by turns", oneIn: 12, draft => draft.IsPair, AddTurns),
-        Disaster("a lost majority", oneIn: 25, draft => draft.Members.Length > 1, AddRecovery),
-        Disaster("a restore", oneIn: 50, _ => true, draft =>
+        CreateDisaster("a blackout of a pair", oneIn: 20, draft => draft.IsPair, AddBlackout),
+        CreateDisaster("a pair that serves by turns", oneIn: 12, draft => draft.IsPair, AddAlternatingService),
+        CreateDisaster("a lost majority", oneIn: 25, draft => draft.Members.Length > 1, AddLostMajority),
+        CreateDisaster("a restore", oneIn: 50, _ => true, draft =>
         {
             draft.AddStep("at: 160s, backup: all");
             draft.AddStep("at: 162s, restore: all");
         }),
-        Disaster("a reinstalled node", oneIn: 20, draft => draft.Members.Length > 1, AddReinstallation),
-        Disaster("a rolled-back disk", oneIn: 20, draft => draft.Members.Length > 1, AddRollback),
-        Disaster("a rebuilt majority", oneIn: 30, draft => draft.Members.Length > 2, AddRebuilding),
-        Disaster("two recoveries", oneIn: 30, draft => draft.Members.Length > 1, AddTwoRecoveries),
-        Disaster("a store of a former cluster", oneIn: 20, HasPlainMajority, AddPreviousStore) with
+        CreateDisaster("a reinstalled node", oneIn: 20, draft => draft.Members.Length > 1, AddReinstallation),
+        CreateDisaster("a rolled-back disk", oneIn: 20, draft => draft.Members.Length > 1, AddRollback),
+        CreateDisaster("a rebuilt majority", oneIn: 30, draft => draft.Members.Length > 2, AddRebuiltMajority),
+        CreateDisaster("two recoveries", oneIn: 30, draft => draft.Members.Length > 1, AddTwoRecoveries),
+        CreateDisaster("a store of a former cluster", oneIn: 20, HasPlainMajority, AddStoreOfPreviousCluster) with
         {
             Excludes = [.. SwarmEndings.All, "an added quorum rule", "an upgrade", "an upgrade by clean restarts"],
         },
     ];
 
     /// <summary>Creates a feature that decides how a run ends, and so excludes all other such features.</summary>
-    public static Feature Disaster(string name, int oneIn, Func<Draft, bool> fits, Action<Draft> add) =>
+    public static Feature CreateDisaster(string name, int oneIn, Func<ScenarioDraft, bool> fits, Action<ScenarioDraft> add) =>
         new(name, oneIn, add)
         {
-            IsLate = true, Fits = draft => draft.ChoosesFaults && fits(draft), Excludes = SwarmEndings.All,
+            IsLate = true, Fits = draft => draft.MayChooseFaults && fits(draft), Excludes = SwarmEndings.All,
         };
 
-    private static void AddBlackout(Draft draft)
+    private static void AddBlackout(ScenarioDraft draft)
     {
         var survivor = draft.OneOf(draft.Members);
         var peer = draft.Members.First(each => each != survivor);
@@ -46,7 +46,7 @@ internal static class DisasterFeatures
     }
 
     /// <summary>Lets each node of a pair serve alone in turn. The first one then boots before its link is up.</summary>
-    private static void AddTurns(Draft draft)
+    private static void AddAlternatingService(ScenarioDraft draft)
     {
         var first = draft.OneOf(draft.Members);
         var second = draft.Members.First(each => each != first);
@@ -62,73 +62,73 @@ internal static class DisasterFeatures
     /// <summary>
     /// Reinstalls a node. Its peers may restart meanwhile, and then know its last incarnation only from their disks.
     /// </summary>
-    private static void AddReinstallation(Draft draft)
+    private static void AddReinstallation(ScenarioDraft draft)
     {
         var node = draft.OneOf(draft.Members);
         draft.AddStep("at: 120s, power-on: all");
         draft.AddStep($"at: 159s, clock-jump: {{node: {node}, by: \"{draft.OneOf("-2h", "-2h", "-900d", "1d")}\"}}");
         draft.AddStep($"at: 160s, disk: {{node: {node}, how: reinstalled, takes: 1s..20s}}");
         if (draft.OneOf("run", "restart") == "restart")
-            draft.AddStep($"at: 160s..170s, kill: {{node: {ListOf(draft.Members.Except([node]))}, down-for: 1s}}");
+            draft.AddStep($"at: 160s..170s, kill: {{node: {FormatList(draft.Members.Except([node]))}, down-for: 1s}}");
     }
 
     /// <summary>
     /// Rolls a node's disk back to a snapshot. A restart in between creates views that the snapshot lacks.
     /// </summary>
-    private static void AddRollback(Draft draft)
+    private static void AddRollback(ScenarioDraft draft)
     {
         var node = draft.OneOf(draft.Members);
         var isDuringWorkload = draft.OneOf("while clients work", "later") != "later";
-        var (crash, back) = isDuringWorkload ? (6, 15) : (141, 180);
-        draft.AddStep($"at: 2s..{crash - 1}s, disk: {{node: {node}, how: snapshot}}");
+        var (crashSecond, rollbackSecond) = isDuringWorkload ? (6, 15) : (141, 180);
+        draft.AddStep($"at: 2s..{crashSecond - 1}s, disk: {{node: {node}, how: snapshot}}");
         if (isDuringWorkload)
-            draft.AddWorkload($"id: regrouping, kind: quorum-members, clients: 24, keys: 12, until: {Draft.End}");
+            draft.AddWorkload($"id: regrouping, kind: quorum-members, clients: 24, keys: 12, until: {ScenarioDraft.WorkloadEnd}");
         var restarted = draft.OneOf(node, draft.OneOf(draft.Members));
-        draft.AddStep($"at: {crash}s, kill: {{node: {restarted}, down-for: 100ms}}");
-        draft.AddStep($"at: {back}s, disk: {{node: {node}, how: rolled-back, takes: 1s..10s}}");
-        draft.AddStep($"at: {back}s..{back + 10}s, kill: {{node: {draft.OneOf(draft.Members)}, down-for: 1s..10s}}");
+        draft.AddStep($"at: {crashSecond}s, kill: {{node: {restarted}, down-for: 100ms}}");
+        draft.AddStep($"at: {rollbackSecond}s, disk: {{node: {node}, how: rolled-back, takes: 1s..10s}}");
+        draft.AddStep($"at: {rollbackSecond}s..{rollbackSecond + 10}s, kill: {{node: {draft.OneOf(draft.Members)}, down-for: 1s..10s}}");
     }
 
     /// <summary>Replaces a majority of the machines. The new ones start before their uplink works.</summary>
-    private static void AddRebuilding(Draft draft)
+    private static void AddRebuiltMajority(ScenarioDraft draft)
     {
         var survivor = draft.OneOf(draft.Members);
         var lost = draft.Members.Where(each => each != survivor).Take(draft.Members.Length / 2 + 1).ToArray();
         var how = draft.OneOf("replaced", "reinstalled");
         if (how == "reinstalled") draft.AddStep("at: 145s, edit: property set initial-cluster-state=existing");
-        draft.AddStep($"at: 160s, power-off: {ListOf(lost)}");
-        draft.AddStep($"at: 160s, for: 50s, partition: [{ListOf(lost)}, {ListOf(draft.Nodes.Except(lost))}]");
-        draft.AddStep($"at: 161s..180s, disk: {{node: {ListOf(lost)}, how: {how}}}");
+        draft.AddStep($"at: 160s, power-off: {FormatList(lost)}");
+        draft.AddStep($"at: 160s, for: 50s, partition: [{FormatList(lost)}, {FormatList(draft.Nodes.Except(lost))}]");
+        draft.AddStep($"at: 161s..180s, disk: {{node: {FormatList(lost)}, how: {how}}}");
     }
 
     /// <summary>
     /// Returns whether quorum is a plain majority: no single node has quorum or runs anything alone, and the others
     /// have quorum without it.
     /// </summary>
-    private static bool HasPlainMajority(Draft draft) =>
-        draft.Members.Length > 2 && draft.Nodes.Count() == draft.Members.Length && !RuleFeatures.HasRule(draft)
+    private static bool HasPlainMajority(ScenarioDraft draft) =>
+        draft.Members.Length > 2 && draft.Nodes.Count() == draft.Members.Length && !QuorumRuleFeatures.HasRule(draft)
         && draft.Cluster.Find("tickets") is null
-        && draft.Members.All(node => draft.GetOfNode(node, "votes") == "" && draft.GetOfNode(node, "zone") == "");
+        && draft.Members.All(node => draft.GetNodeSetting(node, "votes") == "" && draft.GetNodeSetting(node, "zone") == "");
 
     /// <summary>
     /// Reinstalls all nodes but one, so that they found another cluster. The remaining node then returns with its old
     /// store, and is wiped.
     /// </summary>
-    private static void AddPreviousStore(Draft draft)
+    private static void AddStoreOfPreviousCluster(ScenarioDraft draft)
     {
-        var old = draft.OneOf(draft.Members);
+        var nodeWithOldStore = draft.OneOf(draft.Members);
         draft.AddStep("at: 160s, power-off: all");
-        draft.AddStep($"at: 160s, for: 80s, unplug: {old}");
-        draft.AddStep($"at: 161s, disk: {{node: {ListOf(draft.Members.Except([old]))}, how: reinstalled}}");
+        draft.AddStep($"at: 160s, for: 80s, unplug: {nodeWithOldStore}");
+        draft.AddStep($"at: 161s, disk: {{node: {FormatList(draft.Members.Except([nodeWithOldStore]))}, how: reinstalled}}");
         draft.AddStep("at: 195s, power-on: all");
-        draft.AddStep($"at: 255s, disk: {{node: {old}, how: reinstalled}}");
+        draft.AddStep($"at: 255s, disk: {{node: {nodeWithOldStore}, how: reinstalled}}");
     }
 
     /// <summary>
     /// Recovers the cluster on one survivor, and again on a second that knows nothing of the first. The first then
     /// returns, and the operator resolves the conflict.
     /// </summary>
-    private static void AddTwoRecoveries(Draft draft)
+    private static void AddTwoRecoveries(ScenarioDraft draft)
     {
         var first = draft.OneOf(draft.Members);
         var second = draft.OneOf([.. draft.Members.Except([first])]);
@@ -149,24 +149,24 @@ internal static class DisasterFeatures
 
         // Check which side has quorum: a recovery may have been refused, and no operator would wipe the side that
         // serves.
-        var others = ListOf(draft.Members.Except([second]));
+        var others = FormatList(draft.Members.Except([second]));
         draft.AddStep("at: 190s, edit: property set batch-limit=3");
         draft.AddStep($"when: 'not quorate({second})', from: 260s, until: 261s, restore: all");
         draft.AddStep($"when: 'quorate({second})', from: 259s, until: 260s, disk: {{node: {others}, how: replaced}}");
     }
 
-    public static string ListOf(IEnumerable<string> nodes) => $"[{string.Join(", ", nodes)}]";
+    public static string FormatList(IEnumerable<string> nodes) => $"[{string.Join(", ", nodes)}]";
 
     /// <summary>
     /// Powers off a majority, and recovers the cluster on a survivor. The lost nodes return afterwards.
     /// </summary>
-    private static void AddRecovery(Draft draft)
+    private static void AddLostMajority(ScenarioDraft draft)
     {
         var survivor = draft.OneOf(draft.Members);
         var others = draft.Members.Where(each => each != survivor).Take(draft.Members.Length / 2 + 1);
-        var lost = ListOf(others);
+        var lost = FormatList(others);
         draft.AddStep("at: 160s, power-off: all");
-        draft.AddStep($"at: 161s, power-on: {ListOf(draft.Nodes.Except(others))}");
+        draft.AddStep($"at: 161s, power-on: {FormatList(draft.Nodes.Except(others))}");
         draft.AddStep($"at: 190s, for: 30s, recover: {survivor}");
         draft.AddStep($"at: 191s..220s, power-on: {lost}");
         draft.AddStep("at: 245s, for: 15s, chaos: {mean-gap: 4s, mix: [crash, kill, partition, pause]}");

@@ -13,11 +13,11 @@ internal static class OutageFeatures
             IsLate = true, Fits = draft => draft.Members.Length > 1, Excludes = ["failover without fencing"],
         },
         // Only for two members: in a larger cluster this disk and one that the swarm replaces could be a majority.
-        new("a replaced disk", OneIn: 8, AddNewDisk)
+        new("a replaced disk", OneIn: 8, AddDiskReplacement)
         {
             IsLate = true,
-            Fits = draft => draft.IsPair || (RuleFeatures.HasRule(draft) && draft.Members is [_, _]
-                && draft.Members.All(node => draft.GetOfNode(node, "votes") == "")),
+            Fits = draft => draft.IsPair || (QuorumRuleFeatures.HasRule(draft) && draft.Members is [_, _]
+                && draft.Members.All(node => draft.GetNodeSetting(node, "votes") == "")),
             Excludes =
             [
                 "failover without fencing", "a node that never starts", "unequal votes", "watchdogs",
@@ -25,7 +25,7 @@ internal static class OutageFeatures
             ],
         },
         new("out of memory", OneIn: 10, AddOutOfMemory) { IsLate = true, Excludes = ["failover without fencing"] },
-        DisasterFeatures.Disaster(
+        DisasterFeatures.CreateDisaster(
             "a primary that restarts without its address", oneIn: 8,
             draft => draft.Members.Length > 1 && draft.HasResource("vip"), AddRestartOfPrimary),
         new("slow monitors of clones", OneIn: 5, AddSlowMonitors) { IsLate = true },
@@ -34,20 +34,20 @@ internal static class OutageFeatures
     /// <summary>
     /// Chooses a member, preferring the first, which breaks ties and is the likeliest coordinator and primary.
     /// </summary>
-    private static string DrawVictim(Draft draft) => draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
+    private static string DrawVictim(ScenarioDraft draft) => draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
 
-    private static void FailPowerSwitches(Draft draft, string during)
+    private static void FailPowerSwitches(ScenarioDraft draft, string timing)
     {
         foreach (var device in draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>())
             if (device.TextOf("agent") == "sim:power-switch")
-                draft.AddStep($"{during}, fail-device: {{device: {device.TextOf("id")}}}");
+                draft.AddStep($"{timing}, fail-device: {{device: {device.TextOf("id")}}}");
     }
 
     /// <summary>
     /// Replaces a node's disk early in the run, so that the node is back while clients are still working, even if it is
     /// fenced.
     /// </summary>
-    private static void AddNewDisk(Draft draft)
+    private static void AddDiskReplacement(ScenarioDraft draft)
     {
         var node = DrawVictim(draft);
         draft.AddStep($"at: 2s..10s, disk: {{node: {node}, how: replaced, takes: 2s}}");
@@ -59,35 +59,35 @@ internal static class OutageFeatures
     /// Unplugs one node for a long time. Its disk, the other nodes' links or the power switches may fail meanwhile, and
     /// the other nodes may restart just as it returns.
     /// </summary>
-    private static void AddOutage(Draft draft)
+    private static void AddOutage(ScenarioDraft draft)
     {
         var node = DrawVictim(draft);
         var others = $"[{string.Join(", ", draft.Members.Where(each => each != node))}]";
-        var (begin, end) = draft.OneOf("long", "short") == "long" ? (10, 34) : (16, 24);
-        var during = $"at: {begin}s, for: {end - begin}s";
-        draft.AddStep($"{during}, unplug: {node}");
+        var (beginSecond, endSecond) = draft.OneOf("long", "short") == "long" ? (10, 34) : (16, 24);
+        var timing = $"at: {beginSecond}s, for: {endSecond - beginSecond}s";
+        draft.AddStep($"{timing}, unplug: {node}");
         if (draft.OneOf("works", "works", "stalls") == "stalls")
-            draft.AddStep($"at: {begin - 3}s..{begin}s, for: {end - begin}s, disk: {{node: {node}, how: stall}}");
+            draft.AddStep($"at: {beginSecond - 3}s..{beginSecond}s, for: {endSecond - beginSecond}s, disk: {{node: {node}, how: stall}}");
         switch (draft.OneOf("alone", "cascade", "devices"))
         {
             case "cascade":
-                draft.AddStep($"at: {begin + 2}s..{begin + 8}s, for: 5s..15s, unplug: {others}");
+                draft.AddStep($"at: {beginSecond + 2}s..{beginSecond + 8}s, for: 5s..15s, unplug: {others}");
                 break;
             case "devices":
-                FailPowerSwitches(draft, during);
+                FailPowerSwitches(draft, timing);
                 break;
         }
 
-        draft.AddStep($"at: {end}s, power-on: {node}");
-        var verb = draft.OneOf("", "kill", "crash");
-        if (verb != "")
-            draft.AddStep($"at: {end - 1}s, {verb}: {{node: {others}, down-for: 1s..5s}}");
+        draft.AddStep($"at: {endSecond}s, power-on: {node}");
+        var faultOnOthers = draft.OneOf("", "kill", "crash");
+        if (faultOnOthers != "")
+            draft.AddStep($"at: {endSecond - 1}s, {faultOnOthers}: {{node: {others}, down-for: 1s..5s}}");
     }
 
     /// <summary>
     /// Kills a node's daemon together with its non-clone resources. The daemon restarts before the node is fenced.
     /// </summary>
-    private static void AddOutOfMemory(Draft draft)
+    private static void AddOutOfMemory(ScenarioDraft draft)
     {
         var node = DrawVictim(draft);
         var at = draft.OneOf("5s", "12s", "25s");
@@ -102,7 +102,7 @@ internal static class OutageFeatures
     /// then. The node is back before it can be fenced. Its probe ends after it has joined, so no late promotion score
     /// keeps the role in place.
     /// </summary>
-    private static void AddRestartOfPrimary(Draft draft)
+    private static void AddRestartOfPrimary(ScenarioDraft draft)
     {
         FailPowerSwitches(draft, "at: 160s, for: 5s");
         draft.AddStep("at: 159s, for: 8s, fail-resource: {id: db, node: all, action: monitor, how: slow, takes: 1s}");
@@ -113,7 +113,7 @@ internal static class OutageFeatures
     /// <summary>
     /// Slows down the monitors of clones, so that other actions wait behind them while the cluster may change.
     /// </summary>
-    private static void AddSlowMonitors(Draft draft)
+    private static void AddSlowMonitors(ScenarioDraft draft)
     {
         var monitored = draft.Cluster.ItemsOf("resources").OfType<YamlMapping>()
             .Where(each => each.Find("monitor") is not null && each.Find("clone") is not null);

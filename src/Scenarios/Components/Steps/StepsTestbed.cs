@@ -19,7 +19,7 @@ public static class StepsTestbed
         Features =
         [
             .. DisasterFeatures.All, .. AbsenceFeatures.All, .. ChaosFeatures.All, .. OutageFeatures.All,
-            .. AimedFeatures.All,
+            .. TargetedFaultFeatures.All,
         ],
         Facts =
         [

@@ -9,56 +9,56 @@ internal static class OtherClusterFeature
     private const string Timeouts = "monitor: 3s, start-timeout: 2s, stop-timeout: 2s, monitor-timeout: 2s";
 
     /// <summary>The resources that need the ticket at a site, and their constraints.</summary>
-    public static (string[] Resources, string[] Constraints) DrawService(Draft draft)
+    public static (string[] Resources, string[] Constraints) DrawService(ScenarioDraft draft)
     {
         var isPromotable = draft.OneOf("plain", "promotable") != "plain";
-        const string plain = "agent: 'ocf:heartbeat:Dummy'";
-        const string clone = "agent: 'ocf:pacemaker:Stateful', clone: {promotable: true}";
+        const string plainAgent = "agent: 'ocf:heartbeat:Dummy'";
+        const string promotableAgent = "agent: 'ocf:pacemaker:Stateful', clone: {promotable: true}";
         return (
-            [$"id: leased, {(isPromotable ? clone : plain)}, {Timeouts}", $"id: front, {plain}, {Timeouts}"],
+            [$"id: leased, {(isPromotable ? promotableAgent : plainAgent)}, {Timeouts}", $"id: front, {plainAgent}, {Timeouts}"],
             [
                 $"order: {(isPromotable ? "promote" : "start")} leased then start front",
                 isPromotable ? "ticket: promoted leased needs geo, loss-policy: demote" : "ticket: leased needs geo",
             ]);
     }
 
-    public static void Add(Draft draft)
+    public static void Add(ScenarioDraft draft)
     {
         var nodes = draft.OneOf("s1", "s1 s2", "s1 s2 s3", "s1 s2 s3").Split(' ');
-        var clocks = nodes.Select(node => $"{node}: {{{draft.OneOf("", "", "clock: {drift: -90000ppm}")}}}");
+        var nodeEntries = nodes.Select(node => $"{node}: {{{draft.OneOf("", "", "clock: {drift: -90000ppm}")}}}");
         var (resources, constraints) = DrawService(draft);
-        draft.Suggest(
+        draft.SetIfAbsent(
             "other-cluster",
-            $"{{name: south, nodes: {{{string.Join(", ", clocks)}}}, {FencingOf(nodes, draft)}, "
-            + $"resources: {ListOf(resources)}, constraints: {ListOf(constraints)}}}");
+            $"{{name: south, nodes: {{{string.Join(", ", nodeEntries)}}}, {DrawFencing(nodes, draft)}, "
+            + $"resources: {FormatMappings(resources)}, constraints: {FormatMappings(constraints)}}}");
         draft.AddStep("at: 4s, for: 40s, other-site: {chaos: {mean-gap: 5s}}");
 
         // Add longer faults, because the swarm's own are too short for a lease to pass to another site.
         for (var i = 0; i < 2; i++)
         {
             var node = draft.OneOf(draft.OneOf(nodes), "dc");
-            var lasts = "for: 15s..70s";
+            var duration = "for: 15s..70s";
             draft.AddStep("at: 4s..40s, " + draft.OneOf(
                 "other-site: {grant: {ticket: geo}}",
-                $"{lasts}, other-site: {{unplug: {node}}}",
-                $"{lasts}, other-site: {{pause: {node}}}",
-                $"{lasts}, other-site: {{disk: {{node: {node}, how: stall}}}}",
-                $"{lasts}, other-site: {{fail-witness: {{how: cut, from: {node}}}}}",
+                $"{duration}, other-site: {{unplug: {node}}}",
+                $"{duration}, other-site: {{pause: {node}}}",
+                $"{duration}, other-site: {{disk: {{node: {node}, how: stall}}}}",
+                $"{duration}, other-site: {{fail-witness: {{how: cut, from: {node}}}}}",
                 $"other-site: {{{draft.OneOf("kill", "crash")}: {{node: all, down-for: 100ms..20s}}}}"));
         }
     }
 
-    private static string FencingOf(string[] nodes, Draft draft)
+    private static string DrawFencing(string[] nodes, ScenarioDraft draft)
     {
-        const string power = "id: pdu, agent: 'sim:power-switch'";
-        const string storage = "id: san, agent: fence_scsi";
+        const string powerDevice = "id: pdu, agent: 'sim:power-switch'";
+        const string storageDevice = "id: san, agent: fence_scsi";
         return nodes.Length switch
         {
-            2 => $"quorum: {{two-node: true}}, fencing: [{{{draft.OneOf(power, power, storage)}, delay: {{s1: 6s}}}}]",
-            3 => $"fencing: [{{{draft.OneOf(power, storage, "id: dog, agent: fence_watchdog, timeout: 12s")}}}]",
-            _ => $"fencing: [{{{power}}}]",
+            2 => $"quorum: {{two-node: true}}, fencing: [{{{draft.OneOf(powerDevice, powerDevice, storageDevice)}, delay: {{s1: 6s}}}}]",
+            3 => $"fencing: [{{{draft.OneOf(powerDevice, storageDevice, "id: dog, agent: fence_watchdog, timeout: 12s")}}}]",
+            _ => $"fencing: [{{{powerDevice}}}]",
         };
     }
 
-    private static string ListOf(string[] items) => $"[{string.Join(", ", items.Select(each => $"{{{each}}}"))}]";
+    private static string FormatMappings(string[] items) => $"[{string.Join(", ", items.Select(each => $"{{{each}}}"))}]";
 }

@@ -13,7 +13,7 @@ internal static class TicketsTestbed
         FailureKind.Safety,
         "no two sites hold an arbitrated ticket, or run its resources, at once",
         "A site used a ticket that another one had. Look at its last renewal, and at what delayed its stops.",
-        static truth => new SiteExclusion(truth))
+        static truth => new SiteExclusionChecker(truth))
     {
         Exemptions =
         [
@@ -29,9 +29,9 @@ internal static class TicketsTestbed
         "a granted ticket is held by a site that can run its resources, if one reaches a majority of its arbiters",
         "The service runs at no site. Look for a site that keeps a revoked lease, a part of the arbiters, or a ticket "
         + "that it cannot use.",
-        static truth => new VacantTickets(truth))
+        static truth => new VacantTicketChecker(truth))
     {
-        Exemptions = RecoveryDoubts.OfSites,
+        Exemptions = RecoveryExemptions.SiteExemptions,
     };
 
     public static TestbedSlice Slice { get; } = new("tickets")
@@ -43,21 +43,21 @@ internal static class TicketsTestbed
             Fact.Of(
                 "elsewhere",
                 "elsewhere: another site has an arbitrated ticket, or has yet to stop its resources",
-                static facts => (facts as IServiceTruth)?.Tickets?.Rivals.Any(each => each.IsActive) == true),
+                static facts => (facts as IServiceTruth)?.Tickets?.OtherSites.Any(each => each.IsActive) == true),
         ],
         Features =
         [
-            new("an arbitrated ticket", OneIn: 12, AddTicket) { Fits = draft => draft.ChoosesFaults },
+            new("an arbitrated ticket", OneIn: 12, AddTicket) { Fits = draft => draft.MayChooseFaults },
             new(
                 "a whole cluster at the other site",
                 OneIn: 2,
                 OtherClusterFeature.Add) { IsLate = true, Fits = HasTicket },
-            new("a change of tickets", OneIn: 2, AddChange) { IsLate = true, Fits = HasTicket },
-            new("a site that cannot serve", OneIn: 2, AddOutage) { IsLate = true, Fits = HasTicket },
-            new("a member without arbiters", OneIn: 3, AddCut) { IsLate = true, Fits = HasTicket },
+            new("a change of tickets", OneIn: 2, AddTicketChange) { IsLate = true, Fits = HasTicket },
+            new("a site that cannot serve", OneIn: 2, AddResourceFailures) { IsLate = true, Fits = HasTicket },
+            new("a member without arbiters", OneIn: 3, AddCutFromArbiters) { IsLate = true, Fits = HasTicket },
 
             // Not with a witness, because a cloned site can take the vote from a node that cannot reach the witness.
-            new("a cloned site", OneIn: 2, draft => AddCopy(draft, "cloned"))
+            new("a cloned site", OneIn: 2, draft => AddClusterCopy(draft, "cloned"))
             {
                 IsLate = true,
                 Fits = HasTicket,
@@ -67,36 +67,36 @@ internal static class TicketsTestbed
                     "a change of quorum rules",
                 ],
             },
-            new("a restore drill", OneIn: 3, draft => AddCopy(draft, "restored"))
+            new("a restore drill", OneIn: 3, draft => AddClusterCopy(draft, "restored"))
             {
                 IsLate = true,
-                Fits = draft => HasTicket(draft) || (draft.ChoosesFaults && HasWitness(draft)),
+                Fits = draft => HasTicket(draft) || (draft.MayChooseFaults && HasWitness(draft)),
             },
         ],
     };
 
-    private static bool HasTicket(Draft draft) => draft.ChoosesFaults && draft.Cluster.Find("tickets") is not null;
+    private static bool HasTicket(ScenarioDraft draft) => draft.MayChooseFaults && draft.Cluster.Find("tickets") is not null;
 
-    private static bool HasWitness(Draft draft) => draft.Cluster.Find("quorum") is YamlMapping quorum
+    private static bool HasWitness(ScenarioDraft draft) => draft.Cluster.Find("quorum") is YamlMapping quorum
         && (quorum.Find("device") ?? quorum.Find("disk")) is not null;
 
-    private static void AddCopy(Draft draft, string how) =>
+    private static void AddClusterCopy(ScenarioDraft draft, string how) =>
         draft.AddStep($"at: 2s..20s, for: 5s..60s, copy-cluster: {how}");
 
-    private static void AddOutage(Draft draft)
+    private static void AddResourceFailures(ScenarioDraft draft)
     {
-        var (at, later) = draft.OneOf("early", "late") == "early" ? ("4s", "5s..9s") : ("20s", "21s..30s");
-        var places = draft.File.Find("other-cluster") is null ? "here" : draft.OneOf("here", "there", "both");
-        (string, string)[] faults = [($"at: {at}, for: 20s..70s", "action: start"), ($"at: {later}", "how: die")];
+        var (startFailsAt, diesAt) = draft.OneOf("early", "late") == "early" ? ("4s", "5s..9s") : ("20s", "21s..30s");
+        var affectedSites = draft.File.Find("other-cluster") is null ? "here" : draft.OneOf("here", "there", "both");
+        (string, string)[] faults = [($"at: {startFailsAt}, for: 20s..70s", "action: start"), ($"at: {diesAt}", "how: die")];
         foreach (var (time, fault) in faults)
         {
-            var verb = $"fail-resource: {{id: leased, {fault}}}";
-            if (places != "there") draft.AddStep($"{time}, {verb}");
-            if (places != "here") draft.AddStep($"{time}, other-site: {{{verb}}}");
+            var faultStep = $"fail-resource: {{id: leased, {fault}}}";
+            if (affectedSites != "there") draft.AddStep($"{time}, {faultStep}");
+            if (affectedSites != "here") draft.AddStep($"{time}, other-site: {{{faultStep}}}");
         }
     }
 
-    private static void AddCut(Draft draft)
+    private static void AddCutFromArbiters(ScenarioDraft draft)
     {
         var member = draft.OneOf("dc", "dc", draft.OneOf(draft.Members));
         var ticket = draft.Cluster.ItemsOf("tickets").OfType<YamlMapping>().First();
@@ -105,29 +105,29 @@ internal static class TicketsTestbed
     }
 
     /// <summary>Changes the ticket's lease times while it is in use, and may add and remove a second ticket.</summary>
-    private static void AddChange(Draft draft)
+    private static void AddTicketChange(ScenarioDraft draft)
     {
         var ticket = draft.Cluster.ItemsOf("tickets").OfType<YamlMapping>().First();
         var sites = ticket.ItemsOf("sites").OfType<YamlScalar>().Select(each => each.Value);
         var arbiters = ticket.ItemsOf("arbiters").OfType<YamlMapping>()
             .Select(each => $"{{host: {each.TextOf("host")}}}");
-        var (expire, acquireAfter) = TimesOf(draft);
-        var rest = $"sites: [{string.Join(", ", sites)}], arbiters: [{string.Join(", ", arbiters)}], "
+        var (expire, acquireAfter) = GetLeaseSeconds(draft);
+        var sharedKeys = $"sites: [{string.Join(", ", sites)}], arbiters: [{string.Join(", ", arbiters)}], "
             + $"expire: {expire + 2}s, acquire-after: {acquireAfter + 2}s, renewal-freq: {draft.OneOf("1s", "4s")}";
-        var tickets = $"{{id: geo, {rest}}}" + draft.OneOf("", $", {{id: spare, {rest}}}");
+        var tickets = $"{{id: geo, {sharedKeys}}}" + draft.OneOf("", $", {{id: spare, {sharedKeys}}}");
         draft.AddStep($"at: 3s..25s, {draft.OneOf("for: 1s..15s, ", "")}reconfigure: {{tickets: [{tickets}]}}");
     }
 
-    private static (int Expire, int AcquireAfter) TimesOf(Draft draft) => draft.Get("timing", "token") switch
+    private static (int Expire, int AcquireAfter) GetLeaseSeconds(ScenarioDraft draft) => draft.GetSetting("timing", "token") switch
     {
         "5s" => (42, 39),
         "2s" => (18, 24),
         _ => (11, 21),
     };
 
-    private static void AddTicket(Draft draft)
+    private static void AddTicket(ScenarioDraft draft)
     {
-        var (expire, acquireAfter) = TimesOf(draft);
+        var (expire, acquireAfter) = GetLeaseSeconds(draft);
         var arbiters = draft.OneOf("a1", "a1 a2 a3", "a1 a2 a3", "a1 a2 a3 a4 a5").Split(' ');
         draft.Set("name", "north");
         draft.Add(

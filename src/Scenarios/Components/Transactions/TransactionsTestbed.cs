@@ -20,7 +20,7 @@ public static class TransactionsTestbed
         "One store has committed what another one has rolled back, or a client was told otherwise. Look for a branch "
         + "that was ended before the replicated state had decided. In the stores of nodes a transaction may also have "
         + "seen what no order of the others explains.",
-        static truth => truth is IExactTruth exact ? new Atomicity(exact) : null)
+        static truth => truth is IExactTruth exact ? new AtomicityChecker(exact) : null)
     {
         Exemptions = [NoDeciderExemption.Definition, SurvivorGivenUpExemption.Definition],
         WhyUnknown = "no clients of the lab use transactions",

@@ -16,7 +16,7 @@ public static class VotingTestbed
         "a vote has one result, which follows from the votes cast",
         "Clients were told different results of a vote, or one that the votes do not give, or none. The number of a "
         + "proposal is its position in the log of the replicated state.",
-        static truth => truth is IProgramTruth played ? new VoteAgreement(played) : null)
+        static truth => truth is IProgramTruth clientTruth ? new VoteAgreementChecker(clientTruth) : null)
     {
         Exemptions = [ClientOfDegradedNodeExemption.Definition, VotesInTransitionExemption.Definition],
         WhyUnknown = "this world plays no clients",

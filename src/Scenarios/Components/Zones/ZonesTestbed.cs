@@ -5,21 +5,21 @@ internal static class ZonesTestbed
 {
     private const string Dummy = "agent: 'ocf:heartbeat:Dummy', monitor: 3s";
 
-    private static readonly string[] WithoutZones =
-        [.. Feature.OfPairs, "an upgrade", "an upgrade by clean restarts"];
+    private static readonly string[] IncompatibleWithZones =
+        [.. Feature.PairFeatureNames, "an upgrade", "an upgrade by clean restarts"];
 
-    private static readonly string[] WithoutScopes =
-        [.. WithoutZones, "watchdogs", "a poison pill", "mixed kinds of fencing", "no fencing"];
+    private static readonly string[] IncompatibleWithScopes =
+        [.. IncompatibleWithZones, "watchdogs", "a poison pill", "mixed kinds of fencing", "no fencing"];
 
     private static readonly Feature Zones = new("zones", OneIn: 4, AddZones)
     {
-        Fits = draft => draft.Members.Length > 2, Excludes = WithoutZones,
+        Fits = draft => draft.Members.Length > 2, Excludes = IncompatibleWithZones,
     };
 
     private static readonly Feature Scopes = new("quorum scopes", OneIn: 1, AddScopes)
     {
-        Fits = draft => draft.Has(Zones) && draft.Get("properties", "no-quorum-policy") is not ("fence" or "ignore"),
-        Excludes = WithoutScopes,
+        Fits = draft => draft.Has(Zones) && draft.GetSetting("properties", "no-quorum-policy") is not ("fence" or "ignore"),
+        Excludes = IncompatibleWithScopes,
     };
 
     public static TestbedSlice Slice { get; } = new("zones")
@@ -28,41 +28,41 @@ internal static class ZonesTestbed
         [
             Zones,
             Scopes,
-            new("a site is cut off", OneIn: 2, CutOffSite)
+            new("a site is cut off", OneIn: 2, CutOffRandomSite)
             {
-                Fits = draft => draft.Has(Zones), Excludes = [.. WithoutZones, "failover without fencing"],
+                Fits = draft => draft.Has(Zones), Excludes = [.. IncompatibleWithZones, "failover without fencing"],
             },
             new("a change of zones", OneIn: 3, draft => draft.AddStep(
                 "at: 5s..25s, for: 3s..15s, reconfigure: {zones: "
-                + $"[{(draft.Has(Scopes) ? Paths(draft) : draft.OneOf(Paths(draft), ""))}]}}"))
+                + $"[{(draft.Has(Scopes) ? DrawZonePaths(draft) : draft.OneOf(DrawZonePaths(draft), ""))}]}}"))
             {
-                Fits = draft => draft.Has(Zones), Excludes = WithoutZones,
+                Fits = draft => draft.Has(Zones), Excludes = IncompatibleWithZones,
             },
             new("a change of scope", OneIn: 3, ChangeScope)
             {
-                Fits = draft => draft.Has(Scopes), Excludes = WithoutScopes,
+                Fits = draft => draft.Has(Scopes), Excludes = IncompatibleWithScopes,
             },
         ],
     };
 
-    private static void AddZones(Draft draft)
+    private static void AddZones(ScenarioDraft draft)
     {
-        foreach (var (node, zone) in draft.Members.Zip(Paths(draft).Split(", "))) draft.SetOnNode(node, "zone", zone);
+        foreach (var (node, zone) in draft.Members.Zip(DrawZonePaths(draft).Split(", "))) draft.SetOnNode(node, "zone", zone);
     }
 
     /// <summary>
     /// Generates a zone path for each member. The first member is in the east and the last in the west, so that scopes
     /// can name both.
     /// </summary>
-    private static string Paths(Draft draft)
+    private static string DrawZonePaths(ScenarioDraft draft)
     {
-        var third = draft.OneOf("east", "north");
+        var thirdSite = draft.OneOf("east", "north");
         var hasRacks = draft.OneOf("flat", "flat", "racks") == "racks";
-        string[] sites = ["east", .. draft.Members[2..].Select(_ => draft.OneOf("east", "west", third)), "west"];
+        string[] sites = ["east", .. draft.Members[2..].Select(_ => draft.OneOf("east", "west", thirdSite)), "west"];
         return string.Join(", ", sites.Select(site => hasRacks ? $"{site}/{draft.OneOf("a", "b", "c")}" : site));
     }
 
-    private static void AddScopes(Draft draft)
+    private static void AddScopes(ScenarioDraft draft)
     {
         draft.Add("resources", $"id: roaming, {Dummy}" + draft.OneOf("", ", meta: {quorum-scope: west}"));
         draft.Add("resources", "id: local, " + draft.OneOf(
@@ -77,9 +77,9 @@ internal static class ZonesTestbed
     /// resource and cannot be fenced, which random faults almost never produce. That case needs a third site, so that
     /// the others keep the quorum to commit the change.
     /// </summary>
-    private static void ChangeScope(Draft draft)
+    private static void ChangeScope(ScenarioDraft draft)
     {
-        if (!draft.Members.Any(node => SiteOf(draft, node) == "north"))
+        if (!draft.Members.Any(node => GetSite(draft, node) == "north"))
         {
             var scope = draft.OneOf("east", "west");
             draft.AddStep($"at: 5s..25s, for: 3s..15s, edit: resource update roaming meta quorum-scope={scope}");
@@ -88,19 +88,19 @@ internal static class ZonesTestbed
 
         foreach (var device in draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>())
             draft.AddStep($"at: 5s, for: 20s, fail-device: {{device: {device.TextOf("id")}}}");
-        CutOff(draft, "east", "at: 5s..7s, for: 18s");
+        AddSitePartition(draft, "east", "at: 5s..7s, for: 18s");
         draft.AddStep("at: 7s..14s, for: 15s, edit: resource update local meta quorum-scope=west");
     }
 
-    private static void CutOffSite(Draft draft) =>
-        CutOff(draft, draft.OneOf("east", "west"), "at: 5s..25s, for: 2s..15s");
+    private static void CutOffRandomSite(ScenarioDraft draft) =>
+        AddSitePartition(draft, draft.OneOf("east", "west"), "at: 5s..25s, for: 2s..15s");
 
-    private static string SiteOf(Draft draft, string node) => draft.GetOfNode(node, "zone").Split('/')[0];
+    private static string GetSite(ScenarioDraft draft, string node) => draft.GetNodeSetting(node, "zone").Split('/')[0];
 
-    private static void CutOff(Draft draft, string site, string when)
+    private static void AddSitePartition(ScenarioDraft draft, string site, string timing)
     {
-        var sides = draft.Nodes.GroupBy(node => SiteOf(draft, node) == site)
+        var sides = draft.Nodes.GroupBy(node => GetSite(draft, node) == site)
             .Select(side => $"[{string.Join(", ", side)}]");
-        draft.AddStep($"{when}, partition: [{string.Join(", ", sides)}]");
+        draft.AddStep($"{timing}, partition: [{string.Join(", ", sides)}]");
     }
 }

@@ -14,7 +14,7 @@ public static class RestartTime
 
     /// <summary>Returns the sum of the longest modelled durations of all those actions.</summary>
     public static TimeSpan Of(ResourceGroup service, ClusterConfiguration cluster, AgentModels agents) => new((
-        from tied in TiedGroups.Of(service, cluster)
+        from tied in RelatedGroups.Find(service, cluster)
         from resource in tied.Members
         from action in Actions
         where tied.IsPromotable || action is not (AgentAction.Demote or AgentAction.Promote)

@@ -11,24 +11,24 @@ namespace Ocf.Scenarios;
 /// ran could be recovered. A group that depends on other resources can run only once they do, and they are checked
 /// separately.
 /// </summary>
-internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules rules)
+internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, PlacementRuleEvaluator rules)
 {
     private readonly IExactTruth? _exact = truth as IExactTruth;
 
-    public NodeSet For(ResourceGroup group)
+    public NodeSet FindForGroup(ResourceGroup group)
     {
-        var isWanted = truth.IsWanted(group.Index) || _exact?.IsWantedInDoubt(group.Index) == true;
-        if (!isWanted || group.StartedMembers == 0 || truth.Cluster.Properties.StopAllResources) return NodeSet.Empty;
+        var shouldRun = truth.IsWanted(group.Index) || _exact?.IsWantedInDoubt(group.Index) == true;
+        if (!shouldRun || group.StartedMembers == 0 || truth.Cluster.Properties.StopAllResources) return NodeSet.Empty;
         if (IsHeldByMaintenance(group)) return NodeSet.Empty;
-        var nodes = Colocated(group, Role.Started, Admitting(group));
-        foreach (var order in Placers.OrdersBefore(group, truth.Cluster))
+        var nodes = FilterByColocations(group, Role.Started, FindAcceptingNodes(group));
+        foreach (var order in PlacementInfluences.FindPrerequisiteOrders(group, truth.Cluster))
         {
             if (order.Kind != OrderKind.Mandatory) continue;
-            var places = PlacesOfFirst(order);
+            var prerequisiteNodes = FindPrerequisiteNodes(order);
             var first = truth.Cluster.Groups[truth.Cluster.FindGroupWith(order.First)];
-            if (places.Count < first.CloneOptions?.Min) return NodeSet.Empty;
+            if (prerequisiteNodes.Count < first.CloneOptions?.Min) return NodeSet.Empty;
             // An interleaved instance needs the other clone on its own node.
-            if (places.IsEmpty || group.CloneOptions is { IsInterleaved: true }) nodes &= places;
+            if (prerequisiteNodes.IsEmpty || group.CloneOptions is { IsInterleaved: true }) nodes &= prerequisiteNodes;
         }
 
         return nodes;
@@ -37,31 +37,31 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
     /// <summary>
     /// Returns the nodes that would accept the group, regardless of its dependencies on other resources.
     /// </summary>
-    public NodeSet Admitting(ResourceGroup group) =>
-        ZoneVotes.Admitted(group, core, isQuorate: true, truth.Cluster).Where(node => Admits(node, group));
+    public NodeSet FindAcceptingNodes(ResourceGroup group) =>
+        ZoneVotes.FindAllowedNodes(group, workingCore, isQuorate: true, truth.Cluster).Where(node => AcceptsGroup(node, group));
 
     /// <summary>Returns the nodes on which the group can be promoted.</summary>
     /// <param name="nodes">The nodes on which the group can run.</param>
-    public NodeSet ForPromotion(ResourceGroup group, NodeSet nodes)
+    public NodeSet FindForPromotion(ResourceGroup group, NodeSet nodes)
     {
         if (!group.IsPromotable || group.StaysUnpromoted) return NodeSet.Empty;
         var active = nodes & truth.ActiveOn(group.Members[^1].Index);
         // An outdated copy of a database is rightly not promoted.
-        if (truth is IServiceTruth services) active &= services.Candidates(group);
-        return Colocated(group, Role.Promoted, active.Where(node => rules.Forbid(group, node, Role.Promoted) != true));
+        if (truth is IServiceTruth services) active &= services.GetPromotionCandidates(group);
+        return FilterByColocations(group, Role.Promoted, active.Where(node => rules.MayForbid(group, node, Role.Promoted) != true));
     }
 
     /// <summary>Returns the nodes on which a resource that comes first in the order has the required role.</summary>
-    public NodeSet PlacesOfFirst(OrderConstraint order) => order.Firsts.Aggregate(
+    public NodeSet FindPrerequisiteNodes(OrderConstraint order) => order.Firsts.Aggregate(
         NodeSet.Empty,
-        (all, id) => all | Places(LastOf(id), order.FirstAction == "promote" ? Role.Promoted : Role.Started));
+        (all, id) => all | FindNodesInRole(GetLastMemberId(id), order.FirstAction == "promote" ? Role.Promoted : Role.Started));
 
     /// <summary>Returns whether the node has the capacity for the group.</summary>
-    /// <param name="takesRoom">Selects the resources of other groups that count towards the load.</param>
-    public bool HasRoom(NodeId node, ResourceGroup group, Func<Resource, bool> takesRoom)
+    /// <param name="countsTowardsLoad">Selects the resources of other groups that count towards the load.</param>
+    public bool HasCapacity(NodeId node, ResourceGroup group, Func<Resource, bool> countsTowardsLoad)
     {
         if (truth.Cluster.Properties.PlacementStrategy == PlacementStrategy.Default) return true;
-        var load = truth.Cluster.Resources.Where(each => group.Has(each.Id) || takesRoom(each))
+        var load = truth.Cluster.Resources.Where(each => group.Has(each.Id) || countsTowardsLoad(each))
             .SelectMany(each => each.Utilization).ToLookup(need => need.Key, need => need.Value);
         var capacity = truth.Cluster.Nodes[node.Index].Utilization;
         return group.Members.SelectMany(each => each.Utilization)
@@ -72,9 +72,9 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
     /// Returns the members that must run on these nodes. The list ends before the first non-critical member that is
     /// banned there.
     /// </summary>
-    public IEnumerable<Resource> MembersOn(NodeSet home, ResourceGroup group) =>
+    public IEnumerable<Resource> GetRequiredMembers(NodeSet nodes, ResourceGroup group) =>
         group.Members.Take(group.StartedMembers).TakeWhile(
-            (member, place) => place < group.CriticalMembers || home.Where(node => IsBanned(member, node)).IsEmpty);
+            (member, position) => position < group.CriticalMemberCount || nodes.Where(node => IsBanned(member, node)).IsEmpty);
 
     /// <summary>
     /// Returns whether the group runs at least partly on a node in maintenance. It may then be neither completed nor
@@ -87,25 +87,25 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
     private bool IsBanned(Resource member, NodeId node) =>
         _exact?.IsBarred(member.Index, node) == true || truth.IsBanned(member.Index, node);
 
-    private bool Admits(NodeId node, ResourceGroup group)
+    private bool AcceptsGroup(NodeId node, ResourceGroup group)
     {
-        if (!NamedNodes.Admit(truth.Cluster, group, node)) return false;
-        if (rules.Forbid(group, node, Role.Started) == true) return false;
+        if (!NodeLocationRules.Allows(truth.Cluster, group, node)) return false;
+        if (rules.MayForbid(group, node, Role.Started) == true) return false;
         if (truth.IsStandby(node) || _exact?.IsInMaintenance(node) == true) return false;
         if ((truth as IServiceTruth)?.HasBrokenWatchdog(node) == true) return false;
         if (group.Members.Any(each => IsBanned(each, node))) return false;
         var runsThere = truth.ActiveOn(group.Members[^1].Index).Contains(node);
-        if (!runsThere && Placers.InstancesOn(node, group, truth) >= group.Instance?.Owner.NodeMax) return false;
-        return HasRoom(node, group, each => truth.ActiveOn(each.Index).Contains(node));
+        if (!runsThere && PlacementInfluences.CountInstancesOn(node, group, truth) >= group.Instance?.Owner.NodeMax) return false;
+        return HasCapacity(node, group, each => truth.ActiveOn(each.Index).Contains(node));
     }
 
-    private NodeSet Colocated(ResourceGroup group, Role role, NodeSet nodes)
+    private NodeSet FilterByColocations(ResourceGroup group, Role role, NodeSet nodes)
     {
-        foreach (var each in truth.Cluster.Colocations)
+        foreach (var colocation in truth.Cluster.Colocations)
         {
-            if (!group.Has(each.Dependent) || (each.DependentRole == Role.Promoted && role != Role.Promoted)) continue;
-            if (each.Score >= Score.Infinity) nodes &= Places(LastOf(each.Primary), each.PrimaryRole);
-            if (each.Score <= Score.MinusInfinity) nodes -= Places(each.Primary, each.PrimaryRole);
+            if (!group.Has(colocation.Dependent) || (colocation.DependentRole == Role.Promoted && role != Role.Promoted)) continue;
+            if (colocation.Score >= Score.Infinity) nodes &= FindNodesInRole(GetLastMemberId(colocation.Primary), colocation.PrimaryRole);
+            if (colocation.Score <= Score.MinusInfinity) nodes -= FindNodesInRole(colocation.Primary, colocation.PrimaryRole);
         }
 
         return nodes;
@@ -115,13 +115,13 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
     /// Maps a group's id to its last member. A dependent needs the whole group, and a lost ticket may freeze a group
     /// that runs only partly.
     /// </summary>
-    private string LastOf(string id)
+    private string GetLastMemberId(string id)
     {
         var group = truth.Cluster.FindGroup(id);
         return group >= 0 ? truth.Cluster.Groups[group].Members[^1].Id : id;
     }
 
-    private NodeSet Places(string id, Role role)
+    private NodeSet FindNodesInRole(string id, Role role)
     {
         var nodes = NodeSet.Empty;
         // For a globally unique clone, any instance may provide the role.

@@ -34,7 +34,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     private readonly List<(SearchedFault Fault, string When)> _injected = [];
     private readonly List<LoggedStep> _steps = [];
     private readonly HashSet<RehearsedService> _unrecovered = [];
-    private StepRun? _run;
+    private StepExecution? _run;
     private World? _world;
     private Action _onFinished = () => { };
     private SearchedFault? _nextFault;
@@ -54,9 +54,9 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     /// </summary>
     public int NewChoicePoints { get; private set; }
 
-    private IStage Stage => Run.Stage;
+    private IScenarioHost Stage => Run.Stage;
 
-    private StepRun Run => _run ?? throw new InvariantViolation("the sequence has not begun");
+    private StepExecution Run => _run ?? throw new InvariantViolation("the sequence has not begun");
 
     private World World => _world ?? throw new InvariantViolation("the run has not begun");
 
@@ -82,7 +82,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
             new(SpanDistribution.Zero, SpanDistribution.Zero, When: null),
             Repeat: null,
             For: null,
-            new Course(this), Line: 0);
+            new SequenceVerb(this), Line: 0);
         var run = ScenarioRunner.Run(
             scenario with { Steps = [.. scenario.Steps, step] }, seed,
             new RunOptions { StopAtFailure = false, Listener = Observe });
@@ -98,7 +98,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
             Seed = seed,
             Faults = [.. _injected.Select(each => each.Fault.Title + each.When)],
             Steps = [.. _steps.Select(each => $"{each}"), .. run.Verdict == Verdict.Failed ? FinalWaitStep() : []],
-            Broken = [.. Failure.AllOf(run).Select(ToBrokenInvariant)],
+            Broken = [.. Failure.FindAll(run).Select(ToBrokenInvariant)],
             Undecided = run.Undecided.Select(each => each.Why).FirstOrDefault(),
             Exemptions = [.. run.Promises.SelectMany(each => each.Exemptions).Distinct()],
             Operator = needsCommand ? OperatorNeed.Command : needWithoutCommand,
@@ -132,7 +132,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         ? new(_observer.OutagesSince(service, first.At).Sum(each => each.Until - each.From))
         : TimeSpan.Zero;
 
-    private void Begin(StepRun run, Action done)
+    private void Begin(StepExecution run, Action done)
     {
         _run = run;
         _onFinished = done;
@@ -147,7 +147,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         if (_run is null) return;
         if ((changed & (Aspect.Machines | Aspect.Resources | Aspect.Views)) != 0) _lastChange = Stage.Now;
         if ((changed & Aspect.Machines) != 0 && !_keptOff.Where(Stage.Facts.HasPower).IsEmpty)
-            Stage.After(Tick, PowerOffRevivedNodes);
+            Stage.Schedule(Tick, PowerOffRevivedNodes);
         if (_transitions.Observe(world, Stage.Facts, changed) is not { } transition) return;
         _lastChange = _lastNewTransition = Stage.Now;
         if (_injected.Count > 0) OfferInjection($", when {transition}");
@@ -168,7 +168,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         var injectsNow = Choose(2) != 0;
         if (!injectsNow) return;
         _isInjectionScheduled = true;
-        Stage.After(Tick, () => Inject(fault, when));
+        Stage.Schedule(Tick, () => Inject(fault, when));
     }
 
     /// <summary>Returns whether the fault has a target now. A lasting fault is not injected twice.</summary>
@@ -192,7 +192,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         foreach (var text in fault.LastingSteps)
         {
             var verb = (DirectVerb)space.StepOf(text).Verb;
-            _steps.Add(new LoggedStep(Stage.Now, text) { Undo = Run.DoUntilUndone(verb), Kind = verb.Kind });
+            _steps.Add(new LoggedStep(Stage.Now, text) { Undo = Run.ExecuteUntilUndone(verb), Kind = verb.Kind });
         }
 
         foreach (var text in fault.TransientSteps) ExecuteStep(space.StepOf(text).Verb, text, space.StepOf(text).For);
@@ -213,16 +213,16 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     private void ExecuteStep(Verb verb, string text, SpanDistribution? duration = null)
     {
         _steps.Add(new LoggedStep(Stage.Now, text));
-        Run.Do(verb, duration, () => _lastChange = Stage.Now);
+        Run.Execute(verb, duration, () => _lastChange = Stage.Now);
     }
 
     /// <summary>Polls the cluster, and calls <see cref="TryStartNextPhase"/> whenever it has settled.</summary>
-    private void AwaitCalm() => Stage.After(PollInterval, () =>
+    private void AwaitCalm() => Stage.Schedule(PollInterval, () =>
     {
         _lastPollTime = Stage.Now;
         // Stop at a fence loop: it never ends, and the rest of the run would reveal nothing more about the
         // configuration.
-        if (Stage is SimStage stage && stage.HasBroken(ServicesTestbed.NoFenceLoop)) Stage.Stop();
+        if (Stage is SimStage stage && stage.HasInvariantFailed(ServicesTestbed.NoFenceLoop)) Stage.Stop();
         else if (_isInjectionScheduled || !IsCalm() || TryStartNextPhase()) AwaitCalm();
         else _onFinished();
     });
@@ -237,7 +237,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         var waits = space.Waits;
         if (_repairAttempts == 0 && IsUnsatisfied(ServicesTestbed.ServedDuringFaults)) return false;
         if (now - _lastNewTransition >= waits.Busy) return true;
-        if (World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving))) return false;
+        if (World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsRunningNonMonitorAction))) return false;
         var expected = _repairAttempts > 0 ? ExpectedAfterRepair() : ExpectedServices;
         var isPending = !expected.All(_observer.IsUp) || HasUnnoticedFailure();
         // Use the longest wait before concluding that a command is needed: a hung device call may outlast the repair.
@@ -250,7 +250,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     }
 
     private bool HasUnnoticedFailure() =>
-        space.Cluster.Cluster.Resources.Any(each => !World.Truth.Resource(each.Index).Unnoticed.IsEmpty);
+        space.Cluster.Cluster.Resources.Any(each => !World.Truth.Resource(each.Index).UnnoticedChangeOn.IsEmpty);
 
     private bool IsFullyRepaired() =>
         _repairAttempts > 0 && _steps.TrueForAll(each => each.Undo is null) && AreAllNodesUp();
@@ -267,7 +267,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         return isRecoveryPending || _observer.MayFenceLater ? waits.Down : waits.Up;
     }
 
-    private bool IsUnsatisfied(Promise invariant) => Stage is SimStage stage && stage.Lacks(invariant);
+    private bool IsUnsatisfied(Promise invariant) => Stage is SimStage stage && stage.HasUnmetDemands(invariant);
 
     private IEnumerable<RehearsedService> ExpectedAfterRepair() =>
         _steps.Exists(each => each.Undo is not null) ? ExpectedServices : space.Cluster.RunningServices;
@@ -306,7 +306,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         var mayStart = _repairAttempts < MaxRepairAttempts && !AreAllNodesUp();
         _repairAttempts++;
         var hasRepaired = TryUndo(commands: false);
-        if (mayStart) Stage.After(Tick, StartNodes);
+        if (mayStart) Stage.Schedule(Tick, StartNodes);
         return hasRepaired || mayStart || TryUndo(commands: true);
     }
 
@@ -324,7 +324,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         var facts = Stage.Facts;
         if (all.Where(node => !facts.HasPower(node)) is { IsEmpty: false } poweredOff)
             ExecuteStep(new PowerOn(NodeSelector.Of(poweredOff)), $"power-on: {FormatNodeList(poweredOff)}");
-        if (all.Where(node => Stage.Acts.HasBooted(node) && !facts.IsUp(node)) is { IsEmpty: false } withoutDaemon)
+        if (all.Where(node => Stage.Injector.HasBooted(node) && !facts.IsUp(node)) is { IsEmpty: false } withoutDaemon)
             ExecuteStep(
                 new Restart(NodeSelector.Of(withoutDaemon), SpanDistribution.Zero) { JoinTimeout = PollInterval },
                 $"restart: {{node: {FormatNodeList(withoutDaemon)}, down-for: 0s, join-timeout: "
@@ -365,14 +365,14 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     /// <summary>
     /// A verb that runs the sequence as the last step of its scenario. It never appears in a scenario file.
     /// </summary>
-    private sealed record Course(FaultSequence Sequence) : Verb
+    private sealed record SequenceVerb(FaultSequence Sequence) : Verb
     {
-        public override VerbKind Kind => FaultBudget.Word;
+        public override VerbKind Kind => FaultBudget.Definition;
 
-        internal override IReadOnlyList<Act> Needs => [];
+        internal override IReadOnlyList<Act> RequiredOperations => [];
 
         internal override YamlNode Write(StepWriter steps) => throw new InvariantViolation("its steps are written");
 
-        internal override void Run(StepRun run, Action done) => Sequence.Begin(run, done);
+        internal override void Run(StepExecution run, Action onDone) => Sequence.Begin(run, onDone);
     }
 }

@@ -74,7 +74,7 @@ internal sealed class TransitionDetector(bool distinguishesNodes)
     {
         var cluster = world.Configuration;
         string? found = null;
-        foreach (var (node, resource, action, _, _) in world.Truth.NewlyBegun)
+        foreach (var (node, resource, action, _, _) in world.Truth.NewlyBegunActions)
             if (TryMarkSeen(Verb(action), node, resource))
                 found ??= $"{cluster.NameOf(node)} begins to {Verb(action)} {cluster.Resources[resource].Id}";
         return found;
@@ -97,7 +97,7 @@ internal sealed class TransitionDetector(bool distinguishesNodes)
     private static string Describe(Transition transition, string members)
     {
         if (transition == Transition.View) return $"installs the view of {members}";
-        return transition == Transition.Vote ? "votes on a view" : transition.Meaning;
+        return transition == Transition.Vote ? "votes on a view" : transition.Description;
     }
 
     private static string? Describe(FencingEntry entry, string target) => entry.Kind switch

@@ -68,7 +68,7 @@ internal sealed class Bans(ClusterConfiguration cluster)
     public ClusterConfiguration RaiseScores(RehearsedService service, NodeSet nodes, int minScore)
     {
         var indices = nodes.Select(node => (int)node.Index);
-        return SimulatedCluster.Map(cluster, group => ClientService.IdOf(group) != service.Id ? group : group with
+        return SimulatedCluster.MapGroups(cluster, group => ClientService.GetServiceId(group) != service.Id ? group : group with
         {
             Scores = [.. group.Scores.Select((score, i) => indices.Contains(i) ? Math.Max(minScore, score) : score)],
         });
@@ -93,5 +93,5 @@ internal sealed class Bans(ClusterConfiguration cluster)
     /// because it is not a fixed ban.
     /// </summary>
     private NodeSet NodesOf(LocationConstraint location) => cluster.AllNodes.Where(
-        node => location.Rules.All(FixedFacts.Decide) && FixedFacts.Fit(location, cluster.Nodes[node.Index]));
+        node => location.Rules.All(FixedFacts.Decide) && FixedFacts.AppliesToNode(location, cluster.Nodes[node.Index]));
 }

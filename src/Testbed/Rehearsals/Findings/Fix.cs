@@ -44,7 +44,7 @@ internal abstract record Fix
     public sealed record Monitor(string Resource) : Fix;
 
     /// <summary>Sets <c>on-fail</c> for an action of a resource.</summary>
-    public sealed record Response(string Resource, string Action, OnFail OnFail) : Fix;
+    public sealed record SetOnFail(string Resource, string Action, OnFail OnFail) : Fix;
 
     public sealed record FailureTimeout(string Resource) : Fix;
 

@@ -10,7 +10,7 @@ namespace Ocf.TestbedCli;
 internal sealed class ViolationRecorder
 {
     private readonly HashSet<(string Invariant, int Resource)> _violations = [];
-    private (Exclusive, FenceFirst)? _checkers;
+    private (ExclusivityChecker, FenceBeforeTakeoverChecker)? _checkers;
 
     public RunOptions AttachTo(RunOptions options) => options with { Observer = options.Observer + Observe };
 
@@ -22,13 +22,13 @@ internal sealed class ViolationRecorder
         ? service.Members.Any(member => member.HasLocalData)
         : service.Members.Concat(service.Addresses).Any(member => _violations.Contains((broken.Id, member.Index)));
 
-    private static (Exclusive, FenceFirst) CreateCheckers(WorldFacts facts) => (new(facts), new(facts));
+    private static (ExclusivityChecker, FenceBeforeTakeoverChecker) CreateCheckers(WorldFacts facts) => (new(facts), new(facts));
 
     private void Observe(World world, Aspect changed)
     {
         _checkers ??= CreateCheckers(new WorldFacts(world, _ => false));
         var (exclusive, fenceFirst) = _checkers.Value;
-        foreach (var resource in world.Truth.Touched)
+        foreach (var resource in world.Truth.ChangedResources)
         {
             Check(ResourcesTestbed.Exclusive, exclusive.Check, resource);
             Check(FencingTestbed.FenceFirst, fenceFirst.Check, resource);
@@ -38,9 +38,9 @@ internal sealed class ViolationRecorder
         // refuses.
         void Check(Promise invariant, Func<int, string?> findViolation, int resource)
         {
-            world.Exemptions.Judging = invariant.Id;
+            world.Exemptions.CurrentInvariant = invariant.Id;
             if (findViolation(resource) is not null) _violations.Add((invariant.Id, resource));
-            world.Exemptions.Judging = null;
+            world.Exemptions.CurrentInvariant = null;
         }
     }
 }

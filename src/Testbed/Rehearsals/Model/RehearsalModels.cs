@@ -22,7 +22,7 @@ internal sealed record KnownTimes(AgentModels Agents, DeviceModels Devices, IRea
     public bool IsPillEstimated { get; init; }
 
     /// <summary>
-    /// Whether to simulate without a <see cref="PairLead"/>. Pacemaker has none, so the rehearsal of an imported pair
+    /// Whether to simulate without a <see cref="PairHeadStart"/>. Pacemaker has none, so the rehearsal of an imported pair
     /// must show the fence race.
     /// </summary>
     public bool DisablesPairLead { get; init; }
@@ -60,14 +60,14 @@ internal sealed class RehearsalModels
         _useGuesses = useGuesses;
         _attributes = new RuleAttributes(cluster);
         var timed =
-            SimulatedCluster.Map(cluster, group => group with { Members = [.. group.Members.Select(AssignModel)] });
+            SimulatedCluster.MapGroups(cluster, group => group with { Members = [.. group.Members.Select(AssignModel)] });
         foreach (var device in cluster.Fencing.OrderBy(each => each.Timeout).DistinctBy(each => each.Agent))
             if (device is { IsWatchdog: false, IsKdump: false })
                 AssignModel(device);
             else if (device.IsPoisonPill && known.IsPillEstimated)
                 _sources[device.Agent] =
                     new(device.Agent, TimeBasis.Guessed, $"wait {HumanFormat.ExactDuration(device.Timeout)}");
-        if (known.DisablesPairLead && PairLead.Of(cluster) > TimeSpan.Zero)
+        if (known.DisablesPairLead && PairHeadStart.GetDefault(cluster) > TimeSpan.Zero)
         {
             // Equal, negligible delays replace the head start of one node.
             TimeSpan[] equalDelays = [.. cluster.Nodes.Select(_ => TimeSpan.FromMilliseconds(1))];

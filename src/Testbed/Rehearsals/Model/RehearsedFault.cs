@@ -157,7 +157,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
                     $"disk-of-{pill.Id}", $"the disk of {pill.Id} is lost", BreakDevices([pill], "error")[0])),
             .. cluster.Fencing.Where(DeviceKinds.IsPowerSupply).Take(MaxFailedDevices)
                 .Select(each => PowerDeviceFailure(each, cluster)),
-            .. FencingGap.In(cluster).Select(gap => gap.Level).Distinct()
+            .. FencingGap.FindAll(cluster).Select(gap => gap.Level).Distinct()
                 .SelectMany(level => FallbackLevelFaults(level, cluster)),
         ];
     }

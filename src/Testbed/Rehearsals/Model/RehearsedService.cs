@@ -12,7 +12,7 @@ internal sealed class RehearsedService(int index, ClientService service)
     public int Index => index;
 
     /// <summary>The resource group of each replica.</summary>
-    public IReadOnlyList<ResourceGroup> Groups { get; } = [.. service.Replicas.Select(each => each.Own.Group)];
+    public IReadOnlyList<ResourceGroup> Groups { get; } = [.. service.Replicas.Select(each => each.OwnMembers.Group)];
 
     public string Id => service.Id;
 
@@ -29,7 +29,7 @@ internal sealed class RehearsedService(int index, ClientService service)
     /// </summary>
     public IEnumerable<Resource> Victims => Groups.Select(group => group.Members[VictimIndex]);
 
-    public int VictimIndex { get; set; } = FindVictimIndex(service.Replicas[0].Own.Group, service.NeedsPrimary);
+    public int VictimIndex { get; set; } = FindVictimIndex(service.Replicas[0].OwnMembers.Group, service.NeedsPrimary);
 
     public bool NeedsPrimary => service.NeedsPrimary;
 
@@ -54,7 +54,7 @@ internal sealed class RehearsedService(int index, ClientService service)
 
     public static IReadOnlyList<RehearsedService> ListFor(ClusterConfiguration cluster)
     {
-        var services = ServiceCatalog.Of(cluster).All.Select((each, i) => new RehearsedService(i, each)).ToList();
+        var services = ServiceCatalog.ForCluster(cluster).All.Select((each, i) => new RehearsedService(i, each)).ToList();
         var byId = services.ToDictionary(service => service.Id);
         var colocated = cluster.Colocations.Where(each => each.Score > 0)
             .Select(each => (each.Dependent, each.Primary));
@@ -79,7 +79,7 @@ internal sealed class RehearsedService(int index, ClientService service)
         RehearsedService? FindService(string id)
         {
             var groupIndex = cluster.FindGroupWith(id);
-            return byId.GetValueOrDefault(groupIndex >= 0 ? ClientService.IdOf(cluster.Groups[groupIndex]) : id);
+            return byId.GetValueOrDefault(groupIndex >= 0 ? ClientService.GetServiceId(cluster.Groups[groupIndex]) : id);
         }
     }
 

@@ -56,11 +56,11 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
     public bool IsUp(RehearsedService service) => World.Availability.IsServed(service.Id);
 
     public NodeSet NodesBefore(RehearsedService service, TimeSpan time) =>
-        World.Availability.HistoryOf(service.Id).NodesBefore(time.Ticks);
+        World.Availability.GetHistory(service.Id).GetNodesBefore(time.Ticks);
 
     /// <summary>Returns the intervals since the given time in which no node served the service, in ticks.</summary>
     public (long From, long Until)[] OutagesSince(RehearsedService service, TimeSpan time) =>
-        World.Availability.OutagesSince(service.Id, time.Ticks);
+        World.Availability.GetOutagesSince(service.Id, time.Ticks);
 
     public void Observe(World world, Aspect changed)
     {
@@ -79,7 +79,7 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
     {
         var quietTicks = World.Simulation.Now - Math.Max(earliest.Ticks, _lastActivity);
         if (quietTicks < hold.Ticks) return false;
-        var isBusy = World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving));
+        var isBusy = World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsRunningNonMonitorAction));
         if (isBusy) return false;
         return quietTicks >= timeout.Ticks || (services.All(IsUp) && !MayFenceLater);
     }

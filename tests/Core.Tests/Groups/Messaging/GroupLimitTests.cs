@@ -22,7 +22,7 @@ public sealed class GroupLimitTests
 
     [Theory]
     [InlineData(GroupQuorumRule.Cluster, 10_000, 10_000)]
-    [InlineData(GroupQuorumRule.LastView, 5000, QuorumRules.MaxDynamic)]
+    [InlineData(GroupQuorumRule.LastView, 5000, GroupQuorumTracker.MaxDynamicVotingGroups)]
     [Slow]
     public void Many_groups_with_a_quorum_rule_survive_a_view_change(GroupQuorumRule rule, int asked, int made)
     {

@@ -16,15 +16,15 @@ public sealed class StateTransfersTests
     public StateTransfersTests()
     {
         var (table, seats) = (new GroupTable(), new SubscriptionList());
-        table.Add("g", Donor, new MemberEntry(default, default, MemberState.Kept));
-        table.Add("g", Joiner, new MemberEntry(default, default, MemberState.Wanted));
+        table.TryAdd("g", Donor, new MemberEntry(default, default, MemberState.Kept));
+        table.TryAdd("g", Joiner, new MemberEntry(default, default, MemberState.Wanted));
         var seat = new GroupSubscription(
             StateClients.NextCall(), Joiner, new JoinGroup("g", "", true),
             new ComponentContext(Joiner.Node, TestConfiguration.Of(2, new())));
         var view = new Ocf.Nodes.View(new(1, Joiner.Node), [new(Joiner.Node, 1, 1)], [1, 1]);
-        seat.ReportAll(view, table.MembersOf("g"), new Effects());
+        seat.ReportMemberList(view, table.MembersOf("g"), new Effects());
         seats.Add(seat);
-        _transfers = new StateTransfers(table, seats, new OwnItems(Joiner.Node), new LongMessages(seats));
+        _transfers = new StateTransfers(table, seats, new OutgoingItemQueue(Joiner.Node), new LongMessageTracker(seats));
     }
 
     private string Steps => string.Join(' ', Enumerable.Range(0, _told.Count).Select(index =>
@@ -51,8 +51,8 @@ public sealed class StateTransfersTests
     }
 
     private void Want(ulong number) =>
-        _transfers.OnWanted(new(GroupItemKind.StateWanted, "g", Joiner, number, default, To: Donor), _told);
+        _transfers.OnStateRequested(new(GroupItemKind.StateWanted, "g", Joiner, number, default, To: Donor), _told);
 
     private void Give(ulong request) =>
-        _transfers.OnGiven(new(GroupItemKind.StateGiven, "g", Donor, 9, default, To: Joiner, About: request), _told);
+        _transfers.OnStateReceived(new(GroupItemKind.StateGiven, "g", Donor, 9, default, To: Joiner, About: request), _told);
 }

@@ -65,7 +65,7 @@ public sealed class SessionProcedureTests
 
     private void CallAtRandom(string key, BarrierRules? rules)
     {
-        ProgramCall[] open = [.. _machine.Select(key, true).Select(entry => entry.Holder).OfType<ProgramCall>()];
+        ProgramCall[] open = [.. _machine.FindEntries(key, true).Select(entry => entry.Holder).OfType<ProgramCall>()];
         if (open.Length <= _random.Next(5))
         {
             var data = rules?.Pack() ?? new VoterEntry("", _random.Next(3)).Pack();
@@ -97,13 +97,13 @@ public sealed class SessionProcedureTests
     }
 
     private void Call(string key, NodeId node, SessionCall call) => Apply(
-        new ProgramCall(node, 1, _machine.At.Position + 1), new(StateActionKind.Call, key, Data: call.Pack()));
+        new ProgramCall(node, 1, _machine.LastApplied.Position + 1), new(StateActionKind.Call, key, Data: call.Pack()));
 
     private void Lose(NodeId node) => Apply(null, new StateAction(StateActionKind.NodeLeft, Node: node, Life: 1));
 
     private void Apply(ProgramCall? caller, StateAction action)
     {
-        _machine.Apply(new LogEntry(new(Term: 1, _machine.At.Position + 1), caller, StateCommand.Of(action)), _editor);
+        _machine.Apply(new LogEntry(new(Term: 1, _machine.LastApplied.Position + 1), caller, StateCommand.Of(action)), _editor);
         _digest = unchecked(_digest + _machine.Digest);
     }
 }

@@ -57,13 +57,13 @@ public sealed class QuietWatchTests
         for (var revision = 1UL; revision <= 500; revision++)
         {
             keys.Add(string.Concat(random.GetItems<string>(["a", "b", "/", "😀", "😁"], random.Next(4, 50))));
-            marks.Note([new StateChange(keys[^1], null, null, StateChangeReason.Removed)], revision);
+            marks.RecordRemovals([new StateChange(keys[^1], null, null, StateChangeReason.Removed)], revision);
             marks = new RemovalMarks(revision, marks.ToStored());
             var earlier = random.Next(keys.Count);
-            Assert.True(marks.LastUnder(keys[earlier][..random.Next(keys[earlier].Length + 1)]) > (ulong)earlier);
+            Assert.True(marks.GetLastRemovalRevision(keys[earlier][..random.Next(keys[earlier].Length + 1)]) > (ulong)earlier);
         }
 
-        Assert.Equal(0UL, marks.LastUnder("c"));
+        Assert.Equal(0UL, marks.GetLastRemovalRevision("c"));
     }
 
     private void Set(MiniNode node, string key, string? value)

@@ -19,7 +19,7 @@ public sealed class ReplicatedLogTests
         {
             AppendUpTo(last);
             FoldAt(last - 3);
-            Assert.Equal(last - 3 <= InOneMiB ? 1 : last - 2 - InOneMiB, _log.Oldest);
+            Assert.Equal(last - 3 <= InOneMiB ? 1 : last - 2 - InOneMiB, _log.OldestPosition);
         }
     }
 
@@ -29,10 +29,10 @@ public sealed class ReplicatedLogTests
         AppendUpTo(100);
         FoldAt(90);
         FoldAt(200);
-        Assert.False(_log.IsOutgrown);
+        Assert.False(_log.NeedsSnapshotNow);
         AppendUpTo(300);
         FoldAt(300);
-        Assert.Equal(301 - InOneMiB, _log.Oldest);
+        Assert.Equal(301 - InOneMiB, _log.OldestPosition);
     }
 
     [Fact]
@@ -55,5 +55,5 @@ public sealed class ReplicatedLogTests
     }
 
     private void FoldAt(ulong position) =>
-        _log.Fold(new StateSnapshot(new SnapshotHead(new LogPoint(1, position), 0, 0, 0, []), []), new Effects());
+        _log.Compact(new StateSnapshot(new SnapshotHead(new LogPoint(1, position), 0, 0, 0, []), []), new Effects());
 }

@@ -45,7 +45,7 @@ public sealed class StateEntriesTests
             Assert.Same(_expected.GetValueOrDefault(prefix), _entries.Find(prefix));
             Assert.Equal(
                 _expected.Keys.Where(key => key.StartsWith(prefix, StringComparison.Ordinal)),
-                _entries.Below(prefix).Select(entry => entry.Key));
+                _entries.FindByPrefix(prefix).Select(entry => entry.Key));
         }
     }
 }

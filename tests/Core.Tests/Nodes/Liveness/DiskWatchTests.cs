@@ -6,7 +6,7 @@ namespace Ocf.Tests.Nodes;
 
 public sealed class DiskWatchTests
 {
-    private readonly DiskWatch _disk = new(TimingOptions.Default);
+    private readonly SlowDiskDetector _disk = new(TimingOptions.Default);
     private Instant _now = new(0);
 
     [Fact]
@@ -36,10 +36,10 @@ public sealed class DiskWatchTests
     {
         Ask();
         _now += TimeSpan.FromSeconds(2);
-        Assert.False(_disk.TryAsk(_now));
+        Assert.False(_disk.TryStartTestWrite(_now));
         Assert.False(_disk.IsSlow);
         _now += TimeSpan.FromMilliseconds(200);
-        Assert.False(_disk.TryAsk(_now));
+        Assert.False(_disk.TryStartTestWrite(_now));
         Assert.True(_disk.IsSlow);
     }
 
@@ -49,19 +49,19 @@ public sealed class DiskWatchTests
         Ask();
         _now += TimeSpan.FromSeconds(9);
         _disk.DiscountStall(TimeSpan.FromSeconds(8.9));
-        Assert.False(_disk.TryAsk(_now));
+        Assert.False(_disk.TryStartTestWrite(_now));
         Assert.False(_disk.IsSlow);
     }
 
     private void Ask()
     {
-        while (!_disk.TryAsk(_now)) _now += TimingOptions.Default.Heartbeat;
+        while (!_disk.TryStartTestWrite(_now)) _now += TimingOptions.Default.Heartbeat;
     }
 
     private void Write(int milliseconds)
     {
         Ask();
         _now += TimeSpan.FromMilliseconds(milliseconds);
-        _disk.OnAnswer(_now);
+        _disk.OnWriteCompleted(_now);
     }
 }

@@ -33,7 +33,7 @@ public sealed class LinkDetectorTests
     [Fact]
     public void The_rhythm_of_a_link_is_learnt_and_a_loss_is_remembered_for_some_minutes()
     {
-        var detector = new RhythmDetector(Timing);
+        var detector = new AdaptiveLinkDetector(Timing);
         Assert.True(LimitAfter(99) >= 1000);
         Assert.Equal(450, LimitAfter(1));
         detector.Hear(2 * Timing.Heartbeat);

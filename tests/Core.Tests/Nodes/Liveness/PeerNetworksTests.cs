@@ -8,20 +8,20 @@ namespace Ocf.Tests.Nodes;
 public sealed class PeerNetworksTests
 {
     private static readonly TimeSpan Heartbeat = TimeSpan.FromMilliseconds(200);
-    private readonly PeerNetworks _networks = new(new NodeId(0), 2);
+    private readonly PeerNetworkTracker _networks = new(new NodeId(0), 2);
     private readonly List<NetworkCondition> _told = [];
     private ulong _number;
 
     private Instant Now => new(Heartbeat.Ticks * (long)_number);
 
-    private NetworkEvidence Second => _networks.EvidenceOf(1, "backup", Now);
+    private NetworkEvidence Second => _networks.GetEvidence(1, "backup", Now);
 
     [Fact]
     public void A_silent_network_is_down_and_on_trial_when_it_returns()
     {
         Beats("+++++" + "----------" + new string('+', 21));
         Assert.Equal([Down, Lossy, Up], _told);
-        Assert.Equal(Up, _networks.EvidenceOf(0, "lan", Now).Condition);
+        Assert.Equal(Up, _networks.GetEvidence(0, "lan", Now).Condition);
     }
 
     [Fact]

@@ -50,10 +50,10 @@ public sealed class ContactsTests
         var (contacts, view) = (Contacts(0, 3), ViewOf("012", 3));
         var apart = Of(0, "12", "0", "0");
         Assert.Equal(Set("012"), Group(contacts, apart, view, default));
-        Assert.Equal(Set("12"), contacts.WithOpenBreaks);
+        Assert.Equal(Set("12"), contacts.MembersWithPendingBreaks);
         Assert.Equal(Set("012"), Group(contacts, apart, view, default(Instant) + TimeSpan.FromSeconds(2)));
         Assert.Equal(Set("01"), Group(contacts, apart, view, Late));
-        Assert.True(contacts.WithOpenBreaks.IsEmpty);
+        Assert.True(contacts.MembersWithPendingBreaks.IsEmpty);
     }
 
     // For each node the nodes of which it loses many heartbeats; 2 and 3 have lost contact.
@@ -118,7 +118,7 @@ public sealed class ContactsTests
             .With((said, node) => said with { Newest = 2, Doubts = node == 0 ? Set("0") : NodeSet.Empty });
         var contacts = Contacts(1, 3);
         Assert.Equal(Set("012"), Group(contacts, picture, ViewOf("012", 3), default));
-        Assert.Equal(new NodeId(1), contacts.Leader(Set("012")));
+        Assert.Equal(new NodeId(1), contacts.ChooseLeader(Set("012")));
     }
 
     /// <summary>The oldest one could only propose a view without the member that does not hear it.</summary>
@@ -128,7 +128,7 @@ public sealed class ContactsTests
         var contacts = Contacts(1, 3);
         var picture = Of(1, "1", "02", "1").With((said, _) => said with { Newest = 2 });
         Assert.Equal(Set("012"), Group(contacts, picture, ViewOf("012", 3), default));
-        Assert.Equal(new NodeId(1), contacts.Leader(Set("012")));
+        Assert.Equal(new NodeId(1), contacts.ChooseLeader(Set("012")));
     }
 
     /// <summary>To the others it is no member, so they wait for the lead of the node that waits for it.</summary>
@@ -139,9 +139,9 @@ public sealed class ContactsTests
         var picture = Of(1, "12", "02", "01")
             .With((said, node) => said with { Newest = 2, Beacon = node == 0 ? 8UL << 8 : 0 });
         _ = Group(contacts, picture, ViewOf("012", 3), default);
-        Assert.Equal(new NodeId(0), contacts.Leader(Set("012")));
+        Assert.Equal(new NodeId(0), contacts.ChooseLeader(Set("012")));
         _ = Group(contacts, picture, ViewOf("012", 3), Late);
-        Assert.Equal(new NodeId(1), contacts.Leader(Set("012")));
+        Assert.Equal(new NodeId(1), contacts.ChooseLeader(Set("012")));
     }
 
     // For each node the nodes that it refuses.
@@ -183,10 +183,10 @@ public sealed class ContactsTests
         Assert.Equal(Set(expected), Group(contacts, picture, view, at ?? Late));
     }
 
-    private static Contacts Contacts(int self, int nodes) =>
+    private static ContactGraph Contacts(int self, int nodes) =>
         new(new NodeId((byte)self), TestConfiguration.Of(nodes, new QuorumOptions()));
 
-    private static NodeSet Group(Contacts contacts, Connectivity picture, View? view, Instant now)
+    private static NodeSet Group(ContactGraph contacts, Connectivity picture, View? view, Instant now)
     {
         var isSpent = view is not null && !picture.Reachable.Contains(view.Nodes);
         if (view is not null)
@@ -195,7 +195,7 @@ public sealed class ContactsTests
                     ? said with { Beacon = view.Id.Packed }
                     : said);
         contacts.Update(now, picture, view, picture.Said[picture.Self.Index].Refuses, isSpent, new Effects());
-        return contacts.OwnGroup(out _);
+        return contacts.FindOwnGroup(out _);
     }
 
     /// <summary>Its members, oldest first.</summary>

@@ -4,7 +4,7 @@ namespace Ocf.Tests;
 
 public sealed class PromiseMemoryTests
 {
-    private static readonly PromiseMemory Snapshot = PromiseMemory.After(49).With(new PromiseMark(100, 5));
+    private static readonly PromiseMemory Snapshot = PromiseMemory.ForNewStore(49).With(new PromiseMark(100, 5));
 
     [Theory]
     [InlineData(40, 3, false)]
@@ -17,23 +17,23 @@ public sealed class PromiseMemoryTests
     [InlineData(300, 9, false)]
     public void Later_promises_of_a_restored_store_hide_no_lost_one(ulong incarnation, ulong epoch, bool isLost)
     {
-        Assert.Equal(isLost, Snapshot.With(new PromiseMark(300, 9)).Lacks(new PromiseMark(incarnation, epoch)));
+        Assert.Equal(isLost, Snapshot.With(new PromiseMark(300, 9)).LacksPromise(new PromiseMark(incarnation, epoch)));
     }
 
     [Fact]
     public void A_node_that_has_caught_up_answers_for_no_earlier_disk()
     {
-        Assert.False(Snapshot.Since(new PromiseMark(300, 9)).Lacks(new PromiseMark(200, 50)));
+        Assert.False(Snapshot.ResetTo(new PromiseMark(300, 9)).LacksPromise(new PromiseMark(200, 50)));
     }
 
     [Fact]
     public void A_peer_that_was_away_for_many_restarts_takes_no_vote()
     {
         var memory = Snapshot;
-        for (ulong restart = 1; restart <= 3 * PromiseMemory.MaxOwn; restart++)
+        for (ulong restart = 1; restart <= 3 * PromiseMemory.MaxOwnMarks; restart++)
             memory = memory.With(new PromiseMark(100 + restart, 5 + restart));
 
-        Assert.Equal(PromiseMemory.MaxOwn, memory.Own.Count);
-        Assert.False(memory.Lacks(new PromiseMark(100, 5)));
+        Assert.Equal(PromiseMemory.MaxOwnMarks, memory.Own.Count);
+        Assert.False(memory.LacksPromise(new PromiseMark(100, 5)));
     }
 }

@@ -11,7 +11,7 @@ namespace Ocf.Tests;
 internal sealed class ElectorateModel
 {
     private readonly Random _random;
-    private readonly ElectorateChange[] _nodes;
+    private readonly ElectorateParticipant[] _nodes;
     private readonly List<ElectorateRecord>[] _disks;
     private readonly ClusterConfiguration[] _files;
     private readonly List<(NodeId From, NodeId To, Event Event)> _inFlight = [];
@@ -26,7 +26,7 @@ internal sealed class ElectorateModel
     public ElectorateModel(ClusterConfiguration cluster, int seed)
     {
         (_random, _all, _holders) = (new Random(seed), cluster.MemberNodes, cluster.MemberNodes);
-        _nodes = _all.Select(node => new ElectorateChange(node, cluster));
+        _nodes = _all.Select(node => new ElectorateParticipant(node, cluster));
         _disks = _all.Select(_ => new List<ElectorateRecord>());
         _files = _all.Select(_ => cluster);
     }
@@ -61,7 +61,7 @@ internal sealed class ElectorateModel
         if (!Wins(view, ref _ledger)) return false;
         if (2 * members.Count <= _all.Count) SmallWinners++;
         foreach (var node in members) _nodes[node.Index].OnInstalled(view);
-        foreach (var node in view.Newcomers) Do(node, _nodes[node.Index].OnPastKnown);
+        foreach (var node in view.Newcomers) Do(node, _nodes[node.Index].OnQuorumConfirmed);
         _newcomers -= members;
         if (!CanRead(view, members)) return true;
         foreach (var node in members)
@@ -116,7 +116,7 @@ internal sealed class ElectorateModel
             }
             else if (happened is ElectorateEstablished established && to == view.Coordinator)
             {
-                quorum = quorum?.After(established.Electorate);
+                quorum = quorum?.WithEstablished(established.Electorate);
             }
 
             Do(to, effects => _nodes[to.Index].Step(new Input(default, from, happened), effects));
@@ -145,33 +145,33 @@ internal sealed class ElectorateModel
         var proposal = new Proposal(new Propose(++_epoch, members, [], FeatureLevel.Electorates));
         foreach (var id in members)
         {
-            var node = _nodes[id.Index] = new ElectorateChange(id, _files[id.Index]);
+            var node = _nodes[id.Index] = new ElectorateParticipant(id, _files[id.Index]);
             node.Restore(new Started(1, _disks[id.Index]));
             node.OnPromised(new ViewId(_epoch, members.Lowest), members, _files[id.Index], FeatureLevel.Electorates);
-            proposal.Add(id, new Accept(
+            proposal.AddAcceptance(id, new Accept(
                 _epoch, 1, 0, 0, new ulong[_all.Count], _newcomers.Contains(id), FeatureLevel.Electorates,
                 Electorates: node.Report));
         }
 
-        return proposal.ToView(members.Lowest, NodeSet.Empty, _files[0], won: null);
+        return proposal.BuildView(members.Lowest, NodeSet.Empty, _files[0], quorateView: null);
     }
 
     private bool Wins(View view, ref GrantLedger ledger)
     {
         if (QuorumOf(view) is not { } quorum) return view.Nodes == _all || IsMajority(view.Nodes - _newcomers);
-        if (quorum.Claim is not { } claim) return !quorum.Ruling.IsLost;
+        if (quorum.VoteRequest is not { } claim) return !quorum.Ruling.IsLost;
         if (claim.Identities is not [var identity]) return false;
         var report = new PartitionReport(
             0, view.Id, view.Nodes, PartitionState.Inquorate, default, new(identity, claim.Known, claim.Keepers));
-        if (ledger.Check(report, _identity).Outcome != VoteOutcome.Granted) return false;
-        ledger = ledger.With(report);
+        if (ledger.CheckClaim(report, _identity).Outcome != VoteOutcome.Granted) return false;
+        ledger = ledger.WithGrant(report);
         return true;
     }
 
     private bool CanRead(View view, NodeSet asked) =>
         QuorumOf(view)?.IsReadQuorum(asked, asked & _behind) ?? (asked == _all || IsMajority(asked - _behind));
 
-    private ViewQuorum? QuorumOf(View view) => ViewQuorum.Of(view, _files[view.Coordinator.Index]);
+    private ViewQuorum? QuorumOf(View view) => ViewQuorum.ForView(view, _files[view.Coordinator.Index]);
 
     private bool IsMajority(NodeSet nodes) => new Votes(_files[0].Nodes).IsMajority(nodes);
 }

@@ -110,7 +110,7 @@ public sealed class ElectorateTests
         Assert.Equal(ElectorateHistory.MaxAttempts, most);
         model.GiveFile(all, ClusterOf(6, ""));
         model.Form(all);
-        Assert.True(Assert.Single(model.StoredAt(5)).IsPlain);
+        Assert.True(Assert.Single(model.StoredAt(5)).IsMajorityOnly);
     }
 
     [Fact]

@@ -97,7 +97,7 @@ public sealed class NamesakeTests
     [InlineData(false), InlineData(true)]
     public void A_foreign_disk_is_abandoned_only_when_it_has_fallen_silent(bool isReleased)
     {
-        var (tenancy, drill) = (new DiskTenancy(default), new VotePoll(Quorate(900, 8), Claims.Terms));
+        var (tenancy, drill) = (new DiskTenantTracker(default), new VotePoll(Quorate(900, 8), Claims.Terms));
         for (var second = 0; second < 60; second++)
         {
             var beat = (ulong)Math.Min(second, 30);
@@ -120,7 +120,7 @@ public sealed class NamesakeTests
     {
         var (effects, caller) = (new Effects(), new ArbiterCaller("one", report.Members.Lowest));
         var poll = new VotePoll(report, Claims.Terms with { TimeoutMs = timeoutMs }, 0, rival, wasSuperseded);
-        var verdict = _arbiter.Answer(Claims.At(_ms += 10), caller, poll, effects);
+        var verdict = _arbiter.HandleRequest(Claims.At(_ms += 10), caller, poll, effects);
         for (var i = 0; i < effects.Count; i++)
             if (effects[i].Event is Record record) _store[record.Key] = record;
             else _store.Remove(((RecordRange)effects[i].Event).First);

@@ -21,7 +21,7 @@ public sealed class QuorumDisksTests
     [Fact]
     public void A_ledger_that_is_overwritten_for_other_devices_leaves_its_newest_view()
     {
-        var ledger = GrantLedger.Empty.With(Claims.Of(5, 0b01));
+        var ledger = GrantLedger.Empty.WithGrant(Claims.Of(5, 0b01));
         var register = VoteRegister.Empty.Accept(1, ledger).Accept(1, ledger);
         Assert.Equal((ViewId.None, ledger.Newest.View), (register.Floor, register.Accept(2, GrantLedger.Empty).Floor));
     }
@@ -29,7 +29,7 @@ public sealed class QuorumDisksTests
     private sealed class Race(int devices, Random random)
     {
         private readonly Payload[][] _disks = [.. Enumerable.Range(0, devices).Select(_ => new Payload[Rivals])];
-        private readonly QuorumDisks?[] _links = new QuorumDisks?[Rivals];
+        private readonly QuorumDiskLink?[] _links = new QuorumDiskLink?[Rivals];
         private readonly List<(byte Node, IEnumerator<QuorumDiskReply?> Steps)> _calls = [];
         private readonly Effects _effects = new();
         private long _lastCall;
@@ -66,7 +66,7 @@ public sealed class QuorumDisksTests
             {
                 _calls.RemoveAll(call => call.Node == node);
                 string[] paths = [.. Enumerable.Range(0, devices).Select(i => $"{i}")];
-                _links[node] = link = new QuorumDisks(new NodeId(node), (ulong)_step, paths, () => ++_lastCall);
+                _links[node] = link = new QuorumDiskLink(new NodeId(node), (ulong)_step, paths, () => ++_lastCall);
             }
 
             // The cluster enrols once: all disks, or those that work at that moment.

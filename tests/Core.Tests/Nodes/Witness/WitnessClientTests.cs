@@ -16,10 +16,10 @@ public sealed class WitnessClientTests
         var (client, bench) = Start(HeuristicsMode.Off);
         bench.Deliver(new VoteWanted(Alone.Id, [7], default, Alone.Nodes));
         Assert.Empty(bench.Deliver(new ArbiterReply(Poll(bench), null, "connection refused")).Take<VoteMissed>());
-        Assert.Equal(["does not reach the arbiter third: connection refused"], client.Texts());
+        Assert.Equal(["does not reach the arbiter third: connection refused"], client.GetFindingTexts());
         bench.Deliver(
             new ArbiterReply(Poll(bench), new VoteVerdict(Alone.Id, 7, VoteOutcome.Behind, new NodeSet(0b10))));
-        Assert.StartsWith("gets no vote from the arbiter third, because bob had it", Assert.Single(client.Texts()));
+        Assert.StartsWith("gets no vote from the arbiter third, because bob had it", Assert.Single(client.GetFindingTexts()));
         Assert.Single(bench.Take<VoteMissed>());
     }
 
@@ -40,9 +40,9 @@ public sealed class WitnessClientTests
     {
         var (client, bench) = Start(isOn ? HeuristicsMode.On : HeuristicsMode.Sync);
         bench.Deliver(new HeuristicsReply(Assert.Single(bench.Take<HeuristicsCall>()).Id, "before the view"));
-        Assert.Empty(client.Texts());
+        Assert.Empty(client.GetFindingTexts());
         bench.Deliver(new HeuristicsReply(Assert.Single(bench.Take<HeuristicsCall>()).Id, "'ping' has exited with 1"));
-        Assert.Equal(["fails its heuristics: 'ping' has exited with 1"], client.Texts());
+        Assert.Equal(["fails its heuristics: 'ping' has exited with 1"], client.GetFindingTexts());
         foreach (var due in bench.Take<HeuristicsDue>()) bench.Deliver(due);
         Assert.Equal(isOn, bench.Take<HeuristicsCall>() is [_]);
     }

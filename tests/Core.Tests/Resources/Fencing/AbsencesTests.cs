@@ -59,24 +59,24 @@ public sealed class AbsencesTests
     private static AbsenceReport Report(ulong epoch, int seconds) =>
         new(View(epoch, 0).Id, Lost, TimeSpan.FromSeconds(seconds), false, TimeSpan.Zero);
 
-    private Absences AfterTenPeriods(string agent)
+    private AbsenceTracker AfterTenPeriods(string agent)
     {
         var cluster = TestConfiguration.Of(3, new QuorumOptions());
         var device = cluster.Fencing[0] with { Agent = agent, Timeout = TimeSpan.FromSeconds(16) };
-        var absences = new Absences(default, cluster with { Fencing = [device] });
+        var absences = new AbsenceTracker(default, cluster with { Fencing = [device] });
         absences.OnView(View(1, 0, 1), NodeSet.Empty, _effects);
         absences.OnReport(Peer, Report(1, 0));
         Assert.Null(PeriodsUntilReset(absences, most: 10));
         return absences;
     }
 
-    private int? PeriodsUntilReset(Absences absences, int most = 40)
+    private int? PeriodsUntilReset(AbsenceTracker absences, int most = 40)
     {
         for (var period = 1; period <= most; period++)
         {
             var timers = Enumerable.Range(0, _effects.Count).Select(i => _effects[i].Event).ToList();
             _effects.Clear();
-            foreach (var due in timers.OfType<AbsenceDue>()) absences.OnDue(due, NodeSet.Empty, true, _effects);
+            foreach (var due in timers.OfType<AbsenceDue>()) absences.OnPeriodElapsed(due, NodeSet.Empty, true, _effects);
             if (absences.HasBeenReset(Lost)) return period;
         }
 

@@ -95,15 +95,15 @@ public sealed class DlmRecoveryTests
     public void Each_level_must_end_the_kernel(string agent, bool isEnough)
     {
         var other = WithDlm.Fencing[0] with { Index = 1, Id = "other", Agent = agent, Cuts = FencingScopes.Of(agent) };
-        Assert.Equal(isEnough, KernelDlm.ObjectionTo(WithDlm with { Fencing = [WithDlm.Fencing[0], other] }) is null);
+        Assert.Equal(isEnough, KernelDlm.ExplainWeakFencing(WithDlm with { Fencing = [WithDlm.Fencing[0], other] }) is null);
     }
 
     [Fact]
     public void Every_node_must_be_fenced()
     {
         var trusting = WithDlm with { Properties = WithDlm.Properties with { StartupFencing = false } };
-        Assert.Contains("'startup-fencing: false'", KernelDlm.ObjectionTo(trusting));
-        Assert.Contains("no device fences n0", KernelDlm.ObjectionTo(WithDlm with { Fencing = [] }));
+        Assert.Contains("'startup-fencing: false'", KernelDlm.ExplainWeakFencing(trusting));
+        Assert.Contains("no device fences n0", KernelDlm.ExplainWeakFencing(WithDlm with { Fencing = [] }));
     }
 
     private static ClusterConfiguration Configure()

@@ -187,7 +187,7 @@ public sealed class ExecutorStopAloneTests
         var underWay = new Queue<AgentCall>(bench.Calls());
         while (underWay.TryDequeue(out var stop))
         {
-            Assert.InRange(underWay.Count, 0, OwnStops.AtOnce - 1);
+            Assert.InRange(underWay.Count, 0, AutonomousStopRunner.MaxConcurrentStops - 1);
             bench.Exit(stop, 0);
             foreach (var next in bench.Calls()) underWay.Enqueue(next);
         }

@@ -36,7 +36,7 @@ public sealed class DiscoveryTests
         var (self, effects) = (new NodeId(node), new Effects());
         var resources = new LocalResources(_cluster.World.Configuration, self);
         resources.OnQuorumDecided(new Ocf.Nodes.QuorumDecided(TestViews.View(1, 0, 1, 2), true), effects);
-        resources[0].Become(ResourceState.Stopped, effects);
+        resources[0].EnterState(ResourceState.Stopped, effects);
         Assert.Equal(obeys, resources.MayStart(resources[0]));
     }
 }

@@ -63,7 +63,7 @@ public sealed class ForesightTests
         Assert.Equal([0], Started(OperatorAction.Cleanup, "r0"));
         Assert.Equal([1], Started(OperatorAction.Manage, "g1"));
 
-        int[] Started(OperatorAction action, string subject) => [.. DryRun.OfCommand(
+        int[] Started(OperatorAction action, string subject) => [.. DryRun.SimulateCommand(
             table.Situation, unmanaged, action, default, [subject]).Actions.Select(step => step.Resource)];
     }
 

@@ -16,11 +16,11 @@ public sealed class LifetimeTests
     [Fact]
     public void A_node_that_has_restarted_shows_one_end_at_each_time()
     {
-        var (countdowns, ban) = (new Countdowns(), new Lifetime("web", null, 4600, 3600, 1, 1));
+        var (countdowns, ban) = (new LifetimeCountdowns(), new Lifetime("web", null, 4600, 3600, 1, 1));
         var shown = Enumerable.Range(5, 30).Select(tenths =>
         {
-            countdowns.Follow([ban], default(Instant) + TimeSpan.FromMilliseconds(100 * tenths), 1010 + tenths / 10);
-            return countdowns.EndOf(ban);
+            countdowns.Update([ban], default(Instant) + TimeSpan.FromMilliseconds(100 * tenths), 1010 + tenths / 10);
+            return countdowns.GetEndDate(ban);
         });
         Assert.Equal([4610], shown.Distinct());
     }

@@ -11,11 +11,11 @@ public sealed class LostNodesTests
 
     private readonly ManagerView _view = new(TestResources.Cluster(3, 1), default);
     private readonly MemberReports _reports;
-    private readonly LostNodes _lost;
+    private readonly LostNodeTracker _lost;
 
     public LostNodesTests()
     {
-        (_reports, _lost) = (new MemberReports(_view), new LostNodes(_view));
+        (_reports, _lost) = (new MemberReports(_view), new LostNodeTracker(_view));
         Begin(incarnation: 1);
         Report(ResourceState.Stopped);
     }
@@ -29,7 +29,7 @@ public sealed class LostNodesTests
     {
         Begin(incarnation, isNext);
         Begin(incarnation: 0);
-        Assert.Equal(mayRun, _lost.MayRun[0].Contains(Silent));
+        Assert.Equal(mayRun, _lost.PossibleHosts[0].Contains(Silent));
     }
 
     [Theory]
@@ -40,7 +40,7 @@ public sealed class LostNodesTests
         Begin(incarnation: 1);
         Report(ResourceState.Started, isComplete);
         Begin(incarnation: 0);
-        Assert.True(_lost.MayRun[0].Contains(Silent));
+        Assert.True(_lost.PossibleHosts[0].Contains(Silent));
     }
 
     /// <param name="incarnation">That of n2; zero for a view without it.</param>
@@ -51,8 +51,8 @@ public sealed class LostNodesTests
             new ViewId(_view.Id.Epoch + 1, default), incarnation == 0 ? members[..2] : members, new ulong[3], 2,
             isNext ? _view.Id.Packed : 0);
         _view.Apply(new QuorumDecided(view, true));
-        _lost.Begin(view, _reports, new OrderedActions(_view, _reports), _ => false);
-        _reports.Begin(view);
+        _lost.OnViewBegun(view, _reports, new PendingActionTracker(_view, _reports), _ => false);
+        _reports.BeginView(view);
     }
 
     private void Report(ResourceState state, bool isComplete = true)

@@ -29,10 +29,10 @@ public sealed class OutdatedDataTests
         var ban = new PromotionBan(cluster.Groups[0].Id, "fence", ["n0"], "");
         Assert.Equal(5, After(transient with { Scope = AttributeName.Permanent }, "5"));
         Assert.Equal(7, After(transient, "7"));
-        Assert.Equal(Score.MinusInfinity, After(ban.Name, ban.Value));
+        Assert.Equal(Score.MinusInfinity, After(ban.AttributeName, ban.Value));
         Assert.Null(scores.All?[0, 0]);
         Assert.Equal(Score.MinusInfinity, After(transient, null));
-        Assert.Equal(5, After(ban.Name, null));
+        Assert.Equal(5, After(ban.AttributeName, null));
 
         int? After(AttributeName name, string? value)
         {

@@ -17,7 +17,7 @@ public sealed class StaleStateTests
     public void Nothing_is_ordered_while_the_state_is_awaited()
     {
         var table = new PlannerTable(TestResources.Cluster(2, 1), ".", ".");
-        table.Situation = table.Situation with { Currency = StateCurrency.Awaited };
+        table.Situation = table.Situation with { StateFreshness = StateFreshness.Awaited };
         Assert.Empty(table.Actions());
         Assert.False(table.Plan().IsSettled);
     }
@@ -70,7 +70,7 @@ public sealed class StaleStateTests
     private static PlannerTable Stale(ClusterConfiguration cluster, params string[] rows)
     {
         var table = new PlannerTable(cluster, rows);
-        table.Situation = table.Situation with { Currency = StateCurrency.Stale };
+        table.Situation = table.Situation with { StateFreshness = StateFreshness.Stale };
         return table;
     }
 }

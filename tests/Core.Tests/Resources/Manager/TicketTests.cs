@@ -82,7 +82,7 @@ public sealed class TicketTests
 
         string[] Foreseen(TicketState? state)
         {
-            var run = DryRun.OfTicket(table.Situation, "site-a", state);
+            var run = DryRun.SimulateTicketChange(table.Situation, "site-a", state);
             var text = new List<string>();
             foreach (var node in run.Fenced) text.Add($"Fence {site.NameOf(node)}");
             foreach (var step in run.Actions) text.Add($"{step.Action} r{step.Resource} {site.NameOf(step.Node)}");

@@ -24,7 +24,7 @@ public sealed class BacklogTests
         {
             Start(table, plan);
             Assert.InRange(plan.Actions.Count, Math.Min(Limit, Count - done), 2 * Limit);
-            Assert.NotEmpty(plan.Scheduled?.DueFor(table.Situation.Configuration.Groups[^1]) ?? []);
+            Assert.NotEmpty(plan.Scheduled?.GetDueActions(table.Situation.Configuration.Groups[^1]) ?? []);
         }
     }
 

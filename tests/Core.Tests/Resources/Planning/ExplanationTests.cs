@@ -106,11 +106,11 @@ public sealed class ExplanationTests
     }
 
     private static string? BanOf(PlannerTable table, int group) =>
-        table.Plan().Why.BanOn(table.Situation.Configuration.Groups[group], First);
+        table.Plan().Explanations.ExplainBan(table.Situation.Configuration.Groups[group], First);
 
     private static string ReasonOf(PlannerTable table, int resource)
     {
         var plan = table.Plan();
-        return plan.Why.Of(Assert.Single(plan.Actions, each => each.Resource == resource));
+        return plan.Explanations.Explain(Assert.Single(plan.Actions, each => each.Resource == resource));
     }
 }

@@ -34,8 +34,8 @@ public sealed class OrderGuardTests
     public void Two_stops_in_one_batch_do_not_count_on_each_other()
     {
         var situation = new PlannerTable(Clones(), "R.", "RR").Situation;
-        var guard = new OrderGuard(SchedulerModel.Of(situation.Configuration));
-        guard.Admit(new PlannedAction(0, Second, AgentAction.Stop));
+        var guard = new OrderGuard(SchedulerModel.GetOrCreate(situation.Configuration));
+        guard.RecordAdmittedStep(new PlannedAction(0, Second, AgentAction.Stop));
         Assert.Equal(
             new OrderWait(new ResourceRole(1), NodeSet.Of(Second)),
             guard.FindWait(new PlannedAction(0, First, AgentAction.Stop), situation));
@@ -53,5 +53,5 @@ public sealed class OrderGuardTests
     };
 
     private static bool Allows(ClusterConfiguration cluster, PlannedAction step, params string[] rows) =>
-        new OrderGuard(SchedulerModel.Of(cluster)).FindWait(step, new PlannerTable(cluster, rows).Situation) is null;
+        new OrderGuard(SchedulerModel.GetOrCreate(cluster)).FindWait(step, new PlannerTable(cluster, rows).Situation) is null;
 }

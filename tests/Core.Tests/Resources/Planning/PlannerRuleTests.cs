@@ -70,12 +70,12 @@ public sealed class PlannerRuleTests
     [Fact]
     public void Only_what_a_rule_asks_for_makes_a_new_plan()
     {
-        var facts = new NodeFacts(Ruled);
+        var facts = new RuleAttributes(Ruled);
         Assert.False(facts.Apply(Said("load", "3")));
         Assert.True(facts.Apply(Said("pingd", "0")));
-        Assert.Equal([("pingd", "0")], facts.All[1]);
+        Assert.Equal([("pingd", "0")], facts.ByNode[1]);
         Assert.True(facts.Apply(Said("pingd", null)));
-        Assert.Empty(facts.All[1]);
+        Assert.Empty(facts.ByNode[1]);
     }
 
     private static AttributesChanged Said(string name, string? value) =>

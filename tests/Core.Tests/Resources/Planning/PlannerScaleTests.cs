@@ -64,9 +64,9 @@ public sealed class PlannerScaleTests
         };
         var table = new PlannerTable(cluster, Rows(groups)[..4]);
         var before = GC.GetAllocatedBytesForCurrentThread();
-        var schedule = table.Plan().Why.Schedule;
+        var schedule = table.Plan().Explanations.Schedule;
         var cost = GC.GetAllocatedBytesForCurrentThread() - before;
-        Assert.All(cluster.Resources, resource => Assert.False(schedule.ActiveOn(resource.Index).IsEmpty));
+        Assert.All(cluster.Resources, resource => Assert.False(schedule.GetFinalActiveNodes(resource.Index).IsEmpty));
         return cost;
     }
 

@@ -153,20 +153,20 @@ public sealed class ScheduledPlanTests
         table.Situation = table.Situation with { Standby = Set(1) };
         Assert.Equal(
             ["runs it, promoted", "runs it", "is offline"],
-            Explanations.Of(table.Situation).Places(Database.Groups[0]).Select(each => each.Text));
+            ScheduleExplainer.Explain(table.Situation).GetNodeVerdicts(Database.Groups[0]).Select(each => each.Text));
         Assert.Equal(
             ["could run it", "is in standby", "is offline"],
-            Explanations.Of(table.Situation).Places(Database.Groups[1]).Select(each => each.Text));
+            ScheduleExplainer.Explain(table.Situation).GetNodeVerdicts(Database.Groups[1]).Select(each => each.Text));
         var locked = table.Situation with { Locked = Set(1) };
-        Assert.Contains("is locked", Explanations.Of(locked).Places(Database.Groups[1]).Select(each => each.Text));
+        Assert.Contains("is locked", ScheduleExplainer.Explain(locked).GetNodeVerdicts(Database.Groups[1]).Select(each => each.Text));
         table.Situation = table.Situation with { Standby = NodeSet.Empty };
         Assert.Equal(
             ["could run it", "is ruled out by 'vip with promoted db'", "is offline"],
-            Explanations.Of(table.Situation).Places(Database.Groups[1]).Select(each => each.Text));
+            ScheduleExplainer.Explain(table.Situation).GetNodeVerdicts(Database.Groups[1]).Select(each => each.Text));
         table.Situation = table.Situation with { Banned = [NodeSet.Empty, Set(1)] };
         Assert.Equal(
             "is banned by an operator (until 'ocf resource unmove')",
-            Explanations.Of(table.Situation).Places(Database.Groups[1])[1].Text);
+            ScheduleExplainer.Explain(table.Situation).GetNodeVerdicts(Database.Groups[1])[1].Text);
     }
 
     private static PlannerTable Table(string rows) => new(Database, rows.Split(' '));

@@ -25,7 +25,7 @@ public sealed class StandingRulesTests
     [InlineData("seen", nameof(NodeStanding.AwaitedToRejoin))]
     [InlineData("seen missed", nameof(NodeStanding.Lost))]
     public void The_first_row_that_fits_decides(string facts, string standing) =>
-        Assert.Equal(standing, $"{StandingRules.Of(Absent, SituationWith(facts.Split(' ')))}");
+        Assert.Equal(standing, $"{StandingRules.Classify(Absent, SituationWith(facts.Split(' ')))}");
 
     [Fact]
     public void No_combination_fences_a_node_that_is_off_or_within_its_grace_period()
@@ -58,7 +58,7 @@ public sealed class StandingRulesTests
         return situation with
         {
             KnownOff = If("off"), Seen = situation.Members | If("seen"), Missed = If("missed"), Rejoining = If("heard"),
-            Remembered = If("remembered"), DeadtimeOver = !facts.Contains("deadtime"),
+            SeenBeforeRestart = If("remembered"), DeadtimeOver = !facts.Contains("deadtime"),
             Detached = new DetachedNodes(If("detached"), []),
         };
 

@@ -13,7 +13,7 @@ public sealed class ValuesTests
     public void The_first_value_of_each_name_counts_and_no_block_changes() => AnyBlock.Array[0, 3].Sample(blocks =>
     {
         var written = blocks.SelectMany(block => block).ToArray();
-        var values = blocks.Aggregate(default(Values), (known, block) => known.And(block));
+        var values = blocks.Aggregate(default(Values), (known, block) => known.WithFallback(block));
         var first = written.DistinctBy(pair => pair.Key).OrderBy(pair => pair.Key, StringComparer.Ordinal).ToArray();
         Assert.Equal(first, values.All);
         Assert.All(first, pair => Assert.Equal(pair.Value, values[pair.Key]));

@@ -66,7 +66,7 @@ public sealed class TicketLeaseTests
         _sites["north copy"] = new TicketClient("north", Geo, 2);
         Run(60, "north", "north copy");
         Assert.Equal((LeaseState.Held, LeaseState.None), (StateOf("north"), StateOf("north copy")));
-        Assert.True(Site("north copy").IsHeldByNamesake);
+        Assert.True(Site("north copy").IsHeldUnderSameName);
         Assert.Equal(!isReleasedArbiter, Site("north").Answers[0].HasCopy);
         while (_now < Site("north").Lease.Until + Geo.AcquireAfter) Run(1, "north copy");
         Assert.Equal(LeaseState.None, StateOf("north copy"));
@@ -79,7 +79,7 @@ public sealed class TicketLeaseTests
     {
         _sites["north"] = new TicketClient("north", Geo, 1);
         GrantToNorth();
-        _sites["north heir"] = new TicketClient("north", Geo, 2) { Inherits = true };
+        _sites["north heir"] = new TicketClient("north", Geo, 2) { IsInheriting = true };
         Run(20, "north", "north heir");
         Assert.Equal(LeaseState.None, StateOf("north heir"));
         Run(5, "north heir");
@@ -151,14 +151,14 @@ public sealed class TicketLeaseTests
     public void An_arbiter_that_answers_by_two_routes_counts_once()
     {
         var client = new TicketClient("north", Geo with { Arbiters = [new("a"), new("b"), new("c")] });
-        var (routes, term) = (new ArbiterRoutes(client), new TicketTerm(1, "north"));
+        var (routes, term) = (new ArbiterCallRouter(client), new TicketTerm(1, "north"));
         var answer = new TicketAnswer(term, "north", term, true, true, default, "", "", 0, false, []);
         foreach (var call in client.Poll(_now, TicketDuty.Keep, ref _lastCall))
-            routes.Ask(_now, call, default, NodeSet.Empty, new Effects());
-        routes.OnRelayed(_now, new TicketRelayed(default, 1, answer));
+            routes.SendCall(_now, call, default, NodeSet.Empty, new Effects());
+        routes.OnRelayReply(_now, new TicketRelayed(default, 1, answer));
         routes.OnReply(_now, new ArbiterReply(1, answer), default, new Effects());
         Assert.Equal(TicketTerm.None, client.Term);
-        routes.OnRelayed(_now, new TicketRelayed(default, 2, answer));
+        routes.OnRelayReply(_now, new TicketRelayed(default, 2, answer));
         Assert.Equal(term, client.Term);
     }
 
@@ -192,7 +192,7 @@ public sealed class TicketLeaseTests
         ClusterConfiguration With(ArbitratedTicket ticket) => used with { ArbitratedTickets = [ticket] };
 
         static List<bool> CanBeForced(ClusterConfiguration now, ClusterConfiguration next, int level = 3) =>
-            [.. TicketChangeRules.Judge(now, next, level).Select(each => each.CanBeForced)];
+            [.. TicketChangeRules.FindObjections(now, next, level).Select(each => each.CanBeForced)];
     }
 
     [Fact]
@@ -206,7 +206,7 @@ public sealed class TicketLeaseTests
         Assert.Contains("ticket geo", Assert.Single(HarmOfDisarming(manual with { ArbitratedTickets = [Geo] })));
 
         static IEnumerable<string> HarmOfDisarming(ClusterConfiguration cluster) =>
-            from each in Consequences.OfArming(
+            from each in Consequences.DescribeFencingArming(
                 cluster, cluster with { Properties = cluster.Properties with { IsFencingDisarmed = true } })
             where each.IsHarmful
             select each.Text;
@@ -216,7 +216,7 @@ public sealed class TicketLeaseTests
 
     private TicketClient Site(string name) => _sites[name] = _sites.GetValueOrDefault(name) ?? new(name, Geo);
 
-    private LeaseState StateOf(string site) => Site(site).StateAt(_now);
+    private LeaseState StateOf(string site) => Site(site).GetLeaseStateAt(_now);
 
     private void GrantToNorth()
     {
@@ -253,7 +253,7 @@ public sealed class TicketLeaseTests
             var effects = new Effects();
             var request = (TicketRequest)call.Request;
             if (_isReleasedArbiter) request = request with { Lessee = 0, Stance = default, Silence = default };
-            var answer = _arbiter.Answer(_now, new ArbiterCaller(site.Split(' ')[0], default), request, effects);
+            var answer = _arbiter.HandleRequest(_now, new ArbiterCaller(site.Split(' ')[0], default), request, effects);
             if (effects.Count > 0 && effects[0].Event is TicketRecord record) _store[record.Key] = record;
             Site(site).OnReply(_now += Seconds(delay), new ArbiterReply(call.Id, answer));
         }

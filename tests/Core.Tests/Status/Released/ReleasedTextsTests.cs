@@ -14,7 +14,7 @@ public sealed class ReleasedTextsTests
     [InlineData("bob has a full disk", "other", "")]
     public void A_sentence_keeps_its_words_and_gets_a_code(string sentence, string code, string subject)
     {
-        var finding = ReleasedTexts.OfSentence(sentence);
+        var finding = LegacyFindingConverter.FromSentence(sentence);
         Assert.Equal((sentence, code, "bob", subject), (finding.Sentence, finding.Code, finding.Node, finding.Subject));
     }
 
@@ -22,11 +22,11 @@ public sealed class ReleasedTextsTests
     public void A_shared_sentence_gets_a_code_and_does_not_name_its_reporter()
     {
         const string Fact = "the deleted web could not be stopped on alice (busy): stop it by hand";
-        var finding = ReleasedTexts.OfSentence($"bob knows that {Fact}");
+        var finding = LegacyFindingConverter.FromSentence($"bob knows that {Fact}");
         Assert.Equal(
             (Fact, "deleted-resource-stop-failed", "bob", "web"),
             (finding.Sentence, finding.Code, finding.Node, finding.Subject));
-        Assert.Equal($"bob knows that {Fact}", ReleasedTexts.ToSentence(finding));
+        Assert.Equal($"bob knows that {Fact}", LegacyFindingConverter.ToSentence(finding));
     }
 
     [Fact]

@@ -21,7 +21,7 @@ public sealed class FixCommandsTests
 
     [Fact]
     public void An_operation_keeps_its_other_settings() => Check(
-        "", new Fix.Response("vip", "stop", OnFail.Fence),
+        "", new Fix.SetOnFail("vip", "stop", OnFail.Fence),
         "pcs resource update vip op stop on-fail=fence interval=0 timeout=90",
         "crm configure set vip.stop.on-fail fence");
 

@@ -18,14 +18,14 @@ internal sealed class CommitRule(Authority authority)
     public ViewQuorum? Quorum { get; set; }
 
     /// <summary>Whether one of two nodes may go on alone.</summary>
-    public bool CommitsAlone => PairRules.SurvivorCommitsAlone(authority.Votes);
+    public bool CanSurvivorCommitAlone => PairRules.SurvivorCommitsAlone(authority.Votes);
 
     /// <summary>Whether an entry that these members of a view hold is committed.</summary>
     public bool IsWriteQuorum(NodeSet holders, View view)
     {
         Invariant.That(view.Nodes.Contains(holders), view.Nodes, holders);
         if (Quorum is not null) return Quorum.IsWriteQuorum(holders);
-        return authority.IsMajority(holders) || (CommitsAlone && holders == view.Nodes && authority.IsHeld);
+        return authority.IsMajority(holders) || (CanSurvivorCommitAlone && holders == view.Nodes && authority.IsHeld);
     }
 
     /// <summary>Whether one of the members that have reported has everything committed in earlier views.</summary>
@@ -33,14 +33,14 @@ internal sealed class CommitRule(Authority authority)
     /// The members that have reported, but may lack committed entries. They do not matter if all nodes have reported,
     /// because no other log exists then.
     /// </param>
-    public bool IsReadQuorum(NodeSet asked, NodeSet behind, View view)
+    public bool IsReadQuorum(NodeSet reported, NodeSet behind, View view)
     {
-        Invariant.That(view.Nodes.Contains(asked) && asked.Contains(behind), view.Nodes, asked, behind);
-        if (!asked.Contains(view.Required)) return false;
-        if (Quorum is not null) return Quorum.IsReadQuorum(asked, behind);
-        if (asked == authority.Votes.MemberNodes) return true;
-        if (authority.IsMajority(asked - behind)) return true;
-        var isWholeViewCurrent = asked == view.Nodes && behind.IsEmpty;
-        return CommitsAlone && isWholeViewCurrent && authority.IsHeld;
+        Invariant.That(view.Nodes.Contains(reported) && reported.Contains(behind), view.Nodes, reported, behind);
+        if (!reported.Contains(view.Required)) return false;
+        if (Quorum is not null) return Quorum.IsReadQuorum(reported, behind);
+        if (reported == authority.Votes.MemberNodes) return true;
+        if (authority.IsMajority(reported - behind)) return true;
+        var isWholeViewCurrent = reported == view.Nodes && behind.IsEmpty;
+        return CanSurvivorCommitAlone && isWholeViewCurrent && authority.IsHeld;
     }
 }

@@ -8,10 +8,10 @@ namespace Ocf.Groups;
 internal sealed class FollowerProgress
 {
     /// <summary>A follower that answers within this time has spare capacity on its link and its disk.</summary>
-    private static readonly TimeSpan Quick = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan QuickAnswerTime = TimeSpan.FromMilliseconds(50);
 
     // How long the follower took to answer the last message of the minimum size.
-    private TimeSpan _latency;
+    private TimeSpan _baseLatency;
 
     /// <summary>The first log position that the follower lacks.</summary>
     public ulong NextIndex { get; set; }
@@ -20,12 +20,12 @@ internal sealed class FollowerProgress
     public ulong MatchIndex { get; set; }
 
     /// <summary>The commit index that was last sent to the follower.</summary>
-    public ulong SentCommit { get; set; }
+    public ulong SentCommitIndex { get; set; }
 
     /// <summary>
     /// The last committed position with a request from the follower's node, for which a client may be waiting there.
     /// </summary>
-    public ulong LastOwn { get; set; }
+    public ulong LastOwnRequestIndex { get; set; }
 
     /// <summary>
     /// The last round that the follower was asked to confirm. The leader starts a round for each linearizable read, to
@@ -43,10 +43,10 @@ internal sealed class FollowerProgress
     public Instant SentAt { get; set; }
 
     /// <summary>The approximate size of a batch for the follower, in bytes.</summary>
-    public int Budget { get; private set; } = EntriesGiven.LeastLength;
+    public int BatchSize { get; private set; } = EntriesGiven.LeastLength;
 
     /// <summary>Whether the last batch reached the size limit.</summary>
-    public bool HasUsedBudget { get; set; }
+    public bool WasBatchFull { get; set; }
 
     /// <summary>
     /// Records an answer and adapts the batch size, which doubles while a larger size adds little delay. On a narrow
@@ -57,9 +57,9 @@ internal sealed class FollowerProgress
     {
         IsInFlight = false;
         var elapsed = now - SentAt;
-        if (Budget == EntriesGiven.LeastLength) _latency = elapsed;
-        var maxElapsed = HasUsedBudget ? _latency + Quick : Quick;
-        Budget = elapsed > maxElapsed ? EntriesGiven.LeastLength : Math.Min(2 * Budget, EntriesGiven.Length);
-        Invariant.That(Budget >= EntriesGiven.LeastLength, Budget);
+        if (BatchSize == EntriesGiven.LeastLength) _baseLatency = elapsed;
+        var maxElapsed = WasBatchFull ? _baseLatency + QuickAnswerTime : QuickAnswerTime;
+        BatchSize = elapsed > maxElapsed ? EntriesGiven.LeastLength : Math.Min(2 * BatchSize, EntriesGiven.Length);
+        Invariant.That(BatchSize >= EntriesGiven.LeastLength, BatchSize);
     }
 }

@@ -31,50 +31,50 @@ internal sealed class LogLeader
     private readonly FollowerProgress?[] _followers;
 
     // By node index: the node's last request in the log, by which duplicates and gaps are recognised.
-    private readonly ProgramCall[] _lastOf;
-    private readonly Queue<ReadIndexRequest> _reads = new();
-    private readonly ulong _firstOfView;
+    private readonly ProgramCall[] _lastRequests;
+    private readonly Queue<ReadIndexRequest> _pendingReads = new();
+    private readonly ulong _firstIndexOfView;
 
     // Grows with each linearizable read. A read is answered once a write quorum has echoed its round.
-    private ulong _round;
+    private ulong _readRound;
 
     // The last committed position that changes the state. The commit of an empty entry is only sent with the next
     // entry, because every message is a burden on a node with a slow processor.
-    private ulong _lastChange;
+    private ulong _lastChangeIndex;
 
     // The last committed request, and whether it has closely followed another of the same node.
     private (NodeId Node, Instant At, bool IsStream) _lastCommitted;
-    private bool _isBatchDue;
-    private bool _isNoticeDue;
+    private bool _isBatchScheduled;
+    private bool _isNoticeScheduled;
     private Instant _now;
 
     /// <param name="machine">Knows the last request of each node before the entries that are not yet applied.</param>
-    /// <param name="offer">The cluster identity to propose in the first entry; null if none is needed.</param>
+    /// <param name="proposedIdentity">The cluster identity to propose in the first entry; null if none is needed.</param>
     public LogLeader(
         NodeId self, View view, ReplicatedLog log, CommitRule rule, StateMachine machine, Instant now,
-        ClusterIdentity? offer, Effects effects)
+        ClusterIdentity? proposedIdentity, Effects effects)
     {
         _now = now;
         _self = self;
         _view = view;
         _log = log;
         _rule = rule;
-        CommitIndex = machine.At.Position;
+        CommitIndex = machine.LastApplied.Position;
         Invariant.That(view.Contains(self) && CommitIndex <= LastIndex, view, self, CommitIndex, LastIndex);
         _followers = new FollowerProgress?[view.Nodes.IndexLimit];
-        _lastOf = new ProgramCall[view.Nodes.IndexLimit];
-        foreach (var node in view.Nodes) _lastOf[node.Index] = machine.LastOf(node);
+        _lastRequests = new ProgramCall[view.Nodes.IndexLimit];
+        foreach (var node in view.Nodes) _lastRequests[node.Index] = machine.GetLastRequest(node);
         for (var position = CommitIndex + 1; position <= log.Last.Position; position++)
             if (log[position].Caller is { } caller && view.Nodes.Contains(caller.Node))
-                _lastOf[caller.Node.Index] = caller;
-        _lastChange = CommitIndex;
+                _lastRequests[caller.Node.Index] = caller;
+        _lastChangeIndex = CommitIndex;
         _followers[self.Index] = new FollowerProgress();
         // Entries left by earlier leaders are committed together with this entry, and never before it, because another
         // leader could still overwrite them.
-        _firstOfView = log.Last.Position + 1;
-        var first = new LogPoint(view.Id.Packed, _firstOfView);
-        log.Append(new LogEntry(first, Caller: null, StateCommand.Nothing, view.Level, offer), effects);
-        Send(_self, effects);
+        _firstIndexOfView = log.Last.Position + 1;
+        var first = new LogPoint(view.Id.Packed, _firstIndexOfView);
+        log.Append(new LogEntry(first, Caller: null, StateCommand.Nothing, view.Level, proposedIdentity), effects);
+        ReplicateTo(_self, effects);
     }
 
     /// <summary>The position up to which the log is committed.</summary>
@@ -91,15 +91,15 @@ internal sealed class LogLeader
     }
 
     /// <summary>Whether everything from before this view is committed.</summary>
-    public bool IsOpen => CommitIndex >= _firstOfView;
+    public bool HasCommittedInView => CommitIndex >= _firstIndexOfView;
 
     /// <summary>Members that have applied an entry which this log lacks. They are sent nothing.</summary>
-    public NodeSet Diverged { get; private set; }
+    public NodeSet DivergedNodes { get; private set; }
 
     private ulong LastIndex => _log.Last.Position;
 
     /// <summary>Whether sends are batched, which is so while the last entry of the log is a client's change.</summary>
-    private bool IsBatching => LastIndex > _log.Oldest && _log[LastIndex].Command.Session is not null;
+    private bool IsBatching => LastIndex > _log.OldestPosition && _log[LastIndex].Command.Session is not null;
 
     /// <summary>Handles a member's report of how far its log goes, and starts replicating to it.</summary>
     public void OnReport(NodeId from, LogReport report, Effects effects)
@@ -108,14 +108,14 @@ internal sealed class LogLeader
         Invariant.That(report.View == _view.Id && from != _self, report.View, _view.Id, from, _self);
 
         // If the member's log ends in an entry that this log lacks, fall back to the point that the member has applied.
-        var common = _log.Contains(report.Last) ? report.Last : report.Applied;
+        var matchPoint = _log.Contains(report.Last) ? report.Last : report.Applied;
         // A committed entry is in the log or snapshot of every leader, unless a majority of the disks was lost.
-        var isKnown = common.Position >= _log.Oldest;
-        if (common.Position > LastIndex || (isKnown && _log.PointAt(common.Position) != common))
-            Diverged += from;
-        if (Diverged.Contains(from)) return;
-        _followers[from.Index] = new FollowerProgress { NextIndex = common.Position + 1 };
-        Send(from, effects);
+        var isInLog = matchPoint.Position >= _log.OldestPosition;
+        if (matchPoint.Position > LastIndex || (isInLog && _log.PointAt(matchPoint.Position) != matchPoint))
+            DivergedNodes += from;
+        if (DivergedNodes.Contains(from)) return;
+        _followers[from.Index] = new FollowerProgress { NextIndex = matchPoint.Position + 1 };
+        ReplicateTo(from, effects);
     }
 
     /// <summary>
@@ -123,29 +123,29 @@ internal sealed class LogLeader
     /// lost with the connection, because the lost one would otherwise count as done. Both are sent again in the next
     /// view.
     /// </summary>
-    public void Propose(ProgramCall caller, ulong previous, StateCommand command, Effects effects)
+    public void Propose(ProgramCall caller, ulong previousNumber, StateCommand command, Effects effects)
     {
         Invariant.That(_view.Contains(caller.Node), _view, caller.Node);
-        ref var last = ref _lastOf[caller.Node.Index];
-        Invariant.That(previous < caller.Number, caller, previous);
-        if (caller.Life < last.Life)
+        ref var lastRequest = ref _lastRequests[caller.Node.Index];
+        Invariant.That(previousNumber < caller.Number, caller, previousNumber);
+        if (caller.Life < lastRequest.Life)
         {
             // The log has a later incarnation of the node, whose end would cover this one too. Either the node's store
             // was rolled back, or a faulty leader has put a wrong number into this log.
-            effects.Dispute(caller.Node, new CommandGiven(_view.Id, caller.Number, command, previous));
+            effects.ReportInconsistent(caller.Node, new CommandGiven(_view.Id, caller.Number, command, previousNumber));
             return;
         }
 
-        var known = caller.Life == last.Life ? last.Number : 0;
-        if (caller.Number <= known || previous > known) return;
-        last = caller;
+        var lastAcceptedNumber = caller.Life == lastRequest.Life ? lastRequest.Number : 0;
+        if (caller.Number <= lastAcceptedNumber || previousNumber > lastAcceptedNumber) return;
+        lastRequest = caller;
         Append(caller, command, effects);
     }
 
     /// <summary>Appends a command that the leader itself has created.</summary>
     public void Propose(StateCommand command, Effects effects)
     {
-        Invariant.That(IsOpen, _view.Id);
+        Invariant.That(HasCommittedInView, _view.Id);
         Append(caller: null, command, effects);
     }
 
@@ -153,48 +153,48 @@ internal sealed class LogLeader
     /// Starts a linearizable read (Raft's read index). A leader may have been replaced without knowing it, so a
     /// majority must first confirm that it still follows.
     /// </summary>
-    public void OnNewestWanted(NodeId from, ulong number, Effects effects)
+    public void OnReadIndexRequested(NodeId from, ulong number, Effects effects)
     {
         Invariant.That(_view.Contains(from) && number > 0, _view, from, number);
-        _round++;
-        _reads.Enqueue(new ReadIndexRequest(from, number, _round));
+        _readRound++;
+        _pendingReads.Enqueue(new ReadIndexRequest(from, number, _readRound));
         AnswerReads(effects);
-        SendAll(effects);
+        ReplicateToAll(effects);
     }
 
     /// <summary>
     /// Whether an acknowledgement is plausible: a member can confirm only rounds and entries that this leader has.
     /// </summary>
-    public bool HasAskedFor(EntriesKept kept) => kept.Round <= _round && kept.Position <= LastIndex;
+    public bool IsPlausibleAcknowledgement(EntriesKept acknowledgement) => acknowledgement.Round <= _readRound && acknowledgement.Position <= LastIndex;
 
     /// <summary>Handles a member's acknowledgement that it has persisted entries, which may commit them.</summary>
-    public void OnKept(NodeId from, EntriesKept kept, Effects effects)
+    public void OnEntriesAcknowledged(NodeId from, EntriesKept acknowledgement, Effects effects)
     {
         // Confirming a round that has not been requested yet would confirm a later read.
-        Invariant.That(kept.Round <= _round, kept.Round, _round);
-        Invariant.That(kept.Position <= LastIndex, kept.Position, LastIndex);
+        Invariant.That(acknowledgement.Round <= _readRound, acknowledgement.Round, _readRound);
+        Invariant.That(acknowledgement.Position <= LastIndex, acknowledgement.Position, LastIndex);
         if (_followers[from.Index] is not { } follower) return;
-        follower.MatchIndex = Math.Max(follower.MatchIndex, kept.Position);
-        follower.ConfirmedRound = Math.Max(follower.ConfirmedRound, kept.Round);
+        follower.MatchIndex = Math.Max(follower.MatchIndex, acknowledgement.Position);
+        follower.ConfirmedRound = Math.Max(follower.ConfirmedRound, acknowledgement.Round);
         follower.OnAnswered(_now);
-        follower.NextIndex = Math.Max(follower.NextIndex, kept.Position + 1);
+        follower.NextIndex = Math.Max(follower.NextIndex, acknowledgement.Position + 1);
         var hasCommitted = TryCommit(follower.MatchIndex);
-        if (IsBatching) SendAfterTurn(effects);
-        else if (hasCommitted) SendAll(effects);
-        else Send(from, effects);
+        if (IsBatching) ScheduleBatch(effects);
+        else if (hasCommitted) ReplicateToAll(effects);
+        else ReplicateTo(from, effects);
         AnswerReads(effects);
     }
 
-    public void OnDue(ReplicationDue due, Effects effects)
+    public void OnTimer(ReplicationDue due, Effects effects)
     {
         Invariant.That(due.View == _view.Id, due.View, _view.Id);
         if (due.IsNotice)
         {
-            _isNoticeDue = false;
+            _isNoticeScheduled = false;
             _lastCommitted.IsStream = false;
         }
-        else _isBatchDue = false;
-        SendAll(effects);
+        else _isBatchScheduled = false;
+        ReplicateToAll(effects);
     }
 
     /// <summary>
@@ -204,19 +204,19 @@ internal sealed class LogLeader
     public void OnRuleChanged(Effects effects)
     {
         var hasCommitted = TryCommit(LastIndex);
-        if (hasCommitted && _view.Members.Count > 1) SendAll(effects);
+        if (hasCommitted && _view.Members.Count > 1) ReplicateToAll(effects);
         AnswerReads(effects);
         Invariant.That(CommitIndex <= LastIndex, CommitIndex, LastIndex);
     }
 
     /// <summary>Sends the requested chunk of the snapshot, or offers the newer snapshot that has replaced it.</summary>
-    public void OnChunkWanted(NodeId from, PieceWanted wanted, Effects effects)
+    public void OnChunkRequested(NodeId from, PieceWanted request, Effects effects)
     {
-        Invariant.That(from != _self && wanted.View == _view.Id, from, _self, wanted.View, _view.Id);
+        Invariant.That(from != _self && request.View == _view.Id, from, _self, request.View, _view.Id);
         var snapshot = _log.Snapshot;
-        if (wanted.At != snapshot.At) effects.Send(from, new SnapshotOffered(_view.Id, snapshot.Head));
-        else if (wanted.Index < snapshot.Chunks.Count)
-            effects.Send(from, new PieceGiven(_view.Id, wanted.At, wanted.Index, snapshot.Chunks[wanted.Index]));
+        if (request.At != snapshot.At) effects.Send(from, new SnapshotOffered(_view.Id, snapshot.Head));
+        else if (request.Index < snapshot.Chunks.Count)
+            effects.Send(from, new PieceGiven(_view.Id, request.At, request.Index, snapshot.Chunks[request.Index]));
     }
 
     private void Append(ProgramCall? caller, StateCommand command, Effects effects)
@@ -225,21 +225,21 @@ internal sealed class LogLeader
         _log.Append(new LogEntry(at, caller, command, _view.Level), effects);
         if (IsBatching)
         {
-            SendAfterTurn(effects);
+            ScheduleBatch(effects);
             return;
         }
 
-        Send(_self, effects);
-        SendAll(effects);
+        ReplicateTo(_self, effects);
+        ReplicateToAll(effects);
     }
 
     /// <summary>
     /// Schedules a batch with a zero-delay timer, which fires once the inputs that are waiting now are handled.
     /// </summary>
-    private void SendAfterTurn(Effects effects)
+    private void ScheduleBatch(Effects effects)
     {
-        if (!_isBatchDue) effects.After(TimeSpan.Zero, new ReplicationDue(_view.Id, IsNotice: false));
-        _isBatchDue = true;
+        if (!_isBatchScheduled) effects.After(TimeSpan.Zero, new ReplicationDue(_view.Id, IsNotice: false));
+        _isBatchScheduled = true;
     }
 
     /// <summary>
@@ -249,11 +249,11 @@ internal sealed class LogLeader
     private bool TryCommit(ulong position)
     {
         Invariant.That(position <= LastIndex, position, LastIndex);
-        for (; position > CommitIndex && position >= _firstOfView; position--)
+        for (; position > CommitIndex && position >= _firstIndexOfView; position--)
         {
-            if (!_rule.IsWriteQuorum(Having(position, round: 0), _view)) continue;
+            if (!_rule.IsWriteQuorum(GetAcknowledgingNodes(position, round: 0), _view)) continue;
             Invariant.That(_log[position].At.Term == _view.Id.Packed, _log[position].At, _view.Id);
-            for (var each = CommitIndex + 1; each <= position; each++) NoteCommitted(_log[each]);
+            for (var committed = CommitIndex + 1; committed <= position; committed++) RecordCommit(_log[committed]);
             CommitIndex = position;
             return true;
         }
@@ -261,29 +261,29 @@ internal sealed class LogLeader
         return false;
     }
 
-    private void NoteCommitted(LogEntry entry)
+    private void RecordCommit(LogEntry entry)
     {
-        if (entry.Caller is not null || entry.Command.Actions.Count > 0) _lastChange = entry.At.Position;
+        if (entry.Caller is not null || entry.Command.Actions.Count > 0) _lastChangeIndex = entry.At.Position;
         if (entry.Caller is not { Node: var node }) return;
         var isStream = node == _lastCommitted.Node && _now - _lastCommitted.At < StreamGap;
         _lastCommitted = (node, _now, isStream);
-        if (_view.Nodes.Contains(node) && _followers[node.Index] is { } follower) follower.LastOwn = entry.At.Position;
+        if (_view.Nodes.Contains(node) && _followers[node.Index] is { } follower) follower.LastOwnRequestIndex = entry.At.Position;
     }
 
     private void AnswerReads(Effects effects)
     {
-        Invariant.That(_lastChange <= CommitIndex, _lastChange, CommitIndex); // A read waits for that position.
-        while (IsOpen && _reads.TryPeek(out var next) && IsConfirmed(next.Round))
+        Invariant.That(_lastChangeIndex <= CommitIndex, _lastChangeIndex, CommitIndex); // A read waits for that position.
+        while (HasCommittedInView && _pendingReads.TryPeek(out var next) && IsRoundConfirmed(next.Round))
         {
-            _reads.Dequeue();
-            effects.Send(next.From, new NewestIs(_view.Id, next.Number, _lastChange));
+            _pendingReads.Dequeue();
+            effects.Send(next.From, new NewestIs(_view.Id, next.Number, _lastChangeIndex));
         }
     }
 
-    private bool IsConfirmed(ulong round) => _rule.IsWriteQuorum(Having(position: 0, round) + _self, _view);
+    private bool IsRoundConfirmed(ulong round) => _rule.IsWriteQuorum(GetAcknowledgingNodes(position: 0, round) + _self, _view);
 
     /// <summary>The members that hold the log up to that position, and have confirmed that round.</summary>
-    private NodeSet Having(ulong position, ulong round)
+    private NodeSet GetAcknowledgingNodes(ulong position, ulong round)
     {
         var nodes = NodeSet.Empty;
         foreach (var node in _view.Nodes)
@@ -293,24 +293,24 @@ internal sealed class LogLeader
         return nodes;
     }
 
-    private void SendAll(Effects effects)
+    private void ReplicateToAll(Effects effects)
     {
         Invariant.That(_followers[_self.Index] is not null, _view, _self);
-        foreach (var node in _view.Nodes) Send(node, effects);
+        foreach (var node in _view.Nodes) ReplicateTo(node, effects);
     }
 
     /// <summary>
     /// Sends a member what it lacks. One batch is in flight to each at a time: what comes meanwhile is in the next
     /// one, so that a slow member gets few large messages.
     /// </summary>
-    private void Send(NodeId node, Effects effects)
+    private void ReplicateTo(NodeId node, Effects effects)
     {
         if (_followers[node.Index] is not { IsInFlight: false } follower) return;
         if (node == _self)
         {
             // This message to itself arrives once everything written so far is durable.
             follower.IsInFlight = follower.MatchIndex < LastIndex;
-            if (follower.IsInFlight) effects.Send(_self, new EntriesKept(_view.Id, LastIndex, _round));
+            if (follower.IsInFlight) effects.Send(_self, new EntriesKept(_view.Id, LastIndex, _readRound));
             return;
         }
 
@@ -318,18 +318,18 @@ internal sealed class LogLeader
 
         // A member that only lags gets entries for as long as they are cached, because after a snapshot its clients
         // would not know what they have missed.
-        var hasStayed = _view.BornOf(node) < _view.Id.Epoch || follower.MatchIndex > 0;
-        var snapshotThreshold = hasStayed ? _log.Oldest : _log.Snapshot.At.Position;
+        var isEstablishedMember = _view.BornOf(node) < _view.Id.Epoch || follower.MatchIndex > 0;
+        var snapshotThreshold = isEstablishedMember ? _log.OldestPosition : _log.Snapshot.At.Position;
         if (follower.NextIndex <= snapshotThreshold)
         {
             follower.IsInFlight = true;
-            follower.SentCommit = 0;
+            follower.SentCommitIndex = 0;
             effects.Send(node, new SnapshotOffered(_view.Id, _log.Snapshot.Head));
             return;
         }
 
-        if (follower.NextIndex <= LastIndex || follower.SentRound < _round) SendEntries(node, follower, effects);
-        else if (follower.SentCommit < _lastChange) SendCommit(node, follower, effects);
+        if (follower.NextIndex <= LastIndex || follower.SentRound < _readRound) SendEntries(node, follower, effects);
+        else if (follower.SentCommitIndex < _lastChangeIndex) SendCommit(node, follower, effects);
     }
 
     /// <summary>
@@ -341,19 +341,19 @@ internal sealed class LogLeader
     {
         // Only a batch shows a member that it has caught up, even after a snapshot that has left nothing to send.
         var needsBatch = !IsBatching || _view.Level < FeatureLevel.CommitNotices
-            || follower.SentCommit < _firstOfView || follower.MatchIndex < CommitIndex;
+            || follower.SentCommitIndex < _firstIndexOfView || follower.MatchIndex < CommitIndex;
         if (needsBatch)
         {
             SendEntries(node, follower, effects);
         }
-        else if (_lastCommitted.IsStream && follower.LastOwn <= follower.SentCommit)
+        else if (_lastCommitted.IsStream && follower.LastOwnRequestIndex <= follower.SentCommitIndex)
         {
-            if (!_isNoticeDue) effects.After(NoticeDelay, new ReplicationDue(_view.Id, IsNotice: true));
-            _isNoticeDue = true;
+            if (!_isNoticeScheduled) effects.After(NoticeDelay, new ReplicationDue(_view.Id, IsNotice: true));
+            _isNoticeScheduled = true;
         }
         else
         {
-            follower.SentCommit = CommitIndex;
+            follower.SentCommitIndex = CommitIndex;
             effects.Send(node, new CommitAdvanced(_view.Id, _log.PointAt(CommitIndex)));
         }
     }
@@ -364,7 +364,7 @@ internal sealed class LogLeader
         var bytes = 0;
         for (var next = follower.NextIndex; next <= LastIndex; next++)
         {
-            if (bytes >= follower.Budget || entries.Count == EntriesGiven.MaxEntries) break;
+            if (bytes >= follower.BatchSize || entries.Count == EntriesGiven.MaxEntries) break;
             entries.Add(_log[next]);
             bytes += _log[next].Command.CountBytes();
         }
@@ -373,11 +373,11 @@ internal sealed class LogLeader
         Invariant.That(entries.Count > 0 || follower.NextIndex > LastIndex, follower.NextIndex, LastIndex);
         follower.IsInFlight = true;
         follower.SentAt = _now;
-        follower.SentCommit = CommitIndex;
-        follower.SentRound = _round;
-        follower.HasUsedBudget = bytes >= follower.Budget;
+        follower.SentCommitIndex = CommitIndex;
+        follower.SentRound = _readRound;
+        follower.WasBatchFull = bytes >= follower.BatchSize;
         var previous = _log.PointAt(follower.NextIndex - 1);
-        effects.Send(node, new EntriesGiven(_view.Id, previous, entries, CommitIndex, _round));
+        effects.Send(node, new EntriesGiven(_view.Id, previous, entries, CommitIndex, _readRound));
     }
 
     /// <summary>A node's request for the read index, which waits until a quorum has confirmed its round.</summary>

@@ -14,39 +14,39 @@ namespace Ocf.Groups;
 /// <remarks>
 /// This folder replicates the log of commands. Each node has a <c>LogMember</c> and stores its copy in a
 /// <c>ReplicatedLog</c>. In each view one <c>LogLeader</c> orders the commands, tracks each <c>FollowerProgress</c>,
-/// and commits by the <c>CommitRule</c>. <c>SnapshotIntake</c> serves a member that is too far behind for the log.
+/// and commits by the <c>CommitRule</c>. <c>SnapshotReceiver</c> serves a member that is too far behind for the log.
 /// </remarks>
 internal sealed class LogMember(
-    NodeId self, ClusterConfiguration configuration, ReplicatedLog log, StateMachine machine, IdentityKeeper identity,
+    NodeId self, ClusterConfiguration configuration, ReplicatedLog log, StateMachine machine, ClusterIdentityAssigner identity,
     Authority authority)
 {
     /// <summary>
     /// The largest exponent of the backoff for repeating an unanswered report. Repeats slow down because a stalled disk
     /// holds back all of them.
     /// </summary>
-    private const int MaxBackoff = 6;
+    private const int MaxBackoffExponent = 6;
 
-    private static readonly FindingKind BehindPeer = new(
+    private static readonly FindingKind BehindPeerWarning = new(
         "state-behind-peer", "may lack changes that only the other node has, so it starts no resources; {remedy}",
         "start that node, or continue without it with 'ocf cluster recover'");
 
-    private static readonly FindingKind BehindAbsent = new(
+    private static readonly FindingKind BehindAbsentNodesWarning = new(
         "state-behind-absent-nodes",
         "may lack changes that only the absent nodes have, because a member with a new data directory has not caught "
         + "up. Attributes, tickets and promotions are on hold; {remedy}",
         "start the absent nodes");
 
-    private static readonly FindingKind Forked = new(
+    private static readonly FindingKind ForkedHistoryWarning = new(
         "state-forked",
         "finds that {peer} has another history of the replicated state, as after the loss of most disks: {remedy}",
         "read there what you need, then stop that node, move its data directory away and start it again");
 
     private readonly CommitRule _rule = new(authority);
-    private readonly SnapshotIntake _intake = new();
+    private readonly SnapshotReceiver _snapshotReceiver = new();
 
     // By node index: the log reports received in this view.
     private LogReport?[] _reports = new LogReport?[configuration.Nodes.Count];
-    private BehindRecord _behind = new(IsBehind: false);
+    private BehindRecord _behindRecord = new(IsBehind: false);
     private ulong _commitIndex;
 
     // The number of the cluster's generation. Log entries with a lower term belong to an earlier generation.
@@ -56,8 +56,8 @@ internal sealed class LogMember(
     private bool _hasCaughtUp;
 
     // The last view for which LogCaughtUp was raised.
-    private ViewId _reportedIn;
-    private bool _hasHeardLeader;
+    private ViewId _catchUpReportedInView;
+    private bool _hasLeaderContact;
 
     // The leader's commit index at the time when this node could first apply an entry of this view.
     private ulong? _backlogEnd;
@@ -72,13 +72,13 @@ internal sealed class LogMember(
     /// The leader, once it is known to have started leading; null before. This node may learn who will lead before that
     /// member does, and the member would drop any request sent to it that early.
     /// </summary>
-    public NodeId? ActiveLeader => Leading is not null || _hasHeardLeader ? Leader : null;
+    public NodeId? ActiveLeader => LocalLeader is not null || _hasLeaderContact ? Leader : null;
 
     /// <summary>The leader's state and logic; null unless this node leads.</summary>
-    public LogLeader? Leading { get; private set; }
+    public LogLeader? LocalLeader { get; private set; }
 
     /// <summary>Whether this node may lack committed entries.</summary>
-    public bool IsBehind => _behind.IsBehind;
+    public bool IsBehind => _behindRecord.IsBehind;
 
     /// <summary>
     /// Whether this node still lacks entries that the others committed while it caught up with earlier views.
@@ -90,12 +90,12 @@ internal sealed class LogMember(
         get
         {
             // In a two-node cluster, the peer was lost after this node returned but before this node had caught up.
-            if (IsBehind && _rule.CommitsAlone && View?.Members.Count == 1) yield return BehindPeer.Of();
-            var haveAllReportedInVain = View is { Members.Count: > 1 } view && Leader is null
+            if (IsBehind && _rule.CanSurvivorCommitAlone && View?.Members.Count == 1) yield return BehindPeerWarning.Of();
+            var isLeaderlessAfterAllReports = View is { Members.Count: > 1 } view && Leader is null
                 && view.Members.All(each => _reports[each.Node.Index] is not null);
-            if (haveAllReportedInVain) yield return BehindAbsent.Of();
-            foreach (var node in Leading?.Diverged ?? NodeSet.Empty)
-                yield return Forked.About(configuration.NameOf(node));
+            if (isLeaderlessAfterAllReports) yield return BehindAbsentNodesWarning.Of();
+            foreach (var node in LocalLeader?.DivergedNodes ?? NodeSet.Empty)
+                yield return ForkedHistoryWarning.About(configuration.NameOf(node));
         }
     }
 
@@ -103,12 +103,12 @@ internal sealed class LogMember(
     public Instant Now { get; set; }
 
     /// <summary>The position up to which this node knows the log to be committed.</summary>
-    public ulong CommitIndex => Leading?.CommitIndex ?? _commitIndex;
+    public ulong CommitIndex => LocalLeader?.CommitIndex ?? _commitIndex;
 
     /// <summary>
     /// Applies a configuration change. New timeouts take effect at once, and new votes with the view that carries them.
     /// </summary>
-    public void OnChanged(Event changed)
+    public void OnConfigurationChanged(Event changed)
     {
         Invariant.That(changed is Reconfigured or VotesChanged, changed.GetType());
         if (changed is Reconfigured { Next: var next }) configuration = next;
@@ -126,11 +126,11 @@ internal sealed class LogMember(
         _generation = started.Generation?.Number ?? 0;
         log.Restore(records, effects);
         machine.Restore(log.Snapshot);
-        _commitIndex = machine.At.Position;
-        _behind = records.OfType<BehindRecord>().SingleOrDefault() ?? _behind;
+        _commitIndex = machine.LastApplied.Position;
+        _behindRecord = records.OfType<BehindRecord>().SingleOrDefault() ?? _behindRecord;
         if (IsBehind) effects.Raise(new StateBehind(IsBehind: true));
-        if (started.Recovering() is not null) AcceptLoss(effects);
-        Invariant.That(machine.At == log.Snapshot.At, machine.At, log.Snapshot.At);
+        if (started.GetPendingRecovery() is not null) AcceptLoss(effects);
+        Invariant.That(machine.LastApplied == log.Snapshot.At, machine.LastApplied, log.Snapshot.At);
     }
 
     /// <summary>
@@ -146,8 +146,8 @@ internal sealed class LogMember(
         if (!hasEmptyDisk && !IsPairWithPeer(view)) return;
 
         // The term in which this node came back with an empty disk; zero if no term is recorded.
-        var term = _rule.CommitsAlone || view.Level < FeatureLevel.ForgottenTerms ? 0 : view.Id.Packed;
-        Store(new BehindRecord(IsBehind: true, term), effects);
+        var term = _rule.CanSurvivorCommitAlone || view.Level < FeatureLevel.ForgottenTerms ? 0 : view.Id.Packed;
+        StoreBehindRecord(new BehindRecord(IsBehind: true, term), effects);
     }
 
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
@@ -158,13 +158,13 @@ internal sealed class LogMember(
         Invariant.That(view is null || view.Contains(self), view, self);
         View = view;
         Leader = null;
-        Leading = null;
-        _hasHeardLeader = false;
+        LocalLeader = null;
+        _hasLeaderContact = false;
         _backlogEnd = null;
-        _rule.Quorum = view is null ? null : ViewQuorum.Of(view, configuration);
-        _intake.Forget();
+        _rule.Quorum = view is null ? null : ViewQuorum.ForView(view, configuration);
+        _snapshotReceiver.Reset();
         Array.Clear(_reports);
-        if (view is not null) Report(attempt: 0, effects);
+        if (view is not null) SendLogReport(attempt: 0, effects);
     }
 
     /// <summary>
@@ -173,22 +173,22 @@ internal sealed class LogMember(
     public void OnKnownOff(Effects effects)
     {
         if (View is null) return;
-        if (Leading is not null) Leading.OnRuleChanged(effects);
+        if (LocalLeader is not null) LocalLeader.OnRuleChanged(effects);
         else if (Leader is null && View.Coordinator == self) TryChooseLeader(View, effects);
     }
 
-    public void OnEstablished(ElectorateEstablished established, Effects effects)
+    public void OnElectorateEstablished(ElectorateEstablished established, Effects effects)
     {
         if (established.View != View?.Id) return;
-        _rule.Quorum = _rule.Quorum?.After(established.Electorate);
-        Leading?.OnRuleChanged(effects);
+        _rule.Quorum = _rule.Quorum?.WithEstablished(established.Electorate);
+        LocalLeader?.OnRuleChanged(effects);
     }
 
     /// <summary>
     /// Clears the behind flag, because the operator or the configuration has accepted the loss of changes that only
     /// absent nodes may have.
     /// </summary>
-    public void AcceptLoss(Effects effects) => Store(new BehindRecord(IsBehind: false), effects);
+    public void AcceptLoss(Effects effects) => StoreBehindRecord(new BehindRecord(IsBehind: false), effects);
 
     /// <summary>
     /// Starts leading after a gap in the epochs, if this node is the named leader and has not started yet. It commits
@@ -198,22 +198,22 @@ internal sealed class LogMember(
     /// <returns>True if the state has been replaced.</returns>
     public bool TrySkipRevisions(StateEditor editor, Effects effects)
     {
-        if (Leading is not null || Leader != self || View is not { } view) return false;
-        while (machine.At.Position < log.Last.Position) machine.Apply(log[machine.At.Position + 1], editor);
+        if (LocalLeader is not null || Leader != self || View is not { } view) return false;
+        while (machine.LastApplied.Position < log.Last.Position) machine.Apply(log[machine.LastApplied.Position + 1], editor);
         if (log.Last.Term >= _generation) DropDatabaseRecords();
-        var at = new LogPoint(view.Id.Packed, log.Last.Position + EpochsBefore(view) * EpochGaps.RevisionsPerEpoch);
-        var (head, chunks) = machine.Snapshot();
-        log.Fold(new StateSnapshot(head with { At = at }, chunks), effects);
+        var skippedTo = new LogPoint(view.Id.Packed, log.Last.Position + CountEpochsSinceLastEntry(view) * EpochGaps.RevisionsPerEpoch);
+        var (head, chunks) = machine.CreateSnapshot();
+        log.Compact(new StateSnapshot(head with { At = skippedTo }, chunks), effects);
         machine.Restore(log.Snapshot);
-        Lead(view, effects);
+        StartLeading(view, effects);
         return true;
     }
 
-    public void OnReportDue(ReportDue due, Effects effects)
+    public void OnReportTimer(ReportDue due, Effects effects)
     {
-        Invariant.That(due.Attempt is > 0 and <= MaxBackoff, due.Attempt);
+        Invariant.That(due.Attempt is > 0 and <= MaxBackoffExponent, due.Attempt);
         Invariant.That(due.View != View?.Id || View.Coordinator != self, due.View, View, self);
-        if (due.View == View?.Id && Leader is null) Report(due.Attempt, effects);
+        if (due.View == View?.Id && Leader is null) SendLogReport(due.Attempt, effects);
     }
 
     /// <summary>Handles a member's log report, which the coordinator needs first and the leader afterwards.</summary>
@@ -228,49 +228,49 @@ internal sealed class LogMember(
             return;
         }
 
-        if (Leading is not null) Leading.OnReport(from, report, effects);
+        if (LocalLeader is not null) LocalLeader.OnReport(from, report, effects);
         else if (View.Coordinator == self && Leader is { } leader) effects.Send(from, new LogLed(View.Id, leader));
     }
 
-    public void OnLed(LogLed led, Effects effects)
+    public void OnLeaderNamed(LogLed notice, Effects effects)
     {
-        if (led.View != View?.Id || Leader is not null) return;
-        Invariant.That(View.Contains(led.Leader), View, led.Leader);
+        if (notice.View != View?.Id || Leader is not null) return;
+        Invariant.That(View.Contains(notice.Leader), View, notice.Leader);
         Invariant.That(View.Coordinator != self, View.Coordinator, self);
-        Follow(View, led.Leader, effects);
+        AcceptLeader(View, notice.Leader, effects);
     }
 
     /// <summary>Appends a batch from the leader and acknowledges it, like Raft's handler of AppendEntries.</summary>
-    public void OnEntriesGiven(NodeId from, EntriesGiven given, Effects effects)
+    public void OnEntriesReceived(NodeId from, EntriesGiven batch, Effects effects)
     {
-        if (given.View != View?.Id) return;
+        if (batch.View != View?.Id) return;
         Leader ??= from;
-        _hasHeardLeader = true;
+        _hasLeaderContact = true;
         Invariant.That(from == Leader && from != self, from, Leader, self);
-        var previous = given.Previous;
-        var entries = given.Entries;
+        var previous = batch.Previous;
+        var entries = batch.Entries;
         Invariant.That(
             previous.Position < log.Snapshot.At.Position || log.Contains(previous),
             previous, log.Snapshot.At, log.Last);
         log.Append(entries, _commitIndex, effects);
-        var last = previous.Position + (ulong)entries.Count;
-        _commitIndex = Math.Max(_commitIndex, Math.Min(given.Agreed, last));
+        var lastPosition = previous.Position + (ulong)entries.Count;
+        _commitIndex = Math.Max(_commitIndex, Math.Min(batch.Agreed, lastPosition));
         Invariant.That(_commitIndex <= log.Last.Position, _commitIndex, log.Last.Position);
 
         // A log with an entry of this view has everything that was committed in earlier views.
         if (log.Last.Term == View.Id.Packed)
         {
-            if (_backlogEnd is null || machine.At.Term != View.Id.Packed) _backlogEnd = given.Agreed;
-            CatchUp(effects);
+            if (_backlogEnd is null || machine.LastApplied.Term != View.Id.Packed) _backlogEnd = batch.Agreed;
+            MarkCaughtUp(effects);
         }
 
-        effects.Send(from, new EntriesKept(View.Id, last, given.Round));
+        effects.Send(from, new EntriesKept(View.Id, lastPosition, batch.Round));
     }
 
     public void OnCommitAdvanced(CommitAdvanced advanced)
     {
         if (advanced.View != View?.Id) return;
-        Invariant.That(Leading is null && advanced.At.Position <= log.Last.Position, advanced.At, log.Last);
+        Invariant.That(LocalLeader is null && advanced.At.Position <= log.Last.Position, advanced.At, log.Last);
         _commitIndex = Math.Max(_commitIndex, advanced.At.Position);
     }
 
@@ -281,30 +281,30 @@ internal sealed class LogMember(
         if (View is null) return false;
         var snapshot = message switch
         {
-            SnapshotOffered offered when offered.View == View.Id => _intake.OnOffered(from, offered, effects),
-            PieceGiven given when given.View == View.Id => _intake.OnChunk(from, given, effects),
+            SnapshotOffered offered when offered.View == View.Id => _snapshotReceiver.OnOffered(from, offered, effects),
+            PieceGiven chunk when chunk.View == View.Id => _snapshotReceiver.OnChunk(from, chunk, effects),
             _ => null,
         };
         if (message is SnapshotOffered { View: var view } && view == View.Id)
         {
             Leader ??= from;
-            _hasHeardLeader = true;
+            _hasLeaderContact = true;
         }
 
         if (snapshot is null) return false;
-        if (!snapshot.IsSound())
+        if (!snapshot.IsValid())
         {
-            effects.Reject(from, message);
+            effects.ReportInvalid(from, message);
             return false;
         }
 
-        Invariant.That(from == Leader && Leading is null, from, Leader, self);
-        var isNew = snapshot.At.Position > machine.At.Position;
+        Invariant.That(from == Leader && LocalLeader is null, from, Leader, self);
+        var isNew = snapshot.At.Position > machine.LastApplied.Position;
         if (isNew)
         {
-            log.Fold(snapshot, effects);
+            log.Compact(snapshot, effects);
             machine.Restore(snapshot);
-            _commitIndex = Math.Max(_commitIndex, machine.At.Position);
+            _commitIndex = Math.Max(_commitIndex, machine.LastApplied.Position);
         }
 
         Invariant.That(snapshot.At.Position <= log.Last.Position, snapshot.At.Position, log.Last.Position);
@@ -313,10 +313,10 @@ internal sealed class LogMember(
     }
 
     /// <summary>Reports the end of this node's log to the coordinator, and schedules a repeat with backoff.</summary>
-    private void Report(int attempt, Effects effects)
+    private void SendLogReport(int attempt, Effects effects)
     {
         Invariant.That(View is not null && Leader is null, View, Leader);
-        var report = ReportIn(View);
+        var report = CreateLogReport(View);
         if (View.Coordinator == self)
         {
             OnReport(self, report, effects);
@@ -327,10 +327,10 @@ internal sealed class LogMember(
         effects.Send(View.Coordinator, report);
         effects.After(
             configuration.Timing.Heartbeat * (1 << attempt),
-            new ReportDue(View.Id, Math.Min(attempt + 1, MaxBackoff)));
+            new ReportDue(View.Id, Math.Min(attempt + 1, MaxBackoffExponent)));
     }
 
-    private LogReport ReportIn(View view) => new(view.Id, log.Last, machine.At, IsBehind, _behind.ForgotBefore);
+    private LogReport CreateLogReport(View view) => new(view.Id, log.Last, machine.LastApplied, IsBehind, _behindRecord.ForgotBefore);
 
     /// <summary>
     /// Names the member with the most up-to-date log as the leader, once enough members have reported.
@@ -340,47 +340,47 @@ internal sealed class LogMember(
         Invariant.That(view.Coordinator == self && Leader is null, view, self, Leader);
         // Another member leads only if its log is more up to date than this node's.
         Invariant.That(_reports[self.Index] is not null, view, self);
-        var asked = NodeSet.Empty;
-        var behind = NodeSet.Empty;
+        var reportedNodes = NodeSet.Empty;
+        var behindNodes = NodeSet.Empty;
         var leader = self;
         foreach (var node in view.Nodes)
         {
             if (_reports[node.Index] is not { } report) continue;
-            asked += node;
-            if (report.IsBehind) behind += node;
+            reportedNodes += node;
+            if (report.IsBehind) behindNodes += node;
             if (report.Last.CompareTo(_reports[leader.Index]?.Last ?? default) > 0) leader = node;
         }
 
         // If the leader's log reaches the term in which a member lost its disk, that member is an ordinary lagging
         // follower.
-        var behindCandidates = _rule.CommitsAlone ? NodeSet.Empty : behind;
+        var behindCandidates = _rule.CanSurvivorCommitAlone ? NodeSet.Empty : behindNodes;
         foreach (var node in behindCandidates)
         {
             if (_reports[node.Index] is not { ForgotBefore: > 0 and var diskLossTerm }) continue;
-            if (diskLossTerm <= _reports[leader.Index]?.Last.Term) behind -= node;
+            if (diskLossTerm <= _reports[leader.Index]?.Last.Term) behindNodes -= node;
         }
 
-        if (!_rule.IsReadQuorum(asked, behind, view)) return;
+        if (!_rule.IsReadQuorum(reportedNodes, behindNodes, view)) return;
         // If this node leads, the members learn that from the entries that it sends.
-        if (leader != self) effects.Send(asked - self, new LogLed(view.Id, leader));
-        Follow(view, leader, effects);
+        if (leader != self) effects.Send(reportedNodes - self, new LogLed(view.Id, leader));
+        AcceptLeader(view, leader, effects);
     }
 
     /// <summary>Records the named leader. This node then reports its log to that member, or starts to lead.</summary>
-    private void Follow(View view, NodeId leader, Effects effects)
+    private void AcceptLeader(View view, NodeId leader, Effects effects)
     {
-        Invariant.That(Leading is null && view.Contains(leader), view, leader, Leader);
+        Invariant.That(LocalLeader is null && view.Contains(leader), view, leader, Leader);
         Leader = leader;
         if (leader != self)
         {
-            if (leader != view.Coordinator) effects.Send(leader, ReportIn(view));
+            if (leader != view.Coordinator) effects.Send(leader, CreateLogReport(view));
             return;
         }
 
-        var hasTakenOver = _rule.CommitsAlone && view.Members.Count == 1 && EpochsBefore(view) > EpochGaps.Takeover;
+        var hasTakenOver = _rule.CanSurvivorCommitAlone && view.Members.Count == 1 && CountEpochsSinceLastEntry(view) > EpochGaps.Takeover;
 
         // After a gap in the epochs (a new generation or a takeover), TrySkipRevisions starts the leader instead.
-        if (log.Last.Term >= _generation && !hasTakenOver) Lead(view, effects);
+        if (log.Last.Term >= _generation && !hasTakenOver) StartLeading(view, effects);
     }
 
     /// <summary>
@@ -390,32 +390,32 @@ internal sealed class LogMember(
     /// </summary>
     private void DropDatabaseRecords()
     {
-        foreach (var entry in machine.Select(ClusterEntry.Databases, isPrefix: true).ToArray())
-            if (entry.Key.Split(StateLimits.Below)[^1] == ClusterEntry.DatabaseRecord)
-                machine.PassOn(entry, StateChangeReason.Removed);
+        foreach (var entry in machine.FindEntries(ClusterEntry.DatabasePrefix, isPrefix: true).ToArray())
+            if (entry.Key.Split(StateLimits.Below)[^1] == ClusterEntry.DatabaseRecordName)
+                machine.RemoveOrHandOver(entry, StateChangeReason.Removed);
     }
 
-    private ulong EpochsBefore(View view) =>
+    private ulong CountEpochsSinceLastEntry(View view) =>
         view.Id.Epoch - Math.Min(view.Id.Epoch, ViewId.FromPacked(log.Last.Term).Epoch);
 
-    private void Lead(View view, Effects effects)
+    private void StartLeading(View view, Effects effects)
     {
-        var offer = identity.Offer(Now, view, log.Last.Position == 0);
-        Leading = new LogLeader(self, view, log, _rule, machine, Now, offer, effects);
-        CatchUp(effects);
+        var proposedIdentity = identity.CreateProposal(Now, view, log.Last.Position == 0);
+        LocalLeader = new LogLeader(self, view, log, _rule, machine, Now, proposedIdentity, effects);
+        MarkCaughtUp(effects);
         foreach (var node in view.Nodes - self)
             if (_reports[node.Index] is { } report)
-                Leading.OnReport(node, report, effects);
+                LocalLeader.OnReport(node, report, effects);
     }
 
-    private void CatchUp(Effects effects)
+    private void MarkCaughtUp(Effects effects)
     {
         Invariant.That(Leader is not null, View);
         _hasCaughtUp = true;
-        if (IsBehind) Store(new BehindRecord(IsBehind: false), effects);
-        if (View is not { } view || view.Id == _reportedIn) return;
+        if (IsBehind) StoreBehindRecord(new BehindRecord(IsBehind: false), effects);
+        if (View is not { } view || view.Id == _catchUpReportedInView) return;
         if (!MustReportCatchUp(view)) return;
-        _reportedIn = view.Id;
+        _catchUpReportedInView = view.Id;
         effects.Raise(new LogCaughtUp(view.Id));
     }
 
@@ -427,13 +427,13 @@ internal sealed class LogMember(
     }
 
     /// <summary>Whether this is one of two nodes that may each commit alone, and the peer is in the view.</summary>
-    private bool IsPairWithPeer(View view) => _rule.CommitsAlone && view.Members.Count > 1;
+    private bool IsPairWithPeer(View view) => _rule.CanSurvivorCommitAlone && view.Members.Count > 1;
 
-    private void Store(BehindRecord behind, Effects effects)
+    private void StoreBehindRecord(BehindRecord behindRecord, Effects effects)
     {
-        if (behind == _behind) return;
-        _behind = behind;
-        effects.Write(behind);
+        if (behindRecord == _behindRecord) return;
+        _behindRecord = behindRecord;
+        effects.Write(behindRecord);
         effects.Raise(new StateBehind(IsBehind));
     }
 }

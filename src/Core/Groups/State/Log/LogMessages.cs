@@ -18,7 +18,7 @@ public sealed partial record LogReport(
 {
     public override Channel Channel => Channel.Repeated;
 
-    internal override bool IsPlausible => Applied.Position <= Last.Position && Last.Position < LogPoint.Limit;
+    internal override bool IsPlausible => Applied.Position <= Last.Position && Last.Position < LogPoint.PositionLimit;
 }
 
 /// <summary>Sent by the coordinator of the view to name the member that leads the log.</summary>
@@ -55,7 +55,7 @@ public sealed partial record EntriesGiven(
     /// thesis 10.2.1). The leader counts towards a commit only through an <see cref="EntriesKept"/> to itself, which
     /// does wait.
     /// </summary>
-    internal override bool Overtakes => true;
+    internal override bool MayOvertake => true;
 
     /// <summary>Checks that the entries are consecutive and that none belongs to a later view.</summary>
     internal override bool IsPlausible
@@ -63,7 +63,7 @@ public sealed partial record EntriesGiven(
         get
         {
             var last = Previous;
-            if (last.Position >= LogPoint.Limit) return false;
+            if (last.Position >= LogPoint.PositionLimit) return false;
             foreach (var entry in Entries)
             {
                 if (entry.At.Position != last.Position + 1 || entry.At.Term < last.Term) return false;
@@ -93,7 +93,7 @@ internal sealed partial record CommitAdvanced(ViewId View, LogPoint At) : Messag
     public override Channel Channel => Channel.Reliable;
 
     /// <summary>The message need not wait for the leader's disk, because a commit is durable regardless.</summary>
-    internal override bool Overtakes => true;
+    internal override bool MayOvertake => true;
 
     internal override bool IsPlausible => At.Term == View.Packed;
 }
@@ -104,7 +104,7 @@ public sealed partial record SnapshotOffered(ViewId View, SnapshotHead Head) : M
 {
     public override Channel Channel => Channel.Reliable;
 
-    internal override bool IsPlausible => Head.At.Position is > 0 and < LogPoint.Limit
+    internal override bool IsPlausible => Head.At.Position is > 0 and < LogPoint.PositionLimit
         && Head.At.Term <= View.Packed && Head.Bytes <= int.MaxValue / 2 && Head.Callers.All(each => each.Life > 0);
 }
 
@@ -138,7 +138,7 @@ public sealed partial record CommandGiven(ViewId View, ulong Number, StateComman
     /// The message need not wait for the disk, because it claims nothing about this node's log. That holds for all
     /// commands, so they stay in order.
     /// </summary>
-    internal override bool Overtakes => true;
+    internal override bool MayOvertake => true;
 
     internal override bool IsPlausible => Previous < Number;
 }

@@ -9,24 +9,24 @@ namespace Ocf.Groups;
 internal sealed class ReplicatedLog
 {
     /// <summary>A log of fewer bytes than this is not worth a snapshot.</summary>
-    private const int MinSnapshot = 16 << 10;
+    private const int MinBytesForSnapshot = 16 << 10;
 
     /// <summary>How many bytes of already compacted entries stay in memory.</summary>
-    private const int MaxFolded = 1 << 20;
+    private const int MaxCachedBytes = 1 << 20;
 
-    /// <summary>The minimum interval between snapshots that are taken because the log <see cref="IsLong"/>.</summary>
+    /// <summary>The minimum interval between snapshots that are taken because the log <see cref="IsSlowToReplay"/>.</summary>
     public static readonly TimeSpan SnapshotDelay = TimeSpan.FromSeconds(10);
 
     // The entries after the snapshot.
     private readonly List<LogEntry> _entries = [];
 
     // The last entries that the snapshot covers. They are cached, so that a lagging member needs no snapshot.
-    private readonly List<LogEntry> _folded = [];
+    private readonly List<LogEntry> _cachedEntries = [];
 
     // Counts the snapshots. The stored pieces of a snapshot carry its number as their Generation.
-    private ulong _generation;
-    private int _bytes;
-    private int _foldedBytes;
+    private ulong _snapshotNumber;
+    private int _entryBytes;
+    private int _cachedBytes;
 
     /// <summary>The state that results from all entries up to the snapshot's point.</summary>
     public StateSnapshot Snapshot { get; private set; } = StateSnapshot.Empty;
@@ -38,23 +38,23 @@ internal sealed class ReplicatedLog
     /// <summary>
     /// Whether the entries take more than twice the space of the last snapshot, so that a new one is due.
     /// </summary>
-    public bool IsOutgrown => _bytes > Math.Max(MinSnapshot, 2 * Snapshot.Head.Bytes);
+    public bool NeedsSnapshotNow => _entryBytes > Math.Max(MinBytesForSnapshot, 2 * Snapshot.Head.Bytes);
 
     /// <summary>
     /// Whether the log is long enough to slow down a restart. Replaying entries costs more per byte than loading a
-    /// snapshot, so with <see cref="IsOutgrown"/> alone an old cluster would spend most of a restart on replay.
+    /// snapshot, so with <see cref="NeedsSnapshotNow"/> alone an old cluster would spend most of a restart on replay.
     /// </summary>
-    public bool IsLong => _bytes > Math.Max(MinSnapshot, Snapshot.Head.Bytes / 16);
+    public bool IsSlowToReplay => _entryBytes > Math.Max(MinBytesForSnapshot, Snapshot.Head.Bytes / 16);
 
     /// <summary>The position after which entries are still available to send to another member.</summary>
-    public ulong Oldest => _folded.Count == 0 ? Snapshot.At.Position : _folded[0].At.Position;
+    public ulong OldestPosition => _cachedEntries.Count == 0 ? Snapshot.At.Position : _cachedEntries[0].At.Position;
 
     public LogEntry this[ulong position]
     {
         get
         {
-            Invariant.That(position >= Oldest && position <= Last.Position, position, Oldest, Last.Position);
-            if (position <= Snapshot.At.Position) return _folded[(int)(position - Oldest)];
+            Invariant.That(position >= OldestPosition && position <= Last.Position, position, OldestPosition, Last.Position);
+            if (position <= Snapshot.At.Position) return _cachedEntries[(int)(position - OldestPosition)];
             return _entries[(int)(position - Snapshot.At.Position - 1)];
         }
     }
@@ -65,13 +65,13 @@ internal sealed class ReplicatedLog
         Invariant.That(_entries.Count == 0, _entries.Count);
         if (records.OfType<SnapshotRecord>().SingleOrDefault() is { } snapshot)
         {
-            _generation = snapshot.Generation;
+            _snapshotNumber = snapshot.Generation;
             // Ignore extra pieces of a longer, interrupted snapshot of the same generation. The next snapshot deletes
             // them.
             StatePiece[] chunks =
             [
                 .. from record in records.OfType<SnapshotPieceRecord>()
-                   where record.Generation == _generation && record.Index < (ulong)snapshot.Head.Pieces
+                   where record.Generation == _snapshotNumber && record.Index < (ulong)snapshot.Head.Pieces
                    select record.Piece,
             ];
             Snapshot = new StateSnapshot(snapshot.Head, chunks);
@@ -83,7 +83,7 @@ internal sealed class ReplicatedLog
             if (at.Position <= Snapshot.At.Position) continue;
             if (at.Position == Last.Position + 1 && at.Term >= Last.Term)
             {
-                Add(record.Entry);
+                AddInMemory(record.Entry);
                 continue;
             }
 
@@ -104,7 +104,7 @@ internal sealed class ReplicatedLog
     /// <summary>Adds an entry after the last one.</summary>
     public void Append(LogEntry entry, Effects effects)
     {
-        Add(entry);
+        AddInMemory(entry);
         effects.Write(new LogRecord(entry));
     }
 
@@ -121,7 +121,7 @@ internal sealed class ReplicatedLog
             {
                 if (entry.At.Position <= Snapshot.At.Position || PointAt(entry.At.Position) == entry.At) continue;
                 Invariant.That(entry.At.Position > commitIndex, entry.At.Position, commitIndex);
-                CutFrom(entry.At.Position, effects);
+                TruncateFrom(entry.At.Position, effects);
             }
 
             Append(entry, effects);
@@ -139,79 +139,79 @@ internal sealed class ReplicatedLog
     /// The pieces are written first, then the record that refers to them, and only then are the old pieces deleted. A
     /// crash at any step leaves one complete snapshot.
     /// </remarks>
-    public void Fold(StateSnapshot snapshot, Effects effects)
+    public void Compact(StateSnapshot snapshot, Effects effects)
     {
         Invariant.That(
             snapshot.At.Position > Snapshot.At.Position && snapshot.Chunks.Count == snapshot.Head.Pieces,
             snapshot.At.Position, Snapshot.At.Position, snapshot.Chunks.Count, snapshot.Head.Pieces);
-        var isPart = Contains(snapshot.At);
-        _generation++;
+        var containsSnapshotPoint = Contains(snapshot.At);
+        _snapshotNumber++;
         for (var i = 0; i < snapshot.Chunks.Count; i++)
-            effects.Write(new SnapshotPieceRecord(_generation, (ulong)i, snapshot.Chunks[i]));
-        effects.Write(new SnapshotRecord(_generation, snapshot.Head));
+            effects.Write(new SnapshotPieceRecord(_snapshotNumber, (ulong)i, snapshot.Chunks[i]));
+        effects.Write(new SnapshotRecord(_snapshotNumber, snapshot.Head));
         effects.Delete(RecordRange.Before(
-            SnapshotPieceRecord.Wire.Tag, _generation << SnapshotPieceRecord.IndexBits));
-        effects.Delete(new RecordRange(LogRecord.Wire.Tag, First: 0, isPart ? snapshot.At.Position : ulong.MaxValue));
-        if (isPart) MoveToFolded((int)(snapshot.At.Position - Snapshot.At.Position));
-        else Forget();
+            SnapshotPieceRecord.Wire.Tag, _snapshotNumber << SnapshotPieceRecord.IndexBits));
+        effects.Delete(new RecordRange(LogRecord.Wire.Tag, First: 0, containsSnapshotPoint ? snapshot.At.Position : ulong.MaxValue));
+        if (containsSnapshotPoint) MoveToCache((int)(snapshot.At.Position - Snapshot.At.Position));
+        else ClearEntries();
         Snapshot = snapshot;
         Invariant.That(
             Last.Position == Snapshot.At.Position + (ulong)_entries.Count,
             Last.Position, Snapshot.At.Position, _entries.Count);
     }
 
-    private void Forget()
+    private void ClearEntries()
     {
-        Invariant.That((_folded.Count == 0) == (_foldedBytes == 0), _folded.Count, _foldedBytes);
+        Invariant.That((_cachedEntries.Count == 0) == (_cachedBytes == 0), _cachedEntries.Count, _cachedBytes);
         _entries.Clear();
-        _folded.Clear();
-        _bytes = 0;
-        _foldedBytes = 0;
+        _cachedEntries.Clear();
+        _entryBytes = 0;
+        _cachedBytes = 0;
     }
 
     /// <summary>
     /// Moves compacted entries to the in-memory cache and trims it. Only the entries that stay in the log or leave the
     /// cache are measured, because a small state is compacted very often.
     /// </summary>
-    private void MoveToFolded(int count)
+    private void MoveToCache(int count)
     {
         Invariant.That(count > 0 && count <= _entries.Count, count, _entries.Count);
-        _folded.AddRange(_entries.Take(count));
+        _cachedEntries.AddRange(_entries.Take(count));
         _entries.RemoveRange(0, count);
         var remainingBytes = _entries.Sum(entry => entry.Command.CountBytes());
-        _foldedBytes = _foldedBytes + _bytes - remainingBytes;
-        _bytes = remainingBytes;
+        _cachedBytes = _cachedBytes + _entryBytes - remainingBytes;
+        _entryBytes = remainingBytes;
 
         // Drop the oldest cached entries, as long as the rest still fills the cache.
-        var first = 0;
+        var dropCount = 0;
         while (true)
         {
-            var bytesWithoutFirst = _foldedBytes - _folded[first].Command.CountBytes();
-            if (bytesWithoutFirst < MaxFolded) break;
-            first++;
-            _foldedBytes = bytesWithoutFirst;
+            var bytesWithoutFirst = _cachedBytes - _cachedEntries[dropCount].Command.CountBytes();
+            if (bytesWithoutFirst < MaxCachedBytes) break;
+            dropCount++;
+            _cachedBytes = bytesWithoutFirst;
         }
-        _folded.RemoveRange(0, first);
+        _cachedEntries.RemoveRange(0, dropCount);
         // The cached entries must be consecutive, because they are looked up by index.
         Invariant.That(
-            _folded[^1].At.Position + 1 == Oldest + (ulong)_folded.Count,
-            _folded[^1].At.Position, Oldest, _folded.Count);
+            _cachedEntries[^1].At.Position + 1 == OldestPosition + (ulong)_cachedEntries.Count,
+            _cachedEntries[^1].At.Position, OldestPosition, _cachedEntries.Count);
     }
 
-    private void CutFrom(ulong position, Effects effects)
+    private void TruncateFrom(ulong position, Effects effects)
     {
-        var kept = (int)(position - Snapshot.At.Position - 1);
-        Invariant.That(kept >= 0 && kept < _entries.Count, kept, _entries.Count);
+        var keptCount = (int)(position - Snapshot.At.Position - 1);
+        Invariant.That(keptCount >= 0 && keptCount < _entries.Count, keptCount, _entries.Count);
         effects.Delete(new RecordRange(LogRecord.Wire.Tag, position, Last.Position));
-        for (var i = kept; i < _entries.Count; i++) _bytes -= _entries[i].Command.CountBytes();
-        _entries.RemoveRange(kept, _entries.Count - kept);
-        Invariant.That(Last.Position == position - 1 && _bytes >= 0, Last.Position, position, _bytes);
+        for (var i = keptCount; i < _entries.Count; i++) _entryBytes -= _entries[i].Command.CountBytes();
+        _entries.RemoveRange(keptCount, _entries.Count - keptCount);
+        Invariant.That(Last.Position == position - 1 && _entryBytes >= 0, Last.Position, position, _entryBytes);
     }
 
-    private void Add(LogEntry entry)
+    private void AddInMemory(LogEntry entry)
     {
         Invariant.That(entry.At.Position == Last.Position + 1 && entry.At.Term >= Last.Term, entry.At, Last);
         _entries.Add(entry);
-        _bytes += entry.Command.CountBytes();
+        _entryBytes += entry.Command.CountBytes();
     }
 }

@@ -12,7 +12,7 @@ internal readonly partial record struct AuditedKey([Max(StateLimits.Key)] string
 {
     public string Line => $"change={(IsRemoved ? "removed" : "set")} key={StateTopic.Quote(Key)}";
 
-    public string LineAt(ulong revision) => string.Create(CultureInfo.InvariantCulture, $"revision={revision} {Line}");
+    public string FormatLine(ulong revision) => string.Create(CultureInfo.InvariantCulture, $"revision={revision} {Line}");
 }
 
 /// <summary>Records what one command of a client has changed. It is formatted only when someone reads it.</summary>
@@ -26,7 +26,7 @@ internal sealed partial record AuditRecord(
     /// <summary>The number of lines of maximum length that fit in one event.</summary>
     public const int MaxKeys = 24;
 
-    public string Text => string.Join('\n', Keys.Select(each => each.LineAt(Revision)));
+    public string Text => string.Join('\n', Keys.Select(each => each.FormatLine(Revision)));
 
     /// <summary>Converts the record to the form that clients read: an ordinary event of a topic.</summary>
     public StateEntry ToEntry() =>
@@ -52,10 +52,10 @@ internal sealed partial record AuditRecord(
 internal sealed partial record AuditPiece([Max(StatePiece.MaxParts)] IReadOnlyList<AuditRecord> Records)
 {
     /// <summary>The size in bytes at which a piece is full. A whole audit trail needs at most 130 pieces.</summary>
-    public const int Length = 2 * StatePiece.Length;
+    public const int TargetBytes = 2 * StatePiece.Length;
 
     /// <summary>The largest size of a piece, which allows for a record of maximum length at its end.</summary>
-    public const int MaxBytes = 2 * Length;
+    public const int MaxBytes = 2 * TargetBytes;
 }
 
 /// <summary>
@@ -76,47 +76,47 @@ internal sealed class AuditTrail
     /// <summary>Enough for <see cref="MaxRecords"/> changes of one key of any length.</summary>
     private const int MaxBytes = 512 << 10;
 
-    private readonly Ring _administrative = new();
-    private readonly Ring _others = new();
+    private readonly RecordQueue _administrativeRecords = new();
+    private readonly RecordQueue _otherRecords = new();
 
     /// <summary>The number of the last record; zero without any.</summary>
-    public ulong Last { get; private set; }
+    public ulong LastNumber { get; private set; }
 
-    public int Bytes => _administrative.Bytes + _others.Bytes;
+    public int Bytes => _administrativeRecords.Bytes + _otherRecords.Bytes;
 
     /// <summary>
     /// The exclusive or of the hashes of all records, which is part of <see cref="StateMachine.Digest"/>.
     /// </summary>
     public ulong Digest { get; private set; }
 
-    public IReadOnlyList<AuditRecord> After(ulong number) =>
-        [.. _administrative.After(number).Concat(_others.After(number)).OrderBy(each => each.Number)];
+    public IReadOnlyList<AuditRecord> GetRecordsAfter(ulong number) =>
+        [.. _administrativeRecords.GetRecordsAfter(number).Concat(_otherRecords.GetRecordsAfter(number)).OrderBy(each => each.Number)];
 
-    /// <param name="dropped">Receives the records that are evicted to make room.</param>
-    public void Add(AuditRecord record, List<AuditRecord>? dropped = null)
+    /// <param name="evicted">Receives the records that are evicted to make room.</param>
+    public void Add(AuditRecord record, List<AuditRecord>? evicted = null)
     {
-        Invariant.That(record.Number > Last, record.Number, Last);
-        Last = record.Number;
-        var ring = record.IsAdministrative ? _administrative : _others;
+        Invariant.That(record.Number > LastNumber, record.Number, LastNumber);
+        LastNumber = record.Number;
+        var ring = record.IsAdministrative ? _administrativeRecords : _otherRecords;
         ring.Add(record);
-        Digest ^= StateDigest.Of(record);
+        Digest ^= StateDigest.Compute(record);
         while (ring.Count > MaxRecords || ring.Bytes > MaxBytes)
         {
-            var oldest = ring.TakeOldest();
-            Digest ^= StateDigest.Of(oldest);
-            dropped?.Add(oldest);
+            var oldest = ring.RemoveOldest();
+            Digest ^= StateDigest.Compute(oldest);
+            evicted?.Add(oldest);
         }
     }
 
-    public IEnumerable<AuditPiece> Snapshot()
+    public IEnumerable<AuditPiece> CreateSnapshotChunks()
     {
         var chunk = new List<AuditRecord>();
         var bytes = 0;
-        foreach (var record in After(0))
+        foreach (var record in GetRecordsAfter(0))
         {
             chunk.Add(record);
             bytes += record.CountBytes();
-            if (bytes < AuditPiece.Length) continue;
+            if (bytes < AuditPiece.TargetBytes) continue;
             yield return new AuditPiece(chunk);
             chunk = [];
             bytes = 0;
@@ -125,14 +125,14 @@ internal sealed class AuditTrail
         if (chunk.Count > 0) yield return new AuditPiece(chunk);
     }
 
-    private sealed class Ring
+    private sealed class RecordQueue
     {
         // The first part of the list holds dropped records. They are removed in bulk, because each removal shifts the
         // others.
         private readonly List<AuditRecord> _records = [];
-        private int _first;
+        private int _firstIndex;
 
-        public int Count => _records.Count - _first;
+        public int Count => _records.Count - _firstIndex;
 
         public int Bytes { get; private set; }
 
@@ -140,10 +140,10 @@ internal sealed class AuditTrail
         /// Returns the records after a number. Searches from the end, because a reader that follows the topic is
         /// usually there.
         /// </summary>
-        public List<AuditRecord> After(ulong number)
+        public List<AuditRecord> GetRecordsAfter(ulong number)
         {
             var start = _records.Count;
-            while (start > _first && _records[start - 1].Number > number) start--;
+            while (start > _firstIndex && _records[start - 1].Number > number) start--;
             return _records[start..];
         }
 
@@ -153,16 +153,16 @@ internal sealed class AuditTrail
             Bytes += record.CountBytes();
         }
 
-        public AuditRecord TakeOldest()
+        public AuditRecord RemoveOldest()
         {
-            var oldest = _records[_first];
-            _first++;
+            var oldest = _records[_firstIndex];
+            _firstIndex++;
             Bytes -= oldest.CountBytes();
 
             // Compact the list only once the dropped records exceed a quarter of the live ones.
-            if (_first <= Count / 4) return oldest;
-            _records.RemoveRange(0, _first);
-            _first = 0;
+            if (_firstIndex <= Count / 4) return oldest;
+            _records.RemoveRange(0, _firstIndex);
+            _firstIndex = 0;
             return oldest;
         }
     }

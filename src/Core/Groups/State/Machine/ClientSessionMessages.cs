@@ -34,4 +34,4 @@ public sealed partial record SessionResult(SessionSequence Change, ulong Revisio
 /// <param name="Horizon">The revision of the last change made by the most recently expired session.</param>
 [Wire, Since(FeatureLevel.ClientSessions)]
 public sealed partial record SessionPiece(
-    ulong Horizon, [Max(ClientSessions.InChunk)] IReadOnlyList<SessionResult> Results);
+    ulong Horizon, [Max(ClientSessions.MaxPerChunk)] IReadOnlyList<SessionResult> Results);

@@ -16,7 +16,7 @@ namespace Ocf.Groups;
 internal sealed class ClientSessions
 {
     /// <summary>The most sessions in one piece of a snapshot.</summary>
-    public const int InChunk = 128;
+    public const int MaxPerChunk = 128;
 
     private static readonly StateResult Expired = new(StateOutcome.SessionExpired, Revision: 0);
 
@@ -35,14 +35,14 @@ internal sealed class ClientSessions
     public ulong Digest => _digest ^ _horizon;
 
     /// <summary>Returns the reason to reject a change that has a session, or null to accept it.</summary>
-    /// <param name="once">The change's idempotency key, which must be empty if the change has a session.</param>
-    /// <param name="areKept">
+    /// <param name="idempotencyKey">The change's idempotency key, which must be empty if the change has a session.</param>
+    /// <param name="areSessionsSupported">
     /// False below <see cref="FeatureLevel.ClientSessions"/>, where messages and records would drop the session.
     /// </param>
-    public static StateOutcome? Objection(string once, bool areKept)
+    public static StateOutcome? FindRefusal(string idempotencyKey, bool areSessionsSupported)
     {
-        if (once != "") return StateOutcome.Invalid;
-        return areKept ? null : StateOutcome.Unavailable;
+        if (idempotencyKey != "") return StateOutcome.Invalid;
+        return areSessionsSupported ? null : StateOutcome.Unavailable;
     }
 
     /// <summary>
@@ -52,32 +52,32 @@ internal sealed class ClientSessions
     /// <param name="revision">
     /// The current revision of the state. No session of this log was opened at a later one.
     /// </param>
-    public StateResult? Recall(SessionSequence change, ulong revision)
+    public StateResult? FindRetryResult(SessionSequence change, ulong revision)
     {
-        if (!_byId.TryGetValue(IdOf(change), out var known))
+        if (!_byId.TryGetValue(GetSessionKey(change), out var session))
             return change.Opened < _horizon || change.Opened > revision ? Expired : null;
 
-        var last = known.Value;
+        var last = session.Value;
         if (change.Sequence > last.Change.Sequence) return null;
         return change.Sequence == last.Change.Sequence ? last.Result : Expired;
     }
 
     /// <summary>Stores a session's last result, and expires the longest idle sessions beyond the limit.</summary>
-    public void Keep(SessionResult result, int limit)
+    public void StoreResult(SessionResult result, int limit)
     {
         Invariant.That(
             limit > 0 && result.Change.Opened < result.Revision, limit, result.Change.Opened, result.Revision);
         Put(result);
-        while (Count > limit && _byRevision.First is { Value: var idle } first)
+        while (Count > limit && _byRevision.First is { Value: var longestIdle } first)
         {
-            _byId.Remove(IdOf(idle.Change));
+            _byId.Remove(GetSessionKey(longestIdle.Change));
             Unlink(first);
-            _horizon = idle.Revision;
+            _horizon = longestIdle.Revision;
         }
     }
 
-    public IEnumerable<SessionPiece> Snapshot() =>
-        _byRevision.Chunk(InChunk).Select(results => new SessionPiece(_horizon, results));
+    public IEnumerable<SessionPiece> CreateSnapshotChunks() =>
+        _byRevision.Chunk(MaxPerChunk).Select(results => new SessionPiece(_horizon, results));
 
     public void Restore(IEnumerable<SessionPiece> chunks)
     {
@@ -92,27 +92,27 @@ internal sealed class ClientSessions
         }
     }
 
-    private static (ulong, ulong) IdOf(SessionSequence change) => (change.Opened, change.Id);
+    private static (ulong, ulong) GetSessionKey(SessionSequence change) => (change.Opened, change.Id);
 
     private void Put(SessionResult result)
     {
-        if (_byId.TryGetValue(IdOf(result.Change), out var session))
+        if (_byId.TryGetValue(GetSessionKey(result.Change), out var session))
         {
             Unlink(session);
         }
         else
         {
             session = new(result);
-            _byId.Add(IdOf(result.Change), session);
+            _byId.Add(GetSessionKey(result.Change), session);
         }
         session.Value = result;
         _byRevision.AddLast(session);
-        _digest ^= StateDigest.Of(result);
+        _digest ^= StateDigest.Compute(result);
     }
 
     private void Unlink(LinkedListNode<SessionResult> session)
     {
         _byRevision.Remove(session);
-        _digest ^= StateDigest.Of(session.Value);
+        _digest ^= StateDigest.Compute(session.Value);
     }
 }

@@ -17,15 +17,15 @@ public readonly record struct ClusterEntry(string Key, string? Value, ulong Revi
     public const string Decisions = Prefix + "decisions/";
 
     /// <summary>The key prefix for databases, and the name of the entry that proves which copies are current.</summary>
-    internal const string Databases = Prefix + "attributes/database/", DatabaseRecord = "record";
+    internal const string DatabasePrefix = Prefix + "attributes/database/", DatabaseRecordName = "record";
 
     /// <summary>The prefix of the name under which each copy of a database reports.</summary>
-    internal const string DatabaseCopy = "copy-";
+    internal const string DatabaseCopyPrefix = "copy-";
 
     /// <summary>
     /// The key prefix for data that a database's agents share, and the names of their progress entries.
     /// </summary>
-    internal const string PostgreSql = Prefix + "postgresql/", Archived = "archived", KeptFrom = "kept-from";
+    internal const string PostgreSqlPrefix = Prefix + "postgresql/", Archived = "archived", KeptFrom = "kept-from";
 
     /// <summary>Whether the key is that of one of the cluster's internal entries.</summary>
     public static bool IsMeant(string key) => key.StartsWith(Prefix, StringComparison.Ordinal);
@@ -34,17 +34,17 @@ public readonly record struct ClusterEntry(string Key, string? Value, ulong Revi
     /// Whether the key only records progress. An agent writes such a key every few seconds while its database is busy,
     /// and the write decides nothing.
     /// </summary>
-    internal static bool IsProgress(string key)
+    internal static bool IsProgressKey(string key)
     {
         if (!IsMeant(key)) return false;
         var name = key.AsSpan(key.LastIndexOf(StateLimits.Below) + 1);
-        return key.StartsWith(Databases, StringComparison.Ordinal)
-            ? name.StartsWith(DatabaseCopy, StringComparison.Ordinal)
-            : key.StartsWith(PostgreSql, StringComparison.Ordinal) && name is Archived or KeptFrom;
+        return key.StartsWith(DatabasePrefix, StringComparison.Ordinal)
+            ? name.StartsWith(DatabaseCopyPrefix, StringComparison.Ordinal)
+            : key.StartsWith(PostgreSqlPrefix, StringComparison.Ordinal) && name is Archived or KeptFrom;
     }
 
     /// <summary>Whether the key is that of an entry which stores an operator's command.</summary>
-    internal static bool IsDecision(string key) => key.StartsWith(Decisions, StringComparison.Ordinal);
+    internal static bool IsOperatorCommandKey(string key) => key.StartsWith(Decisions, StringComparison.Ordinal);
 }
 
 /// <summary>Notifies this node's components of changes to the cluster's internal entries.</summary>

@@ -18,7 +18,7 @@ internal sealed partial record HoldPermit(
     public const string Prefix = "semaphores/";
 
     /// <summary>The most holders and waiters of a semaphore. A node refuses further requests.</summary>
-    public const int MaxLine = 4096;
+    public const int MaxQueueLength = 4096;
 
     private const int IdDigits = 16;
 
@@ -30,20 +30,20 @@ internal sealed partial record HoldPermit(
     public string Key => $"{Prefix}{Semaphore}#" + Id.ToString("x16", CultureInfo.InvariantCulture);
 
     /// <summary>Whether the request is valid: it names a semaphore, and its limit is in range.</summary>
-    public bool IsSound => Semaphore != "" && Limit is > 0 and <= MaxLine;
+    public bool IsSound => Semaphore != "" && Limit is > 0 and <= MaxQueueLength;
 
     /// <summary>Whether the key is a place in the queue of the same semaphore as the given place.</summary>
-    public static bool IsInSameQueue(string place, string key) =>
-        key.Length == place.Length && key.AsSpan().StartsWith(place.AsSpan(..^IdDigits));
+    public static bool IsInSameQueue(string placeKey, string key) =>
+        key.Length == placeKey.Length && key.AsSpan().StartsWith(placeKey.AsSpan(..^IdDigits));
 
     /// <summary>
     /// Returns the creation revisions of all places in the same queue as the given one, in order. New places always
     /// come later.
     /// </summary>
-    public static ulong[] QueueOf(string place, StateMachine machine) =>
+    public static ulong[] GetQueueRevisions(string placeKey, StateMachine machine) =>
     [
-        .. from entry in machine.Select(place[..^IdDigits], isPrefix: true)
-           where entry.IsExclusive && IsInSameQueue(place, entry.Key)
+        .. from entry in machine.FindEntries(placeKey[..^IdDigits], isPrefix: true)
+           where entry.IsExclusive && IsInSameQueue(placeKey, entry.Key)
            orderby entry.Created
            select entry.Created,
     ];
@@ -52,5 +52,5 @@ internal sealed partial record HoldPermit(
     /// Whether the place created at the given revision holds a permit. Places with the same revision each count as
     /// ahead of the other.
     /// </summary>
-    public static bool Admits(ulong[] line, ulong created, int limit) => line.Length <= limit || created < line[limit];
+    public static bool HoldsPermit(ulong[] queueRevisions, ulong createdRevision, int limit) => queueRevisions.Length <= limit || createdRevision < queueRevisions[limit];
 }

@@ -13,7 +13,7 @@ namespace Ocf.Groups;
 public readonly partial record struct LogPoint(ulong Term, ulong Position) : IComparable<LogPoint>
 {
     /// <summary>An upper bound that no valid position reaches, so that sums of positions do not overflow.</summary>
-    internal const ulong Limit = 1UL << 62;
+    internal const ulong PositionLimit = 1UL << 62;
 
     /// <summary>Compares by term, then by position, as Raft does to find the more up-to-date of two logs.</summary>
     public int CompareTo(LogPoint other) =>

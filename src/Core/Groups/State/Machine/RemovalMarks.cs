@@ -9,7 +9,7 @@ internal readonly partial record struct RemovalMark([Max(StateLimits.Key)] strin
 /// <summary>The <see cref="RemovalMarks"/> of a snapshot.</summary>
 /// <param name="From">The first revision whose removals are marked.</param>
 [Wire]
-internal sealed partial record StoredMarks(ulong From, [Max(RemovalMarks.Most)] IReadOnlyList<RemovalMark> Marks);
+internal sealed partial record StoredMarks(ulong From, [Max(RemovalMarks.MaxMarks)] IReadOnlyList<RemovalMark> Marks);
 
 /// <summary>
 /// A bounded summary of the key prefixes under which entries were removed, and at which revision. An entry shows when
@@ -18,42 +18,42 @@ internal sealed partial record StoredMarks(ulong From, [Max(RemovalMarks.Most)] 
 /// </summary>
 internal sealed class RemovalMarks
 {
-    public const int Most = 64;
+    public const int MaxMarks = 64;
 
     /// <summary>The largest size of the stored marks. A character takes up to three bytes.</summary>
-    public const int MaxBytes = Most * (3 * LongestPrefix + StateLimits.Overhead);
+    public const int MaxBytes = MaxMarks * (3 * MaxPrefixLength + StateLimits.Overhead);
 
-    private const int LongestPrefix = 48;
+    private const int MaxPrefixLength = 48;
 
     // Sorted by prefix. No mark's prefix begins with that of another.
     private readonly List<RemovalMark> _marks = [];
 
     // Any key may have been removed up to this revision.
-    private readonly ulong _since;
+    private readonly ulong _untrackedUpTo;
 
     /// <param name="stored">The result of <see cref="ToStored"/> at that revision; empty if nothing is known.</param>
     public RemovalMarks(ulong revision, Payload stored = default)
     {
-        _since = revision;
-        if (!stored.Holds<StoredMarks>(known => known.From > 0)) return;
-        var (from, marks) = stored.Unpack<StoredMarks>();
-        _since = from - 1;
-        foreach (var (prefix, removed) in marks) Add(prefix, removed);
+        _untrackedUpTo = revision;
+        if (!stored.DecodesAs<StoredMarks>(storedMarks => storedMarks.From > 0)) return;
+        var (firstRevision, marks) = stored.Unpack<StoredMarks>();
+        _untrackedUpTo = firstRevision - 1;
+        foreach (var (prefix, removedAt) in marks) Add(prefix, removedAt);
     }
 
-    public Payload ToStored() => new StoredMarks(_since + 1, _marks).Pack();
+    public Payload ToStored() => new StoredMarks(_untrackedUpTo + 1, _marks).Pack();
 
     /// <summary>Returns a revision after which no key with the prefix was removed.</summary>
-    public ulong LastUnder(string prefix)
+    public ulong GetLastRemovalRevision(string prefix)
     {
-        var last = _since;
+        var last = _untrackedUpTo;
         foreach (var mark in _marks)
             if (Covers(mark.Prefix, prefix) || Covers(prefix, mark.Prefix))
                 last = Math.Max(last, mark.Revision);
         return last;
     }
 
-    public void Note(StateChange[] changes, ulong revision)
+    public void RecordRemovals(StateChange[] changes, ulong revision)
     {
         foreach (var change in changes)
             if (change.After is null)
@@ -63,35 +63,35 @@ internal sealed class RemovalMarks
     private static bool Covers(string prefix, string key) => key.StartsWith(prefix, StringComparison.Ordinal);
 
     /// <summary>Truncates a key without splitting a surrogate pair, half of which could not be stored.</summary>
-    private static string Cut(string key, int length) =>
+    private static string Truncate(string key, int length) =>
         key[..(length > 0 && char.IsHighSurrogate(key[length - 1]) ? length - 1 : length)];
 
     /// <summary>Records a removal in the mark that covers the key, or else in a new mark.</summary>
     private void Add(string key, ulong revision)
     {
-        var at = 0;
-        while (at < _marks.Count && string.CompareOrdinal(_marks[at].Prefix, key) <= 0) at++;
-        if (at > 0 && Covers(_marks[at - 1].Prefix, key))
+        var index = 0;
+        while (index < _marks.Count && string.CompareOrdinal(_marks[index].Prefix, key) <= 0) index++;
+        if (index > 0 && Covers(_marks[index - 1].Prefix, key))
         {
-            var covering = _marks[at - 1];
-            _marks[at - 1] = new RemovalMark(covering.Prefix, Math.Max(covering.Revision, revision));
+            var covering = _marks[index - 1];
+            _marks[index - 1] = new RemovalMark(covering.Prefix, Math.Max(covering.Revision, revision));
             return;
         }
 
-        if (key.Length > LongestPrefix)
+        if (key.Length > MaxPrefixLength)
         {
-            Add(Cut(key, LongestPrefix), revision);
+            Add(Truncate(key, MaxPrefixLength), revision);
             return;
         }
 
         // The new mark absorbs the marks of longer prefixes that it covers.
-        while (at < _marks.Count && Covers(key, _marks[at].Prefix))
+        while (index < _marks.Count && Covers(key, _marks[index].Prefix))
         {
-            revision = Math.Max(revision, _marks[at].Revision);
-            _marks.RemoveAt(at);
+            revision = Math.Max(revision, _marks[index].Revision);
+            _marks.RemoveAt(index);
         }
-        _marks.Insert(at, new RemovalMark(key, revision));
-        if (_marks.Count == Most) MergeClosest();
+        _marks.Insert(index, new RemovalMark(key, revision));
+        if (_marks.Count == MaxMarks) MergeClosest();
     }
 
     /// <summary>
@@ -100,18 +100,18 @@ internal sealed class RemovalMarks
     /// </summary>
     private void MergeClosest()
     {
-        var closest = 0;
-        var longest = -1;
+        var closestIndex = 0;
+        var longestCommonLength = -1;
         for (var i = 1; i < _marks.Count; i++)
         {
-            var common = _marks[i].Prefix.AsSpan().CommonPrefixLength(_marks[i - 1].Prefix);
-            if (common <= longest) continue;
-            closest = i;
-            longest = common;
+            var commonLength = _marks[i].Prefix.AsSpan().CommonPrefixLength(_marks[i - 1].Prefix);
+            if (commonLength <= longestCommonLength) continue;
+            closestIndex = i;
+            longestCommonLength = commonLength;
         }
 
         // The mark of the common prefix absorbs both marks, and gets the later of their revisions.
-        Add(Cut(_marks[closest].Prefix, longest), revision: 0);
-        Invariant.That(_marks.Count < Most, _marks.Count);
+        Add(Truncate(_marks[closestIndex].Prefix, longestCommonLength), revision: 0);
+        Invariant.That(_marks.Count < MaxMarks, _marks.Count);
     }
 }

@@ -68,7 +68,7 @@ public enum SessionStep
 [Wire(10, 22), Since(2)]
 public sealed partial record ProgramRefused(RefusalReason Reason, [Max(1000)] string Why) : ClientAnswer
 {
-    internal override string Audited => $"refused: {Why}";
+    internal override string AuditOutcome => $"refused: {Why}";
 }
 
 /// <summary>The reason why a client's request was refused, as reported in a <see cref="ProgramRefused"/>.</summary>

@@ -23,9 +23,9 @@ internal readonly record struct StateChange(
     string Key, StateEntry? Before, StateEntry? After, StateChangeReason Reason);
 
 /// <summary>Summarizes the entries that one node's clients hold or wait for, to release them if it is lost.</summary>
-/// <param name="Oldest">The oldest incarnation of the node that holds or waits.</param>
-/// <param name="Newest">The newest such incarnation.</param>
+/// <param name="OldestIncarnation">The oldest incarnation of the node that holds or waits.</param>
+/// <param name="NewestIncarnation">The newest such incarnation.</param>
 /// <param name="IsOnlyExclusive">
 /// The clients only hold exclusive entries, so nothing is released when the node leaves the view.
 /// </param>
-internal readonly record struct StateHolder(NodeId Node, ulong Oldest, ulong Newest, bool IsOnlyExclusive);
+internal readonly record struct StateHolder(NodeId Node, ulong OldestIncarnation, ulong NewestIncarnation, bool IsOnlyExclusive);

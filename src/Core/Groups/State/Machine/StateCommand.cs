@@ -33,9 +33,9 @@ public sealed partial record StateCommand(
     public static StateCommand Nothing { get; } = new(Conditions: [], Actions: []);
 
     /// <summary>
-    /// Whether this is an operator's command, which <see cref="DecisionEntries"/> reports before its commit.
+    /// Whether this is an operator's command, which <see cref="OperatorCommandReporter"/> reports before its commit.
     /// </summary>
-    internal bool IsDecision => Actions.Count > 0 && ClusterEntry.IsDecision(Actions[0].Key);
+    internal bool IsOperatorCommand => Actions.Count > 0 && ClusterEntry.IsOperatorCommandKey(Actions[0].Key);
 
     /// <summary>Creates a command that has the given actions and no conditions.</summary>
     public static StateCommand Of(params StateAction[] actions) => new(Conditions: [], actions);
@@ -58,9 +58,9 @@ public sealed partial record StateCommand(
 public sealed partial record StateAuthor([Max(32)] string User, long At);
 
 /// <summary>A request whose changes are audited. The port that receives it names the author.</summary>
-internal interface IAuthored
+internal interface IAuditedRequest
 {
-    ClientRequest SignedBy(StateAuthor author);
+    ClientRequest WithAuthor(StateAuthor author);
 }
 
 /// <summary>A precondition of a command, which makes it a compare-and-swap.</summary>
@@ -133,7 +133,7 @@ public readonly partial record struct StateAction(
     StateType Type = StateType.Text)
 {
     /// <summary>Whether the action can make the state larger.</summary>
-    internal bool Adds =>
+    internal bool CanGrowState =>
         Kind is StateActionKind.Set or StateActionKind.Hold or StateActionKind.Renew or StateActionKind.Add;
 
     internal bool IsCall => Kind is StateActionKind.Call or StateActionKind.Publish;

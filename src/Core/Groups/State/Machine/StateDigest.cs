@@ -8,43 +8,43 @@ internal static class StateDigest
     private const ulong FnvPrime = 1099511628211UL;
     private const ulong GoldenRatio = 0x9e3779b97f4a7c15UL;
 
-    public static ulong Of(StateEntry entry)
+    public static ulong Compute(StateEntry entry)
     {
-        var hash = Add(Add(FnvOffsetBasis, entry.Key), entry.Value);
-        hash = Add(Add(hash, entry.Created), entry.Changed);
-        hash = Add(hash, entry.Holder ?? default);
-        foreach (var (caller, value) in entry.Waiting) hash = Add(Add(hash, caller), value);
-        foreach (var each in entry.Data.Bytes.Span) hash = Add(hash, each);
-        return entry.Type == StateType.Text ? hash : Add(hash, (ulong)entry.Type);
+        var hash = Mix(Mix(FnvOffsetBasis, entry.Key), entry.Value);
+        hash = Mix(Mix(hash, entry.Created), entry.Changed);
+        hash = Mix(hash, entry.Holder ?? default);
+        foreach (var (caller, value) in entry.Waiting) hash = Mix(Mix(hash, caller), value);
+        foreach (var dataByte in entry.Data.Bytes.Span) hash = Mix(hash, dataByte);
+        return entry.Type == StateType.Text ? hash : Mix(hash, (ulong)entry.Type);
     }
 
-    public static ulong Of(string text) => Add(FnvOffsetBasis, text);
+    public static ulong Compute(string text) => Mix(FnvOffsetBasis, text);
 
-    public static ulong Of(SessionResult session)
+    public static ulong Compute(SessionResult session)
     {
         var ((id, opened, sequence), revision, result) = session;
-        var hash = Add(Add(Add(id, opened), sequence), revision);
-        return Add(Add(Add(hash, (ulong)result.Outcome), result.Revision), unchecked((ulong)result.Sum));
+        var hash = Mix(Mix(Mix(id, opened), sequence), revision);
+        return Mix(Mix(Mix(hash, (ulong)result.Outcome), result.Revision), unchecked((ulong)result.Sum));
     }
 
-    public static ulong Of(AuditRecord record)
+    public static ulong Compute(AuditRecord record)
     {
-        var hash = Add(Add(Add(record.Number, record.Revision), record.Node.Packed), record.Author.User);
-        hash = Add(Add(hash, unchecked((ulong)record.Author.At)), record.IsAdministrative ? 1UL : 0);
+        var hash = Mix(Mix(Mix(record.Number, record.Revision), record.Node.Packed), record.Author.User);
+        hash = Mix(Mix(hash, unchecked((ulong)record.Author.At)), record.IsAdministrative ? 1UL : 0);
         for (var i = 0; i < record.Keys.Count; i++)
-            hash = Add(Add(hash, record.Keys[i].Key), record.Keys[i].IsRemoved ? 1UL : 0);
+            hash = Mix(Mix(hash, record.Keys[i].Key), record.Keys[i].IsRemoved ? 1UL : 0);
         return hash;
     }
 
-    private static ulong Add(ulong hash, ProgramCall caller) =>
-        Add(Add(Add(hash, caller.Node.Packed), caller.Life), caller.Number);
+    private static ulong Mix(ulong hash, ProgramCall caller) =>
+        Mix(Mix(Mix(hash, caller.Node.Packed), caller.Life), caller.Number);
 
-    private static ulong Add(ulong hash, ulong number) =>
+    private static ulong Mix(ulong hash, ulong number) =>
         unchecked(((hash ^ number) * GoldenRatio) ^ (hash >> 29));
 
-    private static ulong Add(ulong hash, string text)
+    private static ulong Mix(ulong hash, string text)
     {
-        foreach (var letter in text) hash = unchecked((hash ^ letter) * FnvPrime);
-        return Add(hash, (ulong)text.Length);
+        foreach (var character in text) hash = unchecked((hash ^ character) * FnvPrime);
+        return Mix(hash, (ulong)text.Length);
     }
 }

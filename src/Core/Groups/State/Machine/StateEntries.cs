@@ -8,67 +8,67 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class StateEntries
 {
-    private const int MaxPage = 256;
+    private const int MaxPageSize = 256;
 
     // A page is empty only if it is the only one.
     private readonly List<List<StateEntry>> _pages = new() { new() };
 
     // A command looks up the same key several times in a row. This is only a hint, which is checked before its use.
-    private (int Page, int Index) _found;
+    private (int Page, int Index) _lastLookup;
 
     public int Count { get; private set; }
 
-    public IEnumerable<StateEntry> All => Below("");
+    public IEnumerable<StateEntry> All => FindByPrefix("");
 
     public StateEntry? Find(string key)
     {
-        var (page, index) = PlaceOf(key);
+        var (page, index) = Locate(key);
         return index >= 0 ? _pages[page][index] : null;
     }
 
     /// <summary>Enumerates the entries whose keys have the prefix. No key may be added or removed meanwhile.</summary>
-    /// <param name="from">The key at which to start. It must have the prefix too.</param>
-    public IEnumerable<StateEntry> Below(string prefix, string? from = null)
+    /// <param name="startKey">The key at which to start. It must have the prefix too.</param>
+    public IEnumerable<StateEntry> FindByPrefix(string prefix, string? startKey = null)
     {
-        var count = Count;
-        var (page, index) = PlaceOf(from ?? prefix);
+        var initialCount = Count;
+        var (page, index) = Locate(startKey ?? prefix);
         if (index < 0) index = ~index;
         for (; page < _pages.Count; page++, index = 0)
             for (; index < _pages[page].Count; index++)
             {
                 if (!_pages[page][index].Key.StartsWith(prefix, StringComparison.Ordinal)) yield break;
                 yield return _pages[page][index];
-                Invariant.That(Count == count, Count, count);
+                Invariant.That(Count == initialCount, Count, initialCount);
             }
     }
 
     /// <summary>Adds or replaces an entry. Returns the previous entry with that key, or null.</summary>
     public StateEntry? Put(StateEntry entry)
     {
-        var (page, index) = PlaceOf(entry.Key);
+        var (page, index) = Locate(entry.Key);
         var entries = _pages[page];
         if (index >= 0)
         {
-            var known = entries[index];
+            var previous = entries[index];
             // Conditions rely on growing revisions.
-            Invariant.That(known.Changed <= entry.Changed, known.Changed, entry.Changed);
+            Invariant.That(previous.Changed <= entry.Changed, previous.Changed, entry.Changed);
             entries[index] = entry;
-            return known;
+            return previous;
         }
 
         entries.Insert(~index, entry);
         Count++;
-        if (entries.Count < MaxPage) return null;
+        if (entries.Count < MaxPageSize) return null;
 
         // Split the full page in half.
-        _pages.Insert(page + 1, entries[(MaxPage / 2)..]);
-        entries.RemoveRange(MaxPage / 2, MaxPage / 2);
+        _pages.Insert(page + 1, entries[(MaxPageSize / 2)..]);
+        entries.RemoveRange(MaxPageSize / 2, MaxPageSize / 2);
         return null;
     }
 
     public void Remove(string key)
     {
-        var (page, index) = PlaceOf(key);
+        var (page, index) = Locate(key);
         Invariant.That(index >= 0, index);
         var entries = _pages[page];
         entries.RemoveAt(index);
@@ -89,27 +89,27 @@ internal sealed class StateEntries
     /// Returns the page for a key and the key's index in it. If the key is absent, the index is the bitwise complement
     /// of the insertion point.
     /// </summary>
-    private (int Page, int Index) PlaceOf(string key)
+    private (int Page, int Index) Locate(string key)
     {
-        var (hintPage, hintIndex) = _found;
+        var (hintPage, hintIndex) = _lastLookup;
         var isHintInRange = hintIndex >= 0 && hintPage < _pages.Count && hintIndex < _pages[hintPage].Count;
-        if (isHintInRange && _pages[hintPage][hintIndex].Key == key) return _found;
+        if (isHintInRange && _pages[hintPage][hintIndex].Key == key) return _lastLookup;
         // The last page that does not begin after the key. The first page also takes the keys before its own.
         var page = 0;
-        var last = _pages.Count - 1;
-        while (page < last)
+        var lastPage = _pages.Count - 1;
+        while (page < lastPage)
         {
-            var middle = (page + last + 1) / 2;
+            var middle = (page + lastPage + 1) / 2;
             if (string.CompareOrdinal(_pages[middle][0].Key, key) <= 0) page = middle;
-            else last = middle - 1;
+            else lastPage = middle - 1;
         }
 
-        Invariant.That(_pages[page].Count is > 0 and < MaxPage || Count == 0, _pages[page].Count, Count);
-        _found = (page, Search(_pages[page], key));
-        return _found;
+        Invariant.That(_pages[page].Count is > 0 and < MaxPageSize || Count == 0, _pages[page].Count, Count);
+        _lastLookup = (page, BinarySearch(_pages[page], key));
+        return _lastLookup;
     }
 
-    private static int Search(List<StateEntry> sorted, string key)
+    private static int BinarySearch(List<StateEntry> sorted, string key)
     {
         var low = 0;
         var high = sorted.Count - 1;

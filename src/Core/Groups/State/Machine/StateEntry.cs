@@ -70,10 +70,10 @@ public static class StateLimits
 
     /// <summary>
     /// The hard limit on the size of the state, in bytes. It adds to <see cref="Total"/> the reserves of
-    /// <see cref="StateRoom"/>, and room for votes and barriers. Those are limited by count instead, because they must
+    /// <see cref="StateSpaceTracker"/>, and room for votes and barriers. Those are limited by count instead, because they must
     /// be able to finish even when the state is full.
     /// </summary>
-    internal const int Ceiling = 56 << 20;
+    internal const int HardLimit = 56 << 20;
 
     /// <summary>The most conditions, and the most writes, of one change.</summary>
     public const int Parts = 64;

@@ -8,8 +8,8 @@ namespace Ocf.Groups;
 /// deduplicating retries, and the audit trail.
 /// </summary>
 /// <remarks>
-/// This folder holds the deterministic state machine to which the log is applied. <c>CommandRules</c> validates a
-/// <c>StateCommand</c>, <c>CommandJudge</c> decides whether it can be carried out, and <c>StateMachine</c> applies it
+/// This folder holds the deterministic state machine to which the log is applied. <c>CommandValidator</c> validates a
+/// <c>StateCommand</c>, <c>CommandEvaluator</c> decides whether it can be carried out, and <c>StateMachine</c> applies it
 /// to the <c>StateEntries</c>. <c>ClientSessions</c> deduplicates retries, and <c>StateSnapshot</c> copies the whole
 /// state. Higher components add their own rules as a <c>StateProcedure</c>.
 /// </remarks>
@@ -31,22 +31,22 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     private readonly SortedDictionary<string, StateResult> _results = new(StringComparer.Ordinal);
     private readonly Queue<KeptResult> _resultsInOrder = new();
     private readonly List<StateChange> _changes = [];
-    private readonly List<AuditRecord> _audited = [];
-    private readonly List<AuditRecord> _forgotten = [];
+    private readonly List<AuditRecord> _addedAuditRecords = [];
+    private readonly List<AuditRecord> _evictedAuditRecords = [];
 
     // The last applied request of each node, by node index. The array can grow, because the state may know nodes that
     // this node's configuration lacks.
-    private ProgramCall[] _callers = new ProgramCall[8];
+    private ProgramCall[] _lastRequests = new ProgramCall[8];
 
     // How many entries have a holder. Each change of the view asks for the holders, and most states have none.
-    private int _held;
+    private int _heldEntryCount;
     private ulong _digest;
 
     // Each write asks for the owner of its key several times in a row.
-    private (string? Key, StateProcedure? Owner) _lastOwned;
+    private (string? Key, StateProcedure? Owner) _lastOwnerLookup;
 
     /// <summary>The point of the last log entry that has been applied.</summary>
-    public LogPoint At { get; private set; }
+    public LogPoint LastApplied { get; private set; }
 
     /// <summary>The protocol level whose rules hold for the entry that is being applied.</summary>
     public int Level { get; private set; }
@@ -56,13 +56,13 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     public int Count => _entries.Count;
 
-    public int Sessions => _sessions.Count;
+    public int SessionCount => _sessions.Count;
 
     /// <summary>The accounting of the space that the entries take.</summary>
-    public StateRoom Room => field ??= new StateRoom(OwnerOf);
+    public StateSpaceTracker Space => field ??= new StateSpaceTracker(FindOwner);
 
     /// <summary>The approximate size of all entries, in bytes.</summary>
-    public int Bytes => Room.Bytes;
+    public int Bytes => Space.Bytes;
 
     /// <summary>
     /// A checksum for comparing the states of two members: the exclusive or of the hashes of all entries, client
@@ -76,32 +76,32 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     public AuditTrail Trail { get; private set; } = new();
 
     /// <summary>What the last command added to the <see cref="Trail"/>.</summary>
-    public IReadOnlyList<AuditRecord> Audited => _audited;
+    public IReadOnlyList<AuditRecord> AddedAuditRecords => _addedAuditRecords;
 
     /// <summary>The records that the last command evicted from the audit trail.</summary>
-    public IReadOnlyList<AuditRecord> Forgotten => _forgotten;
+    public IReadOnlyList<AuditRecord> EvictedAuditRecords => _evictedAuditRecords;
 
     public IReadOnlyList<StateProcedure> Procedures => _procedures;
 
     /// <summary>Returns the procedure that owns the key; null if none does.</summary>
-    public StateProcedure? OwnerOf(string key)
+    public StateProcedure? FindOwner(string key)
     {
-        if (key == _lastOwned.Key) return _lastOwned.Owner;
-        _lastOwned = (key, null);
+        if (key == _lastOwnerLookup.Key) return _lastOwnerLookup.Owner;
+        _lastOwnerLookup = (key, null);
         foreach (var procedure in _procedures)
         {
             if (!procedure.Owns(key)) continue;
-            _lastOwned.Owner = procedure;
+            _lastOwnerLookup.Owner = procedure;
             return procedure;
         }
         return null;
     }
 
-    /// <inheritdoc cref="StateProcedure.Allows"/>
-    public bool Allows(StateAction write)
+    /// <inheritdoc cref="StateProcedure.IsWriteAllowed"/>
+    public bool IsWriteAllowed(StateAction write)
     {
         foreach (var procedure in _procedures)
-            if (!procedure.Allows(write))
+            if (!procedure.IsWriteAllowed(write))
                 return false;
         return true;
     }
@@ -109,52 +109,52 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     public StateEntry? Find(string key) => _entries.Find(key);
 
     /// <summary>The entry of that key, or all whose keys begin with it, in the order of their keys.</summary>
-    public IEnumerable<StateEntry> Select(string key, bool isPrefix)
+    public IEnumerable<StateEntry> FindEntries(string key, bool isPrefix)
     {
         if (!isPrefix) return Find(key) is { } entry ? [entry] : [];
-        return _entries.Below(key);
+        return _entries.FindByPrefix(key);
     }
 
-    /// <inheritdoc cref="StateEntries.Below"/>
-    public IEnumerable<StateEntry> Below(string prefix, string from) => _entries.Below(prefix, from);
+    /// <inheritdoc cref="StateEntries.FindByPrefix"/>
+    public IEnumerable<StateEntry> FindByPrefix(string prefix, string startKey) => _entries.FindByPrefix(prefix, startKey);
 
     /// <summary>The last request of a node that the state knows, or the default.</summary>
-    public ProgramCall LastOf(NodeId node) => node.Index < _callers.Length ? _callers[node.Index] : default;
+    public ProgramCall GetLastRequest(NodeId node) => node.Index < _lastRequests.Length ? _lastRequests[node.Index] : default;
 
     /// <summary>Returns a summary for each node whose clients hold or wait for an entry, in node order.</summary>
-    public IEnumerable<StateHolder> Holders()
+    public IEnumerable<StateHolder> GetHolders()
     {
-        if (_held == 0) return [];
+        if (_heldEntryCount == 0) return [];
         var holders = new StateHolder?[NodeSet.Capacity];
         foreach (var entry in _entries.All)
         {
-            if (entry.Holder is { } holder) Note(holder, entry.IsExclusive);
-            foreach (var (caller, _) in entry.Waiting) Note(caller, isExclusive: false);
+            if (entry.Holder is { } holder) AddToSummary(holder, entry.IsExclusive);
+            foreach (var (caller, _) in entry.Waiting) AddToSummary(caller, isExclusive: false);
         }
 
         return holders.OfType<StateHolder>();
 
-        void Note(ProgramCall caller, bool isExclusive)
+        void AddToSummary(ProgramCall caller, bool isExclusive)
         {
-            ref var known = ref holders[caller.Node.Index];
-            known ??= new StateHolder(caller.Node, caller.Life, caller.Life, isExclusive);
-            known = new StateHolder(
-                caller.Node, Math.Min(known.Value.Oldest, caller.Life), Math.Max(known.Value.Newest, caller.Life),
-                known.Value.IsOnlyExclusive && isExclusive);
+            ref var summary = ref holders[caller.Node.Index];
+            summary ??= new StateHolder(caller.Node, caller.Life, caller.Life, isExclusive);
+            summary = new StateHolder(
+                caller.Node, Math.Min(summary.Value.OldestIncarnation, caller.Life), Math.Max(summary.Value.NewestIncarnation, caller.Life),
+                summary.Value.IsOnlyExclusive && isExclusive);
         }
     }
 
     /// <summary>Returns the result of an applied command. Its outcome is unknown if the result is not stored.</summary>
-    public StateResult ResultOf(StateCommand command) =>
-        Recall(command) is { Outcome: not StateOutcome.SessionExpired } known
-            ? known
+    public StateResult GetResult(StateCommand command) =>
+        FindRetryResult(command) is { Outcome: not StateOutcome.SessionExpired } result
+            ? result
             : new(StateOutcome.Unknown, Revision: 0);
 
     /// <summary>Returns the answer to a command that is, or may be, a retry; null if the command is new.</summary>
-    public StateResult? Recall(StateCommand command)
+    public StateResult? FindRetryResult(StateCommand command)
     {
-        if (command.Session is { } session) return _sessions.Recall(session, At.Position);
-        return command.Once != "" && _results.TryGetValue(command.Once, out var known) ? known : null;
+        if (command.Session is { } session) return _sessions.FindRetryResult(session, LastApplied.Position);
+        return command.Once != "" && _results.TryGetValue(command.Once, out var result) ? result : null;
     }
 
     /// <summary>
@@ -162,52 +162,52 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// </summary>
     public StateResult Apply(LogEntry entry, StateEditor editor)
     {
-        Invariant.That(entry.At.Position == At.Position + 1 && entry.At.Term >= At.Term, entry.At, At);
+        Invariant.That(entry.At.Position == LastApplied.Position + 1 && entry.At.Term >= LastApplied.Term, entry.At, LastApplied);
         var command = entry.Command;
-        var recalled = Recall(entry.Command);
-        At = entry.At;
+        var retryResult = FindRetryResult(entry.Command);
+        LastApplied = entry.At;
         Level = entry.Level;
         Cluster ??= entry.Cluster;
         _changes.Clear();
-        _audited.Clear();
-        _forgotten.Clear();
-        if (entry.Caller is { } caller) NoteCaller(caller);
-        if (recalled is { } known) return known;
-        var result = new StateResult(CommandJudge.Judge(this, command, editor), At.Position);
+        _addedAuditRecords.Clear();
+        _evictedAuditRecords.Clear();
+        if (entry.Caller is { } caller) RecordLastRequest(caller);
+        if (retryResult is { } earlierResult) return earlierResult;
+        var result = new StateResult(CommandEvaluator.Evaluate(this, command, editor), LastApplied.Position);
         if (result.Outcome == StateOutcome.Done && command.Actions is [{ IsCall: true } call])
         {
             result = editor.Call(call, entry.Caller ?? default);
         }
         else if (result.Outcome == StateOutcome.Done)
         {
-            for (var i = 0; i < command.Actions.Count; i++) CarryOut(command.Actions[i], entry.Caller ?? default);
+            for (var i = 0; i < command.Actions.Count; i++) ApplyAction(command.Actions[i], entry.Caller ?? default);
         }
 
         // If the last action is an addition, the client gets the new value.
-        if (result.Outcome == StateOutcome.Done && command.Actions is [.., { Kind: StateActionKind.Add } added])
-            result = result with { Sum = StateValue.IntegerOf(Find(added.Key)?.Value ?? "") };
+        if (result.Outcome == StateOutcome.Done && command.Actions is [.., { Kind: StateActionKind.Add } addition])
+            result = result with { Sum = StateValue.ParseInteger(Find(addition.Key)?.Value ?? "") };
 
         // An entry without a caller is the leader's own, and only releases what the clients of lost nodes have held.
         if (entry.Caller is null && _changes.Count > 0) editor.EndLostSessions();
-        if (_changes.Count > 0) editor.ReportChanged(_procedures, entry);
-        Remember(command, result);
-        Invariant.That(Bytes >= 0 && Bytes <= StateLimits.Ceiling, Bytes);
-        Invariant.That(_held <= Count, _held, Count);
+        if (_changes.Count > 0) editor.NotifyProcedures(_procedures, entry);
+        StoreResultForRetries(command, result);
+        Invariant.That(Bytes >= 0 && Bytes <= StateLimits.HardLimit, Bytes);
+        Invariant.That(_heldEntryCount <= Count, _heldEntryCount, Count);
         return result;
     }
 
     /// <summary>Copies the state into chunks: first the entries, then results, sessions and audit records.</summary>
-    public StateSnapshot Snapshot()
+    public StateSnapshot CreateSnapshot()
     {
         var chunks = new List<StatePiece>();
         var entries = new List<StateEntry>();
         var bytes = 0;
-        var length = Math.Max(StatePiece.Length, Bytes / MaxEntryChunks);
+        var targetChunkBytes = Math.Max(StatePiece.Length, Bytes / MaxEntryChunks);
         foreach (var entry in _entries.All)
         {
             entries.Add(entry);
             bytes += entry.CountBytes();
-            if (bytes < length && entries.Count < StatePiece.MaxParts) continue;
+            if (bytes < targetChunkBytes && entries.Count < StatePiece.MaxParts) continue;
             chunks.Add(new StatePiece([.. entries], Results: []));
             entries.Clear();
             bytes = 0;
@@ -217,65 +217,65 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         const int resultsPerChunk = StatePiece.Length / StateLimits.Overhead / 2;
         foreach (var results in _resultsInOrder.Chunk(resultsPerChunk))
             chunks.Add(new StatePiece(Entries: [], results));
-        foreach (var sessions in _sessions.Snapshot()) chunks.Add(new StatePiece(Entries: [], Results: [], sessions));
-        foreach (var records in Trail.Snapshot())
+        foreach (var sessions in _sessions.CreateSnapshotChunks()) chunks.Add(new StatePiece(Entries: [], Results: [], sessions));
+        foreach (var records in Trail.CreateSnapshotChunks())
             chunks.Add(new StatePiece(Entries: [], Results: [], Sessions: null, records.Pack()));
         Invariant.That(chunks.Count <= SnapshotHead.MaxPieces, chunks.Count);
         Invariant.That(chunks.Sum(chunk => chunk.Entries.Count) == Count, chunks.Count, Count);
-        ProgramCall[] callers = [.. _callers.Where(each => each.Life > 0)];
+        ProgramCall[] callers = [.. _lastRequests.Where(each => each.Life > 0)];
         // The size decides when the next snapshot is due. Count the results, so that a few small commands do not cause
         // all of them to be rewritten.
         var size = Bytes + Trail.Bytes
-            + StateLimits.Overhead * (Sessions + Math.Max(0, _results.Count - MaxResultsAtLevel2));
-        return new StateSnapshot(new SnapshotHead(At, Digest, chunks.Count, size, callers, Cluster), chunks);
+            + StateLimits.Overhead * (SessionCount + Math.Max(0, _results.Count - MaxResultsAtLevel2));
+        return new StateSnapshot(new SnapshotHead(LastApplied, Digest, chunks.Count, size, callers, Cluster), chunks);
     }
 
     /// <summary>Replaces the whole state with the contents of a snapshot.</summary>
     public void Restore(StateSnapshot snapshot)
     {
         Invariant.That(
-            snapshot.At.Position >= At.Position && snapshot.Chunks.Count == snapshot.Head.Pieces,
-            snapshot.At.Position, At.Position, snapshot.Chunks.Count, snapshot.Head.Pieces);
+            snapshot.At.Position >= LastApplied.Position && snapshot.Chunks.Count == snapshot.Head.Pieces,
+            snapshot.At.Position, LastApplied.Position, snapshot.Chunks.Count, snapshot.Head.Pieces);
         _entries.Clear();
         _results.Clear();
         _resultsInOrder.Clear();
         _changes.Clear();
-        _audited.Clear();
-        _forgotten.Clear();
+        _addedAuditRecords.Clear();
+        _evictedAuditRecords.Clear();
         Trail = new AuditTrail();
-        Array.Clear(_callers);
-        Room.Clear();
+        Array.Clear(_lastRequests);
+        Space.Clear();
         _sessions.Restore(snapshot.Chunks.Select(chunk => chunk.Sessions).OfType<SessionPiece>());
         _digest = 0;
-        At = snapshot.At;
-        _held = 0;
+        LastApplied = snapshot.At;
+        _heldEntryCount = 0;
         Cluster = snapshot.Head.Cluster;
-        foreach (var caller in snapshot.Head.Callers) NoteCaller(caller);
+        foreach (var caller in snapshot.Head.Callers) RecordLastRequest(caller);
         foreach (var chunk in snapshot.Chunks)
         {
-            foreach (var entry in chunk.Entries) Replace(entry);
-            foreach (var result in chunk.Results) Keep(result);
+            foreach (var entry in chunk.Entries) StoreEntry(entry);
+            foreach (var result in chunk.Results) StoreKeyedResult(result);
             foreach (var record in chunk.Audit.Unpack<AuditPiece>().Records) Trail.Add(record);
         }
 
         Invariant.That(Digest == snapshot.Head.Digest, Digest, snapshot.Head.Digest);
     }
 
-    private void CarryOut(in StateAction action, ProgramCall caller)
+    private void ApplyAction(in StateAction action, ProgramCall caller)
     {
         Invariant.That(
             caller.Life > 0 || action.Kind is StateActionKind.NodeLeft or StateActionKind.NodeOver,
             caller, action.Kind);
-        var known = Find(action.Key);
+        var existing = Find(action.Key);
         switch (action.Kind)
         {
             case StateActionKind.Set:
-                Invariant.That(known?.Holder is null, known?.Holder, At);
+                Invariant.That(existing?.Holder is null, existing?.Holder, LastApplied);
                 Put(new StateEntry(
                     action.Key,
                     action.Value,
-                    known?.Created ?? At.Position,
-                    At.Position,
+                    existing?.Created ?? LastApplied.Position,
+                    LastApplied.Position,
                     Holder: null,
                     IsExclusive: false,
                     Waiting: [],
@@ -283,35 +283,35 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                     action.Type));
                 break;
             case StateActionKind.Age:
-                if (known is { Data.Bytes.IsEmpty: false } && known.Changed == action.Number) Age(known, action.Data);
+                if (existing is { Data.Bytes.IsEmpty: false } && existing.Changed == action.Number) UpdateTimeToLive(existing, action.Data);
                 break;
             case StateActionKind.Add:
-                var sum = StateValue.SumOf(known, action);
-                Invariant.That(sum is not null, At);
-                CarryOut(action with { Kind = StateActionKind.Set, Value = StateValue.TextOf(sum.Value) }, caller);
+                var sum = StateValue.ComputeSum(existing, action);
+                Invariant.That(sum is not null, LastApplied);
+                ApplyAction(action with { Kind = StateActionKind.Set, Value = StateValue.FormatInteger(sum.Value) }, caller);
                 break;
             case StateActionKind.Remove:
-                if (known is not null) PassOn(known, StateChangeReason.Removed);
+                if (existing is not null) RemoveOrHandOver(existing, StateChangeReason.Removed);
                 break;
-            case StateActionKind.Renew when known?.Value != action.Value:
-                foreach (var below in Select(action.Key + StateLimits.Below, isPrefix: true).ToArray())
-                    PassOn(below, StateChangeReason.Removed);
-                CarryOut(action with { Kind = StateActionKind.Set }, caller);
+            case StateActionKind.Renew when existing?.Value != action.Value:
+                foreach (var child in FindEntries(action.Key + StateLimits.Below, isPrefix: true).ToArray())
+                    RemoveOrHandOver(child, StateChangeReason.Removed);
+                ApplyAction(action with { Kind = StateActionKind.Set }, caller);
                 break;
             case StateActionKind.Renew:
                 break;
-            case StateActionKind.Hold when known is null:
+            case StateActionKind.Hold when existing is null:
                 Put(new StateEntry(
-                    action.Key, action.Value, At.Position, At.Position, caller, action.IsExclusive, Waiting: []));
+                    action.Key, action.Value, LastApplied.Position, LastApplied.Position, caller, action.IsExclusive, Waiting: []));
                 break;
             case StateActionKind.Hold:
                 Invariant.That(
-                    action.IsExclusive && known is { IsExclusive: true, Holder: not null }, action.IsExclusive, At);
-                Put(known with { Waiting = [.. known.Waiting, new StateWaiter(caller, action.Value)] });
+                    action.IsExclusive && existing is { IsExclusive: true, Holder: not null }, action.IsExclusive, LastApplied);
+                Put(existing with { Waiting = [.. existing.Waiting, new StateWaiter(caller, action.Value)] });
                 break;
             case StateActionKind.Release:
                 var releasedCall = caller with { Number = action.Number };
-                Release(known, releasedCall.Equals, StateChangeReason.Released);
+                Release(existing, releasedCall.Equals, StateChangeReason.Released);
                 break;
             default:
                 EndIncarnation(action);
@@ -323,53 +323,53 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// Records an entry's remaining time to live, or removes the entry if none remains. Recording does not count as a
     /// change: it wakes no watch and fails no condition.
     /// </summary>
-    private void Age(StateEntry entry, Payload left)
+    private void UpdateTimeToLive(StateEntry entry, Payload timeLeft)
     {
-        if (left.Bytes.IsEmpty) PassOn(entry, StateChangeReason.Removed);
-        else Replace(entry with { Data = left });
+        if (timeLeft.Bytes.IsEmpty) RemoveOrHandOver(entry, StateChangeReason.Removed);
+        else StoreEntry(entry with { Data = timeLeft });
     }
 
     /// <summary>Applies <c>NodeLeft</c> or <c>NodeOver</c>, which end the holds of a node's clients.</summary>
     private void EndIncarnation(StateAction action)
     {
-        var isOver = action.Kind == StateActionKind.NodeOver;
-        var reason = isOver ? StateChangeReason.NodeOver : StateChangeReason.NodeLeft;
+        var isIncarnationOver = action.Kind == StateActionKind.NodeOver;
+        var reason = isIncarnationOver ? StateChangeReason.NodeOver : StateChangeReason.NodeLeft;
         Invariant.That(action.Life > 0, action.Life);
-        if (_held == 0) return;
+        if (_heldEntryCount == 0) return;
         foreach (var entry in _entries.All.Where(each => each.Holder is not null).ToArray())
         {
             // An exclusive entry stays until its holder can no longer run. A mere waiter can be dropped safely.
-            var isKept = entry.IsExclusive && !isOver;
+            var keepsHolder = entry.IsExclusive && !isIncarnationOver;
             Release(
                 entry,
-                each => each.Node == action.Node && each.Life <= action.Life && !(isKept && each == entry.Holder),
+                each => each.Node == action.Node && each.Life <= action.Life && !(keepsHolder && each == entry.Holder),
                 reason);
         }
     }
 
     /// <summary>Drops the entry's waiters whose requests have ended, and releases it if the holder's has.</summary>
-    private void Release(StateEntry? entry, Predicate<ProgramCall> isOver, StateChangeReason reason)
+    private void Release(StateEntry? entry, Predicate<ProgramCall> hasEnded, StateChangeReason reason)
     {
         if (entry?.Holder is not { } holder) return;
-        var waiting = entry.Waiting.Where(each => !isOver(each.Caller)).ToArray();
+        var waiting = entry.Waiting.Where(each => !hasEnded(each.Caller)).ToArray();
         if (waiting.Length < entry.Waiting.Count)
         {
             entry = entry with { Waiting = waiting };
             Put(entry);
         }
-        if (isOver(holder)) PassOn(entry, reason);
+        if (hasEnded(holder)) RemoveOrHandOver(entry, reason);
     }
 
     /// <summary>Removes an entry or, if requests wait for it, makes the first of them its holder.</summary>
-    public void PassOn(StateEntry entry, StateChangeReason reason)
+    public void RemoveOrHandOver(StateEntry entry, StateChangeReason reason)
     {
         // An outdated copy of the entry would corrupt the digest.
-        Invariant.That(ReferenceEquals(Find(entry.Key), entry), entry.Changed, At);
+        Invariant.That(ReferenceEquals(Find(entry.Key), entry), entry.Changed, LastApplied);
         Invariant.That(entry.Waiting.Count == 0 || entry.IsExclusive, entry.Waiting.Count);
         if (entry.Waiting is not [var next, ..])
         {
             _entries.Remove(entry.Key);
-            Account(entry, sign: -1);
+            UpdateTotals(entry, sign: -1);
             _changes.Add(new StateChange(entry.Key, entry, After: null, reason));
             return;
         }
@@ -378,8 +378,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         Put(new StateEntry(
             entry.Key,
             next.Value,
-            At.Position,
-            At.Position,
+            LastApplied.Position,
+            LastApplied.Position,
             next.Caller,
             IsExclusive: true,
             [.. entry.Waiting.Skip(1)]), reason);
@@ -388,63 +388,63 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// <summary>Stores an entry, and records that in <c>Changes</c>.</summary>
     public void Put(StateEntry entry, StateChangeReason reason = StateChangeReason.Set)
     {
-        var before = Replace(entry);
+        var before = StoreEntry(entry);
         _changes.Add(new StateChange(entry.Key, before, entry, reason));
     }
 
-    public void Audit(AuditRecord record)
+    public void AddAuditRecord(AuditRecord record)
     {
-        Trail.Add(record, _forgotten);
-        _audited.Add(record);
+        Trail.Add(record, _evictedAuditRecords);
+        _addedAuditRecords.Add(record);
     }
 
     /// <summary>
     /// Stores an entry without reporting a change. Returns the previous entry with that key, or null.
     /// </summary>
-    private StateEntry? Replace(StateEntry entry)
+    private StateEntry? StoreEntry(StateEntry entry)
     {
         Invariant.That(
             entry.Created <= entry.Changed && (entry.Holder is not null || entry.Waiting.Count == 0),
             entry.Created, entry.Changed, entry.Waiting.Count);
-        Invariant.That(entry.Changed <= At.Position, entry.Changed, At.Position);
-        var known = _entries.Put(entry);
-        if (known is not null) Account(known, sign: -1);
-        Account(entry, sign: 1);
-        return known;
+        Invariant.That(entry.Changed <= LastApplied.Position, entry.Changed, LastApplied.Position);
+        var previous = _entries.Put(entry);
+        if (previous is not null) UpdateTotals(previous, sign: -1);
+        UpdateTotals(entry, sign: 1);
+        return previous;
     }
 
-    private void NoteCaller(ProgramCall caller)
+    private void RecordLastRequest(ProgramCall caller)
     {
         Invariant.That(caller.Life > 0, caller.Life); // Else a snapshot would leave it out.
-        if (caller.Node.Index >= _callers.Length) Array.Resize(ref _callers, NodeSet.Capacity);
-        _callers[caller.Node.Index] = caller;
+        if (caller.Node.Index >= _lastRequests.Length) Array.Resize(ref _lastRequests, NodeSet.Capacity);
+        _lastRequests[caller.Node.Index] = caller;
     }
 
     /// <summary>Updates the count of held entries, the used space and the digest.</summary>
     /// <param name="sign">1 for an added entry, -1 for a removed one.</param>
-    private void Account(StateEntry entry, int sign)
+    private void UpdateTotals(StateEntry entry, int sign)
     {
-        if (entry.Holder is not null) _held += sign;
-        Invariant.That(_held >= 0, _held);
-        Room.Count(entry, sign);
-        _digest ^= StateDigest.Of(entry);
+        if (entry.Holder is not null) _heldEntryCount += sign;
+        Invariant.That(_heldEntryCount >= 0, _heldEntryCount);
+        Space.AccountFor(entry, sign);
+        _digest ^= StateDigest.Compute(entry);
     }
 
-    private void Remember(StateCommand command, StateResult result)
+    private void StoreResultForRetries(StateCommand command, StateResult result)
     {
         if (command.Session is { } session)
-            _sessions.Keep(new SessionResult(session, At.Position, result), command.MaxSessions);
-        else if (command.Once != "") Keep(new KeptResult(command.Once, result));
+            _sessions.StoreResult(new SessionResult(session, LastApplied.Position, result), command.MaxSessions);
+        else if (command.Once != "") StoreKeyedResult(new KeptResult(command.Once, result));
         var maxResults = Level < FeatureLevel.ClientSessions ? MaxResultsAtLevel2 : MaxResults;
         if (_resultsInOrder.Count <= maxResults) return;
         var oldest = _resultsInOrder.Dequeue();
         _results.Remove(oldest.Once);
     }
 
-    private void Keep(KeptResult kept)
+    private void StoreKeyedResult(KeptResult keyedResult)
     {
-        _results.Add(kept.Once, kept.Result);
-        _resultsInOrder.Enqueue(kept);
+        _results.Add(keyedResult.Once, keyedResult.Result);
+        _resultsInOrder.Enqueue(keyedResult);
         Invariant.That(_results.Count == _resultsInOrder.Count, _results.Count, _resultsInOrder.Count);
     }
 }

@@ -22,20 +22,20 @@ public abstract class StateProcedure
     internal abstract bool Owns(string key);
 
     /// <summary>Carries out a call on one of the procedure's keys.</summary>
-    internal abstract StateResult Call(StateEditor state, StateAction call);
+    internal abstract StateResult Execute(StateEditor state, StateAction call);
 
     /// <summary>
     /// Whether a correct node could have made the call, whatever the state. Other calls never enter the log.
     /// </summary>
-    internal abstract bool Accepts(StateAction call);
+    internal abstract bool IsValidCall(StateAction call);
 
     /// <summary>
     /// Whether a correct node could have made this write to an unowned entry that the procedure's component reads.
     /// </summary>
-    internal virtual bool Allows(StateAction write) => true;
+    internal virtual bool IsWriteAllowed(StateAction write) => true;
 
     /// <summary>The reserve for one of its entries; null if the entry takes shared room.</summary>
-    internal virtual StateReserve? ReserveOf(string key) => null;
+    internal virtual StateReserve? GetReserve(string key) => null;
 
     /// <summary>
     /// Whether the group with this key has quorum, for <see cref="StateCommand.QuorumOf"/>. Must change nothing.
@@ -47,13 +47,13 @@ public abstract class StateProcedure
     /// change, the leader makes a call with its key, and with the revision of that change as the number. The call must
     /// change or remove the entry.
     /// </summary>
-    internal virtual TimeSpan? TimerOf(StateEntry entry) => null;
+    internal virtual TimeSpan? GetTimeout(StateEntry entry) => null;
 
     /// <summary>Returns the values that the procedure adds to the status of the replicated state.</summary>
-    internal virtual IEnumerable<StatusValue> StatusOf(StateEditor state) => [];
+    internal virtual IEnumerable<StatusValue> GetStatus(StateEditor state) => [];
 
-    /// <inheritdoc cref="IInspected.Findings"/>
-    internal virtual IEnumerable<Finding> FindingsOf(StateEditor state) => [];
+    /// <inheritdoc cref="IFindingSource.Findings"/>
+    internal virtual IEnumerable<Finding> GetFindings(StateEditor state) => [];
 
     /// <summary>
     /// Called after a command has changed any entries. The procedure may add changes to its own entries.
@@ -63,7 +63,7 @@ public abstract class StateProcedure
     }
 
     /// <summary>Called after entries that clients held have been released because their node was lost.</summary>
-    internal virtual void OnLost(StateEditor state, IEnumerable<StateEntry> lost)
+    internal virtual void OnHoldersLost(StateEditor state, IEnumerable<StateEntry> lost)
     {
     }
 }

@@ -12,7 +12,7 @@ public sealed partial record ChangeState(
     [Max(StateLimits.Parts)] IReadOnlyList<StateWrite> Writes,
     [Max(StateCommand.MaxOnce)] string Once,
     TimeSpan Patience,
-    [Since(3)] SessionSequence? Session = null) : ClientRequest, IAuthored
+    [Since(3)] SessionSequence? Session = null) : ClientRequest, IAuditedRequest
 {
     public static readonly TimeSpan MaxPatience = TimeSpan.FromHours(1);
 
@@ -27,7 +27,7 @@ public sealed partial record ChangeState(
     /// <summary>Converts the request to a command, which has no actions if the writes are invalid.</summary>
     public StateCommand ToCommand()
     {
-        StateAction[] actions = [.. Writes.Select(StateValue.ActionOf).OfType<StateAction>()];
+        StateAction[] actions = [.. Writes.Select(StateValue.ToAction).OfType<StateAction>()];
 
         // Every write must convert to an action, and an addition must be the only write to its key.
         var isSound = actions.Length == Writes.Count
@@ -35,7 +35,7 @@ public sealed partial record ChangeState(
         return new StateCommand(Conditions, isSound ? actions : [], Once, Author, Session: Session);
     }
 
-    ClientRequest IAuthored.SignedBy(StateAuthor author) => this with { Author = author };
+    ClientRequest IAuditedRequest.WithAuthor(StateAuthor author) => this with { Author = author };
 }
 
 /// <summary>
@@ -55,10 +55,10 @@ public readonly partial record struct StateWrite(
 [Wire(10, 17), Since(2)]
 public sealed partial record StateChanged(StateResult Result) : ClientAnswer
 {
-    internal override string Audited => Worded(Result.Outcome);
+    internal override string AuditOutcome => FormatOutcome(Result.Outcome);
 
     /// <summary>The answer need not wait for this node's disk, because a commit rests on a write quorum.</summary>
-    internal override bool Overtakes => true;
+    internal override bool MayOvertake => true;
 }
 
 /// <summary>A client reads the replicated state.</summary>

@@ -13,7 +13,7 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
     /// <summary>
     /// Whether the snapshot describes a valid state and matches its digest. Checked before it is stored.
     /// </summary>
-    public bool IsSound()
+    public bool IsValid()
     {
         var keys = new SortedSet<string>(StringComparer.Ordinal);
         var digest = 0UL;
@@ -21,7 +21,7 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
         {
             if (!keys.Add(entry.Key) || entry.Created > entry.Changed || entry.Changed > At.Position) return false;
             if (entry.Waiting.Count > 0 && entry is not { Holder: not null, IsExclusive: true }) return false;
-            digest ^= StateDigest.Of(entry);
+            digest ^= StateDigest.Compute(entry);
         }
 
         // The idempotency keys of the results must be unique too.
@@ -35,14 +35,14 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
         foreach (var result in sessions.SelectMany(chunk => chunk.Results))
         {
             if (result.Revision > At.Position) return false;
-            digest ^= StateDigest.Of(result);
+            digest ^= StateDigest.Compute(result);
         }
 
-        if (!Chunks.All(chunk => chunk.Audit.Holds<AuditPiece>(_ => true))) return false;
+        if (!Chunks.All(chunk => chunk.Audit.DecodesAs<AuditPiece>(_ => true))) return false;
         var trail = new AuditTrail();
         foreach (var record in Chunks.SelectMany(chunk => chunk.Audit.Unpack<AuditPiece>().Records))
         {
-            if (record.Number <= trail.Last || record.Number >= LogPoint.Limit || record.Revision > At.Position)
+            if (record.Number <= trail.LastNumber || record.Number >= LogPoint.PositionLimit || record.Revision > At.Position)
                 return false;
             trail.Add(record);
         }

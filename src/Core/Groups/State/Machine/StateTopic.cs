@@ -30,11 +30,11 @@ public static class StateTopic
     /// Quotes a text as a field of an event: on one line, without inner double quotes, and truncated at a character
     /// boundary.
     /// </summary>
-    internal static string Quote(string text, int most = StateLimits.Key)
+    internal static string Quote(string text, int maxLength = StateLimits.Key)
     {
-        if (text.Length > most)
+        if (text.Length > maxLength)
         {
-            var end = char.IsLowSurrogate(text[most]) ? most - 1 : most;
+            var end = char.IsLowSurrogate(text[maxLength]) ? maxLength - 1 : maxLength;
             text = text[..end] + "...";
         }
 

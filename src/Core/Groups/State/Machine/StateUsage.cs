@@ -10,33 +10,33 @@ internal readonly struct StateUsage(StateMachine machine, int level)
     public static readonly Gauge BytesLimit = new("state", "bytes limit");
     public static readonly Gauge Sessions = new("state", "client sessions");
 
-    private static readonly FindingKind NearlyFull = new(
+    private static readonly FindingKind NearlyFullWarning = new(
         "state-nearly-full", "finds the replicated state {percent}% full. A full state refuses new {refused}: {remedy}",
         "find large entries with 'ocf state list', and remove them with 'ocf state remove'");
 
     public IEnumerable<StatusValue> Status =>
     [
-        BytesUsed.Of(Shared),
-        BytesLimit.Of(StateLimits.Total),
-        new(StateLimits.PercentUsed, Percent),
-        new("bytes in reserves", machine.Bytes - Shared),
-        Sessions.Of(machine.Sessions),
+        BytesUsed.CreateValue(SharedBytes),
+        BytesLimit.CreateValue(StateLimits.Total),
+        new(StateLimits.PercentUsed, PercentUsed),
+        new("bytes in reserves", machine.Bytes - SharedBytes),
+        Sessions.CreateValue(machine.SessionCount),
     ];
 
     public IEnumerable<Finding> Findings
     {
         get
         {
-            if (Percent < StateLimits.WarningPercent) yield break;
-            var refused = level < FeatureLevel.StateReserves
+            if (PercentUsed < StateLimits.WarningPercent) yield break;
+            var refusedKinds = level < FeatureLevel.StateReserves
                 ? "data of clients, and until all nodes are upgraded also configurations, attributes and elections"
                 : "data of clients";
-            yield return NearlyFull.Of($"{Percent}", refused);
+            yield return NearlyFullWarning.Of($"{PercentUsed}", refusedKinds);
         }
     }
 
-    private int Shared => machine.Room.SharedAt(level);
+    private int SharedBytes => machine.Space.GetSharedBytes(level);
 
     // Rounded, or a state that refuses every new entry would show 99.
-    private long Percent => (100L * Shared + StateLimits.Total / 2) / StateLimits.Total;
+    private long PercentUsed => (100L * SharedBytes + StateLimits.Total / 2) / StateLimits.Total;
 }

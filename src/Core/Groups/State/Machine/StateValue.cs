@@ -21,18 +21,18 @@ public enum StateType
 /// </summary>
 internal static class StateValue
 {
-    public static string TextOf(long number) => number.ToString(CultureInfo.InvariantCulture);
+    public static string FormatInteger(long number) => number.ToString(CultureInfo.InvariantCulture);
 
-    public static long IntegerOf(string text) => long.Parse(text, CultureInfo.InvariantCulture);
+    public static long ParseInteger(string text) => long.Parse(text, CultureInfo.InvariantCulture);
 
     /// <summary>
     /// Converts a write to an action. Returns null if the write has two values, or is an addition without an integer.
     /// </summary>
-    public static StateAction? ActionOf(StateWrite write) => write switch
+    public static StateAction? ToAction(StateWrite write) => write switch
     {
         // The parts of a write are its key, text, bytes and integer, and whether the integer is added.
         (var key, null, null, { } number, var isAdded) => new StateAction(
-            isAdded ? StateActionKind.Add : StateActionKind.Set, key, TextOf(number), Type: StateType.Integer),
+            isAdded ? StateActionKind.Add : StateActionKind.Set, key, FormatInteger(number), Type: StateType.Integer),
         (var key, null, { } bytes, null, false) => new StateAction(
             StateActionKind.Set, key, Convert.ToBase64String(bytes.Bytes.Span), Type: StateType.Bytes),
         (var key, { } text, null, null, false) => new StateAction(StateActionKind.Set, key, text),
@@ -43,11 +43,11 @@ internal static class StateValue
     /// <summary>
     /// Returns the entry's value after an addition; null if the entry is not an integer, or the sum overflows.
     /// </summary>
-    public static long? SumOf(StateEntry? known, in StateAction add)
+    public static long? ComputeSum(StateEntry? existing, in StateAction addition)
     {
-        Invariant.That(add is { Kind: StateActionKind.Add, Type: StateType.Integer }, add.Kind, add.Type);
-        if (known is { Type: not StateType.Integer }) return null;
-        var sum = (Int128)IntegerOf(known?.Value ?? "0") + IntegerOf(add.Value);
+        Invariant.That(addition is { Kind: StateActionKind.Add, Type: StateType.Integer }, addition.Kind, addition.Type);
+        if (existing is { Type: not StateType.Integer }) return null;
+        var sum = (Int128)ParseInteger(existing?.Value ?? "0") + ParseInteger(addition.Value);
         return sum < long.MinValue || sum > long.MaxValue ? null : (long)sum;
     }
 
@@ -56,7 +56,7 @@ internal static class StateValue
         var isBytes = entry.Type == StateType.Bytes;
         var text = isBytes ? "" : entry.Value;
         var bytes = isBytes ? new Payload(Convert.FromBase64String(entry.Value)) : default;
-        var integer = entry.Type == StateType.Integer ? IntegerOf(entry.Value) : 0;
+        var integer = entry.Type == StateType.Integer ? ParseInteger(entry.Value) : 0;
         return new EntryTold(entry.Key, text, entry.Created, entry.Changed, node, entry.Type, bytes, integer);
     }
 }

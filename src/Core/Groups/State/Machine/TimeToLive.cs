@@ -14,7 +14,7 @@ internal sealed partial record ChangeStateFor(
     TimeSpan TimeToLive,
     [Max(StateCommand.MaxOnce)] string Once,
     TimeSpan Patience,
-    SessionSequence? Session = null) : ClientRequest, IAuthored
+    SessionSequence? Session = null) : ClientRequest, IAuditedRequest
 {
     /// <inheritdoc cref="ChangeState.Author"/>
     public StateAuthor? Author { get; init; }
@@ -26,10 +26,10 @@ internal sealed partial record ChangeStateFor(
     {
         get
         {
-            if (TimeToLive < TimeSpan.FromMilliseconds(1) || TimeToLive > TimeLeft.Longest)
+            if (TimeToLive < TimeSpan.FromMilliseconds(1) || TimeToLive > TimeLeft.MaxTimeToLive)
                 return "a time to live is from 1 ms to 365 days";
-            var hasReservedKey = Writes.Any(write => ClusterEntry.IsMeant(write.Key) || IsLocal(write.Key))
-                || Conditions.Any(condition => IsLocal(condition.Key));
+            var hasReservedKey = Writes.Any(write => ClusterEntry.IsMeant(write.Key) || IsLocalKey(write.Key))
+                || Conditions.Any(condition => IsLocalKey(condition.Key));
             return hasReservedKey ? "the keys of cluster/ and local/ cannot have a time to live" : null;
         }
     }
@@ -37,14 +37,14 @@ internal sealed partial record ChangeStateFor(
     /// <summary>Converts the request to a command, in which each action that writes carries the time to live.</summary>
     public StateCommand ToCommand()
     {
-        var plain = new ChangeState(Conditions, Writes, Once, Patience, Session) { Author = Author }.ToCommand();
-        var left = TimeLeft.For(TimeToLive).Pack();
-        return plain with { Actions = [.. plain.Actions.Select(each => each.Adds ? each with { Data = left } : each)] };
+        var command = new ChangeState(Conditions, Writes, Once, Patience, Session) { Author = Author }.ToCommand();
+        var timeLeft = TimeLeft.WithClockMargin(TimeToLive).Pack();
+        return command with { Actions = [.. command.Actions.Select(action => action.CanGrowState ? action with { Data = timeLeft } : action)] };
     }
 
-    private static bool IsLocal(string key) => key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
+    private static bool IsLocalKey(string key) => key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
 
-    ClientRequest IAuthored.SignedBy(StateAuthor author) => this with { Author = author };
+    ClientRequest IAuditedRequest.WithAuthor(StateAuthor author) => this with { Author = author };
 }
 
 /// <summary>
@@ -54,16 +54,16 @@ internal sealed partial record ChangeStateFor(
 [Wire]
 internal sealed partial record TimeLeft(TimeSpan Time)
 {
-    public static readonly TimeSpan Longest = TimeSpan.FromDays(365);
+    public static readonly TimeSpan MaxTimeToLive = TimeSpan.FromDays(365);
 
     /// <summary>Whether the time is in the range that a valid request can produce.</summary>
-    public bool IsSound => Time > TimeSpan.Zero && Time <= For(Longest).Time;
+    public bool IsSound => Time > TimeSpan.Zero && Time <= WithClockMargin(MaxTimeToLive).Time;
 
     /// <summary>
     /// Returns the time to live plus a margin for a fast clock: a sixteenth, capped at two seconds, but at least a
     /// thousandth.
     /// </summary>
-    public static TimeLeft For(TimeSpan timeToLive)
+    public static TimeLeft WithClockMargin(TimeSpan timeToLive)
     {
         var cappedMarginTicks = Math.Min(timeToLive.Ticks / 16, 2 * TimeSpan.TicksPerSecond);
         var marginTicks = Math.Max(timeToLive.Ticks / 1000, cappedMarginTicks);

@@ -10,15 +10,15 @@ namespace Ocf.Resources;
 /// by Pacemaker's rules, whereas a <see cref="Forecast"/> uses the manager's.
 /// </summary>
 /// <remarks>
-/// This folder exports a running cluster as a CIB. <c>ClusterDescription</c> builds it, <c>SettingsText</c> writes the
-/// options, and <c>StatusRecords</c> writes the status section. <c>SituationAttributes</c> adds what a CIB cannot
+/// This folder exports a running cluster as a CIB. <c>ClusterDescription</c> builds it, <c>SettingsExporter</c> writes the
+/// options, and <c>StatusExporter</c> writes the status section. <c>SituationAttributes</c> adds what a CIB cannot
 /// otherwise express.
 /// </remarks>
 public static class ClusterDescription
 {
     /// <summary>Exports the configuration alone, with the parameters of its agents and without fence devices.</summary>
     public static SchedulerInput Of(ClusterConfiguration configuration) =>
-        Complete(configuration, SettingsText.Of(SchedulerModel.Of(configuration).Input));
+        AddOmittedSettings(configuration, SettingsExporter.Export(SchedulerModel.GetOrCreate(configuration).Input));
 
     /// <summary>
     /// Describes the cluster as it is once all nodes are up and every resource that can run is running.
@@ -26,14 +26,14 @@ public static class ClusterDescription
     /// <param name="date">The current time, in seconds since 1970.</param>
     public static SchedulerInput Settled(ClusterConfiguration configuration, long date)
     {
-        var idle = Idle(configuration, configuration.AllNodes) with { Date = date };
-        return Of(Foresight.Rounds(idle, (_, _) => { }).Last());
+        var idle = CreateIdleSituation(configuration, configuration.AllNodes) with { Date = date };
+        return Of(PlanSimulator.RunRounds(idle, (_, _) => { }).Last());
     }
 
     /// <summary>
     /// Returns a situation in which the given members run nothing yet, and no operator has given a command.
     /// </summary>
-    internal static Situation Idle(ClusterConfiguration configuration, NodeSet members)
+    internal static Situation CreateIdleSituation(ClusterConfiguration configuration, NodeSet members)
     {
         var groups = configuration.Groups;
         var table = new ResourceTable(configuration);
@@ -49,94 +49,94 @@ public static class ClusterDescription
             IsWanted = [.. groups.Select(each => each.Started)],
             IsManaged = [.. groups.Select(each => each.IsLookedAfter)],
             Preferred = new NodeId?[groups.Count], Banned = new NodeSet[groups.Count],
-            LastTargets = new NodeId?[groups.Count], Facts = new NodeFacts(configuration).All,
+            LastTargets = new NodeId?[groups.Count], Facts = new RuleAttributes(configuration).ByNode,
         };
     }
 
     /// <summary>Exports the configuration together with the current status of every node.</summary>
     internal static SchedulerInput Of(Situation situation)
     {
-        var now = Planner.InputOf(situation);
-        var lost = FencingNeed.In(situation).NotKnownOff;
-        var input = Complete(situation.Configuration, SettingsText.Of(now.Configuration()));
+        var planningInput = Planner.CreateInput(situation);
+        var lost = FencingNeed.FindLosses(situation).NotKnownOff;
+        var input = AddOmittedSettings(situation.Configuration, SettingsExporter.Export(planningInput.BuildSchedulerInput()));
         return input with
         {
             // Enable fencing without devices, because as resources they would count towards their nodes' load.
             Options =
             [
-                .. input.Options, SchedulerModel.Block(("stonith-watchdog-timeout", "1s")),
+                .. input.Options, SchedulerModel.CreateAttributeBlock(("stonith-watchdog-timeout", "1s")),
                 SituationAttributes.Write(situation),
             ],
             HadQuorum = true,
             Status = situation.Configuration.AllNodes.Select(
-                node => StatusRecords.Of(now, situation.Table, node, lost.Contains(node))),
+                node => StatusExporter.BuildNodeRecord(planningInput, situation.Table, node, lost.Contains(node))),
         };
     }
 
     /// <summary>Adds what the scheduler's model omits: fencing and quorum options, operations, and tickets.</summary>
-    private static SchedulerInput Complete(ClusterConfiguration configuration, SchedulerInput input) => input with
+    private static SchedulerInput AddOmittedSettings(ClusterConfiguration configuration, SchedulerInput input) => input with
     {
         Options =
         [
-            SchedulerModel.Block(
+            SchedulerModel.CreateAttributeBlock(
                 ("stonith-enabled", configuration.Properties.FencingEnabled ? "true" : "false"),
                 ("stonith-action", "off"),
-                ("no-quorum-policy", Word(configuration.Properties.NoQuorumPolicy).Replace("fence", "suicide"))),
+                ("no-quorum-policy", ToKeyword(configuration.Properties.NoQuorumPolicy).Replace("fence", "suicide"))),
             .. input.Options,
         ],
-        Resources = [.. input.Resources.Select(definition => Complete(definition, configuration))],
+        Resources = [.. input.Resources.Select(definition => AddOmittedSettings(definition, configuration))],
         TicketConstraints =
         [
             .. input.TicketConstraints.Zip(
-                configuration.Tickets, (constraint, own) => own with { Resource = constraint.Resource }),
+                configuration.Tickets, (constraint, configured) => configured with { Resource = constraint.Resource }),
         ],
     };
 
     /// <summary>Adds the parameters and operations to every primitive in a definition.</summary>
-    private static ResourceDefinition Complete(ResourceDefinition definition, ClusterConfiguration configuration)
+    private static ResourceDefinition AddOmittedSettings(ResourceDefinition definition, ClusterConfiguration configuration)
     {
         if (definition.Kind != ResourceKind.Primitive)
-            return definition with { Children = [.. definition.Children.Select(one => Complete(one, configuration))] };
+            return definition with { Children = [.. definition.Children.Select(child => AddOmittedSettings(child, configuration))] };
         var resource = configuration.Resources[definition.Index];
         Invariant.That(definition.Operations.Count == 0);
         return definition with
         {
             Parameters = [new AttributeBlock(Id: "", Score: 0, Rule: null, resource.Parameters)],
-            Operations = [.. OperationsOf(resource)],
+            Operations = [.. ListOperations(resource)],
         };
     }
 
-    private static IEnumerable<OperationDefinition> OperationsOf(Resource resource)
+    private static IEnumerable<OperationDefinition> ListOperations(Resource resource)
     {
         Invariant.That(resource.Monitor >= TimeSpan.Zero);
-        yield return Operation("start");
-        yield return Operation("stop");
-        if (resource.AllowsMigration) yield return Operation("migrate_to");
-        if (resource.AllowsMigration) yield return Operation("migrate_from");
-        var monitor = Operation("monitor");
+        yield return CreateOperation("start");
+        yield return CreateOperation("stop");
+        if (resource.AllowsMigration) yield return CreateOperation("migrate_to");
+        if (resource.AllowsMigration) yield return CreateOperation("migrate_from");
+        var monitor = CreateOperation("monitor");
         if (resource.Monitor > TimeSpan.Zero)
-            yield return monitor with { IntervalMs = IntervalOf(resource, isPromoted: false) };
+            yield return monitor with { IntervalMs = GetMonitorIntervalMs(resource, isPromoted: false) };
         if (!resource.IsPromotable) yield break;
-        yield return Operation("promote");
-        yield return Operation("demote");
+        yield return CreateOperation("promote");
+        yield return CreateOperation("demote");
         if (resource.Monitor > TimeSpan.Zero)
-            yield return monitor with { IntervalMs = IntervalOf(resource, isPromoted: true), Role = Role.Promoted };
+            yield return monitor with { IntervalMs = GetMonitorIntervalMs(resource, isPromoted: true), Role = Role.Promoted };
 
-        OperationDefinition Operation(string name) => new(
+        OperationDefinition CreateOperation(string name) => new(
             Id: "", name, IntervalMs: 0, Role.Unknown, Enabled: true,
-            resource.OnFail.Special.Where(each => each.Action == name).Select(each => Word(each.Response))
+            resource.OnFail.Special.Where(each => each.Action == name).Select(each => ToKeyword(each.Response))
                 .FirstOrDefault(),
             FormattableString.Invariant($"{TimeoutOf(name).Ticks / TimeSpan.TicksPerMillisecond}ms"), Meta: []);
 
-        TimeSpan TimeoutOf(string name) => (TimeSpan)ResourceOptions.TimeoutOf(name).Get(resource);
+        TimeSpan TimeoutOf(string name) => (TimeSpan)ResourceOptions.GetTimeoutOption(name).GetValue(resource);
     }
 
     /// <summary>
     /// Returns a monitor's interval in milliseconds. The scheduler tells monitors apart by their interval, so that of
     /// the promoted role is one second longer.
     /// </summary>
-    internal static long IntervalOf(Resource resource, bool isPromoted) =>
+    internal static long GetMonitorIntervalMs(Resource resource, bool isPromoted) =>
         resource.Monitor.Ticks / TimeSpan.TicksPerMillisecond + (isPromoted ? 1000 : 0);
 
-    private static string Word(Enum value) => value.ToString().ToLowerInvariant();
+    private static string ToKeyword(Enum value) => value.ToString().ToLowerInvariant();
 }

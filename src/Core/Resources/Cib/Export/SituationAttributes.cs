@@ -14,8 +14,8 @@ namespace Ocf.Resources;
 internal static class SituationAttributes
 {
     // The names of the properties that hold the cluster-wide fields, and the detached nodes.
-    public const string Cluster = "ocf-situation";
-    public const string Detached = "ocf-detached";
+    public const string ClusterProperty = "ocf-situation";
+    public const string DetachedProperty = "ocf-detached";
 
     /// <summary>The number that encodes an absent node or score.</summary>
     public const long None = long.MinValue;
@@ -27,69 +27,69 @@ internal static class SituationAttributes
     public static readonly (Func<Situation, long> Get, Func<Situation, long, Situation> With)[] Fields =
     [
         // The members come first, because decoding them creates the situation that the other fields modify.
-        (it => Of(it.Members), (it, bits) => ClusterDescription.Idle(it.Configuration, NodesOf(it, bits))),
-        (it => Of(it.KnownOff), (it, bits) => it with { KnownOff = NodesOf(it, bits) }),
-        (it => Of(it.Seen), (it, bits) => it with { Seen = NodesOf(it, bits) }),
-        (it => Of(it.Standby), (it, bits) => it with { Standby = NodesOf(it, bits) }),
-        (it => Of(it.Locked), (it, bits) => it with { Locked = NodesOf(it, bits) }),
-        (it => Of(it.Unsteady), (it, bits) => it with { Unsteady = NodesOf(it, bits) }),
-        (it => Of(it.Flapping), (it, bits) => it with { Flapping = NodesOf(it, bits) }),
-        (it => Of(it.Maintenance), (it, bits) => it with { Maintenance = NodesOf(it, bits) }),
-        (it => Of(it.Leaving), (it, bits) => it with { Leaving = NodesOf(it, bits) }),
-        (it => Of(it.MayMigrate), (it, flag) => it with { MayMigrate = flag != 0 }),
-        (it => (long)it.Currency, (it, number) => it with { Currency = (StateCurrency)number }),
-        (it => Of(it.Remembered), (it, bits) => it with { Remembered = NodesOf(it, bits) }),
+        (state => Encode(state.Members), (state, bits) => ClusterDescription.CreateIdleSituation(state.Configuration, DecodeNodes(state, bits))),
+        (state => Encode(state.KnownOff), (state, bits) => state with { KnownOff = DecodeNodes(state, bits) }),
+        (state => Encode(state.Seen), (state, bits) => state with { Seen = DecodeNodes(state, bits) }),
+        (state => Encode(state.Standby), (state, bits) => state with { Standby = DecodeNodes(state, bits) }),
+        (state => Encode(state.Locked), (state, bits) => state with { Locked = DecodeNodes(state, bits) }),
+        (state => Encode(state.Unsteady), (state, bits) => state with { Unsteady = DecodeNodes(state, bits) }),
+        (state => Encode(state.Flapping), (state, bits) => state with { Flapping = DecodeNodes(state, bits) }),
+        (state => Encode(state.Maintenance), (state, bits) => state with { Maintenance = DecodeNodes(state, bits) }),
+        (state => Encode(state.Leaving), (state, bits) => state with { Leaving = DecodeNodes(state, bits) }),
+        (state => Encode(state.MayMigrate), (state, flag) => state with { MayMigrate = flag != 0 }),
+        (state => (long)state.StateFreshness, (state, number) => state with { StateFreshness = (StateFreshness)number }),
+        (state => Encode(state.SeenBeforeRestart), (state, bits) => state with { SeenBeforeRestart = DecodeNodes(state, bits) }),
     ];
 
     /// <summary>Encodes the cluster-wide fields, each group, and each resource's status on each node.</summary>
-    public static AttributeBlock Write(Situation now)
+    public static AttributeBlock Write(Situation situation)
     {
-        var configuration = now.Configuration;
-        var table = Foresight.Settled(now);
+        var configuration = situation.Configuration;
+        var table = PlanSimulator.CompletePendingActions(situation);
         var values = new List<(string, string)>();
-        Add(Cluster, [.. Fields.Select(each => each.Get(now))]);
+        AddProperty(ClusterProperty, [.. Fields.Select(each => each.Get(situation))]);
         foreach (var (i, group) in configuration.Groups.Index())
-            Add(
-                NameOf(group), Of(now.IsWanted[i]), Of(now.IsManaged[i]), Of(now.Preferred[i]), Of(now.Banned[i]),
-                Of(now.LastTargets[i]), Of(now.LockOn(group) is not null), Of(now.LockOn(group)?.Node),
-                now.EnabledMembersOf(group));
-        foreach (var node in now.Members)
+            AddProperty(
+                GetPropertyName(group), Encode(situation.IsWanted[i]), Encode(situation.IsManaged[i]), Encode(situation.Preferred[i]), Encode(situation.Banned[i]),
+                Encode(situation.LastTargets[i]), Encode(situation.LockOn(group) is not null), Encode(situation.LockOn(group)?.Node),
+                situation.GetEnabledMemberCount(group));
+        foreach (var node in situation.Members)
         {
-            values.AddRange((now.Facts?[node.Index] ?? []).Select(fact => (FactsOf(node) + fact.Name, fact.Value)));
+            values.AddRange((situation.Facts?[node.Index] ?? []).Select(fact => (GetAttributePrefix(node) + fact.Name, fact.Value)));
             foreach (var (i, resource) in configuration.Resources.Index())
             {
                 var status = table[node, i];
-                var score = now.PromotionScoreOf(i, node);
+                var score = situation.GetPromotionScore(i, node);
                 if (status is { State: ResourceState.Stopped, FailCount: 0, Ban: ResourceBan.None } && score is null)
                     continue;
-                Add(
-                    NameOf(resource, node), (long)status.State, status.FailCount, (long)status.Ban,
+                AddProperty(
+                    GetPropertyName(resource, node), (long)status.State, status.FailCount, (long)status.Ban,
                     (long)status.Demands, score ?? None);
             }
         }
 
-        if (!now.Away.IsEmpty) Add(Detached, Of(now.Away));
-        foreach (var node in now.Away & now.Detached.Described)
+        if (!situation.AbsentDetached.IsEmpty) AddProperty(DetachedProperty, Encode(situation.AbsentDetached));
+        foreach (var node in situation.AbsentDetached & situation.Detached.NodesWithKnownResources)
         foreach (var resource in configuration.Resources)
-            Add(NameOf(resource, node), (long)now.Detached.StateOf(node, resource.Id));
-        return SchedulerModel.Block(values);
+            AddProperty(GetPropertyName(resource, node), (long)situation.Detached.StateOf(node, resource.Id));
+        return SchedulerModel.CreateAttributeBlock(values);
 
-        void Add(string name, params long[] numbers) =>
+        void AddProperty(string name, params long[] numbers) =>
             values.Add((name, string.Join(' ', numbers.Select(each => each.ToString(CultureInfo.InvariantCulture)))));
     }
 
-    public static string NameOf(ResourceGroup group) => $"ocf-group-{group.Id}";
+    public static string GetPropertyName(ResourceGroup group) => $"ocf-group-{group.Id}";
 
-    public static string NameOf(Resource resource, NodeId node) => $"ocf-instance-{node.Index}-{resource.Id}";
+    public static string GetPropertyName(Resource resource, NodeId node) => $"ocf-instance-{node.Index}-{resource.Id}";
 
-    public static string FactsOf(NodeId node) => $"ocf-attribute-{node.Index}-";
+    public static string GetAttributePrefix(NodeId node) => $"ocf-attribute-{node.Index}-";
 
-    public static long Of(NodeSet nodes) => unchecked((long)nodes.Bits);
+    public static long Encode(NodeSet nodes) => unchecked((long)nodes.Bits);
 
-    public static NodeSet NodesOf(Situation of, long bits) =>
-        new NodeSet(unchecked((ulong)bits)) & of.Configuration.AllNodes;
+    public static NodeSet DecodeNodes(Situation situation, long bits) =>
+        new NodeSet(unchecked((ulong)bits)) & situation.Configuration.AllNodes;
 
-    public static long Of(bool flag) => flag ? 1 : 0;
+    public static long Encode(bool flag) => flag ? 1 : 0;
 
-    public static long Of(NodeId? node) => node?.Index ?? None;
+    public static long Encode(NodeId? node) => node?.Index ?? None;
 }

@@ -13,35 +13,35 @@ internal sealed class FailCount
         Invariant.That(instance.IsPrimitive);
         _instance = instance;
         _isAnonymous = instance.EnclosingClone is { Clone.IsUnique: false };
-        if (node.Failures.Count == 0) return;
-        Count = Sum(node, count: 0);
+        if (node.FailureAttributes.Count == 0) return;
+        Count = AddFailCounts(node, count: 0);
         if (instance is { IsContainer: true, Definition.IsImplied: false })
         {
             // What fails in a container counts as its failure.
-            foreach (var inside in state.Primitives)
-                if (inside.Container == instance)
-                    Count = new FailCount(inside).Sum(node, Count);
+            foreach (var contained in state.Primitives)
+                if (contained.Container == instance)
+                    Count = new FailCount(contained).AddFailCounts(node, Count);
         }
 
         var timeout = instance.FailureTimeoutMs;
         if (Count == 0 || timeout <= 0) return;
-        long last = 0;
-        foreach (var value in ValuesOf("last-failure-", node)) last = Math.Max(last, Written.Milliseconds(value));
-        HasExpired = last > 0 && last + timeout <= state.Input.Now * 1000;
+        long lastFailureMs = 0;
+        foreach (var value in FindAttributeValues("last-failure-", node)) lastFailureMs = Math.Max(lastFailureMs, Written.Milliseconds(value));
+        HasExpired = lastFailureMs > 0 && lastFailureMs + timeout <= state.Input.Now * 1000;
     }
 
     /// <summary>Creates an instance that only reads the attributes of a resource inside a container.</summary>
-    private FailCount(Instance inside) => _instance = inside;
+    private FailCount(Instance contained) => _instance = contained;
 
     public int Count { get; }
 
     /// <summary>Whether the resource's <c>failure-timeout</c> has passed since its last failure.</summary>
     public bool HasExpired { get; }
 
-    private int Sum(Node node, int count)
+    private int AddFailCounts(Node node, int count)
     {
         Invariant.That(count >= 0);
-        foreach (var value in ValuesOf("fail-count-", node)) count = Score.Add(count, Written.Score(value));
+        foreach (var value in FindAttributeValues("fail-count-", node)) count = Score.Add(count, Written.Score(value));
         return count;
     }
 
@@ -49,32 +49,32 @@ internal sealed class FailCount
     /// Returns the values of this resource's attributes with the given prefix. The attributes are sorted, so a binary
     /// search finds them.
     /// </summary>
-    private IEnumerable<string> ValuesOf(string prefix, Node node)
+    private IEnumerable<string> FindAttributeValues(string prefix, Node node)
     {
-        var start = prefix + (_isAnonymous ? _instance.Definition.Id : _instance.Id);
-        var all = node.Failures;
+        var namePrefix = prefix + (_isAnonymous ? _instance.Definition.Id : _instance.Id);
+        var attributes = node.FailureAttributes;
         var low = 0;
-        var high = all.Count;
+        var high = attributes.Count;
         while (low < high)
         {
             var middle = (low + high) / 2;
-            if (string.CompareOrdinal(all[middle].Key, start) < 0) low = middle + 1;
+            if (string.CompareOrdinal(attributes[middle].Key, namePrefix) < 0) low = middle + 1;
             else high = middle;
         }
 
-        for (; low < all.Count && all[low].Key.StartsWith(start, StringComparison.Ordinal); low++)
-            if (IsMeant(all[low].Key.AsSpan(start.Length)))
-                yield return all[low].Value;
+        for (; low < attributes.Count && attributes[low].Key.StartsWith(namePrefix, StringComparison.Ordinal); low++)
+            if (IsOwnAttribute(attributes[low].Key.AsSpan(namePrefix.Length)))
+                yield return attributes[low].Value;
     }
 
     /// <summary>
     /// Whether an attribute belongs to this resource, given the rest of its name after the id. That rest may hold an
     /// instance number, and then an operation.
     /// </summary>
-    private bool IsMeant(ReadOnlySpan<char> rest)
+    private bool IsOwnAttribute(ReadOnlySpan<char> suffix)
     {
-        var end = rest.IndexOf('#');
-        if (end >= 0) rest = rest[..end];
-        return rest.IsEmpty || (_isAnonymous && rest[0] == ':' && rest.LastIndexOf(':') == 0);
+        var end = suffix.IndexOf('#');
+        if (end >= 0) suffix = suffix[..end];
+        return suffix.IsEmpty || (_isAnonymous && suffix[0] == ':' && suffix.LastIndexOf(':') == 0);
     }
 }

@@ -6,61 +6,61 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>Derives from the nodes' operation records which resource is active where, and what has failed.</summary>
 /// <remarks>
 /// This folder derives the state of a cluster from a CIB. <c>NodeReader</c> reads the nodes, and
-/// <see cref="Expansion"/> adds what the configuration implies. <c>HistoryReader</c> runs a <see cref="Replay"/> for
-/// each resource on each node. <see cref="Migrations"/>, <c>MultipleActive</c> and <c>ParameterChanges</c> handle the
+/// <see cref="ImpliedResourceExpander"/> adds what the configuration implies. <c>HistoryReader</c> runs a <see cref="OperationReplay"/> for
+/// each resource on each node. <see cref="MigrationReader"/>, <c>MultipleActiveHandler</c> and <c>ParameterChangeDetector</c> handle the
 /// special cases.
 /// </remarks>
-internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
+internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
 {
     // OCF exit codes.
     private const int GenericError = 1;
     private const int NotRunning = 7;
 
     // The recorded outgoing migrations that have yet to be matched with their targets' records.
-    private readonly List<(Instance Instance, Node Source, OperationRecord Departure)> _departures = [];
+    private readonly List<(Instance Instance, Node Source, OperationRecord Departure)> _outgoingMigrations = [];
 
     public void Read()
     {
-        Invariant.That(_departures.Count == 0);
+        Invariant.That(_outgoingMigrations.Count == 0);
         // Clone instances are numbered in the order in which their nodes have reported.
-        var order = new List<Node>(state.Nodes.Count);
+        var orderedNodes = new List<Node>(state.Nodes.Count);
         for (var index = 0; index < state.Input.Status.Count; index++)
-            if (NodeOf(state.Input.Status[index]) is { } node && !order.Contains(node))
-                order.Add(node);
+            if (FindNode(state.Input.Status[index]) is { } node && !orderedNodes.Contains(node))
+                orderedNodes.Add(node);
         foreach (var node in state.Nodes)
-            if (!order.Contains(node))
-                order.Add(node);
+            if (!orderedNodes.Contains(node))
+                orderedNodes.Add(node);
 
         // Read the members in two passes, so that instances that may be replaced get the higher numbers.
-        foreach (var isReplaced in (ReadOnlySpan<bool>)[false, true])
-            foreach (var node in order)
+        foreach (var replaceableFilter in (ReadOnlySpan<bool>)[false, true])
+            foreach (var node in orderedNodes)
                 if (!node.IsRemote)
-                    Read(node, isReplaced);
-        new Migrations(state).Read(_departures);
-        _departures.Clear();
+                    Read(node, replaceableFilter);
+        new MigrationReader(state).Read(_outgoingMigrations);
+        _outgoingMigrations.Clear();
         // A remote node's own state follows from its connection, which members have recorded.
-        if (order.Exists(node => node.IsRemote))
-            foreach (var node in order.Where(node => node.IsRemote).OrderBy(node => node.Kind))
+        if (orderedNodes.Exists(node => node.IsRemote))
+            foreach (var node in orderedNodes.Where(node => node.IsRemote).OrderBy(node => node.Kind))
             {
-                RemoteNodes.Read(state, node);
+                RemoteNodes.DeriveState(state, node);
                 // Without fencing, what a node has recorded ends with its connection.
                 if (state.Options.FencingEnabled || node.Connection is not { IsActive: false }) Read(node);
                 RemoteNodes.RecoverGuest(node);
             }
 
-        new Migrations(state).Read(_departures);
-        MultipleActive.Read(state);
+        new MigrationReader(state).Read(_outgoingMigrations);
+        MultipleActiveHandler.Apply(state);
         foreach (var instance in state.Primitives)
             foreach (var node in state.Nodes)
                 instance.IsKnownOn[node.Index] = instance.Records[node.Index] is not null;
     }
 
-    private Node? NodeOf(NodeRecord record) => state.NodeWithId(record.Id) ?? state.NodeNamed(record.Name);
+    private Node? FindNode(NodeRecord record) => state.FindNodeById(record.Id) ?? state.FindNodeByName(record.Name);
 
-    /// <param name="isReplaced">
-    /// Reads only the records for which <see cref="IsReplaced"/> has this value; null reads all.
+    /// <param name="replaceableFilter">
+    /// Reads only the records for which <see cref="IsReplaceable"/> has this value; null reads all.
     /// </param>
-    private void Read(Node node, bool? isReplaced = null)
+    private void Read(Node node, bool? replaceableFilter = null)
     {
         Invariant.That(node.Index < state.Nodes.Count);
         // A node that was powered off or left cleanly runs nothing, except unmanaged resources, which nobody has
@@ -70,10 +70,10 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         for (var index = 0; index < records.Count; index++)
         {
             var record = records[index];
-            var isRecordReplaced = IsReplaced(node, record);
-            var isForThisPass = isReplaced is null || isReplaced == isRecordReplaced;
+            var isReplaceable = IsReplaceable(node, record);
+            var isForThisPass = replaceableFilter is null || replaceableFilter == isReplaceable;
             if (!isForThisPass || record.Operations.Count == 0) continue;
-            var isHandled = !isGone && IsAbsent(node, record);
+            var isHandled = !isGone && TryRecordAbsence(node, record);
             if (!isHandled) Read(node, record, isGone);
         }
     }
@@ -82,13 +82,13 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     /// Whether another instance may start before this record's node is off. Such an instance is numbered after those
     /// that are running. In an Ocf cluster, so is a failed one (a-failed-probe-does-not-displace-a-healthy-instance).
     /// </summary>
-    private bool IsReplaced(Node node, ResourceRecord record)
+    private bool IsReplaceable(Node node, ResourceRecord record)
     {
-        if (!state.Has(Quirk.FailedInstanceKeepsNumber)
+        if (!state.HasQuirk(Quirk.FailedInstanceKeepsNumber)
             && record.Operations is [.., { Task: "monitor", ExitCode: GenericError }]
             && state.Find(record.Id)?.Primitives[0].EnclosingClone is not null) return true;
         return !node.IsOnline && (!state.Options.FencingEnabled
-            || (state.Find(record.Id) ?? state.Find(WithoutNumber(record.Id)))
+            || (state.Find(record.Id) ?? state.Find(StripInstanceNumber(record.Id)))
                 ?.Primitives[0].Meta["requires"] is "nothing" or "quorum");
     }
 
@@ -96,7 +96,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     /// Handles the common record of a probe that found nothing, and returns true if this is one. There are nodes times
     /// resources of these, so they skip the replay.
     /// </summary>
-    private bool IsAbsent(Node node, ResourceRecord record)
+    private bool TryRecordAbsence(Node node, ResourceRecord record)
     {
         Invariant.That(record.Operations.Count > 0);
         if (record.Operations is not
@@ -114,76 +114,76 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     private void Read(Node node, ResourceRecord record, bool isGone)
     {
         Invariant.That(record.Operations.Count > 0);
-        if (isGone && !IsThoughtActive(node, record)) return;
-        var (instance, replay) = Match(node, record);
+        if (isGone && !CheckActiveOnGoneNode(node, record)) return;
+        var (instance, replay) = MatchRecord(node, record);
         if (instance is null) return;
         if (replay.IsKnown || replay.Role > Role.Stopped) instance.Records[node.Index] = record;
         instance.HasFailedToPromote |= replay.HasFailedToPromote;
         if (replay.IsFailureIgnored) instance.IsFailureIgnored = true;
-        if (replay.IsHopeless)
-            foreach (var each in Alike(instance))
+        if (replay.IsUnusableEverywhere)
+            foreach (var each in GetInstancesSharingFailures(instance))
                 Array.Fill(each.Scores, Score.MinusInfinity);
-        if (replay.IsUnfit) Ban(instance, node);
-        if (replay.IsUnfit && instance.Home == node) instance.NextRole = Role.Stopped;
+        if (replay.IsUnusableOnNode) Ban(instance, node);
+        if (replay.IsUnusableOnNode && instance.BundleNode == node) instance.NextRole = Role.Stopped;
         if (replay.HasFailedToStop) instance.Scores[node.Index] = Score.MinusInfinity;
-        if (replay.Departure is { } departure) _departures.Add((instance, node, departure));
+        if (replay.OutgoingMigration is { } departure) _outgoingMigrations.Add((instance, node, departure));
         if (replay.Role <= Role.Stopped)
         {
-            if (replay.Response > FailureResponse.Restart) Respond(instance, node, replay.Response);
+            if (replay.Response > FailureResponse.Restart) ApplyFailureResponse(instance, node, replay.Response);
             return;
         }
 
-        if (node is { IsOnline: false, IsUnclean: false } && !isGone && !RemoteNodes.MayRun(state, node, instance))
+        if (node is { IsOnline: false, IsUnclean: false } && !isGone && !RemoteNodes.MayStillRunOn(state, node, instance))
             return;
 
         // A failure on a node that will be fenced says nothing about the copy that runs here.
         if (instance.RunningOn is [{ IsUnclean: true } lost] && state.CanFence(lost) && !node.IsUnclean)
             instance.IsFailed = false;
-        instance.RunOn(node, replay.Role);
-        instance.MustRestart |= state.Obsolete.Contains((record.Id, node));
+        instance.MarkRunningOn(node, replay.Role);
+        instance.MustRestart |= state.ObsoleteRecords.Contains((record.Id, node));
         instance.IsStarting = replay.IsStarting;
         // Ignore the last failures recorded by a remote node that has lost its connection.
         if (node.IsOnline || node.Kind != NodeKind.Remote || replay.Response == FailureResponse.Stop)
-            Respond(instance, node, replay.Response);
+            ApplyFailureResponse(instance, node, replay.Response);
     }
 
     /// <summary>
     /// Whether a resource may still be active on a node that is gone. A node that left cleanly has stopped everything
     /// that is managed. If its records show otherwise, the shutdown is not trusted and the node is fenced.
     /// </summary>
-    private bool IsThoughtActive(Node node, ResourceRecord record)
+    private bool CheckActiveOnGoneNode(Node node, ResourceRecord record)
     {
-        var known = state.Find(record.Id) ?? state.Find(WithoutNumber(record.Id));
+        var known = state.Find(record.Id) ?? state.Find(StripInstanceNumber(record.Id));
         if (!state.Options.FencingEnabled) return false;
         if (known is null)
         {
             known = tree.AddOrphan(record);
-            RemoteNodes.ConnectRemoved(state, known);
+            RemoteNodes.LinkOrphanedConnection(state, known);
         }
-        var part = known.FindPart(WithoutNumber(record.Id));
+        var part = known.FindPrimitive(StripInstanceNumber(record.Id));
         if (!known.IsManaged || part is { IsManaged: false } || node.IsUnderMaintenance) return true;
-        var replay = new Replay(state, known.Primitives[0], node, record);
+        var replay = new OperationReplay(state, known.Primitives[0], node, record);
         if (replay.Role <= Role.Stopped) return false;
-        node.Fence(record.Id + " is thought to be active there");
+        node.MarkForFencing(record.Id + " is thought to be active there");
         return true;
     }
 
     private static void Ban(Instance instance, Node node)
     {
         Invariant.That(instance.IsPrimitive);
-        foreach (var each in Alike(instance)) each.Scores[node.Index] = Score.MinusInfinity;
-        if (instance.EnclosingClone is { Clone.IsUnique: false } whole) whole.Scores[node.Index] = Score.MinusInfinity;
+        foreach (var each in GetInstancesSharingFailures(instance)) each.Scores[node.Index] = Score.MinusInfinity;
+        if (instance.EnclosingClone is { Clone.IsUnique: false } clone) clone.Scores[node.Index] = Score.MinusInfinity;
     }
 
     /// <summary>
     /// Returns the instances that share this one's failures: all instances of an anonymous clone, or else only this
     /// one.
     /// </summary>
-    private static Instance[] Alike(Instance instance) =>
+    private static Instance[] GetInstancesSharingFailures(Instance instance) =>
         (instance.EnclosingClone is { Clone.IsUnique: false } clone ? clone : instance).Primitives;
 
     /// <summary>Applies the <c>on-fail</c> response to a failure of the instance on the node.</summary>
-    private void Respond(Instance instance, Node node, FailureResponse response)
+    private void ApplyFailureResponse(Instance instance, Node node, FailureResponse response)
     {
         Invariant.That(instance.IsPrimitive);
         if (response == FailureResponse.Ignore) return;
@@ -205,7 +205,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
                 instance.IsManaged = false;
                 break;
             case FailureResponse.Stop:
-                foreach (var each in Alike(instance))
+                foreach (var each in GetInstancesSharingFailures(instance))
                 {
                     each.NextRole = Role.Stopped;
                     Array.Fill(each.Scores, Score.MinusInfinity);
@@ -220,10 +220,10 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
                 container.IsFailed |= instance.RemoteNode is not null;
                 break;
             case FailureResponse.ResetRemote:
-                RemoteNodes.Reset(state, instance);
+                RemoteNodes.FenceAfterConnectionFailure(state, instance);
                 break;
-            case FailureResponse.Fence when state.Has(Quirk.FencesInMaintenance) || !node.IsUnderMaintenance:
-                node.Fence(instance.Id + " failed there");
+            case FailureResponse.Fence when state.HasQuirk(Quirk.FencesInMaintenance) || !node.IsUnderMaintenance:
+                node.MarkForFencing(instance.Id + " failed there");
                 break;
         }
     }
@@ -232,42 +232,42 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     /// Finds the instance that a record is about, and replays the record. An unknown id becomes an orphan. The instance
     /// is null if the record matches none.
     /// </summary>
-    private (Instance? Instance, Replay Replay) Match(Node node, ResourceRecord record)
+    private (Instance? Instance, OperationReplay Replay) MatchRecord(Node node, ResourceRecord record)
     {
-        var plain = WithoutNumber(record.Id);
-        var known = state.Find(record.Id) ?? state.Find(plain);
-        if (known is { IsOrphan: true, Parent: null }) plain = known.Id;
-        if (known is not null && HasOtherAgent(known, plain, record)) state.Obsolete.Add((record.Id, node));
-        if (known is not null && known.FindPart(plain) is null)
-            return (null, new Replay(state, known.Primitives[0], node, record));
+        var baseId = StripInstanceNumber(record.Id);
+        var known = state.Find(record.Id) ?? state.Find(baseId);
+        if (known is { IsOrphan: true, Parent: null }) baseId = known.Id;
+        if (known is not null && HasOtherAgent(known, baseId, record)) state.ObsoleteRecords.Add((record.Id, node));
+        if (known is not null && known.FindPrimitive(baseId) is null)
+            return (null, new OperationReplay(state, known.Primitives[0], node, record));
 
         if (known is null)
         {
             var orphan = tree.AddOrphan(record);
-            RemoteNodes.ConnectRemoved(state, orphan);
-            return (orphan, new Replay(state, orphan, node, record));
+            RemoteNodes.LinkOrphanedConnection(state, orphan);
+            return (orphan, new OperationReplay(state, orphan, node, record));
         }
 
         Invariant.That(known.Primitives.Length > 0);
         var clone = known.Clone is null ? known.EnclosingClone : known;
-        if (clone is not null) return MatchInstance(clone, plain, node, record);
-        return (known, new Replay(state, known, node, record));
+        if (clone is not null) return MatchCloneInstance(clone, baseId, node, record);
+        return (known, new OperationReplay(state, known, node, record));
     }
 
-    private (Instance? Instance, Replay Replay) MatchInstance(
-        Instance clone, string plain, Node node, ResourceRecord record)
+    private (Instance? Instance, OperationReplay Replay) MatchCloneInstance(
+        Instance clone, string baseId, Node node, ResourceRecord record)
     {
         Invariant.That(clone.Clone is not null);
         if (clone.Clone.IsUnique)
         {
-            var one = clone.Primitives.FirstOrDefault(each => each.Id == record.Id) ?? tree.AddOrphan(record);
-            return (one, new Replay(state, one, node, record));
+            var uniqueInstance = clone.Primitives.FirstOrDefault(each => each.Id == record.Id) ?? tree.AddOrphan(record);
+            return (uniqueInstance, new OperationReplay(state, uniqueInstance, node, record));
         }
 
-        var sample = ResourceTree.Part(clone.Children[0], plain);
-        var replay = new Replay(state, sample, node, record);
-        var instance = tree.MatchAnonymous(clone, plain, node, replay.Role > Role.Stopped);
-        if (record.Id == plain) clone.HasPlainRecords = true;
+        var sample = InstanceBuilder.GetPrimitive(clone.Children[0], baseId);
+        var replay = new OperationReplay(state, sample, node, record);
+        var instance = tree.MatchAnonymousInstance(clone, baseId, node, replay.Role > Role.Stopped);
+        if (record.Id == baseId) clone.HasUnnumberedRecords = true;
         if (instance is null) sample.Records[node.Index] ??= record;
         else if (replay.Role > Role.Stopped) instance.RecordedId = record.Id;
         return (instance, replay);
@@ -276,15 +276,15 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     /// <summary>
     /// Whether the record's id now belongs to something else: another agent, or a clone instead of a primitive.
     /// </summary>
-    private static bool HasOtherAgent(Instance known, string plain, ResourceRecord record)
+    private static bool HasOtherAgent(Instance known, string baseId, ResourceRecord record)
     {
-        Invariant.That(record.Id.StartsWith(plain, StringComparison.Ordinal));
-        var same = known.FindPart(plain)?.Definition;
-        return same is null || (same.Type, same.Class, same.Provider) != (record.Type, record.Class, record.Provider);
+        Invariant.That(record.Id.StartsWith(baseId, StringComparison.Ordinal));
+        var definition = known.FindPrimitive(baseId)?.Definition;
+        return definition is null || (definition.Type, definition.Class, definition.Provider) != (record.Type, record.Class, record.Provider);
     }
 
     /// <summary>Removes a clone instance's number from an id: <c>db:1</c> becomes <c>db</c>.</summary>
-    private static string WithoutNumber(string id)
+    private static string StripInstanceNumber(string id)
     {
         var colon = id.LastIndexOf(':');
         if (colon < 0) return id;

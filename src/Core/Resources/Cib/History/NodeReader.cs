@@ -11,15 +11,15 @@ internal sealed class NodeReader(ClusterState state)
     {
         Invariant.That(state.Nodes.Count == 0);
         for (var i = 0; i < definitions.Count; i++)
-            if (state.NodeWithId(definitions[i].Id) is null)
-                state.Add(new Node(state.Nodes.Count, definitions[i]));
+            if (state.FindNodeById(definitions[i].Id) is null)
+                state.AddNode(new Node(state.Nodes.Count, definitions[i]));
         var records = state.Input.Status;
         // A remote node whose connection was taken out of the configuration may still run something.
         for (var i = 0; i < records.Count; i++)
-            if (records[i] is { IsRemote: true, Resources.Count: > 0 } record && state.NodeNamed(record.Name) is null)
-                state.Add(new Node(state.Nodes.Count, new NodeDefinition(record.Id, record.Name, NodeKind.Remote)));
+            if (records[i] is { IsRemote: true, Resources.Count: > 0 } record && state.FindNodeByName(record.Name) is null)
+                state.AddNode(new Node(state.Nodes.Count, new NodeDefinition(record.Id, record.Name, NodeKind.Remote)));
         for (var i = 0; i < records.Count; i++)
-            if ((state.NodeWithId(records[i].Id) ?? state.NodeNamed(records[i].Name)) is { } node)
+            if ((state.FindNodeById(records[i].Id) ?? state.FindNodeByName(records[i].Name)) is { } node)
                 node.Record ??= records[i];
         foreach (var node in state.Nodes) Read(node);
         FenceIfQuorumLost();
@@ -34,31 +34,31 @@ internal sealed class NodeReader(ClusterState state)
         if (state.HasQuorum || !state.Input.HadQuorum || state.Options.QuorumPolicy != QuorumPolicy.Suicide) return;
         foreach (var node in state.Nodes)
             if (node.IsOnline)
-                node.Fence("cluster does not have quorum");
+                node.MarkForFencing("cluster does not have quorum");
     }
 
     private void Read(Node node)
     {
         Invariant.That(!node.IsOnline);
         state.SetAttributes(node, node.Record?.Attributes ?? []);
-        if (node.Attributes.All.Any(IsOfFailure)) node.Failures = [.. node.Attributes.All.Where(IsOfFailure)];
-        node.IsStandby = node.Attributes.Flag("standby");
-        node.IsUnderMaintenance = node.Attributes.Flag("maintenance")
+        if (node.Attributes.All.Any(IsFailureAttribute)) node.FailureAttributes = [.. node.Attributes.All.Where(IsFailureAttribute)];
+        node.IsStandby = node.Attributes.GetBoolean("standby");
+        node.IsUnderMaintenance = node.Attributes.GetBoolean("maintenance")
             || node is { IsRemote: false, Record.UnderMaintenance: true };
         if (node.IsRemote) return;
-        node.IsShuttingDown = IsLeaving(node);
+        node.IsShuttingDown = IsShutdownRequested(node);
         if (state.Options.FencingEnabled) ReadWithFencing(node);
         else ReadWithoutFencing(node);
         var mayBeTerminated = state.Options.FencingEnabled && node is { IsOnline: true, IsShuttingDown: false };
-        if (mayBeTerminated && IsTerminationRequested(node)) node.Fence("termination was requested");
+        if (mayBeTerminated && IsTerminationRequested(node)) node.MarkForFencing("termination was requested");
     }
 
     private static bool IsTerminationRequested(Node node) =>
-        node.Attributes.Flag("terminate") || node.Attributes.Score("terminate") > 0;
+        node.Attributes.GetBoolean("terminate") || node.Attributes.GetScore("terminate") > 0;
 
-    private static bool IsLeaving(Node node) => node.Attributes["shutdown"] is { Length: > 0 } since && since != "0";
+    private static bool IsShutdownRequested(Node node) => node.Attributes["shutdown"] is { Length: > 0 } shutdownTime && shutdownTime != "0";
 
-    private static bool IsOfFailure(KeyValuePair<string, string> attribute) =>
+    private static bool IsFailureAttribute(KeyValuePair<string, string> attribute) =>
         attribute.Key.StartsWith("fail-count-", StringComparison.Ordinal)
         || attribute.Key.StartsWith("last-failure-", StringComparison.Ordinal);
 
@@ -69,15 +69,15 @@ internal sealed class NodeReader(ClusterState state)
     private void ReadWithFencing(Node node)
     {
         Invariant.That(!node.IsRemote);
-        if (node.Record is not { InCluster: { } isIn } record)
+        if (node.Record is not { InCluster: { } isInCluster } record)
         {
             // A node that was never seen may run anything.
-            if (state.Options.StartupFencing) node.Fence("node is unseen");
+            if (state.Options.StartupFencing) node.MarkForFencing("node is unseen");
             return;
         }
 
-        if (record.Join == "banned" && !node.IsShuttingDown) node.Fence("peer was refused as a member");
-        if (isIn && record.ProcessOnline)
+        if (record.Join == "banned" && !node.IsShuttingDown) node.MarkForFencing("peer was refused as a member");
+        if (isInCluster && record.ProcessOnline)
         {
             node.IsOnline = true;
             node.IsPending = !node.IsShuttingDown && (record.Join != "member" || record.Expected == "down");
@@ -86,9 +86,9 @@ internal sealed class NodeReader(ClusterState state)
 
         // The process has ended after a requested shutdown, so the node has left cleanly.
         if (record is { ProcessOnline: false } && node.IsShuttingDown) return;
-        node.IsOnline = isIn;
-        if (record.Expected != "member") node.IsPending = isIn;
-        else node.Fence(isIn ? "peer process is no longer available" : "peer is no longer part of the cluster");
+        node.IsOnline = isInCluster;
+        if (record.Expected != "member") node.IsPending = isInCluster;
+        else node.MarkForFencing(isInCluster ? "peer process is no longer available" : "peer is no longer part of the cluster");
     }
 
     private static void ReadWithoutFencing(Node node)
@@ -96,6 +96,6 @@ internal sealed class NodeReader(ClusterState state)
         Invariant.That(!node.IsRemote);
         if (node.Record is not { InCluster: true } record) return;
         node.IsOnline = record is { ProcessOnline: true, Join: "member" };
-        if (!node.IsOnline && record is { Expected: "member", Join: "member" }) node.Fence("peer is lost");
+        if (!node.IsOnline && record is { Expected: "member", Join: "member" }) node.MarkForFencing("peer is lost");
     }
 }

@@ -13,55 +13,55 @@ internal static class Operations
     {
         Invariant.That(instance.IsPrimitive);
         if (operation is not { Name: "monitor", IntervalMs: > 0, Enabled: true }) return false;
-        var all = instance.Definition.Operations;
-        for (var index = 0; index < all.Count; index++)
-            if (!ReferenceEquals(all[index], operation) && all[index].Name == "monitor"
-                && all[index].IntervalMs == operation.IntervalMs)
+        var operations = instance.Definition.Operations;
+        for (var index = 0; index < operations.Count; index++)
+            if (!ReferenceEquals(operations[index], operation) && operations[index].Name == "monitor"
+                && operations[index].IntervalMs == operation.IntervalMs)
                 return false;
         return true;
     }
 
     /// <summary>Returns an operation's <c>on-fail</c> policy; null if none is configured.</summary>
-    public static string? OnFail(ClusterState state, Instance instance, string task, long interval)
+    public static string? GetOnFailPolicy(ClusterState state, Instance instance, string task, long intervalMs)
     {
         Invariant.That(instance.IsPrimitive);
-        var operation = Find(instance, task, interval);
-        return operation?.OnFail ?? Settings(state, instance, operation, task, interval)["on-fail"]
-            ?? (task == "demote" && state.Has(Quirk.DemotionInheritsOnFail) ? OfPromotedRole(instance) : null);
+        var operation = Find(instance, task, intervalMs);
+        return operation?.OnFail ?? EvaluateMetaAttributes(state, instance, operation, task, intervalMs)["on-fail"]
+            ?? (task == "demote" && state.HasQuirk(Quirk.DemotionInheritsOnFail) ? GetPromotedMonitorPolicy(instance) : null);
     }
 
     /// <summary>
     /// Returns the <c>on-fail</c> policy of the promoted role's monitor, which a demotion inherits if it has none of
     /// its own.
     /// </summary>
-    private static string? OfPromotedRole(Instance instance) => instance.Definition.Operations.LastOrDefault(
+    private static string? GetPromotedMonitorPolicy(Instance instance) => instance.Definition.Operations.LastOrDefault(
         each => each is { Name: "monitor", Role: Role.Promoted, Enabled: true, OnFail: not (null or "demote") })
         ?.OnFail;
 
     /// <summary>Returns the enabled operation with that name and interval; null if there is none.</summary>
-    public static OperationDefinition? Find(Instance instance, string task, long interval)
+    public static OperationDefinition? Find(Instance instance, string task, long intervalMs)
     {
         Invariant.That(instance.IsPrimitive);
         // An instance beyond the configured number is not configured, nor are its operations.
         if (instance.IsOrphan) return null;
-        var all = instance.Definition.Operations;
-        for (var index = 0; index < all.Count; index++)
-            if (all[index].IntervalMs == interval && all[index].Enabled && all[index].Name == task)
-                return all[index];
+        var operations = instance.Definition.Operations;
+        for (var index = 0; index < operations.Count; index++)
+            if (operations[index].IntervalMs == intervalMs && operations[index].Enabled && operations[index].Name == task)
+                return operations[index];
         return null;
     }
 
     /// <summary>Returns an operation's meta attributes, combined with the operation defaults.</summary>
-    public static Values Settings(
-        ClusterState state, Instance instance, OperationDefinition? operation, string task, long interval)
+    public static Values EvaluateMetaAttributes(
+        ClusterState state, Instance instance, OperationDefinition? operation, string task, long intervalMs)
     {
         Invariant.That(instance.IsPrimitive);
         var rules = state.Rules with
         {
             Resource = instance.Definition,
             Operation = task,
-            OperationIntervalMs = interval,
+            OperationIntervalMs = intervalMs,
         };
-        return rules.Evaluate(state.Input.OperationDefaults, rules.Evaluate(operation?.Meta ?? []));
+        return rules.MergeBlocks(state.Input.OperationDefaults, rules.MergeBlocks(operation?.Meta ?? []));
     }
 }

@@ -9,10 +9,10 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class AgentScopes
 {
-    private const int QuickRetries = 60;
+    private const int QuickRetryCount = 60;
 
-    private static readonly TimeSpan ShortestRetry = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan LongestRetry = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MinRetryDelay = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(1);
 
     /// <summary>
     /// Returns how long a node waits before it asks again for meta-data that it could not read. The first retries are
@@ -21,15 +21,15 @@ internal static class AgentScopes
     /// within the lease that a peer waits for. Later retries are slower, because some agents never answer.
     /// </summary>
     /// <param name="retries">How often the node has retried since it started.</param>
-    public static TimeSpan RetryAfter(ClusterConfiguration cluster, long retries) => retries < QuickRetries
-        ? new TimeSpan(Math.Clamp(cluster.Timing.Token.Ticks, ShortestRetry.Ticks, LongestRetry.Ticks))
-        : LongestRetry;
+    public static TimeSpan GetRetryDelay(ClusterConfiguration cluster, long retries) => retries < QuickRetryCount
+        ? new TimeSpan(Math.Clamp(cluster.Timing.Token.Ticks, MinRetryDelay.Ticks, MaxRetryDelay.Ticks))
+        : MaxRetryDelay;
 
     /// <summary>
     /// Returns the agents whose meta-data ask for unfencing. A node remembers them for its next start.
     /// </summary>
-    public static IEnumerable<string> ToRemember(ClusterConfiguration running) =>
-        running.Fencing.Where(device => device.Origin == ScopeOrigin.MetaData).Select(each => each.Agent).Distinct();
+    public static IEnumerable<string> GetUnfencingAgents(ClusterConfiguration running) =>
+        running.Fencing.Where(device => device.ScopeSource == ScopeOrigin.MetaData).Select(each => each.Agent).Distinct();
 
     /// <summary>
     /// Returns an agent's abilities, using what the node remembers about unfencing if there are no meta-data. Otherwise
@@ -40,19 +40,19 @@ internal static class AgentScopes
     /// True if <see cref="UnfencingLearned"/> has reported that the agent unfences. That overrules the agent's
     /// meta-data, or the node would restart in a loop.
     /// </param>
-    public static FenceAbilities OrRemembered(FenceAbilities read, bool hasUnfenced, bool isReported) =>
-        isReported || (hasUnfenced && ReferenceEquals(read, FenceAbilities.Unknown))
-            ? read with { Unfences = true }
-            : read;
+    public static FenceAbilities ApplyRememberedUnfencing(FenceAbilities declared, bool isRememberedAsUnfencing, bool isReported) =>
+        isReported || (isRememberedAsUnfencing && ReferenceEquals(declared, FenceAbilities.Unknown))
+            ? declared with { Unfences = true }
+            : declared;
 
     /// <summary>Whether a device is only assumed to be a power switch, because no meta-data say otherwise.</summary>
-    public static bool IsAssumed(FencingDevice device) =>
-        device is { Origin: ScopeOrigin.Configured, LeavesPower: false, IsWatchdog: false, IsKdump: false }
+    public static bool IsAssumedPowerSwitch(FencingDevice device) =>
+        device is { ScopeSource: ScopeOrigin.Configured, LeavesPower: false, IsWatchdog: false, IsKdump: false }
         && !device.IsHeuristic && FencingScopes.Of(device.Agent) == FencingScope.Power;
 
-    /// <summary>The devices whose meta-data <see cref="Apply"/> needs.</summary>
-    public static IEnumerable<FencingDevice> ToDescribe(ClusterConfiguration next, ClusterConfiguration? running) =>
-        next.Fencing.Where(device => IsAssumed(device) && PreviousOf(device, running) is null);
+    /// <summary>The devices whose meta-data <see cref="ApplyScopes"/> needs.</summary>
+    public static IEnumerable<FencingDevice> GetDevicesNeedingMetaData(ClusterConfiguration next, ClusterConfiguration? running) =>
+        next.Fencing.Where(device => IsAssumedPowerSwitch(device) && FindRunningDevice(device, running) is null);
 
     /// <summary>
     /// Returns the configuration with which a node runs, in which devices that unfence are marked as cutting storage.
@@ -61,40 +61,40 @@ internal static class AgentScopes
     /// The current configuration, whose devices keep their scope. Otherwise an agent that was updated on one node would
     /// make that node alone restart for some later change, and be fenced.
     /// </param>
-    public static ClusterConfiguration Apply(
-        ClusterConfiguration next, ClusterConfiguration? running, Func<FencingDevice, FenceAbilities> describe)
+    public static ClusterConfiguration ApplyScopes(
+        ClusterConfiguration next, ClusterConfiguration? running, Func<FencingDevice, FenceAbilities> getAbilities)
     {
-        if (!next.Fencing.Any(Unfences)) return next;
+        if (!next.Fencing.Any(NeedsUnfencing)) return next;
         return next with
         {
-            Fencing = [.. next.Fencing.Select(Scoped)],
-            Topology = [.. next.Topology.Select(at => new FencingLevel(at.Target, [.. at.Devices.Select(Scoped)]))],
+            Fencing = [.. next.Fencing.Select(WithScope)],
+            Topology = [.. next.Topology.Select(level => new FencingLevel(level.Target, [.. level.Devices.Select(WithScope)]))],
         };
 
-        bool Unfences(FencingDevice device) =>
-            IsAssumed(device) && (PreviousOf(device, running)?.LeavesPower ?? describe(device).Unfences);
+        bool NeedsUnfencing(FencingDevice device) =>
+            IsAssumedPowerSwitch(device) && (FindRunningDevice(device, running)?.LeavesPower ?? getAbilities(device).Unfences);
 
-        FencingDevice Scoped(FencingDevice device) =>
-            Unfences(device) ? device with { Cuts = FencingScope.Storage, Origin = ScopeOrigin.MetaData } : device;
+        FencingDevice WithScope(FencingDevice device) =>
+            NeedsUnfencing(device) ? device with { Cuts = FencingScope.Storage, ScopeSource = ScopeOrigin.MetaData } : device;
     }
 
     /// <summary>
     /// Returns why a fencing level leaves a resource able to do harm, or null if it does not. Validation of the cluster
     /// file misses this, because it treats a heuristic or an unknown agent as a power switch.
     /// </summary>
-    public static string? WhyTooLittle(ClusterConfiguration cluster, FencingLevel level)
+    public static string? ExplainInsufficientLevel(ClusterConfiguration cluster, FencingLevel level)
     {
-        if (!level.Devices.Any(device => device.IsHeuristic || device.Origin == ScopeOrigin.MetaData)) return null;
+        if (!level.Devices.Any(device => device.IsHeuristic || device.ScopeSource == ScopeOrigin.MetaData)) return null;
         var switches = level.Switches;
         // A resource is at risk if it must not run everywhere at once, and no switch of the level cuts it off.
-        var exposed = cluster.Resources.FirstOrDefault(each =>
-            (each.MaxActive < cluster.AllNodes.Count || each.IsPromotable) && !switches.Any(at => at.Covers(each)));
+        var exposed = cluster.Resources.FirstOrDefault(resource =>
+            (resource.MaxActive < cluster.AllNodes.Count || resource.IsPromotable) && !switches.Any(device => device.Covers(resource)));
         return exposed is null
             ? null
             : $"'{level.Id}' leaves a node its power, and '{exposed.Id}' requires more; give it a power switch";
     }
 
-    private static FencingDevice? PreviousOf(FencingDevice device, ClusterConfiguration? running) =>
+    private static FencingDevice? FindRunningDevice(FencingDevice device, ClusterConfiguration? running) =>
         running?.Fencing.FirstOrDefault(each => each.Id == device.Id && each.Agent == device.Agent
-            && (IsAssumed(each) || each.Origin == ScopeOrigin.MetaData));
+            && (IsAssumedPowerSwitch(each) || each.ScopeSource == ScopeOrigin.MetaData));
 }

@@ -24,7 +24,7 @@ public sealed record FenceStep(string Action, bool IsStateless = false, bool For
 /// </remarks>
 public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
 {
-    private static readonly string[] Probes = ["monitor", "status"];
+    private static readonly string[] HealthCheckActions = ["monitor", "status"];
 
     private readonly FenceParameters _parameters = new(device);
 
@@ -39,31 +39,31 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
         get
         {
             if (abilities.Unfences || FencingScopes.Of(device.Agent) != FencingScope.Power) return true;
-            if (device.Origin == ScopeOrigin.MetaData || device.Agent == "fence_aws_vpc_net") return true;
+            if (device.ScopeSource == ScopeOrigin.MetaData || device.Agent == "fence_aws_vpc_net") return true;
             return device.Agent == "fence_azure_arm" && _parameters["network_fencing"] is not null;
         }
     }
 
     /// <summary>The step that checks whether the device responds.</summary>
     public FenceStep Monitor => new(
-        _parameters.WordFor("monitor") ?? Probes.FirstOrDefault(abilities.SupportsAction) ?? "metadata",
-        IsStateless: !HasStatus);
+        _parameters.GetActionOverride("monitor") ?? HealthCheckActions.FirstOrDefault(abilities.SupportsAction) ?? "metadata",
+        IsStateless: !CanReportStatus);
 
     /// <summary>
     /// Whether the agent can report the state of a plug. The success of another query, such as <c>monitor</c>, does not
     /// show that.
     /// </summary>
-    private bool HasStatus => _parameters.WordFor("status") is { } word
-        ? word == "status" || !FenceParameters.IsQuery(word)
+    private bool CanReportStatus => _parameters.GetActionOverride("status") is { } customAction
+        ? customAction == "status" || !FenceParameters.IsQueryAction(customAction)
         : abilities.SupportsAction("status");
 
-    private bool HasOn => _parameters.WordFor("on") is not null || abilities.SupportsAction("on");
+    private bool CanSwitchOn => _parameters.GetActionOverride("on") is not null || abilities.SupportsAction("on");
 
     /// <summary>
     /// Whether the agent's own <c>reboot</c> must be used instead of off and then on. For example, the <c>off</c> of
     /// <c>fence_sbd</c> halts a machine, and its <c>on</c> only clears the slot.
     /// </summary>
-    private bool NeedsOwnReboot => abilities.SupportsAction("reboot") && !IsFabric && (!HasOn || RebootsByCycling);
+    private bool NeedsOwnReboot => abilities.SupportsAction("reboot") && !IsFabric && (!CanSwitchOn || RebootsByCycling);
 
     private bool RebootsByCycling =>
         (abilities.Cycles || device.Agent == "fence_sbd") && _parameters["method"] != "onoff";
@@ -72,18 +72,18 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     public FenceStep StepFor(PowerCall call) => call.Action switch
     {
         PowerAction.Off => OffStep(call.SharesLevel),
-        PowerAction.On => new FenceStep(_parameters.WordFor("on") ?? "on"),
-        _ when HasStatus => new FenceStep(_parameters.WordFor("status") ?? "status"),
+        PowerAction.On => new FenceStep(_parameters.GetActionOverride("on") ?? "on"),
+        _ when CanReportStatus => new FenceStep(_parameters.GetActionOverride("status") ?? "status"),
         _ when device.LeavesPower => new FenceStep(
             "status", Refusal: "the agent has no 'status', so no node can find out that it is fenced; use another one"),
-        _ => _parameters.WordFor("status") is { } word ? new FenceStep(word, IsStateless: true) : Monitor,
+        _ => _parameters.GetActionOverride("status") is { } customAction ? new FenceStep(customAction, IsStateless: true) : Monitor,
     };
 
     /// <summary>
     /// Returns the step for a node's call. Refuses if the agent asks for unfencing and the node could not read that at
     /// its start, because it has then not unfenced itself.
     /// </summary>
-    internal FenceStep StepOfNodeFor(PowerCall call) => abilities.Unfences && AgentScopes.IsAssumed(device)
+    internal FenceStep GetStepOrRefusal(PowerCall call) => abilities.Unfences && AgentScopes.IsAssumedPowerSwitch(device)
         ? new FenceStep(
             "status",
             Refusal: "the agent asks for unfencing, which this node did not know at its start; restart Ocf here")
@@ -95,11 +95,11 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     /// </summary>
     public string InputFor(string action, string node)
     {
-        var configured = _parameters.ForAgent.Where(each => !IsOfTarget(each.Key));
-        var options = configured.Concat(Limits()).Concat(TargetOf(node));
+        var configured = _parameters.ForAgent.Where(each => !IsTargetParameter(each.Key));
+        var options = configured.Concat(GetTimeoutOptions()).Concat(TargetOf(node));
         return $"action={action}\n" + string.Concat(
             from option in options
-            where !abilities.ActionParameters.Any(name => FenceParameters.IsSame(name, option.Key))
+            where !abilities.ActionParameters.Any(name => FenceParameters.IsSameName(name, option.Key))
             select $"{option.Key}={option.Value}\n");
     }
 
@@ -109,12 +109,12 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     /// </summary>
     public IEnumerable<KeyValuePair<string, string>> TargetOf(string node)
     {
-        if (_parameters.PlugNames is not ["nodename"]) yield return new("nodename", _parameters["nodename"] ?? node);
-        var mapped = _parameters.MappedPlugOf(node);
-        if (_parameters.FixedPlug is { } plug && (mapped is null || device.Targets.Count == 1))
-            yield return new(_parameters.PlugNames.First(name => _parameters[name] is not null), plug);
-        else if (_parameters.PlugNameFor(abilities, mapped is not null) is { } name)
-            yield return new(name, mapped ?? node);
+        if (_parameters.PlugParameterNames is not ["nodename"]) yield return new("nodename", _parameters["nodename"] ?? node);
+        var mappedPlug = _parameters.MappedPlugOf(node);
+        if (_parameters.FixedPlug is { } plug && (mappedPlug is null || device.Targets.Count == 1))
+            yield return new(_parameters.PlugParameterNames.First(name => _parameters[name] is not null), plug);
+        else if (_parameters.ChoosePlugParameter(abilities, mappedPlug is not null) is { } name)
+            yield return new(name, mappedPlug ?? node);
     }
 
     /// <summary>
@@ -127,34 +127,34 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
             return new FenceStep("off", Refusal: "a heuristic fences no node; add a device that does to its level");
 
         var canOnlyReboot = !abilities.SupportsAction("off") && abilities.SupportsAction("reboot");
-        var off = _parameters.WordFor("off") ?? (canOnlyReboot ? "reboot" : "off");
+        var offAction = _parameters.GetActionOverride("off") ?? (canOnlyReboot ? "reboot" : "off");
         // Two power supplies that each reboot by themselves may never be off at the same time.
-        if (off == "reboot" && sharesLevel)
-            return new FenceStep(off, Refusal: "it reboots instead of switching off; give it a level of its own");
+        if (offAction == "reboot" && sharesLevel)
+            return new FenceStep(offAction, Refusal: "it reboots instead of switching off; give it a level of its own");
 
         // The agent's action for a reboot. Null if the cluster switches the node off and on itself, or leaves it off.
-        string? reboot = null;
-        if (device.Reboots) reboot = _parameters.WordFor("reboot") ?? (NeedsOwnReboot ? "reboot" : null);
-        var staysOff = reboot == "off" || reboot == off;
-        var action = reboot is null || staysOff || sharesLevel ? off : reboot;
-        var isPlainOff = action == off && off != "reboot";
+        string? rebootAction = null;
+        if (device.Reboots) rebootAction = _parameters.GetActionOverride("reboot") ?? (NeedsOwnReboot ? "reboot" : null);
+        var staysOff = rebootAction == "off" || rebootAction == offAction;
+        var action = rebootAction is null || staysOff || sharesLevel ? offAction : rebootAction;
+        var isPlainOff = action == offAction && offAction != "reboot";
         if (isPlainOff)
-            return new FenceStep(off, IsStateless: !HasStatus, ForbidsOn: staysOff || IsFabric || !HasOn);
+            return new FenceStep(offAction, IsStateless: !CanReportStatus, ForbidsOn: staysOff || IsFabric || !CanSwitchOn);
 
         // Rebooting a storage or network path would reconnect the node, so such a path is only switched off.
         return IsFabric || device.LeavesPower
-            ? new FenceStep("off", IsStateless: !HasStatus, ForbidsOn: true)
+            ? new FenceStep("off", IsStateless: !CanReportStatus, ForbidsOn: true)
             : new FenceStep(action, IsStateless: true, ForbidsOn: true);
     }
 
-    private bool IsOfTarget(string name) =>
-        name == "nodename" || _parameters.PlugNames.Any(each => FenceParameters.IsSame(each, name));
+    private bool IsTargetParameter(string name) =>
+        name == "nodename" || _parameters.PlugParameterNames.Any(each => FenceParameters.IsSameName(each, name));
 
     /// <summary>
     /// Returns the options that lift the agent's own time limit, which is 20 s whatever the device's timeout.
     /// <c>disable_timeout</c> lifts all limits, including configured ones, so it is used only if there are none.
     /// </summary>
-    private IEnumerable<KeyValuePair<string, string>> Limits()
+    private IEnumerable<KeyValuePair<string, string>> GetTimeoutOptions()
     {
         if ((_parameters["disable_timeout"] ?? _parameters["power_timeout"]) is not null) yield break;
         var hasLimit = (_parameters["login_timeout"] ?? _parameters["shell_timeout"]) is not null;

@@ -10,22 +10,22 @@ namespace Ocf.Resources;
 /// </summary>
 public sealed class FenceParameters(FencingDevice device)
 {
-    private const string OwnPrefix = "pcmk_";
-    private const string HostArgument = "pcmk_host_argument";
+    private const string PacemakerPrefix = "pcmk_";
+    private const string HostArgumentParameter = "pcmk_host_argument";
 
     /// <summary><c>fence_kdump</c> reads whatever follows this many bytes as a new line.</summary>
-    private const int MaxLine = 1023;
+    private const int MaxLineBytes = 1023;
 
     /// <summary>The two names of the action parameter in the FenceAgentAPI. Agents in C ignore their case.</summary>
-    private static readonly string[] ActionNames = ["action", "option"];
+    private static readonly string[] ActionParameterNames = ["action", "option"];
 
-    private static readonly string[] Flags = ["1", "yes", "on", "true", "0", "no", "off", "false"];
-    private static readonly string[] Opening = ["on", "enable", "poweron"];
+    private static readonly string[] BooleanValues = ["1", "yes", "on", "true", "0", "no", "off", "false"];
+    private static readonly string[] SwitchOnActions = ["on", "enable", "poweron"];
 
-    private static readonly string[] Cutting =
+    private static readonly string[] FencingActions =
         ["off", "reboot", "disable", "diag", "reset", "cycle", "poweroff", "shutdown"];
 
-    private static readonly string[] Queries =
+    private static readonly string[] QueryActions =
         ["status", "monitor", "metadata", "meta-data", "manpage", "list", "list-status", "validate-all"];
 
     /// <summary>
@@ -33,19 +33,19 @@ public sealed class FenceParameters(FencingDevice device)
     /// is removed.
     /// </summary>
     public IEnumerable<KeyValuePair<string, string>> ForAgent =>
-        Obeyed.Where(each => !each.Key.StartsWith(OwnPrefix, StringComparison.Ordinal));
+        AcceptedParameters.Where(each => !each.Key.StartsWith(PacemakerPrefix, StringComparison.Ordinal));
 
     /// <summary>The plug that is configured for all targets; null if there is none.</summary>
-    public string? FixedPlug => PlugNames.Select(name => this[name]).FirstOrDefault(plug => plug is not null);
+    public string? FixedPlug => PlugParameterNames.Select(name => this[name]).FirstOrDefault(plug => plug is not null);
 
     /// <summary>The parameters by which the agent finds its target; empty for <c>none</c>.</summary>
-    internal string[] PlugNames => this[HostArgument] switch
+    internal string[] PlugParameterNames => this[HostArgumentParameter] switch
     {
         null or "plug" or "port" => ["plug", "port"],
-        var name => Plain(name) == "none" ? [] : [name],
+        var name => Normalize(name) == "none" ? [] : [name],
     };
 
-    private IEnumerable<KeyValuePair<string, string>> Obeyed =>
+    private IEnumerable<KeyValuePair<string, string>> AcceptedParameters =>
         from each in device.Parameters
         where WhyIgnored(each.Key, each.Value) is null
         select KeyValuePair.Create(each.Key, each.Value.TrimEnd('\r', '\n'));
@@ -54,7 +54,7 @@ public sealed class FenceParameters(FencingDevice device)
     /// Returns a parameter's value, or null if it is missing, empty or ignored. Agents treat '-' and '_' as the same.
     /// </summary>
     internal string? this[string name] =>
-        Obeyed.LastOrDefault(each => IsSame(each.Key, name) && each.Value != "").Value;
+        AcceptedParameters.LastOrDefault(each => IsSameName(each.Key, name) && each.Value != "").Value;
 
     /// <summary>
     /// Returns why a parameter is ignored and how to fix it, or null if it is used. The text omits the value, which may
@@ -68,12 +68,12 @@ public sealed class FenceParameters(FencingDevice device)
             return IsReadByCluster(ParameterName.ForAgent(name))
                 ? "the cluster itself needs its value; write that into the cluster file"
                 : WhyIgnored(ParameterName.ForAgent(name), "1");
-        if (!IsWord(name)) return "it is no name of a parameter; use letters, digits and '_'";
-        if (ActionNames.Contains(Plain(name)))
+        if (!IsIdentifier(name)) return "it is no name of a parameter; use letters, digits and '_'";
+        if (ActionParameterNames.Contains(Normalize(name)))
             return "the cluster chooses the action of each call; remove it, or write 'action: reboot' beside 'agent'";
-        if (IsEarlyExit(name) && Flags.Contains(Plain(value)))
+        if (IsEarlyExit(name) && BooleanValues.Contains(Normalize(value)))
             return "the agent would report success without doing anything; remove it";
-        if (name.StartsWith(OwnPrefix, StringComparison.Ordinal)) return WhyOwnIsIgnored(name, value);
+        if (name.StartsWith(PacemakerPrefix, StringComparison.Ordinal)) return ExplainIgnoredPacemakerOption(name, value);
         return IsOneLine(name, value) ? null : "the agent would read it as several options; write one short line";
     }
 
@@ -81,50 +81,50 @@ public sealed class FenceParameters(FencingDevice device)
     public string? MappedPlugOf(string node) => HostMap.Read(this[HostMap.Parameter] ?? "")
         .LastOrDefault(each => each.Plug != "" && each.Node.Equals(node, StringComparison.OrdinalIgnoreCase)).Plug;
 
-    internal static bool IsSame(string name, string other) => name.Replace('-', '_') == other.Replace('-', '_');
+    internal static bool IsSameName(string name, string other) => name.Replace('-', '_') == other.Replace('-', '_');
 
-    internal static bool IsQuery(string action) => Queries.Contains(action);
+    internal static bool IsQueryAction(string action) => QueryActions.Contains(action);
 
     /// <summary>
     /// Returns the device's <c>pcmk_ACTION_action</c>, or null if it has none. Standard actions are returned in lower
     /// case.
     /// </summary>
-    internal string? WordFor(string action)
+    internal string? GetActionOverride(string action)
     {
         if (this[$"pcmk_{action}_action"] is not { } custom) return null;
-        var normalized = Plain(custom);
-        return IsQuery(normalized) || Cutting.Contains(normalized) ? normalized : custom;
+        var normalized = Normalize(custom);
+        return IsQueryAction(normalized) || FencingActions.Contains(normalized) ? normalized : custom;
     }
 
     /// <summary>The parameter that names the plug; null if the agent is to get none.</summary>
-    internal string? PlugNameFor(FenceAbilities abilities, bool isMapped)
+    internal string? ChoosePlugParameter(FenceAbilities abilities, bool isMapped)
     {
-        if (PlugNames.Length == 0) return null;
-        var name = this[HostArgument] ?? PlugNames.FirstOrDefault(abilities.AcceptsParameter);
-        return name ?? (isMapped ? PlugNames[0] : null);
+        if (PlugParameterNames.Length == 0) return null;
+        var name = this[HostArgumentParameter] ?? PlugParameterNames.FirstOrDefault(abilities.AcceptsParameter);
+        return name ?? (isMapped ? PlugParameterNames[0] : null);
     }
 
     /// <summary>
     /// Returns why a <c>pcmk_*</c> option is ignored, or null if it is used. The patterns match the parts of its name,
     /// of which the first is always "pcmk".
     /// </summary>
-    private string? WhyOwnIsIgnored(string name, string value) => name.Split('_') switch
+    private string? ExplainIgnoredPacemakerOption(string name, string value) => name.Split('_') switch
     {
         [_, "host", "map"] => HostMap.Read(value).All(each => IsOneLine(name, each.Plug))
             ? null
             : "the agent would read a plug as several options; shorten it",
-        [_, "host", "argument"] => IsWord(value) && !ActionNames.Contains(Plain(value)) && !IsEarlyExit(value)
+        [_, "host", "argument"] => IsIdentifier(value) && !ActionParameterNames.Contains(Normalize(value)) && !IsEarlyExit(value)
             ? null
             : "it must name the parameter that takes the plug, or be 'none'",
-        [_, "off" or "reboot" or "on" or "status" or "monitor", "action"] when !IsWord(value) =>
+        [_, "off" or "reboot" or "on" or "status" or "monitor", "action"] when !IsIdentifier(value) =>
             "it must be one word, an action of the agent",
-        [_, "off" or "reboot", "action"] => IsQuery(Plain(value)) || Opens(value)
+        [_, "off" or "reboot", "action"] => IsQueryAction(Normalize(value)) || IsSwitchOnAction(value)
             ? "that action fences no node; name one that does"
             : null,
-        [_, "on", "action"] => Cuts(value) || IsQuery(Plain(value))
+        [_, "on", "action"] => IsFencingAction(value) || IsQueryAction(Normalize(value))
             ? "that action switches no node on; name one that does"
             : null,
-        [_, "status" or "monitor", "action"] => Cuts(value) || Opens(value)
+        [_, "status" or "monitor", "action"] => IsFencingAction(value) || IsSwitchOnAction(value)
             ? "a health check must not switch a node; name an action that only asks"
             : null,
         [_, "host", _] => "write 'targets' beside 'agent' instead",
@@ -134,23 +134,23 @@ public sealed class FenceParameters(FencingDevice device)
     };
 
     private bool IsReadByCluster(string name) =>
-        device.IsWatchdog || name.StartsWith(OwnPrefix, StringComparison.Ordinal)
+        device.IsWatchdog || name.StartsWith(PacemakerPrefix, StringComparison.Ordinal)
         || name is "plug" or "port" or "nodename"
-        || device.Parameters.Any(each => each.Key == HostArgument && IsSame(each.Value, name));
+        || device.Parameters.Any(each => each.Key == HostArgumentParameter && IsSameName(each.Value, name));
 
-    private bool Cuts(string word) =>
-        Cutting.Contains(Plain(word)) || IsCustom(word, "off") || IsCustom(word, "reboot");
+    private bool IsFencingAction(string word) =>
+        FencingActions.Contains(Normalize(word)) || IsCustomAction(word, "off") || IsCustomAction(word, "reboot");
 
-    private bool Opens(string word) => Opening.Contains(Plain(word)) || IsCustom(word, "on");
+    private bool IsSwitchOnAction(string word) => SwitchOnActions.Contains(Normalize(word)) || IsCustomAction(word, "on");
 
     /// <summary>
     /// Whether a word is a non-standard action that the device has configured for the given standard action.
     /// </summary>
-    private bool IsCustom(string word, string action) => !Queries.Concat(Cutting).Concat(Opening).Contains(Plain(word))
-        && device.Parameters.Any(each => each.Key == $"pcmk_{action}_action" && Plain(each.Value) == Plain(word));
+    private bool IsCustomAction(string word, string action) => !QueryActions.Concat(FencingActions).Concat(SwitchOnActions).Contains(Normalize(word))
+        && device.Parameters.Any(each => each.Key == $"pcmk_{action}_action" && Normalize(each.Value) == Normalize(word));
 
     /// <summary>Whether the parameter makes an agent print a text and exit with success, without acting.</summary>
-    private static bool IsEarlyExit(string name) => Plain(name) is "help" or "version";
+    private static bool IsEarlyExit(string name) => Normalize(name) is "help" or "version";
 
     /// <summary>
     /// Whether an agent reads the option as one line. An overlong line is accepted only if it could not set an action
@@ -158,11 +158,11 @@ public sealed class FenceParameters(FencingDevice device)
     /// </summary>
     private static bool IsOneLine(string name, string value) =>
         !value.AsSpan().ContainsAny("\n\r\0\v\f\u0085\u2028\u2029")
-        && (name.Length + Encoding.UTF8.GetByteCount(value) < MaxLine
-            || !ActionNames.Any(action => $"{name}={value}".Contains(action, StringComparison.OrdinalIgnoreCase)));
+        && (name.Length + Encoding.UTF8.GetByteCount(value) < MaxLineBytes
+            || !ActionParameterNames.Any(action => $"{name}={value}".Contains(action, StringComparison.OrdinalIgnoreCase)));
 
-    private static bool IsWord(string text) =>
+    private static bool IsIdentifier(string text) =>
         text != "" && text.All(each => char.IsAsciiLetterOrDigit(each) || each is '_' or '-');
 
-    private static string Plain(string text) => text.Trim().Trim('-', '_', '"').ToLowerInvariant();
+    private static string Normalize(string text) => text.Trim().Trim('-', '_', '"').ToLowerInvariant();
 }

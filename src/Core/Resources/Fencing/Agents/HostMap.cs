@@ -15,29 +15,29 @@ public static class HostMap
     public static IReadOnlyList<(string Node, string Plug)> Read(string text)
     {
         var entries = new List<(string, string)>();
-        var word = new StringBuilder();
+        var token = new StringBuilder();
         string? node = null;
         // The loop runs one position past the end, which acts as a separator and completes the last entry.
         for (var i = 0; i <= text.Length; i++)
         {
             if (i == text.Length || IsSeparator(text[i]))
             {
-                if (node is not null) entries.Add((node, word.ToString()));
-                else if (word.Length > 0) entries.Add((word.ToString(), ""));
+                if (node is not null) entries.Add((node, token.ToString()));
+                else if (token.Length > 0) entries.Add((token.ToString(), ""));
                 node = null;
-                word.Clear();
+                token.Clear();
             }
             else if (node is null && text[i] is ':' or '=')
             {
-                node = word.ToString();
-                word.Clear();
+                node = token.ToString();
+                token.Clear();
             }
-            else if (text[i] != '\\') word.Append(text[i]);
+            else if (text[i] != '\\') token.Append(text[i]);
             else if (i + 1 < text.Length && text[i + 1] is not ('\n' or '\r'))
             {
                 // Skip the backslash, and keep the character that it escapes.
                 i++;
-                word.Append(text[i]);
+                token.Append(text[i]);
             }
         }
 
@@ -48,8 +48,8 @@ public static class HostMap
     public static string Write(IEnumerable<(string Node, string Plug)> entries) => string.Join(
         ';',
         from entry in entries
-        let plug = entry.Plug.Select(each => IsSeparator(each) || each == '\\' ? $"\\{each}" : $"{each}")
-        select $"{entry.Node}:{string.Concat(plug)}");
+        let escapedPlug = entry.Plug.Select(each => IsSeparator(each) || each == '\\' ? $"\\{each}" : $"{each}")
+        select $"{entry.Node}:{string.Concat(escapedPlug)}");
 
     private static bool IsSeparator(char character) => character == ';' || char.IsWhiteSpace(character);
 }

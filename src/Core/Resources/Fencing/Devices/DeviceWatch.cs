@@ -16,11 +16,11 @@ namespace Ocf.Resources;
 /// to itself.
 /// <para>
 /// This folder checks fence devices before they are needed. <c>DeviceWatch</c> runs each <c>PlugCheck</c> on the plugs
-/// that <c>PlugRotation</c> chooses, and <c>DeviceTable</c> keeps the results of all members. The status reads them
+/// that <c>PlugRotation</c> chooses, and <c>DeviceHealthTable</c> keeps the results of all members. The status reads them
 /// through <c>IFenceDevices</c>.
 /// </para>
 /// </remarks>
-public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration) : IFenceDevices, IInspected
+public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration) : IFenceDevices, IFindingSource
 {
     private static readonly FindingKind WeakLevel = new(
         "fencing-level-too-weak", "cannot be fenced by one of its levels: {why}",
@@ -33,25 +33,25 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     { Form = FindingForm.Shared };
 
     /// <summary>How often each device is asked.</summary>
-    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromMinutes(1);
 
     /// <summary>
     /// The delay before the first check in a view, because a new view has more urgent work for the devices.
     /// </summary>
-    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan FirstCheckDelay = TimeSpan.FromSeconds(10);
 
     // The checks in progress, by the id of the call that each waits for.
-    private readonly SortedDictionary<long, PlugCheck> _open = [];
+    private readonly SortedDictionary<long, PlugCheck> _pendingChecks = [];
 
     // The tests that wait for another member to check this node's plug, by the id of that request.
-    private readonly SortedDictionary<long, PlugCheck> _delegated = [];
+    private readonly SortedDictionary<long, PlugCheck> _delegatedTests = [];
     private readonly PlugRotation _rotation = new(self);
-    private DeviceTable _table = new(configuration);
-    private long _lastCall;
+    private DeviceHealthTable _table = new(configuration);
+    private long _lastCallId;
     private View? _view;
 
     // Whether this node has checked all devices once since it started or the configuration changed.
-    private bool _hasAskedAll;
+    private bool _hasCheckedAllDevices;
 
     public static ComponentKind Kind { get; } = new("fence-devices", "watched", Family: 17)
     {
@@ -66,23 +66,23 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
 
     public IReadOnlyList<DeviceHealth> Health => _table.Health;
 
-    public IEnumerable<string> Warnings => this.Texts();
+    public IEnumerable<string> Warnings => this.GetFindingTexts();
 
-    IEnumerable<Finding> IInspected.Findings =>
-        _table.FindingsOf(self).Concat(WeakLevelFindings).Concat(UnfencedResourceFindings);
+    IEnumerable<Finding> IFindingSource.Findings =>
+        _table.GetFindings(self).Concat(WeakLevelFindings).Concat(UnfencedResourceFindings);
 
     private IEnumerable<Finding> WeakLevelFindings =>
         from level in configuration.LevelsOf(self)
-        let why = AgentScopes.WhyTooLittle(configuration, level)
+        let why = AgentScopes.ExplainInsufficientLevel(configuration, level)
         where why is not null
         select WeakLevel.Of(why);
 
     private IEnumerable<Finding> UnfencedResourceFindings =>
-        from gap in FencingGap.In(configuration)
+        from gap in FencingGap.FindAll(configuration)
         select UnfencedResource.About(gap.Resource.Id, gap.Level.Id);
 
     /// <summary>The members and remote nodes of the current view.</summary>
-    private NodeSet Present => _view is null ? NodeSet.Empty : _view.Nodes | _view.Remotes;
+    private NodeSet PresentNodes => _view is null ? NodeSet.Empty : _view.Nodes | _view.Remotes;
 
     public void Step(in Input input, Effects effects)
     {
@@ -98,22 +98,22 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 OnReply(input.Now, reply, effects);
                 break;
             case PlugCheckRequest request:
-                OnRequest(input.From, request, effects);
+                OnPlugCheckRequest(input.From, request, effects);
                 break;
             case PlugCheckResponse response:
-                OnResponse(response, effects);
+                OnPlugCheckResponse(response, effects);
                 break;
             case DeviceSeen seen:
-                _table.Note(input.Now, input.From, seen.Device, seen.Problem, effects);
+                _table.RecordCheck(input.Now, input.From, seen.Device, seen.Problem, effects);
                 break;
             case Reconfigured { Next: var next }:
                 OnReconfigured(next, effects);
                 break;
-            case RecheckDue when !_hasAskedAll:
-                AskInTurn(round: 0, effects);
+            case RecheckDue when !_hasCheckedAllDevices:
+                StartPeriodicChecks(round: 0, effects);
                 break;
             case TestDevices test:
-                OnTest(test, effects);
+                OnTestRequested(test, effects);
                 break;
             case DevicesDue or RecheckDue:
                 // Outdated or irrelevant: the conditions above do not hold.
@@ -126,82 +126,82 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
 
     private void OnDevicesDue(DevicesDue due, Effects effects)
     {
-        AskInTurn(due.Round, effects);
-        effects.After(Interval, due with { Round = due.Round + 1 });
+        StartPeriodicChecks(due.Round, effects);
+        effects.After(CheckInterval, due with { Round = due.Round + 1 });
     }
 
     private void OnViewInstalled(View view, Effects effects)
     {
-        WithdrawForLost(view, effects);
+        WithdrawProblemsOfLostNodes(view, effects);
         _view = view;
         Invariant.That(_view.Contains(self));
-        effects.After(Settling, new DevicesDue(_view.Id, Round: 0));
+        effects.After(FirstCheckDelay, new DevicesDue(_view.Id, Round: 0));
         // The member that was asked to check this node's plug may be gone, so end the tests that wait for one.
-        foreach (var id in _delegated.Keys.ToArray())
-            OnResponse(new(id, "the members have changed meanwhile; repeat the test"), effects);
+        foreach (var id in _delegatedTests.Keys.ToArray())
+            OnPlugCheckResponse(new(id, "the members have changed meanwhile; repeat the test"), effects);
     }
 
     private void OnReconfigured(ClusterConfiguration next, Effects effects)
     {
         // A device may have been fixed, so all are checked again.
-        if (_hasAskedAll) effects.After(Settling, new RecheckDue());
+        if (_hasCheckedAllDevices) effects.After(FirstCheckDelay, new RecheckDue());
         configuration = next;
-        _table = _table.Under(next);
-        _hasAskedAll = false;
+        _table = _table.CreateForConfiguration(next);
+        _hasCheckedAllDevices = false;
     }
 
     private void OnReply(Instant now, PowerReply reply, Effects effects)
     {
-        if (!_open.Remove(reply.Id, out var check)) return;
-        check.Add(reply);
-        if (!TryAskNext(check, effects)) OnChecked(now, check, effects);
+        if (!_pendingChecks.Remove(reply.Id, out var check)) return;
+        check.AddReply(reply);
+        if (!TryQueryNextPlug(check, effects)) OnCheckFinished(now, check, effects);
     }
 
     /// <summary>
     /// Withdraws the "is off" problems of nodes that have left the view or restarted. A check between a node's loss of
     /// power and the next view was right to find it off.
     /// </summary>
-    private void WithdrawForLost(View next, Effects effects)
+    private void WithdrawProblemsOfLostNodes(View next, Effects effects)
     {
         if (_view is null) return;
         foreach (var node in (_view.Nodes | _view.Remotes) & configuration.AllNodes)
             if (!(next.Nodes | next.Remotes).Contains(node) || next.LastLifeOf(node) != _view.LastLifeOf(node))
-                _table.Withdraw(PlugCheck.SaysOff(configuration.NameOf(node)), effects);
+                _table.WithdrawProblems(PlugCheck.FormatOffPrefix(configuration.NameOf(node)), effects);
     }
 
     /// <summary>Starts a check of each device that it is this node's turn to check in the given round.</summary>
-    private void AskInTurn(int round, Effects effects)
+    private void StartPeriodicChecks(int round, Effects effects)
     {
         Invariant.That(_view is not null && _view.Contains(self));
-        var members = _view.Members.Count;
+        var memberCount = _view.Members.Count;
         // This node's position among the members, which decides in which rounds it checks a device.
         var rank = (_view.Nodes & NodeSet.FirstNodes(self.Index)).Count;
         foreach (var device in configuration.Fencing.Where(each => each.IsShared))
         {
             // A management board may be out of reach for the node that it belongs to.
-            var targets = (device.Targets & Present) - self;
+            var targets = (device.Targets & PresentNodes) - self;
             var fencesMembers = targets.Overlaps(_view.Nodes);
             var isDue = fencesMembers
-                ? !_hasAskedAll || (round + device.Index) % members == rank
+                ? !_hasCheckedAllDevices || (round + device.Index) % memberCount == rank
                 : _view.Coordinator == self;
-            if (isDue) TryAskNext(new PlugCheck(device, _rotation.Choose(device, targets), _view), effects);
+            if (isDue) TryQueryNextPlug(new PlugCheck(device, _rotation.ChoosePlugs(device, targets), _view), effects);
         }
 
-        _hasAskedAll = true;
+        _hasCheckedAllDevices = true;
     }
 
     /// <summary>Asks the device for the state of the check's next plug.</summary>
     /// <returns>False if the check has no further plug.</returns>
-    private bool TryAskNext(PlugCheck check, Effects effects)
+    private bool TryQueryNextPlug(PlugCheck check, Effects effects)
     {
         if (check.NextTarget is not { } target) return false;
         Invariant.That(check.Device.IsShared && target != self && check.Device.Targets.Contains(target));
         // A change may have removed the device or the plug since the check began.
         if (!configuration.Fencing.Any(each => each.Id == check.Device.Id && each.Targets.Contains(target)))
             return false;
-        _lastCall++;
-        _open.Add(_lastCall, check);
-        effects.Ask(new PowerCall(_lastCall, check.Device, target, PowerAction.Check, check.Device.Timeout));
+        _lastCallId++;
+        _pendingChecks.Add(_lastCallId, check);
+        effects.Ask(new PowerCall(_lastCallId, check.Device, target, PowerAction.Check, check.Device.Timeout));
         return true;
     }
 
@@ -209,32 +209,32 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     /// Reports a finished check. If another member requested it, only that member gets the result. Otherwise the result
     /// is recorded and shared with the members, and a client that asked for a test is answered.
     /// </summary>
-    private void OnChecked(Instant now, PlugCheck check, Effects effects)
+    private void OnCheckFinished(Instant now, PlugCheck check, Effects effects)
     {
-        var problems = check.FindProblems(Present, configuration);
+        var problems = check.FindProblems(PresentNodes, configuration);
         if (check.Requester is var (requester, id))
         {
             if (_view?.Level >= FeatureLevel.PlugChecks)
                 effects.Send(
-                    requester, new PlugCheckResponse(id, PlugCheck.Describe(problems, asked: 1, configuration)));
+                    requester, new PlugCheckResponse(id, PlugCheck.SummarizeProblems(problems, checkedCount: 1, configuration)));
             return;
         }
 
         // The plug of an absent node is reported to the client, but no periodic check would ever end its warning.
-        var lasting = check.Client is null ? problems : problems.FindAll(each => Present.Contains(each.Target));
-        _rotation.NoteResult(check.Device, lasting);
-        var problem = PlugCheck.Describe(lasting, check.Asked.Count(), configuration);
-        _table.Note(now, self, check.Device.Id, problem, effects);
-        var isOfRemoteNodes = check.Asked.All(configuration.RemoteNodes.Contains);
-        if (_view?.Level >= FeatureLevel.DeviceChecks && (check.Client is not null || !isOfRemoteNodes))
+        var lastingProblems = check.Client is null ? problems : problems.FindAll(each => PresentNodes.Contains(each.Target));
+        _rotation.RecordFailedPlugs(check.Device, lastingProblems);
+        var problem = PlugCheck.SummarizeProblems(lastingProblems, check.QueriedNodes.Count(), configuration);
+        _table.RecordCheck(now, self, check.Device.Id, problem, effects);
+        var coversOnlyRemoteNodes = check.QueriedNodes.All(configuration.RemoteNodes.Contains);
+        if (_view?.Level >= FeatureLevel.DeviceChecks && (check.Client is not null || !coversOnlyRemoteNodes))
             effects.Send(_view.Nodes - self, new DeviceSeen(check.Device.Id, problem));
-        if (check.Client is not null && !TryDelegate(check, effects)) AnswerTest(check, ownProblem: null, effects);
+        if (check.Client is not null && !TryDelegateOwnPlugCheck(check, effects)) AnswerTest(check, ownProblem: null, effects);
     }
 
     /// <summary>Tests every plug of each device that can fence a node which is up.</summary>
-    private void OnTest(TestDevices test, Effects effects)
+    private void OnTestRequested(TestDevices test, Effects effects)
     {
-        var isAsked = false;
+        var hasStartedCheck = false;
         foreach (var device in configuration.Fencing)
         {
             if (_view is null || !device.IsShared) continue;
@@ -242,14 +242,14 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
             if (!isSelected) continue;
             // The plugs of present nodes are checked first.
             var others = device.Targets - self;
-            NodeId[] targets = others.Overlaps(Present)
-                ? [.. others.Select(each => each).OrderBy(each => !Present.Contains(each))]
+            NodeId[] targets = others.Overlaps(PresentNodes)
+                ? [.. others.Select(each => each).OrderBy(each => !PresentNodes.Contains(each))]
                 : [];
             var check = new PlugCheck(device, targets, _view) { Client = test.Call };
-            if (TryAskNext(check, effects) || TryDelegate(check, effects)) isAsked = true;
+            if (TryQueryNextPlug(check, effects) || TryDelegateOwnPlugCheck(check, effects)) hasStartedCheck = true;
         }
 
-        if (isAsked) return;
+        if (hasStartedCheck) return;
         effects.Answer(test.Call, new DeviceTested(test.Device, Target: "", ExplainUntested(test), Asked: []));
     }
 
@@ -263,17 +263,17 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     }
 
     /// <summary>Has another member check this node's plug. Returns false if that is needless or impossible.</summary>
-    private bool TryDelegate(PlugCheck test, Effects effects)
+    private bool TryDelegateOwnPlugCheck(PlugCheck test, Effects effects)
     {
         if (_view is not { Level: >= FeatureLevel.PlugChecks, Members.Count: > 1 }
             || !test.Device.Targets.Contains(self) || test.HasTimedOut) return false;
-        _lastCall++;
-        _delegated.Add(_lastCall, test);
-        effects.Send((_view.Nodes - self).Lowest, new PlugCheckRequest(_lastCall, test.Device.Id));
+        _lastCallId++;
+        _delegatedTests.Add(_lastCallId, test);
+        effects.Send((_view.Nodes - self).Lowest, new PlugCheckRequest(_lastCallId, test.Device.Id));
         return true;
     }
 
-    private void OnRequest(NodeId from, PlugCheckRequest request, Effects effects)
+    private void OnPlugCheckRequest(NodeId from, PlugCheckRequest request, Effects effects)
     {
         // If this node has no view at that protocol level, the requester is about to install another view, which ends
         // its test.
@@ -283,12 +283,12 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         if (device is null)
             effects.Send(from, new PlugCheckResponse(request.Id, "the configuration is changing; repeat the test"));
         else
-            TryAskNext(new PlugCheck(device, [from], _view) { Requester = (from, request.Id) }, effects);
+            TryQueryNextPlug(new PlugCheck(device, [from], _view) { Requester = (from, request.Id) }, effects);
     }
 
-    private void OnResponse(PlugCheckResponse response, Effects effects)
+    private void OnPlugCheckResponse(PlugCheckResponse response, Effects effects)
     {
-        if (_delegated.Remove(response.Id, out var test)) AnswerTest(test, response.Problem, effects);
+        if (_delegatedTests.Remove(response.Id, out var test)) AnswerTest(test, response.Problem, effects);
     }
 
     /// <summary>Sends the result of testing one device to the client.</summary>
@@ -296,13 +296,13 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     private void AnswerTest(PlugCheck test, string? ownProblem, Effects effects)
     {
         Invariant.That(test.Client is not null);
-        var asked = test.Asked.ToList();
-        var problems = test.FindProblems(Present, configuration);
+        var asked = test.QueriedNodes.ToList();
+        var problems = test.FindProblems(PresentNodes, configuration);
         if (ownProblem is not null) asked.Add(self);
         if (ownProblem is not (null or "")) problems.Add(new(self, ownProblem));
         string[] names = [.. asked.Select(configuration.NameOf)];
-        var problem = PlugCheck.Describe(problems, asked.Count, configuration);
-        var isLast = !_open.Values.Concat(_delegated.Values).Any(each => each.Client == test.Client);
+        var problem = PlugCheck.SummarizeProblems(problems, asked.Count, configuration);
+        var isLast = !_pendingChecks.Values.Concat(_delegatedTests.Values).Any(each => each.Client == test.Client);
         effects.Answer(test.Client.Value, new DeviceTested(test.Device.Id, names[0], problem, names), isLast);
     }
 

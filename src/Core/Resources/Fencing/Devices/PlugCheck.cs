@@ -32,7 +32,7 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
     public (NodeId Node, long Id)? Requester { get; init; }
 
     /// <summary>The nodes whose plugs have been queried so far.</summary>
-    public IEnumerable<NodeId> Asked => targets.Take(_replies.Count);
+    public IEnumerable<NodeId> QueriedNodes => targets.Take(_replies.Count);
 
     /// <summary>
     /// Whether the last query timed out. That ends the check, because a device that does not answer would take its
@@ -44,16 +44,16 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
     public NodeId? NextTarget => HasTimedOut || _replies.Count == targets.Count ? null : targets[_replies.Count];
 
     /// <summary>The beginning of the problem text for a node that the device reports as off.</summary>
-    public static string SaysOff(string node) => $"it says that {node} is off,";
+    public static string FormatOffPrefix(string node) => $"it says that {node} is off,";
 
-    public void Add(PowerReply reply) => _replies.Add(reply);
+    public void AddReply(PowerReply reply) => _replies.Add(reply);
 
     /// <summary>Returns the problems that the device's replies show.</summary>
     /// <param name="present">The members and remote nodes of the current view.</param>
     public List<PlugProblem> FindProblems(NodeSet present, ClusterConfiguration configuration) =>
     [
-        .. from answer in Asked.Zip(_replies, (target, reply) => (target, reply))
-           let text = Judge(answer.target, answer.reply, present, configuration.NameOf(answer.target))
+        .. from answer in QueriedNodes.Zip(_replies, (target, reply) => (target, reply))
+           let text = DescribeProblem(answer.target, answer.reply, present, configuration.NameOf(answer.target))
            where text != ""
            select new PlugProblem(answer.target, text) { IsReportedOff = answer.reply.Outcome == PowerOutcome.Off },
     ];
@@ -62,33 +62,33 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
     /// Joins all problems into one text, which is empty if there are none. The text names the plugs unless all have
     /// failed in the same way.
     /// </summary>
-    /// <param name="asked">The number of plugs that were checked.</param>
-    public static string Describe(IReadOnlyList<PlugProblem> problems, int asked, ClusterConfiguration configuration)
+    /// <param name="checkedCount">The number of plugs that were checked.</param>
+    public static string SummarizeProblems(IReadOnlyList<PlugProblem> problems, int checkedCount, ClusterConfiguration configuration)
     {
         // A text that begins by reporting a node as off is withdrawn when that node is lost, so the other problems come
         // first.
         var texts =
             from problem in problems
             orderby problem.IsReportedOff
-            group problem by problem.Text into same
-            let names = string.Join(", ", same.Select(each => configuration.NameOf(each.Target)))
-            select same.Count() == asked || same.First().IsReportedOff ? same.Key : $"for {names}: {same.Key}";
-        return Shorten(string.Join("; ", texts));
+            group problem by problem.Text into sameText
+            let names = string.Join(", ", sameText.Select(each => configuration.NameOf(each.Target)))
+            select sameText.Count() == checkedCount || sameText.First().IsReportedOff ? sameText.Key : $"for {names}: {sameText.Key}";
+        return Truncate(string.Join("; ", texts));
     }
 
     /// <summary>
     /// Truncates the text to fit into a message, whose limit is in bytes. A character takes up to three.
     /// </summary>
-    private static string Shorten(string text)
+    private static string Truncate(string text)
     {
-        const int longest = FenceEntry.MaxText / 3;
-        if (text.Length <= longest) return text;
-        var splitsSurrogatePair = char.IsLowSurrogate(text[longest]);
-        return text[..(splitsSurrogatePair ? longest - 1 : longest)];
+        const int maxLength = FenceEntry.MaxText / 3;
+        if (text.Length <= maxLength) return text;
+        var splitsSurrogatePair = char.IsLowSurrogate(text[maxLength]);
+        return text[..(splitsSurrogatePair ? maxLength - 1 : maxLength)];
     }
 
     /// <summary>Returns the problem that a reply shows, or an empty text if there is none.</summary>
-    private string Judge(NodeId target, PowerReply reply, NodeSet present, string name) => reply.Outcome switch
+    private string DescribeProblem(NodeId target, PowerReply reply, NodeSet present, string name) => reply.Outcome switch
     {
         // Reader is the incarnation that has registered on the poison-pill disk.
         PowerOutcome.On when device.IsPoisonPill && reply.Reader < view.IncarnationOf(target) =>
@@ -96,7 +96,7 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
         PowerOutcome.On => "",
         // With a storage fence, off is no fault: a member may not have been unfenced yet.
         PowerOutcome.Off when !present.Contains(target) || device.LeavesPower => "",
-        PowerOutcome.Off => $"{SaysOff(name)} which is a member, so it may fence another node instead",
+        PowerOutcome.Off => $"{FormatOffPrefix(name)} which is a member, so it may fence another node instead",
         _ => reply.Reason == "" ? "no reason given" : reply.Reason,
     };
 }

@@ -14,24 +14,24 @@ internal sealed class PlugRotation(NodeId self)
     public const int PlugsPerCheck = 4;
 
     // Both dictionaries are keyed by device id.
-    private readonly SortedDictionary<string, NodeId> _lastAsked = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, NodeSet> _failed = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, NodeId> _lastCheckedPlug = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, NodeSet> _failedPlugs = new(StringComparer.Ordinal);
 
     /// <summary>
     /// Returns the plugs for the next check. A plug that failed is included every time, because otherwise the next good
     /// plug would clear the warning.
     /// </summary>
-    public NodeId[] Choose(FencingDevice device, NodeSet targets)
+    public NodeId[] ChoosePlugs(FencingDevice device, NodeSet targets)
     {
-        var last = _lastAsked.GetValueOrDefault(device.Id, self);
+        var last = _lastCheckedPlug.GetValueOrDefault(device.Id, self);
         // Continue after the last plug that was checked, and wrap around to the lower indexes.
         var inRotationOrder = targets.Select(each => each).OrderBy(each => each.Index <= last.Index);
         NodeId[] next = [.. inRotationOrder.Take(PlugsPerCheck)];
-        if (next.Length > 0) _lastAsked[device.Id] = next[^1];
-        var failedBefore = _failed.GetValueOrDefault(device.Id) & targets;
+        if (next.Length > 0) _lastCheckedPlug[device.Id] = next[^1];
+        var failedBefore = _failedPlugs.GetValueOrDefault(device.Id) & targets;
         return [.. failedBefore.Select(each => each).Union(next)];
     }
 
-    public void NoteResult(FencingDevice device, IEnumerable<PlugProblem> problems) =>
-        _failed[device.Id] = problems.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Target);
+    public void RecordFailedPlugs(FencingDevice device, IEnumerable<PlugProblem> problems) =>
+        _failedPlugs[device.Id] = problems.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Target);
 }

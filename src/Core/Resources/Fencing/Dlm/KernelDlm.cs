@@ -23,14 +23,14 @@ internal static class KernelDlm
     /// Returns why the fencing is too weak for the DLM. Returns null if it is strong enough, or if no resource runs the
     /// DLM.
     /// </summary>
-    public static string? ObjectionTo(ClusterConfiguration cluster)
+    public static string? ExplainWeakFencing(ClusterConfiguration cluster)
     {
         if (cluster.Resources.FirstOrDefault(IsController) is not { } resource) return null;
-        if (FaultsOf(cluster).FirstOrDefault() is not { } why) return null;
+        if (FindFencingWeaknesses(cluster).FirstOrDefault() is not { } why) return null;
         return $"'{resource.Id}' runs the kernel's DLM, which needs a lost node to be off, but {why}";
     }
 
-    private static IEnumerable<string> FaultsOf(ClusterConfiguration cluster)
+    private static IEnumerable<string> FindFencingWeaknesses(ClusterConfiguration cluster)
     {
         const string remedy = "use a power switch, a watchdog or a poison pill";
         if (!cluster.Properties.FencingEnabled) yield return "fencing is disabled; remove 'fencing-enabled: false'";
@@ -40,11 +40,11 @@ internal static class KernelDlm
         {
             var levels = cluster.LevelsOf(node);
             if (levels.Count == 0) yield return $"no device fences {cluster.NameOf(node)}; {remedy}";
-            foreach (var level in levels.Where(each => each.Switches.All(LeavesRunning)))
+            foreach (var level in levels.Where(each => each.Switches.All(LeavesNodeRunning)))
                 yield return $"'{level.Id}' leaves {cluster.NameOf(node)} running; {remedy} in each level";
         }
     }
 
-    private static bool LeavesRunning(FencingDevice device) =>
+    private static bool LeavesNodeRunning(FencingDevice device) =>
         device.LeavesPower || new FenceAgent(device, FenceAbilities.Unknown).IsFabric;
 }

@@ -12,34 +12,34 @@ internal sealed class AwaitedRestarts
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
-    private NodeSet _nodes;
+    private NodeSet _awaitedNodes;
 
     // By node index: the last incarnation that has announced its end.
-    private ulong[] _incarnations = [];
+    private ulong[] _announcedIncarnations = [];
 
     public void OnAnnounced(NodeId node, ulong incarnation, View view, Effects effects)
     {
-        NodeSet.Of(node).MakeRoomIn(ref _incarnations);
-        if (incarnation <= _incarnations[node.Index] || incarnation < view.LastLifeOf(node)) return;
-        _incarnations[node.Index] = incarnation;
+        NodeSet.Of(node).MakeRoomIn(ref _announcedIncarnations);
+        if (incarnation <= _announcedIncarnations[node.Index] || incarnation < view.LastLifeOf(node)) return;
+        _announcedIncarnations[node.Index] = incarnation;
         effects.After(Timeout, new RestartOverdue(node, incarnation));
-        Report(_nodes + node, effects);
+        SetAwaitedNodes(_awaitedNodes + node, effects);
     }
 
     /// <summary>Stops waiting for the nodes that are back with a new incarnation.</summary>
     public void OnView(View view, Effects effects)
     {
-        Invariant.That(_nodes.IndexLimit <= _incarnations.Length);
-        foreach (var node in _nodes)
-            if (view.LastLifeOf(node) > _incarnations[node.Index])
-                Report(_nodes - node, effects);
+        Invariant.That(_awaitedNodes.IndexLimit <= _announcedIncarnations.Length);
+        foreach (var node in _awaitedNodes)
+            if (view.LastLifeOf(node) > _announcedIncarnations[node.Index])
+                SetAwaitedNodes(_awaitedNodes - node, effects);
     }
 
     /// <summary>
     /// At an older protocol level, which has no announcement, treats each of these nodes that has just restarted as if
     /// it had announced another restart (unfencing-ends-during-an-upgrade).
     /// </summary>
-    public void Presume(NodeSet nodes, View previous, View view, Effects effects)
+    public void AssumeRestartsAnnounced(NodeSet nodes, View previous, View view, Effects effects)
     {
         if (view.Level >= FeatureLevel.StorageRestarts) return;
         foreach (var node in nodes & (view.Nodes | view.Remotes))
@@ -47,16 +47,16 @@ internal sealed class AwaitedRestarts
                 OnAnnounced(node, view.LastLifeOf(node), view, effects);
     }
 
-    public void OnOverdue(RestartOverdue overdue, Effects effects)
+    public void OnRestartTimedOut(RestartOverdue overdue, Effects effects)
     {
-        Invariant.That(overdue.Life <= _incarnations[overdue.Node.Index]);
-        if (overdue.Life == _incarnations[overdue.Node.Index]) Report(_nodes - overdue.Node, effects);
+        Invariant.That(overdue.Life <= _announcedIncarnations[overdue.Node.Index]);
+        if (overdue.Life == _announcedIncarnations[overdue.Node.Index]) SetAwaitedNodes(_awaitedNodes - overdue.Node, effects);
     }
 
-    private void Report(NodeSet nodes, Effects effects)
+    private void SetAwaitedNodes(NodeSet nodes, Effects effects)
     {
-        if (nodes == _nodes) return;
-        _nodes = nodes;
+        if (nodes == _awaitedNodes) return;
+        _awaitedNodes = nodes;
         effects.Raise(new RestartsAwaited(nodes));
     }
 }

@@ -16,36 +16,36 @@ namespace Ocf.Resources;
 internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 {
     /// <summary>The observation period in tokens: fifty heartbeats, which is enough to reveal a lossy link.</summary>
-    private const int EvidenceTokens = 10;
+    private const int ObservationPeriodInTokens = 10;
 
     private const int MaxDoublings = 10;
 
-    private static readonly FindingKind OnProbation = new(
+    private static readonly FindingKind OnProbationFinding = new(
         "on-probation",
         "is on probation, because it was fenced while its links or its processor were degraded; it returns once they "
         + "have been healthy for {seconds} s, or if you restart Ocf there",
         "fix its links or its load, and wait or restart Ocf there");
 
     /// <summary>A node that has quorum this long after a loss of contact was not fenced for that loss.</summary>
-    private static readonly TimeSpan Aftermath = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan SuspicionTimeout = TimeSpan.FromMinutes(1);
 
-    private static readonly ProbationRecord Clean = new(Boot: "", NodeSet.Empty, Relapses: 0, IsInForce: false);
+    private static readonly ProbationRecord EmptyRecord = new(Boot: "", NodeSet.Empty, Relapses: 0, IsInForce: false);
 
     // The current state, and the state that was last written to disk.
-    private ProbationRecord _record = Clean;
-    private ProbationRecord _stored = Clean;
+    private ProbationRecord _record = EmptyRecord;
+    private ProbationRecord _persistedRecord = EmptyRecord;
     private Connectivity? _connectivity;
-    private QuorumDecided? _decided;
+    private QuorumDecided? _quorumDecision;
 
     // The peers to which this node recently had bad links, and those with which it lost contact, with the time of the
     // last observation.
-    private (NodeSet Peers, Instant At) _bad;
-    private (NodeSet Peers, Instant At) _lost;
+    private (NodeSet Peers, Instant At) _badLinks;
+    private (NodeSet Peers, Instant At) _lostContacts;
 
     // When the record was last renewed, since when the links have been healthy, and when a member was last heard.
     private Instant _changedAt;
     private Instant _healthySince;
-    private Instant _heardAt;
+    private Instant _lastHeardAt;
     private string _boot = "";
     private bool _isLeaving;
     private bool _hasTimer;
@@ -54,38 +54,38 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// Whether the probation delays unfencing. False while the node receives nothing, since it may be fenced from the
     /// network.
     /// </summary>
-    public bool HoldsStorage { get; private set; }
+    public bool DelaysUnfencing { get; private set; }
 
     public IEnumerable<Finding> Findings =>
-        _record.IsInForce ? [OnProbation.Of($"{Term.Ticks / TimeSpan.TicksPerSecond}")] : [];
+        _record.IsInForce ? [OnProbationFinding.Of($"{RequiredHealthyTime.Ticks / TimeSpan.TicksPerSecond}")] : [];
 
-    private TimeSpan Evidence => EvidenceTokens * configuration.Timing.Token;
+    private TimeSpan ObservationPeriod => ObservationPeriodInTokens * configuration.Timing.Token;
 
     /// <summary>How long the node must be healthy before its probation ends. It doubles with each relapse.</summary>
-    private TimeSpan Term => new(Evidence.Ticks << Math.Clamp(_record.Relapses - 1, 0, MaxDoublings));
+    private TimeSpan RequiredHealthyTime => new(ObservationPeriod.Ticks << Math.Clamp(_record.Relapses - 1, 0, MaxDoublings));
 
-    private TimeSpan Window => configuration.Properties.FenceLoopWindow;
+    private TimeSpan FenceLoopWindow => configuration.Properties.FenceLoopWindow;
 
     /// <summary>
     /// Whether this node can be put on probation: it is not leaving, the window is enabled, and one of its devices lets
     /// it return from a fencing by itself.
     /// </summary>
-    private bool Applies => !_isLeaving && Window > TimeSpan.Zero && configuration.Fencing.Any(
+    private bool IsApplicable => !_isLeaving && FenceLoopWindow > TimeSpan.Zero && configuration.Fencing.Any(
         device => (device.IsWatchdog || device.LeavesPower) && device.Targets.Contains(self));
 
-    private bool HasWatchdogWithoutPill => configuration.WatchdogOf(self) is { IsPoisonPill: false };
+    private bool HasWatchdogWithoutPill => configuration.FindWatchdog(self) is { IsPoisonPill: false };
 
-    private NodeSet Audible => _connectivity is null ? NodeSet.Empty : _connectivity.Hears | _connectivity.Returning;
+    private NodeSet AudiblePeers => _connectivity is null ? NodeSet.Empty : _connectivity.Hears | _connectivity.Returning;
 
     /// <summary>The audible members whose last heartbeat says that they are serving.</summary>
-    private NodeSet Serving => (Audible & configuration.MemberNodes)
+    private NodeSet ServingPeers => (AudiblePeers & configuration.MemberNodes)
         .Where(peer => _connectivity?.Said[peer.Index].History?.State == ServiceState.Serving);
 
     /// <summary>Updates the probation. Called after each step of the component.</summary>
     public void Step(in Input input, StorageAccess storage, Effects effects)
     {
         var now = input.Now;
-        NoteSymptoms(now);
+        RecordLinkHealth(now);
         switch (input.Event)
         {
             case Started started:
@@ -108,29 +108,29 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
                 break;
         }
 
-        if (_record.IsInForce) Serve(now, storage, effects);
-        else Watch(now, storage, effects);
-        HoldsStorage = _record.IsInForce && now - _heardAt < Evidence;
-        if (_record != _stored)
+        if (_record.IsInForce) EndProbationIfDue(now, storage, effects);
+        else WatchForFencing(now, storage, effects);
+        DelaysUnfencing = _record.IsInForce && now - _lastHeardAt < ObservationPeriod;
+        if (_record != _persistedRecord)
         {
-            _stored = _record;
+            _persistedRecord = _record;
             effects.Write(_record);
         }
 
-        if (_record != Clean) SetTimer(effects);
+        if (_record != EmptyRecord) SetTimer(effects);
     }
 
     private void OnQuorumDecided(Instant now, QuorumDecided decided)
     {
-        if (!decided.Quorate) NoteLoss(now, configuration.MemberNodes);
-        _decided = decided;
+        if (!decided.Quorate) RecordLostContact(now, configuration.MemberNodes);
+        _quorumDecision = decided;
     }
 
     private void OnConnectivityChanged(Instant now, Connectivity connectivity)
     {
-        NoteLoss(now, (_connectivity?.Reachable ?? NodeSet.Empty) - connectivity.Reachable);
+        RecordLostContact(now, (_connectivity?.Reachable ?? NodeSet.Empty) - connectivity.Reachable);
         _connectivity = connectivity;
-        NoteSymptoms(now);
+        RecordLinkHealth(now);
     }
 
     /// <summary>
@@ -141,72 +141,72 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     {
         _boot = started.Boot;
         _changedAt = now;
-        _stored = started.Records.OfType<ProbationRecord>().SingleOrDefault() ?? Clean;
-        _record = _stored;
-        var wasReset = _record.Boot != _boot && configuration.WatchdogOf(self) is not null;
+        _persistedRecord = started.Records.OfType<ProbationRecord>().SingleOrDefault() ?? EmptyRecord;
+        _record = _persistedRecord;
+        var wasReset = _record.Boot != _boot && configuration.FindWatchdog(self) is not null;
         var wasFencedWhileDegraded = !_record.Peers.IsEmpty && (_record.IsInForce || wasReset);
-        if (Applies && wasFencedWhileDegraded) Begin(now, effects);
+        if (IsApplicable && wasFencedWhileDegraded) StartProbation(now, effects);
         // A reset for another cause also counts as a relapse, for example for a cut link that left the node with a
         // lossy peer (a-cut-link-beside-a-lossy-node-resets-no-node-a-third-time).
         else if (wasReset && _record is { Boot: not "", Relapses: 0 }) _record = _record with { Relapses = 1 };
-        if (_record != Clean) SetTimer(effects);
+        if (_record != EmptyRecord) SetTimer(effects);
     }
 
     /// <summary>
     /// Records the peers to which this node has bad links. During a probation, a bad link or complete silence restarts
     /// the healthy period.
     /// </summary>
-    private void NoteSymptoms(Instant now)
+    private void RecordLinkHealth(Instant now)
     {
-        var heard = Audible & configuration.MemberNodes;
-        var bad = NodeSet.Empty;
+        var audibleMembers = AudiblePeers & configuration.MemberNodes;
+        var badPeers = NodeSet.Empty;
         if (_connectivity is { } connectivity)
-            bad = connectivity.Said[self.Index].HasSlowProcessor ? heard : connectivity.BadLinksOf(self, heard, heard);
-        if (!bad.IsEmpty) _bad = (Recent(_bad, now) | bad, now);
-        if (!heard.IsEmpty) _heardAt = now;
+            badPeers = connectivity.Said[self.Index].HasSlowProcessor ? audibleMembers : connectivity.BadLinksOf(self, audibleMembers, audibleMembers);
+        if (!badPeers.IsEmpty) _badLinks = (GetRecentPeers(_badLinks, now) | badPeers, now);
+        if (!audibleMembers.IsEmpty) _lastHeardAt = now;
 
         // Ignore bad links to peers outside the quorum, which may be the faulty end
         // (a-probation-ends-beside-another-lossy-node).
         if (!_record.IsInForce) return;
-        var relevantPeers = _record.Peers & (Serving.IsEmpty ? heard : Serving);
-        if (heard.IsEmpty || bad.Overlaps(relevantPeers)) _healthySince = now;
+        var relevantPeers = _record.Peers & (ServingPeers.IsEmpty ? audibleMembers : ServingPeers);
+        if (audibleMembers.IsEmpty || badPeers.Overlaps(relevantPeers)) _healthySince = now;
     }
 
     /// <summary>Records that this node has lost contact with members of its quorate view.</summary>
-    private void NoteLoss(Instant now, NodeSet peers)
+    private void RecordLostContact(Instant now, NodeSet peers)
     {
-        if (_decided is { Quorate: true, View.Nodes: var members } && peers.Overlaps(members))
-            _lost = (Recent(_lost, now) | (peers & members), now);
+        if (_quorumDecision is { Quorate: true, View.Nodes: var members } && peers.Overlaps(members))
+            _lostContacts = (GetRecentPeers(_lostContacts, now) | (peers & members), now);
     }
 
     /// <summary>Returns the peers of an observation, or none if it is older than the observation period.</summary>
-    private NodeSet Recent((NodeSet Peers, Instant At) noted, Instant now) =>
-        now - noted.At < Evidence ? noted.Peers : NodeSet.Empty;
+    private NodeSet GetRecentPeers((NodeSet Peers, Instant At) observation, Instant now) =>
+        now - observation.At < ObservationPeriod ? observation.Peers : NodeSet.Empty;
 
     /// <summary>
     /// While not on probation, records each loss of contact that may get this node fenced. This must be stored in
     /// advance, because a reset leaves no time to write.
     /// </summary>
-    private void Watch(Instant now, StorageAccess storage, Effects effects)
+    private void WatchForFencing(Instant now, StorageAccess storage, Effects effects)
     {
-        var hasLostContactOverBadLink = Recent(_bad, now).Overlaps(Recent(_lost, now));
+        var hasLostContactOverBadLink = GetRecentPeers(_badLinks, now).Overlaps(GetRecentPeers(_lostContacts, now));
         var isSuspect = hasLostContactOverBadLink || IsFencedAndKeptOut(now, storage);
-        var mayBeReset = _record == Clean && _decided is { Quorate: false } && !Recent(_lost, now).IsEmpty
+        var mayBeReset = _record == EmptyRecord && _quorumDecision is { Quorate: false } && !GetRecentPeers(_lostContacts, now).IsEmpty
             && HasWatchdogWithoutPill;
         var mayBeFenced = isSuspect || mayBeReset;
-        if (mayBeFenced && _decided?.View.Level >= FeatureLevel.Admission && Applies)
+        if (mayBeFenced && _quorumDecision?.View.Level >= FeatureLevel.Admission && IsApplicable)
         {
-            _record = _record with { Boot = _boot, Peers = isSuspect ? _record.Peers | _bad.Peers : _record.Peers };
+            _record = _record with { Boot = _boot, Peers = isSuspect ? _record.Peers | _badLinks.Peers : _record.Peers };
             _changedAt = now;
         }
 
         // Clear a record that has expired, start the probation if the fencing has happened, or drop the suspicion if
         // this node still has quorum well after the loss.
-        if (_record == Clean) return;
-        if (!Applies || now - _changedAt >= Window) _record = Clean;
-        else if (storage == StorageAccess.Cut && !_record.Peers.IsEmpty) Begin(now, effects);
-        else if (_decided is { Quorate: true } && now - _changedAt >= Aftermath)
-            _record = _record.Relapses == 0 ? Clean : _record with { Peers = NodeSet.Empty };
+        if (_record == EmptyRecord) return;
+        if (!IsApplicable || now - _changedAt >= FenceLoopWindow) _record = EmptyRecord;
+        else if (storage == StorageAccess.Cut && !_record.Peers.IsEmpty) StartProbation(now, effects);
+        else if (_quorumDecision is { Quorate: true } && now - _changedAt >= SuspicionTimeout)
+            _record = _record.Relapses == 0 ? EmptyRecord : _record with { Peers = NodeSet.Empty };
     }
 
     /// <summary>
@@ -214,21 +214,21 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// </summary>
     private bool IsFencedAndKeptOut(Instant now, StorageAccess storage) =>
         storage == StorageAccess.Cut && _record is { Relapses: 0, Peers.IsEmpty: true }
-        && IsKeptOutFor(Recent(_bad, now));
+        && IsKeptOutByBadLinks(GetRecentPeers(_badLinks, now));
 
     /// <summary>
     /// Whether this node lacks quorum and has bad links to all serving peers. This is checked because the fenced
     /// incarnations may all have been too short to measure their links.
     /// </summary>
-    private bool IsKeptOutFor(NodeSet badLinks) =>
-        _decided is { Quorate: false } && !Serving.IsEmpty && badLinks.Contains(Serving);
+    private bool IsKeptOutByBadLinks(NodeSet badLinks) =>
+        _quorumDecision is { Quorate: false } && !ServingPeers.IsEmpty && badLinks.Contains(ServingPeers);
 
-    private void Begin(Instant now, Effects effects)
+    private void StartProbation(Instant now, Effects effects)
     {
         if (!_record.IsInForce) _record = _record with { IsInForce = true, Relapses = _record.Relapses + 1 };
         _changedAt = now;
         _healthySince = now;
-        _heardAt = now;
+        _lastHeardAt = now;
 
         // Ignore no peers if this node may act alone, because it would fence them.
         if (Authority.MayStartAlone(configuration)) return;
@@ -242,14 +242,14 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// <summary>
     /// Ends the probation once the node has been healthy long enough, is back anyway, or the window has passed.
     /// </summary>
-    private void Serve(Instant now, StorageAccess storage, Effects effects)
+    private void EndProbationIfDue(Instant now, StorageAccess storage, Effects effects)
     {
-        var isBack = _decided is { Quorate: true } && storage == StorageAccess.Open;
-        var hasTimeLeft = now - _healthySince < Term && now - _changedAt < Window;
-        if (Applies && !isBack && hasTimeLeft) return;
-        _record = Applies ? _record with { Peers = NodeSet.Empty, IsInForce = false } : Clean;
+        var isBack = _quorumDecision is { Quorate: true } && storage == StorageAccess.Open;
+        var hasTimeLeft = now - _healthySince < RequiredHealthyTime && now - _changedAt < FenceLoopWindow;
+        if (IsApplicable && !isBack && hasTimeLeft) return;
+        _record = IsApplicable ? _record with { Peers = NodeSet.Empty, IsInForce = false } : EmptyRecord;
         _changedAt = now;
-        _lost = default;
+        _lostContacts = default;
         effects.Raise(new PeersIgnored(NodeSet.Empty, OnlyWithQuorum: false));
     }
 

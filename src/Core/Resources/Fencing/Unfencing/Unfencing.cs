@@ -22,63 +22,63 @@ namespace Ocf.Resources;
 /// return of a node that was fenced for bad links or a slow processor.
 /// </para>
 /// </remarks>
-public sealed class Unfencing : IComponent, IDescribed, IInspected
+public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 {
-    internal static readonly FindingKind Fenced = new(
+    internal static readonly FindingKind FencedFinding = new(
         "storage-fenced", "is fenced by {device}: {why}", "wait until it is unfenced, or fix the device");
 
-    internal static readonly FindingKind MayBeFenced = new(
+    internal static readonly FindingKind MayBeFencedFinding = new(
         "storage-may-be-fenced", "may be fenced by {device}: {why}",
         "fix the device, and run: ocf fence device test {device}");
 
     /// <summary>
     /// The timeout of the first check. It is short, because nothing is planned for this node until the device answers.
     /// </summary>
-    private static readonly TimeSpan FirstTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan FirstCheckTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>The interval between calls to a device that is not open.</summary>
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
 
-    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan IntervalAfterJoin = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan CheckIntervalAfterJoin = TimeSpan.FromSeconds(3);
 
     /// <summary>How long after its timeout a fence call is still expected to take effect.</summary>
     private static readonly TimeSpan MaxLateness = TimeSpan.FromMinutes(2);
 
     private static readonly TimeSpan JoinTimeout = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan MinNotice = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan MinRestartDelay = TimeSpan.FromMilliseconds(200);
 
     private readonly NodeId _self;
     private readonly Probation _probation;
 
     // The state of each device that can cut this node's storage or network.
-    private readonly List<Gate> _gates = [];
-    private readonly AwaitedRestarts _restarts = new();
+    private readonly List<DeviceState> _devices = [];
+    private readonly AwaitedRestarts _awaitedRestarts = new();
 
     // The fence agents that need unfencing, according to the peers.
-    private readonly SortedSet<string> _agentsOfPeers = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _agentsReportedByPeers = new(StringComparer.Ordinal);
     private View? _view;
     private Instant? _joinedAt;
     private ClusterConfiguration _configuration;
 
     // The event that will end this incarnation; null until a restart is decided.
-    private LifeOver? _end;
+    private LifeOver? _restartEvent;
 
     // What the other components were last told: the access, and how many devices are cut.
     private StorageAccess _reportedAccess = StorageAccess.Open;
-    private int _reportedCuts;
+    private int _reportedCutCount;
 
     // Whether everything that used the storage here has stopped.
-    private bool _isUnused;
+    private bool _isStorageUnused;
     private bool _hasJoined;
     private bool _isQuorate;
     private bool _isJoinOverdue;
-    private int _startLevel;
-    private long _lastCall;
+    private int _protocolLevelAtStart;
+    private long _lastCallId;
 
     // Once the storage is back: the deadline for the restart, and the members that have acknowledged its announcement.
-    private Instant? _restartBy;
-    private NodeSet _aware;
+    private Instant? _restartDeadline;
+    private NodeSet _acknowledgedBy;
 
     public Unfencing(NodeId self, ClusterConfiguration configuration)
     {
@@ -88,7 +88,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         Invariant.That(configuration.AllNodes.Contains(self));
         foreach (var device in configuration.Fencing)
             if (device.LeavesPower && device.Targets.Contains(self))
-                _gates.Add(new Gate(device));
+                _devices.Add(new DeviceState(device));
     }
 
     public static ComponentKind Kind { get; } = new("unfencing", "storage", Family: 18)
@@ -107,17 +107,17 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         KeepsForLife = (cluster, path) => cluster.Fencing.Any(device => device.LeavesPower && device.Owns(path)),
     };
 
-    public IEnumerable<string> Warnings => this.Texts();
+    public IEnumerable<string> Warnings => this.GetFindingTexts();
 
-    IEnumerable<Finding> IInspected.Findings => _probation.Findings.Concat(
-        from gate in _gates
-        where gate.Access is StorageAccess.Cut or StorageAccess.Unclear
-        let why = ExplainMissingAccess(gate)
-        select gate.Access == StorageAccess.Cut
-            ? Fenced.About(gate.Device.Id, why)
-            : MayBeFenced.About(gate.Device.Id, why));
+    IEnumerable<Finding> IFindingSource.Findings => _probation.Findings.Concat(
+        from deviceState in _devices
+        where deviceState.Access is StorageAccess.Cut or StorageAccess.Unclear
+        let why = ExplainMissingAccess(deviceState)
+        select deviceState.Access == StorageAccess.Cut
+            ? FencedFinding.About(deviceState.Device.Id, why)
+            : MayBeFencedFinding.About(deviceState.Device.Id, why));
 
-    private bool MayAct => Authority.MayManage(_isQuorate, _configuration);
+    private bool MayManageResources => Authority.MayManage(_isQuorate, _configuration);
 
     /// <summary>
     /// Whether the node may unfence itself and restart, which normally needs quorum. A node outside the quorum may
@@ -127,26 +127,26 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
     /// level without announcements, it is better to restart before joining.
     /// </summary>
     private bool MayRestart =>
-        _isQuorate || _isJoinOverdue || (_view?.Level ?? _startLevel) < FeatureLevel.StorageRestarts;
+        _isQuorate || _isJoinOverdue || (_view?.Level ?? _protocolLevelAtStart) < FeatureLevel.StorageRestarts;
 
-    private bool MayUnfence => _isUnused && MayRestart && !_probation.HoldsStorage;
+    private bool MayUnfence => _isStorageUnused && MayRestart && !_probation.DelaysUnfencing;
 
     /// <summary>
     /// Whether a member has yet to acknowledge the announced restart. A member that missed it would fence this node
     /// again (a-lossy-link-does-not-lose-the-announcement-of-a-restart). Nothing runs here during the wait.
     /// </summary>
-    private bool IsAnyMemberUnaware =>
-        _view is { Level: >= FeatureLevel.Admission } view && !_aware.Contains(view.Nodes - _self);
+    private bool IsAcknowledgementMissing =>
+        _view is { Level: >= FeatureLevel.Admission } view && !_acknowledgedBy.Contains(view.Nodes - _self);
 
     /// <summary>
     /// The time between announcing a restart and restarting. It allows for the link's retransmission after twice
     /// <c>join</c>.
     /// </summary>
-    private TimeSpan Notice => new(Math.Max(MinNotice.Ticks, 4 * _configuration.Timing.Join.Ticks));
+    private TimeSpan RestartDelay => new(Math.Max(MinRestartDelay.Ticks, 4 * _configuration.Timing.Join.Ticks));
 
     public void Describe(StateText state)
     {
-        foreach (var gate in _gates) state.Add(gate.Device.Id, gate.Access);
+        foreach (var deviceState in _devices) state.Add(deviceState.Device.Id, deviceState.Access);
     }
 
     public void Step(in Input input, Effects effects)
@@ -168,8 +168,8 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
             // A request to fence this member has ended, and may have fenced it without a confirmation. Check again,
             // because a check in progress may hang as that request did
             // (a-member-that-a-hanging-device-has-cut-off-is-reported).
-            case AdmissionChanged { IsAdmitted: true } when _hasJoined && _end is null:
-                CheckAgain(effects);
+            case AdmissionChanged { IsAdmitted: true } when _hasJoined && _restartEvent is null:
+                RecheckDevices(effects);
                 break;
             case JoinOverdue:
                 OnJoinOverdue(effects);
@@ -177,11 +177,11 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
             case Reconfigured changed:
                 OnReconfigured(changed.Next, effects);
                 break;
-            case PowerReply reply when GateOf(reply.Id) is { } gate:
-                OnReply(input.Now, gate, reply, effects);
+            case PowerReply reply when FindDeviceByCall(reply.Id) is { } deviceState:
+                OnReply(input.Now, deviceState, reply, effects);
                 break;
-            case AccessDue due when GateOf(due.Call) is { } gate:
-                Ask(gate, MayUnfence && gate.Access == StorageAccess.Cut ? PowerAction.On : PowerAction.Check, effects);
+            case AccessDue due when FindDeviceByCall(due.Call) is { } deviceState:
+                CallDevice(deviceState, MayUnfence && deviceState.Access == StorageAccess.Cut ? PowerAction.On : PowerAction.Check, effects);
                 break;
             case StorageUnused:
                 OnStorageUnused(effects);
@@ -190,13 +190,13 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
                 OnStorageRestart(input.From, restart, _view, effects);
                 break;
             case RestartAwaited awaited when awaited.Incarnation == _view?.IncarnationOf(_self):
-                _aware += input.From;
+                _acknowledgedBy += input.From;
                 break;
-            case RestartDue when input.Now < _restartBy && IsAnyMemberUnaware:
-                effects.After(Notice, new RestartDue());
+            case RestartDue when input.Now < _restartDeadline && IsAcknowledgementMissing:
+                effects.After(RestartDelay, new RestartDue());
                 break;
             case RestartOverdue overdue:
-                _restarts.OnOverdue(overdue, effects);
+                _awaitedRestarts.OnRestartTimedOut(overdue, effects);
                 break;
             case RestartDue:
                 EndIncarnation(effects);
@@ -212,50 +212,50 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
                 break;
         }
 
-        Report(effects);
-        var wasHeld = _probation.HoldsStorage;
+        ReportAccess(effects);
+        var wasDelayedByProbation = _probation.DelaysUnfencing;
         _probation.Step(input, _reportedAccess, effects);
-        if (wasHeld && !_probation.HoldsStorage && _isUnused) AwaitQuorum(effects);
+        if (wasDelayedByProbation && !_probation.DelaysUnfencing && _isStorageUnused) AwaitQuorum(effects);
     }
 
     /// <summary>Returns the device's problem, or else what the unfencing is waiting for.</summary>
-    private string ExplainMissingAccess(Gate gate)
+    private string ExplainMissingAccess(DeviceState deviceState)
     {
-        if (gate.Problem != "") return gate.Problem;
+        if (deviceState.Problem != "") return deviceState.Problem;
         if (MayUnfence) return "it is being let in again";
-        if (_probation.HoldsStorage) return "it is let in again after its probation";
-        if (_isUnused) return "it is let in again when it has quorum, or has waited 30 s for that";
+        if (_probation.DelaysUnfencing) return "it is let in again after its probation";
+        if (_isStorageUnused) return "it is let in again when it has quorum, or has waited 30 s for that";
         return "it is let in again when all that used the storage here has stopped";
     }
 
     private void OnAgentUnfences(AgentUnfences unfences, Effects effects)
     {
-        _agentsOfPeers.Add(unfences.Agent);
-        Learn(effects);
+        _agentsReportedByPeers.Add(unfences.Agent);
+        RestartIfAgentNeedsUnfencing(effects);
     }
 
     private void OnJoinOverdue(Effects effects)
     {
         _isJoinOverdue = true;
-        Unfence(effects);
+        UnfenceIfAllowed(effects);
     }
 
     private void OnStorageRestart(NodeId from, StorageRestart restart, View view, Effects effects)
     {
-        _restarts.OnAnnounced(from, restart.Life, view, effects);
+        _awaitedRestarts.OnAnnounced(from, restart.Life, view, effects);
         if (view.Level >= FeatureLevel.Admission) effects.Send(from, new RestartAwaited(restart.Life));
     }
 
     private void EndIncarnation(Effects effects)
     {
-        Invariant.That(_end is not null);
-        effects.Raise(_end);
+        Invariant.That(_restartEvent is not null);
+        effects.Raise(_restartEvent);
     }
 
     private void OnStarted(Started started, Effects effects)
     {
-        _startLevel = started.Level;
-        foreach (var gate in _gates) Ask(gate, PowerAction.Check, effects);
+        _protocolLevelAtStart = started.Level;
+        foreach (var deviceState in _devices) CallDevice(deviceState, PowerAction.Check, effects);
     }
 
     private void OnViewInstalled(Instant now, View view, Effects effects)
@@ -263,33 +263,33 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         if (MayHaveJoined(view)) _joinedAt = now;
         foreach (var device in _configuration.Fencing)
             if (device.LeavesPower && _view is not null)
-                _restarts.Presume(device.Targets - _self, _view, view, effects);
+                _awaitedRestarts.AssumeRestartsAnnounced(device.Targets - _self, _view, view, effects);
         _view = view;
-        _restarts.OnView(view, effects);
-        NotifyAgents(view, effects);
-        Learn(effects);
+        _awaitedRestarts.OnView(view, effects);
+        SendUnfencingAgents(view, effects);
+        RestartIfAgentNeedsUnfencing(effects);
     }
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         _isQuorate = decided.Quorate;
-        CheckAgain(effects);
-        if (_end is not null && _isQuorate) End(_end, effects);
-        Unfence(effects);
+        RecheckDevices(effects);
+        if (_restartEvent is not null && _isQuorate) AnnounceAndRestart(_restartEvent, effects);
+        UnfenceIfAllowed(effects);
     }
 
     private void OnReconfigured(ClusterConfiguration next, Effects effects)
     {
         _configuration = next;
-        if (!_hasJoined) CheckAgain(effects);
-        Learn(effects);
+        if (!_hasJoined) RecheckDevices(effects);
+        RestartIfAgentNeedsUnfencing(effects);
     }
 
     /// <summary>Tells the other nodes which fence agents this node knows to need unfencing.</summary>
-    private void NotifyAgents(View view, Effects effects)
+    private void SendUnfencingAgents(View view, Effects effects)
     {
         if (view.Level < FeatureLevel.UnfencingAgents) return;
-        foreach (var agent in AgentScopes.ToRemember(_configuration))
+        foreach (var agent in AgentScopes.GetUnfencingAgents(_configuration))
             effects.Send((view.Nodes | view.Remotes) - _self, new AgentUnfences(agent));
     }
 
@@ -298,43 +298,43 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
     /// view and configuration, because the report may arrive before the view in which to announce the restart, or
     /// before the new device.
     /// </summary>
-    private void Learn(Effects effects)
+    private void RestartIfAgentNeedsUnfencing(Effects effects)
     {
-        if (_end is not null || _view is null || _agentsOfPeers.Count == 0) return;
-        var misjudged = _configuration.Fencing
-            .FirstOrDefault(device => AgentScopes.IsAssumed(device) && _agentsOfPeers.Contains(device.Agent));
-        if (misjudged is null) return;
+        if (_restartEvent is not null || _view is null || _agentsReportedByPeers.Count == 0) return;
+        var misjudgedDevice = _configuration.Fencing
+            .FirstOrDefault(device => AgentScopes.IsAssumedPowerSwitch(device) && _agentsReportedByPeers.Contains(device.Agent));
+        if (misjudgedDevice is null) return;
         // Restart without delay: the peer will next report that it is fenced, although without a reservation it can
         // still write. This node must neither request nor begin a start based on that report
         // (an-unregistered-node-takes-nothing-over).
-        TryAnnounceEnd(effects);
-        _end = new UnfencingLearned(misjudged.Agent);
-        effects.Raise(_end);
+        TryAnnounceRestart(effects);
+        _restartEvent = new UnfencingLearned(misjudgedDevice.Agent);
+        effects.Raise(_restartEvent);
     }
 
     /// <summary>
     /// Returns the device whose last call has this id. Returns null if there is none, or once a restart is decided.
     /// </summary>
-    private Gate? GateOf(long call) => _end is null ? _gates.Find(gate => gate.Call == call) : null;
+    private DeviceState? FindDeviceByCall(long callId) => _restartEvent is null ? _devices.Find(deviceState => deviceState.LastCallId == callId) : null;
 
     /// <summary>
     /// Checks the devices again. A fencing aimed at the previous incarnation may hit this one at any time before it
     /// joins. So only a check that begins after the join shows that its resources still have their storage, and their
     /// roles.
     /// </summary>
-    private void CheckAgain(Effects effects)
+    private void RecheckDevices(Effects effects)
     {
-        var joins = MayAct && !_hasJoined;
-        _hasJoined |= joins;
-        foreach (var gate in _gates)
-            if (gate.Access == StorageAccess.Open || (joins && gate.Access == StorageAccess.Asked))
-                Ask(gate, PowerAction.Check, effects);
+        var isFirstJoin = MayManageResources && !_hasJoined;
+        _hasJoined |= isFirstJoin;
+        foreach (var deviceState in _devices)
+            if (deviceState.Access == StorageAccess.Open || (isFirstJoin && deviceState.Access == StorageAccess.Asked))
+                CallDevice(deviceState, PowerAction.Check, effects);
     }
 
     private void OnStorageUnused(Effects effects)
     {
-        Invariant.That(_reportedAccess == StorageAccess.Cut && !_isUnused);
-        _isUnused = true;
+        Invariant.That(_reportedAccess == StorageAccess.Cut && !_isStorageUnused);
+        _isStorageUnused = true;
         AwaitQuorum(effects);
     }
 
@@ -342,48 +342,48 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
     {
         _isJoinOverdue = false;
         effects.After(JoinTimeout, new JoinOverdue());
-        Unfence(effects);
+        UnfenceIfAllowed(effects);
     }
 
-    private void Unfence(Effects effects)
+    private void UnfenceIfAllowed(Effects effects)
     {
-        if (!MayUnfence || _end is not null) return;
-        foreach (var gate in _gates)
-            if (gate is { Access: StorageAccess.Cut, Action: not PowerAction.On })
-                Ask(gate, PowerAction.On, effects);
+        if (!MayUnfence || _restartEvent is not null) return;
+        foreach (var deviceState in _devices)
+            if (deviceState is { Access: StorageAccess.Cut, LastAction: not PowerAction.On })
+                CallDevice(deviceState, PowerAction.On, effects);
     }
 
-    private void OnReply(Instant now, Gate gate, PowerReply reply, Effects effects)
+    private void OnReply(Instant now, DeviceState deviceState, PowerReply reply, Effects effects)
     {
         // Only a device that is cut is ever turned on. Whatever uses the storage here is either entitled to it, or
         // belongs to an incarnation that has lost it.
-        Invariant.That(gate.Action == PowerAction.Check || gate.Access == StorageAccess.Cut);
-        gate.Problem = reply.Reason;
-        var before = gate.Access;
-        switch (gate.Action, reply.Outcome)
+        Invariant.That(deviceState.LastAction == PowerAction.Check || deviceState.Access == StorageAccess.Cut);
+        deviceState.Problem = reply.Reason;
+        var previousAccess = deviceState.Access;
+        switch (deviceState.LastAction, reply.Outcome)
         {
             case (PowerAction.On, PowerOutcome.On):
-                _restartBy = now + JoinTimeout;
+                _restartDeadline = now + JoinTimeout;
                 OnUnfenced(effects);
                 return;
-            case (PowerAction.Check, PowerOutcome.Off) when before == StorageAccess.Open:
-                _end = new StorageLifeOver("has lost its storage");
-                End(_end, effects);
+            case (PowerAction.Check, PowerOutcome.Off) when previousAccess == StorageAccess.Open:
+                _restartEvent = new StorageLifeOver("has lost its storage");
+                AnnounceAndRestart(_restartEvent, effects);
                 return;
             case (PowerAction.Check, PowerOutcome.Off):
-                gate.Access = StorageAccess.Cut;
+                deviceState.Access = StorageAccess.Cut;
                 break;
-            case (PowerAction.Check, PowerOutcome.On) when before != StorageAccess.Cut:
-                gate.Access = StorageAccess.Open;
+            case (PowerAction.Check, PowerOutcome.On) when previousAccess != StorageAccess.Cut:
+                deviceState.Access = StorageAccess.Open;
                 break;
             default:
-                if (before == StorageAccess.Asked) gate.Access = StorageAccess.Unclear;
+                if (previousAccess == StorageAccess.Asked) deviceState.Access = StorageAccess.Unclear;
                 break;
         }
 
-        gate.IsCheckedSinceJoin = _hasJoined;
-        Invariant.That(before != StorageAccess.Cut || gate.Access == StorageAccess.Cut);
-        effects.After(gate.Access == StorageAccess.Open ? IntervalOf(gate, now) : Pause, new AccessDue(gate.Call));
+        deviceState.IsCheckedSinceJoin = _hasJoined;
+        Invariant.That(previousAccess != StorageAccess.Cut || deviceState.Access == StorageAccess.Cut);
+        effects.After(deviceState.Access == StorageAccess.Open ? GetCheckInterval(deviceState, now) : RetryInterval, new AccessDue(deviceState.LastCallId));
     }
 
     /// <summary>
@@ -391,8 +391,8 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
     /// node was away can take effect even after its timeout, and the node would then report resources as running that
     /// have no storage (a-node-that-is-fenced-after-it-has-rejoined-notices-that).
     /// </summary>
-    private TimeSpan IntervalOf(Gate gate, Instant now) =>
-        _joinedAt is { } joined && now - joined < gate.Device.Timeout + MaxLateness ? IntervalAfterJoin : Interval;
+    private TimeSpan GetCheckInterval(DeviceState deviceState, Instant now) =>
+        _joinedAt is { } joined && now - joined < deviceState.Device.Timeout + MaxLateness ? CheckIntervalAfterJoin : CheckInterval;
 
     /// <summary>
     /// Whether this node may have just joined with the next view. False if that view has only lost nodes: the devices
@@ -407,8 +407,8 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
     /// </summary>
     private void OnUnfenced(Effects effects)
     {
-        _end = new StorageLifeOver("has its storage back");
-        if (MayRestart) End(_end, effects);
+        _restartEvent = new StorageLifeOver("has its storage back");
+        if (MayRestart) AnnounceAndRestart(_restartEvent, effects);
         else effects.After(JoinTimeout, new RestartDue());
     }
 
@@ -416,13 +416,13 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
     /// Ends this incarnation, after announcing that if possible. The delay is safe, because the device could just as
     /// well have answered that much later.
     /// </summary>
-    private void End(LifeOver end, Effects effects)
+    private void AnnounceAndRestart(LifeOver restartEvent, Effects effects)
     {
-        if (TryAnnounceEnd(effects)) effects.After(Notice, new RestartDue());
-        else effects.Raise(end);
+        if (TryAnnounceRestart(effects)) effects.After(RestartDelay, new RestartDue());
+        else effects.Raise(restartEvent);
     }
 
-    private bool TryAnnounceEnd(Effects effects)
+    private bool TryAnnounceRestart(Effects effects)
     {
         if (_view is not { Level: >= FeatureLevel.StorageRestarts } view) return false;
         Invariant.That(view.Contains(_self));
@@ -430,43 +430,43 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         return true;
     }
 
-    private void Ask(Gate gate, PowerAction action, Effects effects)
+    private void CallDevice(DeviceState deviceState, PowerAction action, Effects effects)
     {
         // Unfence only when nothing uses the storage, so that nothing here overwrites what other nodes have changed
         // since.
-        Invariant.That(action == PowerAction.Check || (_isUnused && gate.Access == StorageAccess.Cut));
-        var timeout = gate.Device.Timeout;
-        if (gate.IsAwaited && timeout > FirstTimeout) timeout = FirstTimeout;
-        _lastCall++;
-        gate.Call = _lastCall;
-        gate.Action = action;
-        effects.Ask(new PowerCall(gate.Call, gate.Device, _self, action, timeout));
+        Invariant.That(action == PowerAction.Check || (_isStorageUnused && deviceState.Access == StorageAccess.Cut));
+        var timeout = deviceState.Device.Timeout;
+        if (deviceState.IsAnswerAwaited && timeout > FirstCheckTimeout) timeout = FirstCheckTimeout;
+        _lastCallId++;
+        deviceState.LastCallId = _lastCallId;
+        deviceState.LastAction = action;
+        effects.Ask(new PowerCall(deviceState.LastCallId, deviceState.Device, _self, action, timeout));
     }
 
     /// <summary>Raises <see cref="StorageChanged"/> if the combined access of all devices has changed.</summary>
-    private void Report(Effects effects)
+    private void ReportAccess(Effects effects)
     {
         // The values of StorageAccess are ordered from best to worst, so this finds the worst one.
         var access = StorageAccess.Open;
-        foreach (var gate in _gates)
-            if (gate.Access > access)
-                access = gate.Access;
+        foreach (var deviceState in _devices)
+            if (deviceState.Access > access)
+                access = deviceState.Access;
         // Report Asked while any device has yet to answer. Otherwise a resource behind it would be reported as running,
         // beside its successor.
-        if (_gates.Exists(static gate => gate.Access == StorageAccess.Asked)) access = StorageAccess.Asked;
-        if (access == StorageAccess.Open && _gates.Exists(static gate => gate.IsAwaited)) access = StorageAccess.Asked;
+        if (_devices.Exists(static deviceState => deviceState.Access == StorageAccess.Asked)) access = StorageAccess.Asked;
+        if (access == StorageAccess.Open && _devices.Exists(static deviceState => deviceState.IsAnswerAwaited)) access = StorageAccess.Asked;
         FencingDevice[] cutBy = access == StorageAccess.Cut
-            ? [.. from gate in _gates where gate.Access == StorageAccess.Cut select gate.Device]
+            ? [.. from deviceState in _devices where deviceState.Access == StorageAccess.Cut select deviceState.Device]
             : [];
-        if (access == _reportedAccess && cutBy.Length == _reportedCuts) return;
-        Invariant.That(cutBy.Length >= _reportedCuts);
+        if (access == _reportedAccess && cutBy.Length == _reportedCutCount) return;
+        Invariant.That(cutBy.Length >= _reportedCutCount);
         _reportedAccess = access;
-        _reportedCuts = cutBy.Length;
+        _reportedCutCount = cutBy.Length;
         effects.Raise(new StorageChanged(access, cutBy));
     }
 
     /// <summary>The state of one fence device, and the last call to it.</summary>
-    private sealed class Gate(FencingDevice device)
+    private sealed class DeviceState(FencingDevice device)
     {
         public FencingDevice Device { get; } = device;
 
@@ -477,11 +477,11 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         public bool IsCheckedSinceJoin { get; set; }
 
         /// <summary>Whether the answer that decides this node's access is still missing.</summary>
-        public bool IsAwaited => Access == StorageAccess.Asked || (Access == StorageAccess.Open && !IsCheckedSinceJoin);
+        public bool IsAnswerAwaited => Access == StorageAccess.Asked || (Access == StorageAccess.Open && !IsCheckedSinceJoin);
 
-        public long Call { get; set; }
+        public long LastCallId { get; set; }
 
-        public PowerAction Action { get; set; }
+        public PowerAction LastAction { get; set; }
 
         public string Problem { get; set; } = "";
     }

@@ -44,15 +44,15 @@ internal sealed partial record ArmedBoot(
 {
     private const string FileParameter = "device";
 
-    public static ArmedBoot Of(string boot, FencingDevice? device) =>
-        new(boot, WatchdogTerms.Of(device), ParameterOf(device, FileParameter), ParameterOf(device, "disk"));
+    public static ArmedBoot Create(string boot, FencingDevice? device) =>
+        new(boot, WatchdogTerms.FromDevice(device), GetParameter(device, FileParameter), GetParameter(device, "disk"));
 
     /// <summary>Reconstructs enough of the device to stop it.</summary>
-    public FencingDevice DeviceOf(NodeId node) => new(
+    public FencingDevice ToDevice(NodeId node) => new(
         Index: 0, "watchdog", FencingDevice.WatchdogAgent, NodeSet.Of(node),
         File == "" ? [] : [KeyValuePair.Create(FileParameter, File)], Terms.Timeout, Delays: []);
 
-    private static string ParameterOf(FencingDevice? device, string name) =>
+    private static string GetParameter(FencingDevice? device, string name) =>
         device?.Parameters.FirstOrDefault(each => each.Key == name).Value ?? "";
 }
 

@@ -19,13 +19,13 @@ namespace Ocf.Resources;
 internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
 {
     // The watchdog that the configuration asks for.
-    private ArmedBoot _own = ArmedBoot.Of(boot: "", device);
+    private ArmedBoot _configured = ArmedBoot.Create(boot: "", device);
 
     // The stored record of the watchdog that was last armed in this boot; null if there is none.
-    private ArmedBoot? _stored;
+    private ArmedBoot? _lastArmed;
 
     // The settings that were reported as armed. Null before any report, and the default value after a reported failure.
-    private WatchdogTerms? _reported;
+    private WatchdogTerms? _reportedTerms;
 
     // While fencing is disarmed: why the watchdog may still run (null once it has stopped), and whether a stop is
     // pending.
@@ -36,8 +36,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     private Instant? _busySince;
 
     // Call ids are negative, so that they differ from those for the shared disk.
-    private long _lastId;
-    private long _awaited;
+    private long _lastCallId;
+    private long _awaitedCallId;
 
     /// <summary>Whether an earlier incarnation has armed the watchdog since the machine booted.</summary>
     public bool IsInherited { get; set; }
@@ -45,7 +45,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// <summary>
     /// Whether the watchdog was armed with different settings, which the other nodes may still use for their wait.
     /// </summary>
-    public bool HasChanged => _stored is not null && (_stored.Terms, _stored.Disk) != (_own.Terms, _own.Disk);
+    public bool HaveSettingsChanged => _lastArmed is not null && (_lastArmed.Terms, _lastArmed.Disk) != (_configured.Terms, _configured.Disk);
 
     /// <summary>Whether this incarnation has opened the device, or has tried to.</summary>
     public bool IsOpen { get; private set; }
@@ -57,7 +57,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     public string Problem { get; private set; } = "";
 
     /// <summary>Whether this incarnation has fed the watchdog, and has reported that.</summary>
-    public bool IsArmed => _reported == _own.Terms;
+    public bool IsArmed => _reportedTerms == _configured.Terms;
 
     /// <summary>Whether the watchdog is being stopped periodically, because fencing is disarmed.</summary>
     public bool IsKeptStopped { get; private set; }
@@ -65,24 +65,24 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// <summary>
     /// While fencing is disarmed: why an earlier incarnation's watchdog may still be running, or null if none is.
     /// </summary>
-    public string? WhyNotStopped => _stored is null ? null : _whyNotStopped;
+    public string? WhyNotStopped => _lastArmed is null ? null : _whyNotStopped;
 
     public void OnStarted(Started started)
     {
-        _own = _own with { Boot = started.Boot };
-        _stored = started.Records.OfType<ArmedBoot>().SingleOrDefault(each => each.Boot == started.Boot);
-        IsInherited = _stored is not null;
+        _configured = _configured with { Boot = started.Boot };
+        _lastArmed = started.Records.OfType<ArmedBoot>().SingleOrDefault(each => each.Boot == started.Boot);
+        IsInherited = _lastArmed is not null;
     }
 
     public void Feed(Effects effects)
     {
-        if (!IsResetting) Ask(PowerAction.KeepOn, effects);
+        if (!IsResetting) CallDevice(PowerAction.KeepOn, effects);
     }
 
     public void Reset(Effects effects)
     {
         IsResetting = true;
-        Ask(PowerAction.Off, effects);
+        CallDevice(PowerAction.Off, effects);
     }
 
     /// <summary>
@@ -104,16 +104,16 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     {
         if (IsResetting) return;
         // Do not stop a device that was never armed: with 'nowayout' that would start it, and reset the machine.
-        if (device is not null && (IsOpen || IsInherited)) Ask(PowerAction.On, effects);
-        StopPrevious(effects);
+        if (device is not null && (IsOpen || IsInherited)) CallDevice(PowerAction.On, effects);
+        StopPreviousWatchdog(effects);
     }
 
     /// <summary>Stops a watchdog that the configuration no longer has. No other node may rely on it any more.</summary>
-    public void StopPrevious(Effects effects)
+    public void StopPreviousWatchdog(Effects effects)
     {
-        if (_stored is not { } previous || (device is not null && previous.File == _own.File)) return;
-        AskToStop(previous, effects);
-        _stored = null;
+        if (_lastArmed is not { } previous || (device is not null && previous.File == _configured.File)) return;
+        RequestStop(previous, effects);
+        _lastArmed = null;
         if (device is null) effects.Delete(new RecordRange(ArmedBoot.Wire.Tag, First: 0, Last: 0));
     }
 
@@ -123,9 +123,9 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// </summary>
     public void KeepStopped(Effects effects)
     {
-        if (_stored is not { } previous) return;
+        if (_lastArmed is not { } previous) return;
         if (!IsKeptStopped) _whyNotStopped = "its driver has yet to answer";
-        if (!_isStopping) AskToStop(previous, effects);
+        if (!_isStopping) RequestStop(previous, effects);
         IsKeptStopped = true;
         _isStopping = true;
         effects.After(new WatchdogTimes(previous.Terms.Timeout).Period, new DisarmDue());
@@ -137,33 +137,33 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         _whyNotStopped = reply.Outcome == PowerOutcome.On ? null : reply.Reason;
     }
 
-    public bool IsAnsweredBy(PowerReply reply) => reply.Id == _awaited;
+    public bool IsAwaitedReply(PowerReply reply) => reply.Id == _awaitedCallId;
 
     /// <summary>
     /// Handles the reply to the last call. It reports whether the watchdog is armed, and stores that it is.
     /// </summary>
-    /// <param name="level">The cluster's protocol level.</param>
+    /// <param name="protocolLevel">The cluster's protocol level.</param>
     /// <returns>True if the watchdog has been fed.</returns>
-    public bool OnReply(Instant now, PowerReply reply, int level, Effects effects)
+    public bool OnReply(Instant now, PowerReply reply, int protocolLevel, Effects effects)
     {
         var isFed = reply.Outcome == PowerOutcome.On;
         Problem = isFed ? "" : reply.Reason;
         if (IsResetting || IsStillOpening(now, reply)) return false;
         // Report a failure only if the watchdog was never armed, because an armed one keeps running when a later call
         // fails.
-        var mustReport = isFed ? _reported != _own.Terms : _reported is null;
+        var mustReport = isFed ? _reportedTerms != _configured.Terms : _reportedTerms is null;
         if (mustReport)
         {
-            var armed = isFed ? _own.Terms : default;
-            _reported = armed;
+            var armed = isFed ? _configured.Terms : default;
+            _reportedTerms = armed;
             effects.Raise(new WatchdogOpened(armed));
         }
 
         if (!isFed) return false;
-        if (_stored == _own || level < FeatureLevel.ArmedWatchdogs) return true;
-        StopPrevious(effects);
-        _stored = _own;
-        effects.Write(_stored);
+        if (_lastArmed == _configured || protocolLevel < FeatureLevel.ArmedWatchdogs) return true;
+        StopPreviousWatchdog(effects);
+        _lastArmed = _configured;
+        effects.Write(_lastArmed);
         return true;
     }
 
@@ -175,25 +175,25 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// </summary>
     private bool IsStillOpening(Instant now, PowerReply reply)
     {
-        if (!reply.IsBusy || _reported is not null) return false;
+        if (!reply.IsBusy || _reportedTerms is not null) return false;
         _busySince ??= now;
-        return now - _busySince.Value < new WatchdogTimes(_own.Terms.Timeout).Fires;
+        return now - _busySince.Value < new WatchdogTimes(_configured.Terms.Timeout).Fires;
     }
 
-    private void Ask(PowerAction action, Effects effects)
+    private void CallDevice(PowerAction action, Effects effects)
     {
         Invariant.That(device is not null);
         IsOpen = true;
-        _lastId--;
-        _awaited = _lastId;
+        _lastCallId--;
+        _awaitedCallId = _lastCallId;
         effects.Ask(
-            new PowerCall(_awaited, device, self, action, WatchdogTimes.Of(device).Fires) { IsRunning = IsInherited });
+            new PowerCall(_awaitedCallId, device, self, action, WatchdogTimes.Of(device).Fires) { IsRunning = IsInherited });
     }
 
-    private void AskToStop(ArmedBoot previous, Effects effects)
+    private void RequestStop(ArmedBoot previous, Effects effects)
     {
-        var stopped = previous.DeviceOf(self);
-        _lastId--;
-        effects.Ask(new PowerCall(_lastId, stopped, self, PowerAction.On, WatchdogTimes.Of(stopped).Fires));
+        var stopped = previous.ToDevice(self);
+        _lastCallId--;
+        effects.Ask(new PowerCall(_lastCallId, stopped, self, PowerAction.On, WatchdogTimes.Of(stopped).Fires));
     }
 }

@@ -21,72 +21,72 @@ namespace Ocf.Resources;
 /// <c>Absences</c> measures how long a lost node has had no lease. <c>WatchdogTimes</c> has the timing for both sides.
 /// </para>
 /// </remarks>
-public sealed class SelfFencing : IComponent, IDescribed, IInspected
+public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
 {
     private const int RequestsPerPeriod = 16;
 
     /// <summary><c>ocf fence disarm</c> ends when each member reports this.</summary>
-    internal static readonly FindingKind Disarmed = new(
+    internal static readonly FindingKind DisarmedFinding = new(
         "fencing-disarmed", "has fencing disarmed, so no resource is monitored or recovered; {remedy}",
         "after the work run: ocf fence arm");
 
-    private static readonly FindingKind StillArmed = new(
+    private static readonly FindingKind StillArmedFinding = new(
         "watchdog-still-armed", "has not finished disarming fencing, so its watchdog may still reset it: {why}",
         "do not work on the network until this warning has gone");
 
-    private static readonly FindingKind NoWatchdog = new(
+    private static readonly FindingKind WatchdogUnusableFinding = new(
         "watchdog-unusable", "starts no resources, because its watchdog cannot be used: {why}",
         "fix the watchdog, or load its driver");
 
-    private static readonly FindingKind PillUnreadable = new(
+    private static readonly FindingKind PillUnreadableFinding = new(
         "poison-pill-unreadable", "cannot read {device}, and is reset if it loses the others: {why}",
         "fix the disk, or the path of that node to it");
 
-    private static readonly FindingKind NotRegistered = new(
+    private static readonly FindingKind NotRegisteredFinding = new(
         "poison-pill-not-registered", "gets no resources until it can read {device}, because no node could fence it",
         "fix the disk, or the path of that node to it");
 
     private readonly NodeId _self;
 
     // The configured watchdog (null if this node has none), and the object that drives the device.
-    private readonly FencingDevice? _watchdog;
-    private readonly OwnWatchdog _device;
-    private readonly SpareLease _spare;
+    private readonly FencingDevice? _watchdogConfiguration;
+    private readonly OwnWatchdog _ownWatchdog;
+    private readonly SpareLease _spareLease;
     private readonly SharedPoisonPill? _pill;
     private ClusterConfiguration _configuration;
-    private QuorumDecided? _decided;
+    private QuorumDecided? _quorumDecision;
 
     // The configured votes with their hash. They count the grants if the view has no quorum rules of its own.
     private (ulong Hash, Votes Of) _votes;
     private ViewQuorum? _quorum;
-    private SelfFencingChanged? _lastReported;
+    private SelfFencingChanged? _lastReadiness;
     private ulong _incarnation;
 
     // The current lease request: its number, the nodes that have granted it, whether it has led to a feed, and whether
     // the device was open when it was sent.
-    private ulong _number;
-    private NodeSet _granted;
-    private bool _isFed;
-    private bool _wasOpen;
+    private ulong _requestNumber;
+    private NodeSet _grantors;
+    private bool _isFedForRequest;
+    private bool _wasOpenAtRequest;
 
     // Whether this node has begun to request leases: since its first quorum, or since startup if a watchdog with a
     // poison pill still runs.
-    private bool _isArmed;
-    private bool _isHeld;
+    private bool _isRequestingLeases;
+    private bool _holdsLease;
     private bool _hasLeft;
 
     // The id of the last call to the poison-pill disk.
-    private long _lastCall;
+    private long _lastPillCallId;
 
     public SelfFencing(NodeId self, ClusterConfiguration configuration)
     {
         _self = self;
         _configuration = configuration;
-        _votes = VotesOf(configuration);
-        _watchdog = configuration.WatchdogOf(self);
-        _device = new OwnWatchdog(self, _watchdog);
-        _spare = new SpareLease(self);
-        if (_watchdog is { IsPoisonPill: true }) _pill = new SharedPoisonPill(self, _watchdog);
+        _votes = GetVotesWithHash(configuration);
+        _watchdogConfiguration = configuration.FindWatchdog(self);
+        _ownWatchdog = new OwnWatchdog(self, _watchdogConfiguration);
+        _spareLease = new SpareLease(self);
+        if (_watchdogConfiguration is { IsPoisonPill: true }) _pill = new SharedPoisonPill(self, _watchdogConfiguration);
     }
 
     public static ComponentKind Kind { get; } = new("self-fencing", "watchdog", Family: 15)
@@ -106,30 +106,30 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
                 is ["fencing-topology", ..] or ["nodes", .., "votes"] or ["properties", "fencing-disarmed"])),
     };
 
-    public IEnumerable<string> Warnings => this.Texts();
+    public IEnumerable<string> Warnings => this.GetFindingTexts();
 
-    IEnumerable<Finding> IInspected.Findings
+    IEnumerable<Finding> IFindingSource.Findings
     {
         get
         {
             if (_configuration.Properties.IsFencingDisarmed)
-                yield return _device.WhyNotStopped is { } why ? StillArmed.Of(why) : Disarmed.Of();
-            else if (_device.Problem != "") yield return NoWatchdog.Of(_device.Problem);
-            if (_pill is not { Problem: not "" and var problem } || _watchdog is not { Id: var device }) yield break;
-            yield return PillUnreadable.About(device, problem);
-            if (LacksPill) yield return NotRegistered.About(device);
+                yield return _ownWatchdog.WhyNotStopped is { } why ? StillArmedFinding.Of(why) : DisarmedFinding.Of();
+            else if (_ownWatchdog.Problem != "") yield return WatchdogUnusableFinding.Of(_ownWatchdog.Problem);
+            if (_pill is not { Problem: not "" and var problem } || _watchdogConfiguration is not { Id: var device }) yield break;
+            yield return PillUnreadableFinding.About(device, problem);
+            if (LacksPillRegistration) yield return NotRegisteredFinding.About(device);
         }
     }
 
     /// <summary>Whether only a poison pill can fence this node, and the node has not registered on that disk.</summary>
-    private bool LacksPill => _pill is { IsRegistered: false }
+    private bool LacksPillRegistration => _pill is { IsRegistered: false }
         && _configuration.LevelsOf(_self).All(level => level.Devices.Any(each => each.IsWatchdog || each.IsKdump));
 
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
         {
-            case LeaseAsked asked when asked.View == _decided?.View.Id:
+            case LeaseAsked asked when asked.View == _quorumDecision?.View.Id:
                 effects.Send(input.From, new LeaseGranted(asked.View, asked.Number));
                 break;
             case QuorumDecided decided:
@@ -145,50 +145,50 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
                 OnDeparting(departing, effects);
                 break;
             case DisarmDue when !_hasLeft:
-                _device.KeepStopped(effects);
+                _ownWatchdog.KeepStopped(effects);
                 break;
-            case PowerReply reply when _device.IsKeptStopped:
-                _device.OnStopped(reply);
+            case PowerReply reply when _ownWatchdog.IsKeptStopped:
+                _ownWatchdog.OnStopped(reply);
                 break;
             // All remaining events concern only a node that has a watchdog.
-            case Event when _watchdog is null:
+            case Event when _watchdogConfiguration is null:
                 break;
             case Event when _hasLeft:
                 // Do not feed the watchdog again: that would rearm it, and reset a machine that has left.
                 break;
-            case LeaseGranted granted when granted.View == _decided?.View.Id && !_decided.View.Contains(input.From):
-                effects.Reject(input.From, granted);
+            case LeaseGranted granted when granted.View == _quorumDecision?.View.Id && !_quorumDecision.View.Contains(input.From):
+                effects.ReportInvalid(input.From, granted);
                 break;
-            case LeaseGranted granted when granted.View == _decided?.View.Id && granted.Number == _number:
+            case LeaseGranted granted when granted.View == _quorumDecision?.View.Id && granted.Number == _requestNumber:
                 OnGranted(input.From, effects);
                 break;
-            case LeaseGranted granted when granted.View == _decided?.View.Id && _spare.IsAnsweredBy(granted):
-                if (_quorum is not null) _spare.OnGranted(input.From, _quorum);
+            case LeaseGranted granted when granted.View == _quorumDecision?.View.Id && _spareLease.MatchesRequest(granted):
+                if (_quorum is not null) _spareLease.OnGranted(input.From, _quorum);
                 break;
-            case SpareLeaseDue due when _spare.IsHeldAt(due) && _decided is { IsPending: true }:
-                UseSpare(effects);
+            case SpareLeaseDue due when _spareLease.IsHeldAt(due) && _quorumDecision is { IsPending: true }:
+                UseSpareLease(effects);
                 break;
-            case LeaseDue when !_isArmed:
-                Register(effects);
+            case LeaseDue when !_isRequestingLeases:
+                RegisterOnPillDisk(effects);
                 break;
-            case LeaseDue due when due.Number == _number && (_decided?.Quorate == true || _pill is not null):
+            case LeaseDue due when due.Number == _requestNumber && (_quorumDecision?.Quorate == true || _pill is not null):
                 RenewLease(effects);
                 break;
-            case LeaseRepeatDue due when due.Number == _number && !_isFed:
+            case LeaseRepeatDue due when due.Number == _requestNumber && !_isFedForRequest:
                 SendRequest(effects);
                 break;
-            case PowerReply reply when _device.IsAnsweredBy(reply):
+            case PowerReply reply when _ownWatchdog.IsAwaitedReply(reply):
                 OnWatchdogReply(input.Now, reply, effects);
                 break;
-            case PowerReply reply when !_isArmed && _pill?.IsForLaterIncarnation(reply) == true:
+            case PowerReply reply when !_isRequestingLeases && _pill?.IsForLaterIncarnation(reply) == true:
                 effects.Raise(new IncarnationRefused("finds a spent poison pill above its incarnation", reply.Life));
                 break;
             case PowerReply reply:
                 OnPillReply(reply, effects);
                 break;
-            case ResetYourself reset when reset.View == _decided?.View.Id && reset.Life == _incarnation:
+            case ResetYourself reset when reset.View == _quorumDecision?.View.Id && reset.Life == _incarnation:
             case DeclaredOff or ResetOverdue:
-                _device.Reset(effects);
+                _ownWatchdog.Reset(effects);
                 break;
             case Departing or DisarmDue or LeaseDue or LeaseRepeatDue:
             case SpareLeaseDue:
@@ -199,24 +199,24 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
                 break;
         }
 
-        if (_watchdog is not null) ReportReadiness(effects);
+        if (_watchdogConfiguration is not null) ReportReadiness(effects);
 
         // A lease lets resources start, so it must never be held without an armed watchdog.
-        Invariant.That(!_isHeld || _isArmed);
+        Invariant.That(!_holdsLease || _isRequestingLeases);
     }
 
     private void RenewLease(Effects effects)
     {
         // If the last request got no lease, the lease is at risk, and no new action should start.
-        if (!_isFed) Hold(isHeld: false, effects);
-        AskForLease(effects);
+        if (!_isFedForRequest) SetLeaseHeld(isHeld: false, effects);
+        StartLeaseRequest(effects);
     }
 
     public void Describe(StateText state)
     {
-        if (_watchdog is null) return;
-        state.Add("holds a lease", _isHeld);
-        state.Add("granted by", _granted);
+        if (_watchdogConfiguration is null) return;
+        state.Add("holds a lease", _holdsLease);
+        state.Add("granted by", _grantors);
     }
 
     private void OnDeparting(Departing departing, Effects effects)
@@ -224,17 +224,17 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
         _hasLeft = true;
         // A node without a configured watchdog may detach even if no majority knows of it, so an inherited one keeps
         // running.
-        var keepsRunning = departing.KeepsWatchdog || (departing.Detaches && _watchdog is null);
-        if (!keepsRunning) _device.Stop(effects);
+        var keepsRunning = departing.KeepsWatchdog || (departing.Detaches && _watchdogConfiguration is null);
+        if (!keepsRunning) _ownWatchdog.Stop(effects);
     }
 
     private void OnWatchdogReply(Instant now, PowerReply reply, Effects effects)
     {
-        var isFed = _device.OnReply(now, reply, _decided?.View.Level ?? 0, effects);
+        var isFed = _ownWatchdog.OnReply(now, reply, _quorumDecision?.View.Level ?? 0, effects);
         // The lease is held only if the feed succeeded, was earned by the current request, and that request was sent
         // while the watchdog was already running.
-        Hold(isFed && _isFed && _wasOpen, effects);
-        AskForSpare(effects);
+        SetLeaseHeld(isFed && _isFedForRequest && _wasOpenAtRequest, effects);
+        RequestSpareLease(effects);
     }
 
     /// <summary>
@@ -244,87 +244,87 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
     {
         if (_pill is null) return;
         var verdict = _pill.OnReply(reply);
-        if (verdict is not { } mayKeepRunning || !_isArmed) return;
-        if (mayKeepRunning) Feed(effects);
-        else _device.LetExpire(effects);
-        if (_pill.HasJustRecognised) ReadPillSlot(_pill, effects);
+        if (verdict is not { } mayKeepRunning || !_isRequestingLeases) return;
+        if (mayKeepRunning) FeedOncePerRequest(effects);
+        else _ownWatchdog.LetExpire(effects);
+        if (_pill.HasJustRecognisedDisk) ReadPillSlot(_pill, effects);
     }
 
     private void ReadPillSlot(SharedPoisonPill pill, Effects effects)
     {
-        _lastCall++;
-        pill.Ask(_lastCall, effects);
+        _lastPillCallId++;
+        pill.ReadSlot(_lastPillCallId, effects);
     }
 
     private void ReportReadiness(Effects effects)
     {
-        var isReady = _device.IsArmed && !LacksPill;
+        var isReady = _ownWatchdog.IsArmed && !LacksPillRegistration;
         var obstacle = "";
-        if (!_device.IsArmed && _device.Problem != "") obstacle = "its watchdog cannot be used";
-        else if (LacksPill && _pill is { Problem: not "" }) obstacle = "no poison pill can reach it";
-        if (_lastReported?.IsReady == isReady && _lastReported.Obstacle == obstacle) return;
-        _lastReported = new SelfFencingChanged(isReady, obstacle);
-        effects.Raise(_lastReported);
+        if (!_ownWatchdog.IsArmed && _ownWatchdog.Problem != "") obstacle = "its watchdog cannot be used";
+        else if (LacksPillRegistration && _pill is { Problem: not "" }) obstacle = "no poison pill can reach it";
+        if (_lastReadiness?.IsReady == isReady && _lastReadiness.Obstacle == obstacle) return;
+        _lastReadiness = new SelfFencingChanged(isReady, obstacle);
+        effects.Raise(_lastReadiness);
     }
 
     private void OnStarted(Started started, Effects effects)
     {
-        Invariant.That(_decided is null);
+        Invariant.That(_quorumDecision is null);
         _incarnation = started.Incarnation;
-        _device.OnStarted(started);
-        if (_watchdog is null) return;
+        _ownWatchdog.OnStarted(started);
+        if (_watchdogConfiguration is null) return;
         effects.Raise(new LeaseChanged(IsHeld: false));
-        _pill?.OnStarted(started, _device.HasChanged);
+        _pill?.OnStarted(started, _ownWatchdog.HaveSettingsChanged);
         // In the same boot, the watchdog has kept running since the node's previous process ended.
-        _isArmed = _pill is { IsSameBoot: true };
-        _device.IsInherited |= _isArmed;
-        if (_isArmed) AskForLease(effects);
-        else Register(effects);
+        _isRequestingLeases = _pill is { IsSameBoot: true };
+        _ownWatchdog.IsInherited |= _isRequestingLeases;
+        if (_isRequestingLeases) StartLeaseRequest(effects);
+        else RegisterOnPillDisk(effects);
     }
 
     /// <summary>
     /// Registers this incarnation on the poison-pill disk. This begins at startup, because the others can fence only an
     /// incarnation that they find on the disk.
     /// </summary>
-    private void Register(Effects effects)
+    private void RegisterOnPillDisk(Effects effects)
     {
-        Invariant.That(_watchdog is not null && !_isArmed);
+        Invariant.That(_watchdogConfiguration is not null && !_isRequestingLeases);
         if (_pill is not { IsRegistered: false }) return;
         ReadPillSlot(_pill, effects);
-        effects.After(WatchdogTimes.Of(_watchdog).Period, new LeaseDue(_number));
+        effects.After(WatchdogTimes.Of(_watchdogConfiguration).Period, new LeaseDue(_requestNumber));
     }
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
-        var isNew = decided.View.Id != _decided?.View.Id || decided.Quorate != _decided.Quorate;
+        var isNew = decided.View.Id != _quorumDecision?.View.Id || decided.Quorate != _quorumDecision.Quorate;
         Invariant.That(decided.View.Contains(_self));
-        _decided = decided;
-        _quorum = ViewQuorum.Of(decided.View, _configuration);
+        _quorumDecision = decided;
+        _quorum = ViewQuorum.ForView(decided.View, _configuration);
         if (!isNew || _hasLeft) return;
-        if (_watchdog is null)
+        if (_watchdogConfiguration is null)
         {
             // Stop a watchdog that an earlier incarnation left running, once no node can rely on it.
-            if (!_device.IsInherited || !IsKnownToLaterQuorums(decided)) return;
-            if (!_configuration.Properties.IsFencingDisarmed) _device.StopPrevious(effects);
-            else if (!_device.IsKeptStopped) _device.KeepStopped(effects);
+            if (!_ownWatchdog.IsInherited || !IsKnownToLaterQuorums(decided)) return;
+            if (!_configuration.Properties.IsFencingDisarmed) _ownWatchdog.StopPreviousWatchdog(effects);
+            else if (!_ownWatchdog.IsKeptStopped) _ownWatchdog.KeepStopped(effects);
             return;
         }
 
         if (!decided.Quorate)
         {
-            Hold(isHeld: false, effects);
+            SetLeaseHeld(isHeld: false, effects);
             return;
         }
 
         _pill?.OnView(decided.View, IsKnownToLaterQuorums(decided), effects);
-        if (!_device.IsInherited || IsKnownToLaterQuorums(decided))
+        if (!_ownWatchdog.IsInherited || IsKnownToLaterQuorums(decided))
         {
-            _pill?.Trust();
-            if (!_device.IsOpen) _device.Feed(effects);
+            _pill?.TrustDisk();
+            if (!_ownWatchdog.IsOpen) _ownWatchdog.Feed(effects);
         }
 
-        _isArmed = true;
-        AskForLease(effects);
+        _isRequestingLeases = true;
+        StartLeaseRequest(effects);
     }
 
     /// <summary>
@@ -337,15 +337,15 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
             || (_configuration.Quorum.Waits && !view.Remotes.Contains(_self)));
 
     /// <summary>Begins a new lease request, and reads the poison-pill slot if this node has one.</summary>
-    private void AskForLease(Effects effects)
+    private void StartLeaseRequest(Effects effects)
     {
-        Invariant.That(_watchdog is not null && _isArmed);
-        _number++;
-        _granted = NodeSet.Empty;
-        _isFed = false;
+        Invariant.That(_watchdogConfiguration is not null && _isRequestingLeases);
+        _requestNumber++;
+        _grantors = NodeSet.Empty;
+        _isFedForRequest = false;
         // A grant for a request that was sent before the device was open could predate the watchdog's start.
-        _wasOpen = _device.IsOpen;
-        effects.After(WatchdogTimes.Of(_watchdog).Period, new LeaseDue(_number));
+        _wasOpenAtRequest = _ownWatchdog.IsOpen;
+        effects.After(WatchdogTimes.Of(_watchdogConfiguration).Period, new LeaseDue(_requestNumber));
         if (_pill is not null) ReadPillSlot(_pill, effects);
         SendRequest(effects);
     }
@@ -353,21 +353,21 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
     /// <summary>Sends the current lease request to the members that have not granted it yet.</summary>
     private void SendRequest(Effects effects)
     {
-        Invariant.That(_watchdog is not null);
-        if (_decided is not { Quorate: true, View: var view }) return;
-        var missing = view.Nodes - _granted - _self;
-        if (view.Level >= FeatureLevel.WatchdogLeases) effects.Send(missing, new LeaseAsked(view.Id, _number));
+        Invariant.That(_watchdogConfiguration is not null);
+        if (_quorumDecision is not { Quorate: true, View: var view }) return;
+        var missing = view.Nodes - _grantors - _self;
+        if (view.Level >= FeatureLevel.WatchdogLeases) effects.Send(missing, new LeaseAsked(view.Id, _requestNumber));
         OnGranted(_self, effects);
         // Repeat the request. If every grant is needed, packet loss would otherwise reset both ends
         // (a-lossy-link-does-not-reset-a-bare-majority).
-        if (!_isFed) effects.After(WatchdogTimes.Of(_watchdog).Period / RequestsPerPeriod, new LeaseRepeatDue(_number));
+        if (!_isFedForRequest) effects.After(WatchdogTimes.Of(_watchdogConfiguration).Period / RequestsPerPeriod, new LeaseRepeatDue(_requestNumber));
     }
 
-    private void OnGranted(NodeId by, Effects effects)
+    private void OnGranted(NodeId grantor, Effects effects)
     {
-        Invariant.That(_decided?.View.Contains(by) == true);
-        _granted += by;
-        if (IsWriteQuorum(_granted, _decided.View)) Feed(effects);
+        Invariant.That(_quorumDecision?.View.Contains(grantor) == true);
+        _grantors += grantor;
+        if (IsWriteQuorum(_grantors, _quorumDecision.View)) FeedOncePerRequest(effects);
     }
 
     /// <summary>
@@ -378,55 +378,55 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
     private bool IsWriteQuorum(NodeSet grantors, View view)
     {
         if (_quorum is not null) return _quorum.IsWriteQuorum(grantors);
-        if (view.Votes != _votes.Hash) _votes = VotesOf(_configuration);
+        if (view.Votes != _votes.Hash) _votes = GetVotesWithHash(_configuration);
         var members = view.Nodes - view.Remotes;
         return view.Votes == 0 || view.Votes == _votes.Hash
             ? _votes.Of.IsMajority(grantors)
             : members.Count > 1 && grantors.Contains(members);
     }
 
-    private static (ulong, Votes) VotesOf(ClusterConfiguration cluster) =>
+    private static (ulong, Votes) GetVotesWithHash(ClusterConfiguration cluster) =>
         (VoteChange.HashOf(cluster), new Votes(cluster.Nodes));
 
     /// <summary>
     /// Feeds the watchdog at most once per request, so that a later reply cannot extend the lease beyond what the
     /// others wait for.
     /// </summary>
-    private void Feed(Effects effects)
+    private void FeedOncePerRequest(Effects effects)
     {
-        if (_isFed) return;
-        Invariant.That(_isArmed);
-        _spare.Void();
-        _isFed = true;
-        _device.Feed(effects);
+        if (_isFedForRequest) return;
+        Invariant.That(_isRequestingLeases);
+        _spareLease.Discard();
+        _isFedForRequest = true;
+        _ownWatchdog.Feed(effects);
     }
 
     /// <summary>
     /// Requests a spare lease for a wait for the witness. A node with a poison pill needs none, because reading its
     /// disk feeds its watchdog.
     /// </summary>
-    private void AskForSpare(Effects effects)
+    private void RequestSpareLease(Effects effects)
     {
-        if (!_isHeld || _watchdog is not { IsPoisonPill: false } || _configuration.Quorum.Witness is null) return;
-        if (_decided is not { Quorate: true, View: var view } || _quorum is null) return;
-        if (!view.Remotes.Contains(_self)) _spare.Ask(view, WatchdogTimes.Of(_watchdog), effects);
+        if (!_holdsLease || _watchdogConfiguration is not { IsPoisonPill: false } || _configuration.Quorum.Witness is null) return;
+        if (_quorumDecision is not { Quorate: true, View: var view } || _quorum is null) return;
+        if (!view.Remotes.Contains(_self)) _spareLease.Request(view, WatchdogTimes.Of(_watchdogConfiguration), effects);
     }
 
     /// <summary>
     /// Feeds the watchdog on the spare lease. That keeps the node alive, but allows no new action to start.
     /// </summary>
-    private void UseSpare(Effects effects)
+    private void UseSpareLease(Effects effects)
     {
-        _spare.Void();
-        _isFed = false;
-        _device.Feed(effects);
+        _spareLease.Discard();
+        _isFedForRequest = false;
+        _ownWatchdog.Feed(effects);
     }
 
-    private void Hold(bool isHeld, Effects effects)
+    private void SetLeaseHeld(bool isHeld, Effects effects)
     {
-        Invariant.That(_watchdog is not null);
-        if (_isHeld == isHeld) return;
-        _isHeld = isHeld;
+        Invariant.That(_watchdogConfiguration is not null);
+        if (_holdsLease == isHeld) return;
+        _holdsLease = isHeld;
         effects.Raise(new LeaseChanged(isHeld));
     }
 }

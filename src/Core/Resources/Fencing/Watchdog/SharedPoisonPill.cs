@@ -17,16 +17,16 @@ namespace Ocf.Resources;
 internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
 {
     private ulong _incarnation;
-    private WatchedBoot? _boot;
+    private WatchedBoot? _unwrittenBootRecord;
 
     // A pill applies if it names this incarnation or a later one. Zero if the start of the boot is unknown.
-    private ulong _firstOfBoot;
-    private long _call;
+    private ulong _firstIncarnationOfBoot;
+    private long _lastCallId;
 
     // Whether the disk is known to be the one to which the others would write a pill. Only then may a read feed the
     // watchdog.
-    private bool _isTrusted;
-    private bool _hasChanged;
+    private bool _isDiskTrusted;
+    private bool _haveSettingsChanged;
 
     /// <summary>
     /// Whether the machine has not rebooted since the node's previous process, whose resources may therefore still run.
@@ -43,26 +43,26 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     /// <summary>
     /// Whether the last read has just shown that this is the disk on which an earlier incarnation registered.
     /// </summary>
-    public bool HasJustRecognised { get; private set; }
+    public bool HasJustRecognisedDisk { get; private set; }
 
     /// <summary>Why the disk cannot be read; empty if it can.</summary>
     public string Problem { get; private set; } = "";
 
-    /// <param name="hasChanged">
+    /// <param name="haveSettingsChanged">
     /// The running watchdog was armed with a different timeout or disk than is configured now.
     /// </param>
-    public void OnStarted(Started started, bool hasChanged)
+    public void OnStarted(Started started, bool haveSettingsChanged)
     {
         Invariant.That(_incarnation == 0 && started.Incarnation > 0);
         _incarnation = started.Incarnation;
-        var last = started.Records.OfType<WatchedBoot>().SingleOrDefault();
-        IsSameBoot = last?.Boot == started.Boot;
+        var lastBoot = started.Records.OfType<WatchedBoot>().SingleOrDefault();
+        IsSameBoot = lastBoot?.Boot == started.Boot;
         // With an empty store it is unknown when the machine booted, so any poison pill may apply.
-        if (last is null) _firstOfBoot = 0;
-        else _firstOfBoot = IsSameBoot ? last.FirstLife : _incarnation;
-        if (!IsSameBoot) _boot = new WatchedBoot(started.Boot, _firstOfBoot);
-        _isTrusted = !IsSameBoot && !hasChanged;
-        _hasChanged = hasChanged;
+        if (lastBoot is null) _firstIncarnationOfBoot = 0;
+        else _firstIncarnationOfBoot = IsSameBoot ? lastBoot.FirstLife : _incarnation;
+        if (!IsSameBoot) _unwrittenBootRecord = new WatchedBoot(started.Boot, _firstIncarnationOfBoot);
+        _isDiskTrusted = !IsSameBoot && !haveSettingsChanged;
+        _haveSettingsChanged = haveSettingsChanged;
     }
 
     /// <summary>
@@ -70,24 +70,24 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     /// then the others may write a pill for an earlier incarnation to the disk that it used, so no other disk may feed
     /// the watchdog (a-restart-on-a-replaced-pill-disk-does-not-feed-the-watchdog).
     /// </summary>
-    public void Trust() => _isTrusted = true;
+    public void TrustDisk() => _isDiskTrusted = true;
 
     /// <summary>
     /// Persists the first incarnation of this boot. The next process needs that record, so it is written before any
     /// resource starts here.
     /// </summary>
-    /// <param name="isKnown">
-    /// Every later quorum knows this incarnation (see <see cref="Trust"/>). Then no node is waiting on an earlier pill,
+    /// <param name="isKnownToLaterQuorums">
+    /// Every later quorum knows this incarnation (see <see cref="TrustDisk"/>). Then no node is waiting on an earlier pill,
     /// and a node with an empty store has not fed the watchdog yet. So such a pill no longer applies
     /// (an-old-pill-spares-a-node-with-a-new-disk).
     /// </param>
-    public void OnView(View view, bool isKnown, Effects effects)
+    public void OnView(View view, bool isKnownToLaterQuorums, Effects effects)
     {
-        if (_boot is null || view.Level < FeatureLevel.WatchdogLeases) return;
+        if (_unwrittenBootRecord is null || view.Level < FeatureLevel.WatchdogLeases) return;
         Invariant.That(view.Contains(self));
-        if (isKnown) _firstOfBoot = _incarnation;
-        effects.Write(_boot with { FirstLife = _firstOfBoot });
-        _boot = null;
+        if (isKnownToLaterQuorums) _firstIncarnationOfBoot = _incarnation;
+        effects.Write(_unwrittenBootRecord with { FirstLife = _firstIncarnationOfBoot });
+        _unwrittenBootRecord = null;
     }
 
     /// <summary>
@@ -96,19 +96,19 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     /// (an-old-pill-spares-a-node-of-a-reinstalled-cluster).
     /// </summary>
     public bool IsForLaterIncarnation(PowerReply reply) =>
-        reply.Outcome == PowerOutcome.On && reply.Life > _incarnation && reply.Life < Incarnations.Max;
+        reply.Outcome == PowerOutcome.On && reply.Life > _incarnation && reply.Life < Incarnations.MaxReported;
 
     /// <summary>Reads the slot, and registers this incarnation on the disk if that is due.</summary>
-    public void Ask(long call, Effects effects)
+    public void ReadSlot(long callId, Effects effects)
     {
-        Invariant.That(call > _call);
-        _call = call;
+        Invariant.That(callId > _lastCallId);
+        _lastCallId = callId;
         var timeout = WatchdogTimes.Of(device).Fires;
         // Do not register too early: the next incarnation would treat the registration as proof that this is the right
         // disk.
-        var mustRegister = !IsRegistered && (_isTrusted || _hasChanged);
-        var incarnation = mustRegister ? _incarnation : 0;
-        effects.Ask(new PowerCall(call, device, self, PowerAction.ReadSentence, timeout) { Life = incarnation });
+        var mustRegister = !IsRegistered && (_isDiskTrusted || _haveSettingsChanged);
+        var incarnationToRegister = mustRegister ? _incarnation : 0;
+        effects.Ask(new PowerCall(callId, device, self, PowerAction.ReadSentence, timeout) { Life = incarnationToRegister });
     }
 
     /// <summary>
@@ -118,8 +118,8 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     public bool? OnReply(PowerReply reply)
     {
         IsRegistered |= reply.Reader == _incarnation; // Even a reply that is too late to feed the watchdog counts.
-        HasJustRecognised = false;
-        if (reply.Id != _call) return null;
+        HasJustRecognisedDisk = false;
+        if (reply.Id != _lastCallId) return null;
         Problem = reply.Outcome == PowerOutcome.On ? "" : reply.Reason;
         if (reply.Outcome != PowerOutcome.On) return null;
         if (IsRegistered && reply.Reader != _incarnation)
@@ -128,11 +128,11 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
             return null;
         }
 
-        Invariant.That(_firstOfBoot <= _incarnation);
-        var doesPillApply = reply.Life > 0 && reply.Life >= _firstOfBoot;
+        Invariant.That(_firstIncarnationOfBoot <= _incarnation);
+        var doesPillApply = reply.Life > 0 && reply.Life >= _firstIncarnationOfBoot;
         if (doesPillApply) return false;
-        HasJustRecognised = !_isTrusted && !_hasChanged && reply.Reader >= Math.Max(1, _firstOfBoot);
-        _isTrusted |= HasJustRecognised;
-        return _isTrusted ? true : null;
+        HasJustRecognisedDisk = !_isDiskTrusted && !_haveSettingsChanged && reply.Reader >= Math.Max(1, _firstIncarnationOfBoot);
+        _isDiskTrusted |= HasJustRecognisedDisk;
+        return _isDiskTrusted ? true : null;
     }
 }

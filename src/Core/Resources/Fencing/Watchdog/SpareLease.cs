@@ -15,38 +15,38 @@ namespace Ocf.Resources;
 internal sealed class SpareLease(NodeId self)
 {
     // The number of the current request. It starts far above the numbers of the ordinary lease requests.
-    private ulong _number = 1UL << 48;
+    private ulong _requestNumber = 1UL << 48;
     private NodeSet _grantors;
     private bool _isGranted;
 
     /// <summary>Discards the spare lease. Called when the watchdog is fed.</summary>
-    public void Void()
+    public void Discard()
     {
-        _number++;
+        _requestNumber++;
         _grantors = NodeSet.Of(self);
         _isGranted = false;
     }
 
     /// <summary>Requests a spare lease. Called when the device has confirmed the last feed.</summary>
-    public void Ask(View view, WatchdogTimes times, Effects effects)
+    public void Request(View view, WatchdogTimes times, Effects effects)
     {
-        Void();
+        Discard();
         var others = view.Nodes - view.Remotes - self;
         if (others.IsEmpty) return;
-        effects.Send(others, new LeaseAsked(view.Id, _number));
-        effects.After(times.LastMoment, new SpareLeaseDue(_number));
+        effects.Send(others, new LeaseAsked(view.Id, _requestNumber));
+        effects.After(times.SpareLeaseDelay, new SpareLeaseDue(_requestNumber));
     }
 
-    public bool IsAnsweredBy(LeaseGranted granted) => granted.Number == _number;
+    public bool MatchesRequest(LeaseGranted granted) => granted.Number == _requestNumber;
 
     /// <param name="quorum">The quorum of the view in which the lease was requested.</param>
-    public void OnGranted(NodeId by, ViewQuorum quorum)
+    public void OnGranted(NodeId grantor, ViewQuorum quorum)
     {
-        _grantors += by;
+        _grantors += grantor;
         _isGranted = quorum.IsWriteQuorum(_grantors);
     }
 
-    public bool IsHeldAt(SpareLeaseDue due) => _isGranted && due.Number == _number;
+    public bool IsHeldAt(SpareLeaseDue due) => _isGranted && due.Number == _requestNumber;
 }
 
 /// <summary>

@@ -15,10 +15,10 @@ internal readonly partial record struct WatchdogTerms(TimeSpan Timeout, bool Has
     /// <summary>
     /// The shortest wait. A driver's timeout is at least one second, and must be a quarter of the wait.
     /// </summary>
-    private static readonly TimeSpan Shortest = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan MinTimeout = TimeSpan.FromSeconds(4);
 
     /// <summary>Returns a device's settings, with its timeout raised to the minimum if it is shorter.</summary>
-    public static WatchdogTerms Of(FencingDevice? device) => device is null
+    public static WatchdogTerms FromDevice(FencingDevice? device) => device is null
         ? default
-        : new WatchdogTerms(device.Timeout > Shortest ? device.Timeout : Shortest, device.IsPoisonPill);
+        : new WatchdogTerms(device.Timeout > MinTimeout ? device.Timeout : MinTimeout, device.IsPoisonPill);
 }

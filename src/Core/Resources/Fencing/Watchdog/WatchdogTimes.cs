@@ -27,7 +27,7 @@ public readonly record struct WatchdogTimes(TimeSpan Wait)
     /// The time after a feed at which a <see cref="SpareLease"/> is used: half a period before the watchdog fires. A
     /// driver counts whole seconds, and at least one.
     /// </summary>
-    internal TimeSpan LastMoment =>
+    internal TimeSpan SpareLeaseDelay =>
         TimeSpan.FromSeconds(Math.Max(1, Fires.Ticks / TimeSpan.TicksPerSecond)) - Period / 2;
 
     /// <summary>
@@ -35,13 +35,13 @@ public readonly record struct WatchdogTimes(TimeSpan Wait)
     /// with <c>lms</c>, where all members must grant a lease, the time that a broken link is given to heal. Together
     /// with the spare lease, it also outlasts the witness's timeout.
     /// </summary>
-    internal static TimeSpan LeastWith(WitnessOptions witness, TimingOptions timing)
+    internal static TimeSpan GetMinimumWaitWithWitness(WitnessOptions witness, TimingOptions timing)
     {
         var delay = witness.Heuristics.Mode == HeuristicsMode.Off ? TimeSpan.Zero : witness.Heuristics.Timeout;
         if (witness is QuorumDeviceOptions { Algorithm: DeviceAlgorithm.Lms }) delay += timing.Patience;
         // A lease lasts for at least 3/16 of the wait, so a wait of six times the delay is enough to cover it.
         return new TimeSpan(
-            Math.Max(timing.Token.Ticks * LeastTokens + delay.Ticks * 6, LeastToOutlast(witness, timing).Ticks));
+            Math.Max(timing.Token.Ticks * LeastTokens + delay.Ticks * 6, GetMinimumWaitToOutlastWitness(witness, timing).Ticks));
     }
 
     /// <summary>
@@ -49,7 +49,7 @@ public readonly record struct WatchdogTimes(TimeSpan Wait)
     /// the fault. With S as the driver's timeout in whole seconds, two leases last for 2 S minus one and a half
     /// periods, which is 13/8 S minus 3/8 s.
     /// </summary>
-    internal static TimeSpan LeastToOutlast(WitnessOptions witness, TimingOptions timing)
+    internal static TimeSpan GetMinimumWaitToOutlastWitness(WitnessOptions witness, TimingOptions timing)
     {
         const long Second = TimeSpan.TicksPerSecond;
         // Solve 13/8 S - 3/8 s >= timeout + token for S, rounding up. The wait is four times S.

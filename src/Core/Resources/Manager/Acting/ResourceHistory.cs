@@ -19,38 +19,38 @@ public sealed class ResourceHistory
     /// <summary>The key of <see cref="Topics.Resources"/> in the replicated state.</summary>
     public static string Key { get; } = Topics.KeyOf(Topics.Resources);
 
-    private const int MaxReason = 300;
-    private const int LinesInEvent = 10;
+    private const int MaxReasonLength = 300;
+    private const int LinesPerEvent = 10;
 
     /// <summary>Actions within this interval are batched into one disk write.</summary>
-    private static readonly TimeSpan Gathering = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan BatchInterval = TimeSpan.FromMilliseconds(200);
 
-    private readonly List<string> _unwritten = [];
+    private readonly List<string> _pendingLines = [];
 
     /// <summary>Queues the line <c>RESOURCE ACTION NODE REASON</c>. A timer publishes the queued lines.</summary>
-    internal void Add(in PlannedAction order, ClusterConfiguration names, Plan plan, Effects effects)
+    internal void Add(in PlannedAction action, ClusterConfiguration configuration, Plan plan, Effects effects)
     {
-        if (order.Action is AgentAction.Expect or AgentAction.Monitor) return;
-        if (_unwritten.Count == Topics.MaxEvents) return;
-        if (_unwritten.Count == 0) effects.After(Gathering, new HistoryDue());
-        var reason = plan.Why.Of(order);
-        _unwritten.Add(
-            $"{names.Resources[order.Resource].Id} {order.Action.Word()} {names.NameOf(order.Node)} "
-            + (reason.Length > MaxReason ? reason[..MaxReason] + "..." : reason).ReplaceLineEndings(" "));
+        if (action.Action is AgentAction.Expect or AgentAction.Monitor) return;
+        if (_pendingLines.Count == Topics.MaxEvents) return;
+        if (_pendingLines.Count == 0) effects.After(BatchInterval, new HistoryDue());
+        var reason = plan.Explanations.Explain(action);
+        _pendingLines.Add(
+            $"{configuration.Resources[action.Resource].Id} {action.Action.Word()} {configuration.NameOf(action.Node)} "
+            + (reason.Length > MaxReasonLength ? reason[..MaxReasonLength] + "..." : reason).ReplaceLineEndings(" "));
     }
 
     internal void OnDue(HistoryDue due, Effects effects)
     {
-        Invariant.That(_unwritten.Count > 0);
+        Invariant.That(_pendingLines.Count > 0);
         var date = due.Date.ToString(CultureInfo.InvariantCulture);
         // A ProgramCommand is dropped when too many are queued, which happens on a coordinator that ignores its lack of
         // quorum.
-        foreach (var lines in _unwritten.Chunk(LinesInEvent))
+        foreach (var lines in _pendingLines.Chunk(LinesPerEvent))
         {
             var text = string.Join('\n', lines.Select(line => $"{date} {line}"));
             effects.Raise(new ProgramCommand(StateCommand.Of(new StateAction(StateActionKind.Publish, Key, text))));
         }
 
-        _unwritten.Clear();
+        _pendingLines.Clear();
     }
 }

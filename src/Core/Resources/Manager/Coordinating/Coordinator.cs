@@ -12,9 +12,9 @@ namespace Ocf.Resources;
 /// new plan is made at the end of the step. On every other node this class only stands by.
 /// </summary>
 /// <remarks>
-/// This folder holds the control loop and the services that read its state. <c>ReportIntake</c> routes the members'
+/// This folder holds the control loop and the services that read its state. <c>ReportRouter</c> routes the members'
 /// reports to the <c>Coordinator</c>, or to the <c>ClusterOverview</c> that any member shows to clients.
-/// <c>OpenMoves</c> settles accepted moves. <c>SurvivalSurvey</c>, <c>TicketSurvey</c> and <c>RemovalForecast</c> run
+/// <c>OpenMoveTracker</c> settles accepted moves. <c>SurvivalSurvey</c>, <c>TicketUseReporter</c> and <c>RemovalForecast</c> run
 /// forecasts for the cluster.
 /// </remarks>
 internal sealed class Coordinator
@@ -22,16 +22,16 @@ internal sealed class Coordinator
     private readonly ManagerView _view;
     private readonly OperatorDecisions _decisions;
     private readonly LastTargets _lastTargets;
-    private readonly AskAgain _askAgain;
-    private LostNodes _lost;
+    private readonly ResendTimer _resendTimer;
+    private LostNodeTracker _lostNodes;
     private PlacementAttributes _attributes;
     private FencingChanged _fencing = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
 
     // The members that the last plan wanted fenced.
-    private NodeSet _condemned;
+    private NodeSet _membersToFence;
 
     // The nodes that were known off when this node last had a real quorum.
-    private NodeSet _offWithQuorum;
+    private NodeSet _knownOffWithQuorum;
 
     // Whether orphans (resources that run, but are no longer configured) have yet to be stopped.
     private bool _awaitsOrphans;
@@ -44,24 +44,24 @@ internal sealed class Coordinator
     {
         _view = view;
         _decisions = decisions;
-        _askAgain = new AskAgain(view);
+        _resendTimer = new ResendTimer(view);
         Reports = new MemberReports(view);
-        Remembered = new RememberedNodes(view);
-        Actions = new OrderedActions(view, Reports);
-        Missing = new MissingNodes(view);
-        State = new StateWait(view);
-        Confined = new Confinement(view);
-        Reprobes = new Reprobes(view);
-        _lost = new LostNodes(view);
+        RememberedNodes = new RememberedNodes(view);
+        Actions = new PendingActionTracker(view, Reports);
+        FencingGrace = new FencingGracePeriod(view);
+        StateCatchUp = new StateCurrencyTracker(view);
+        Confinement = new ConfinementTracker(view);
+        Reprobes = new ReprobeTracker(view);
+        _lostNodes = new LostNodeTracker(view);
         _attributes = new PlacementAttributes(Configuration);
-        Dates = new DateRules(Configuration);
-        Peers = new PeerRounds(view, Reports, Actions);
+        DateRules = new DateRules(Configuration);
+        CloneNotifications = new CloneNotificationRounds(view, Reports, Actions);
         Departure = new Departure(view, decisions, SendReport);
-        Grants = new DepartureGrants(view, Reports, Actions, new LockedNodes(view, decisions, Reports));
-        Tickets = new TicketSurvey(view, this);
-        Grants.MayEndQuorum = Tickets.TryClose;
-        Moves = new OpenMoves(view, decisions, this);
-        Requests = new OperatorRequests(view, Reports, decisions, Spread, Moves.Admit);
+        DepartureGrants = new DepartureGrants(view, Reports, Actions, new LockedNodeEvictor(view, decisions, Reports));
+        Tickets = new TicketUseReporter(view, this);
+        DepartureGrants.MayEndQuorum = Tickets.TryReleaseTickets;
+        Moves = new OpenMoveTracker(view, decisions, this);
+        Requests = new OperatorCommandExecutor(view, Reports, decisions, ReplicateOperatorState, Moves.CheckNewMove);
         _lastTargets = new LastTargets(Configuration.Groups.Count);
         Plan = new Plan(Configuration.Groups.Count);
         Plan.Block(Obstacle.Of(ObstacleKind.NotCoordinator));
@@ -69,67 +69,67 @@ internal sealed class Coordinator
 
     public MemberReports Reports { get; }
 
-    public RememberedNodes Remembered { get; }
+    public RememberedNodes RememberedNodes { get; }
 
-    public OrderedActions Actions { get; }
+    public PendingActionTracker Actions { get; }
 
     /// <summary>Decides when a node that dropped out of the view may be fenced.</summary>
-    public MissingNodes Missing { get; }
+    public FencingGracePeriod FencingGrace { get; }
 
     /// <summary>Decides whether planning must wait for the replicated state to catch up.</summary>
-    public StateWait State { get; }
+    public StateCurrencyTracker StateCatchUp { get; }
 
-    public Confinement Confined { get; }
+    public ConfinementTracker Confinement { get; }
 
-    public Reprobes Reprobes { get; }
+    public ReprobeTracker Reprobes { get; }
 
     /// <summary>Tracks the degraded nodes; null unless the configuration moves resources away from them.</summary>
-    public DegradedNodes? Degraded => field ??= Configuration.Properties.SickNodeHandover.Ticks > 0 ? new(_view) : null;
+    public DegradedNodes? DegradedNodes => field ??= Configuration.Properties.SickNodeHandover.Ticks > 0 ? new(_view) : null;
 
     /// <inheritdoc cref="NodesDraining"/>
-    public NodeSet Draining { get => field & Configuration.AllNodes; set; }
+    public NodeSet DrainingNodes { get => field & Configuration.AllNodes; set; }
 
     /// <inheritdoc cref="LaggingNodesChanged"/>
-    public NodeSet Lagging { get => field & Configuration.AllNodes; set; }
+    public NodeSet LaggingNodes { get => field & Configuration.AllNodes; set; }
 
     public Departure Departure { get; }
 
-    public DepartureGrants Grants { get; }
+    public DepartureGrants DepartureGrants { get; }
 
     /// <summary>The nodes whose daemons have ended and left their resources running.</summary>
-    public NodeSet Detached => _fencing.Detached.Nodes & Configuration.AllNodes;
+    public NodeSet DetachedNodes => _fencing.Detached.Nodes & Configuration.AllNodes;
 
-    public OperatorRequests Requests { get; }
+    public OperatorCommandExecutor Requests { get; }
 
-    public OpenMoves Moves { get; }
+    public OpenMoveTracker Moves { get; }
 
-    public TicketSurvey Tickets { get; }
+    public TicketUseReporter Tickets { get; }
 
-    public PeerRounds Peers { get; }
+    public CloneNotificationRounds CloneNotifications { get; }
 
-    public DateRules Dates { get; }
+    public DateRules DateRules { get; }
 
     /// <summary>The history of actions; null in the simulator, whose timeline shows more.</summary>
     public ResourceHistory? History { get; set; }
 
     public PlacementLocks Locks => _attributes.Locks;
 
-    public PromotionScores Scores => _attributes.Scores;
+    public PromotionScores PromotionScores => _attributes.Scores;
 
-    public ShortDisks Disks => _attributes.Disks;
+    public DiskShortageTracker Disks => _attributes.Disks;
 
     /// <summary>The last plan. Its information about groups is valid only on the coordinator.</summary>
     public Plan Plan { get; private set; }
 
     /// <summary>Nodes that this coordinator wants fenced.</summary>
-    public NodeSet FencingWanted { get; private set; }
+    public NodeSet NodesToFence { get; private set; }
 
     /// <summary>Whether everything that can run does, and no action is in progress.</summary>
-    public bool IsStable => _view.IsCoordinator && Reports.AreComplete && Actions.Count == 0 && FencingWanted.IsEmpty
-        && !_isPlanOutdated && Plan.IsSettled && !_awaitsOrphans && !Grants.Locked.IsUnderWay && !Reprobes.IsUnderWay;
+    public bool IsStable => _view.IsCoordinator && Reports.AreComplete && Actions.Count == 0 && NodesToFence.IsEmpty
+        && !_isPlanOutdated && Plan.IsSettled && !_awaitsOrphans && !DepartureGrants.Locked.IsInProgress && !Reprobes.IsInProgress;
 
     /// <summary>Whether the replicated state is current enough to plan with.</summary>
-    private StateCurrency Currency => State.Judge(_attributes.Tickets.AreKnown);
+    private StateFreshness Currency => StateCatchUp.GetCurrency(_attributes.Tickets.AreKnown);
 
     private Standings Standings => _view.Standings.Current;
 
@@ -139,16 +139,16 @@ internal sealed class Coordinator
     {
         // Only the coordinator sees the cluster settle, so the other nodes keep the order of the last change alone.
         var unsettled = _view.IsCoordinator ? _previousOrder : null;
-        _previousOrder = unsettled?.Until(Configuration) ?? new PreviousOrder(previous, Configuration);
-        Regather(previous, effects);
-        Requests.ForgetDeleted();
+        _previousOrder = unsettled?.WithConfiguration(Configuration) ?? new PreviousOrder(previous, Configuration);
+        RequestAllReportsAgain(previous, effects);
+        Requests.DropCommandsForDeleted();
         Reprobes.OnReconfigured();
-        Confined.OnReconfigured(previous, effects);
-        Dates.OnReconfigured(changed, effects);
+        Confinement.OnReconfigured(previous, effects);
+        DateRules.OnReconfigured(changed, effects);
         _lastTargets.OnReconfigured(previous, Configuration);
         _attributes = new(Configuration, _attributes);
         Plan = new(Configuration.Groups.Count);
-        Missing.OnReconfigured(previous.AllNodes);
+        FencingGrace.OnReconfigured(previous.AllNodes);
         InvalidatePlan();
         Invariant.That(Actions.Count == 0 && !IsStable);
     }
@@ -157,42 +157,42 @@ internal sealed class Coordinator
     /// Starts over from full reports, as in a new view, because this node or a member has a different configuration. A
     /// revocation voids the actions that are still in transit, as a new view id otherwise would.
     /// </summary>
-    private void Regather(ClusterConfiguration previous, Effects effects)
+    private void RequestAllReportsAgain(ClusterConfiguration previous, Effects effects)
     {
-        Reports.Revoke(Actions.LastActionId);
+        Reports.BeginRevocation(Actions.LastActionId);
         Reports.OnReconfigured();
         Actions.OnReconfigured();
-        Peers.OnReconfigured(previous);
-        _lost = new LostNodes(_view);
+        CloneNotifications.OnReconfigured(previous);
+        _lostNodes = new LostNodeTracker(_view);
         if (_view is not { IsHead: true, IsOutdated: false, Current: { } view }) return;
-        Reports.AskMissing(view, effects);
-        _askAgain.Arm(effects);
+        Reports.RequestMissingReports(view, effects);
+        _resendTimer.Arm(effects);
     }
 
     /// <summary>
     /// Resets the state for a new view and sends this node's report. The head of the view also requests the reports of
     /// all members.
     /// </summary>
-    public void Begin(View view, Effects effects)
+    public void OnViewBegun(View view, Effects effects)
     {
         Invariant.That(view.Id == _view.Current?.Id);
-        _condemned &= view.Nodes;
-        Missing.Begin(view, effects);
-        _lost.Begin(view, Reports, Actions, Reprobes.MayBeHandled);
-        Reprobes.Forget();
-        Reports.Begin(view);
-        Remembered.Store(view, Reports.Seen, effects);
-        Actions.Forget();
-        Peers.Begin(view);
-        Grants.Forget();
-        Grants.Returning.OnView(view, effects);
-        Requests.Forget();
-        Confined.Begin();
-        Confined.Report(effects);
+        _membersToFence &= view.Nodes;
+        FencingGrace.BeginView(view, effects);
+        _lostNodes.OnViewBegun(view, Reports, Actions, Reprobes.MayBeStartedByHand);
+        Reprobes.Clear();
+        Reports.BeginView(view);
+        RememberedNodes.Store(view, Reports.Seen, effects);
+        Actions.Clear();
+        CloneNotifications.OnViewBegun(view);
+        DepartureGrants.Reset();
+        DepartureGrants.Returning.OnView(view, effects);
+        Requests.Clear();
+        Confinement.BeginView();
+        Confinement.SendReport(effects);
         SendReport(effects);
         if (!_view.IsHead) return;
-        Reports.AskMissing(view, effects);
-        _askAgain.Arm(effects);
+        Reports.RequestMissingReports(view, effects);
+        _resendTimer.Arm(effects);
     }
 
     public void OnFencingChanged(Instant now, FencingChanged changed, Effects effects)
@@ -200,7 +200,7 @@ internal sealed class Coordinator
         Invariant.That(!changed.KnownOff.Contains(_view.Self));
         Invariant.That(changed.View.CompareTo(_fencing.View) >= 0);
         _fencing = changed;
-        Missing.OnStandings(now, Standings, effects);
+        FencingGrace.OnStandings(now, Standings, effects);
         InvalidatePlan();
     }
 
@@ -208,20 +208,20 @@ internal sealed class Coordinator
     {
         if (!_view.IsReportFor(from, report.View)) return;
         // A member that has reported in full now uses another configuration, so its earlier reports are void.
-        if (Reports.HasAllResourcesOf(from) && !_view.Understands(report))
+        if (Reports.HasAllResourcesOf(from) && !_view.IsCompatibleWith(report))
         {
-            Regather(Configuration, effects);
+            RequestAllReportsAgain(Configuration, effects);
             InvalidatePlan();
         }
 
         if (!Reports.IsNextPart(from, report)) return;
         for (var i = 0; i < report.Statuses.Count; i++)
-            if (Reports.ResourceAt(report, i) is >= 0 and var resource)
-                Absorb(from, resource, report.Statuses[i].Status, refused: false);
-        var hadAll = Reports.AreComplete;
+            if (Reports.FindResourceIndex(report, i) is >= 0 and var resource)
+                RecordStatus(from, resource, report.Statuses[i].Status, refused: false);
+        var wasComplete = Reports.AreComplete;
         if (!Reports.RecordPart(from, report)) return;
-        if (Reports.AreComplete && !hadAll) Spread(effects);
-        Requests.ConfirmKept(effects);
+        if (Reports.AreComplete && !wasComplete) ReplicateOperatorState(effects);
+        Requests.ConfirmDurable(effects);
         InvalidatePlan();
     }
 
@@ -232,64 +232,64 @@ internal sealed class Coordinator
         if (!Reports.HasAllResourcesOf(from)) return;
         if (Configuration.FindResource(report.Resource) is not (>= 0 and var resource)) return;
         var before = Reports.Table[from, resource];
-        Absorb(from, resource, report.Status, report.Refused);
+        RecordStatus(from, resource, report.Status, report.Refused);
         Invariant.That(Reports.Table.In(resource, report.Status.State).Contains(from));
         // If the status is the expected progress of the plan, continue with that plan. Otherwise make a new one.
         var hasAdvanced = !report.Refused && Plan.Scheduled?.TryAdvance(resource, from, before, report.Status) == true;
-        if (hasAdvanced) Order(effects);
+        if (hasAdvanced) SendNextActions(effects);
         else InvalidatePlan();
-        Invariant.That(Actions.Count == 0 || _askAgain.IsArmed); // Otherwise a lost request would never be resent.
-        Requests.ConfirmKept(effects);
+        Invariant.That(Actions.Count == 0 || _resendTimer.IsArmed); // Otherwise a lost request would never be resent.
+        Requests.ConfirmDurable(effects);
     }
 
     public void OnMemberReport(NodeId from, MemberReport report, Effects effects)
     {
         if (!_view.IsReportFor(from, report.View)) return;
-        _decisions.Receive(from, report.Operator, effects);
-        Reprobes.Note(report.Operator);
-        var hadAll = Reports.AreComplete;
+        _decisions.ReceiveFromMember(from, report.Operator, effects);
+        Reprobes.RecordUnmanaged(report.Operator);
+        var wasComplete = Reports.AreComplete;
         Reports.ApplyMemberReport(from, report);
-        if (Reports.AreComplete && !hadAll) Spread(effects);
+        if (Reports.AreComplete && !wasComplete) ReplicateOperatorState(effects);
         InvalidatePlan();
     }
 
     /// <summary>Repeats every request that is still unanswered, because messages may be lost.</summary>
     public void OnAskAgainDue(AskAgainDue due, Effects effects)
     {
-        if (_askAgain.OnDue(due) is not { } view) return;
+        if (_resendTimer.OnDue(due) is not { } view) return;
         Invariant.That(view.Nodes.Contains(Reports.Reported));
-        Reports.AskMissing(view, effects);
-        if (Reports.AreComplete) Spread(effects);
-        Actions.Repeat(effects);
-        Reprobes.Ask(effects);
-        Reports.Orphans.ForgetOrders();
-        if (Actions.Count == 0 || Plan.Scheduled?.IsAdvancing() != true) InvalidatePlan();
-        if (Actions.Count > 0 || !Reports.AreComplete || !_decisions.Behind.IsEmpty) _askAgain.Arm(effects);
+        Reports.RequestMissingReports(view, effects);
+        if (Reports.AreComplete) ReplicateOperatorState(effects);
+        Actions.ResendUnaccepted(effects);
+        Reprobes.SendRequests(effects);
+        Reports.Orphans.ForgetSentStops();
+        if (Actions.Count == 0 || Plan.Scheduled?.ConsumeProgress() != true) InvalidatePlan();
+        if (Actions.Count > 0 || !Reports.AreComplete || !_decisions.LaggingMembers.IsEmpty) _resendTimer.Arm(effects);
     }
 
     public void OnOperatorRequest(NodeId from, OperatorRequest request, Effects effects)
     {
-        var isFresh = _view.IsReportFor(from, request.View) && !_decisions.HasAccepted(request.Once);
-        if (isFresh && Locks.MustReleaseFor(request, effects)) return;
+        var isFresh = _view.IsReportFor(from, request.View) && !_decisions.HasAcceptedKey(request.Once);
+        if (isFresh && Locks.TryReleaseFor(request, effects)) return;
         if (!Requests.TryAccept(from, request, effects, out var isDecision)) return;
         Invariant.That(_view.IsCoordinator && Reports.AreComplete);
-        if (isDecision) Spread(effects);
-        Requests.ConfirmKept(effects);
+        if (isDecision) ReplicateOperatorState(effects);
+        Requests.ConfirmDurable(effects);
         if (!_decisions.IsBeingLogged) InvalidatePlan();
     }
 
     public void OnLogged(DecisionsLogged logged, Effects effects)
     {
         _decisions.OnLogged(logged, effects);
-        if (Reports.AreComplete) Spread(effects);
-        Requests.ConfirmKept(effects);
+        if (Reports.AreComplete) ReplicateOperatorState(effects);
+        Requests.ConfirmDurable(effects);
         if (!_decisions.IsBeingLogged) InvalidatePlan();
     }
 
     /// <summary>Called when this node has changed the operator state without a command.</summary>
-    public void OnDecided(Effects effects)
+    public void OnOperatorStateChanged(Effects effects)
     {
-        Spread(effects);
+        ReplicateOperatorState(effects);
         InvalidatePlan();
     }
 
@@ -305,19 +305,19 @@ internal sealed class Coordinator
     /// </summary>
     public void OnAttributesChanged(AttributesChanged changed, Effects effects)
     {
-        var isNew = _attributes.Apply(changed);
-        Locks.ArmLimits(effects);
-        Disks.Arm(effects);
-        if (isNew) InvalidatePlan();
+        var hasChanged = _attributes.Apply(changed);
+        Locks.StartExpiryTimers(effects);
+        Disks.RestartSettleTimer(effects);
+        if (hasChanged) InvalidatePlan();
     }
 
     public bool ApplyLeases(TicketLeasesChanged changed) => _attributes.Tickets.Apply(changed);
 
-    public void OnStateChanged(Event @event)
+    public void OnReplicatedStateChanged(Event @event)
     {
-        var before = (Currency, State.CatchingUp);
-        State.Apply(@event);
-        if ((Currency, State.CatchingUp) != before) InvalidatePlan();
+        var before = (Currency, StateCatchUp.CatchingUp);
+        StateCatchUp.Apply(@event);
+        if ((Currency, StateCatchUp.CatchingUp) != before) InvalidatePlan();
     }
 
     /// <summary>Marks the plan as outdated, because one of its inputs has changed.</summary>
@@ -333,18 +333,18 @@ internal sealed class Coordinator
 
     private void MakePlan(Effects effects)
     {
-        Tickets.OnChanged(effects);
-        if (_view.Decided is { Quorate: true } && _view.Standings.AreReported) _offWithQuorum = Standings.Off;
+        Tickets.ScheduleSurvey(effects);
+        if (_view.LastQuorumDecision is { Quorate: true } && _view.Standings.IsReported) _knownOffWithQuorum = Standings.Off;
         if (!_view.IsCoordinator || _view.Current is not { } view)
         {
-            _condemned = NodeSet.Empty;
+            _membersToFence = NodeSet.Empty;
             Plan.Clear();
             Plan.Block(Obstacle.Of(ObstacleKind.NotCoordinator));
-            if (!FencingWanted.IsEmpty) Want(NodeSet.Empty, Observe(Reports), effects);
+            if (!NodesToFence.IsEmpty) RequestFencing(NodeSet.Empty, BuildSituation(Reports), effects);
             return;
         }
 
-        if (Configuration.Properties.FencingEnabled && !_view.Standings.AreReported)
+        if (Configuration.Properties.FencingEnabled && !_view.Standings.IsReported)
         {
             // The fencing state of another view may be wrong in this one, so neither recover nor fence based on it.
             Plan.Clear();
@@ -352,62 +352,62 @@ internal sealed class Coordinator
             return;
         }
 
-        if (Reports.AreComplete) Reprobes.Follow(_decisions.State, effects);
-        if (Reprobes.IsUnderWay) _askAgain.Arm(effects);
+        if (Reports.AreComplete) Reprobes.ApplyOperatorState(_decisions.State, effects);
+        if (Reprobes.IsInProgress) _resendTimer.Arm(effects);
         var (unaware, suspected) = _fencing.Members;
         for (var i = 0; i < Configuration.Resources.Count; i++) Reports.Table.FailFencedCopies(i, suspected);
-        var situation = Observe(Reports) with { Reported = Reports.Reported - unaware };
+        var situation = BuildSituation(Reports) with { Reported = Reports.Reported - unaware };
         Planner.Make(situation, Plan);
         _lastTargets.Record(situation, Plan);
         // A node that was lost and is back is asked first what it runs.
-        _condemned = Plan.Fence & view.Nodes;
-        if (Plan.Fence != FencingWanted) Want(Plan.Fence, situation, effects);
+        _membersToFence = Plan.Fence & view.Nodes;
+        if (Plan.Fence != NodesToFence) RequestFencing(Plan.Fence, situation, effects);
         Locks.Update(situation, Standings.Fenced, effects);
-        Order(effects);
+        SendNextActions(effects);
     }
 
     /// <summary>Requests the plan's next actions.</summary>
-    private void Order(Effects effects)
+    private void SendNextActions(Effects effects)
     {
         _awaitsOrphans = Reports.Orphans.All.Count > 0 && !TrySettleOrphans(effects);
-        _previousOrder?.Delay(Plan.Actions, IsEnding);
-        Peers.Advance(Plan, effects);
-        foreach (var action in Actions.Limits.InTurn(Plan.Actions))
+        _previousOrder?.RemoveWaitingActions(Plan.Actions, IsEnding);
+        CloneNotifications.Advance(Plan, effects);
+        foreach (var action in Actions.Limits.PrioritizeStops(Plan.Actions))
         {
             Invariant.That(!Plan.Fence.Contains(action.Node));
             Invariant.That(action.Action != AgentAction.Start || Reports.AreComplete);
-            if (!Peers.MayBegin(action, Plan, effects)) continue;
-            var isSent = Actions.TryOrder(action, effects, Peers.UpdateOf(action.Resource));
+            if (!CloneNotifications.TryPrepareAction(action, Plan, effects)) continue;
+            var isSent = Actions.TrySendAction(action, effects, CloneNotifications.GetPeerUpdate(action.Resource));
             if (isSent) History?.Add(action, Configuration, Plan, effects);
         }
 
-        if (Actions.Count > 0) _askAgain.Arm(effects);
+        if (Actions.Count > 0) _resendTimer.Arm(effects);
 
-        Confined.Update(Reports, effects);
-        Grants.Advance(effects);
+        Confinement.Update(Reports, effects);
+        DepartureGrants.Advance(effects);
         if (!IsStable) return;
         _previousOrder = null;
         Requests.ReportSettled(effects);
     }
 
-    private bool IsEnding(int resource) => Plan.Scheduled?.IsEnding(resource) == true;
+    private bool IsEnding(int resource) => Plan.Scheduled?.IsStoppingOrDemoting(resource) == true;
 
     /// <summary>Requests the due actions for orphans, and removes the steps that wait for them from the plan.</summary>
     private bool TrySettleOrphans(Effects effects)
     {
         if (Plan.Scheduled is null) return false;
         // When a maintenance ends, its orphans hold their successors back at once, and are stopped after the probes.
-        var orphans = new OrphanPlan(Observe(Reports) with { Maintenance = _decisions.State.Maintenance }, Plan);
+        var orphans = new OrphanStopPlanner(BuildSituation(Reports) with { Maintenance = _decisions.State.Maintenance }, Plan);
         orphans.ExplainBlockedStops();
-        orphans.HoldSteps();
-        if (Reprobes.IsUnderWay) return false;
+        orphans.RemoveStepsWaitingForOrphans();
+        if (Reprobes.IsInProgress) return false;
         orphans.BreakCycle();
-        foreach (var orphan in orphans.Due())
+        foreach (var orphan in orphans.GetDueOrphans())
         {
-            if (StopOrphan.NextIn(orphan.Status.State) is not { } action) continue;
-            Reports.Orphans.MarkOrdered(orphan);
+            if (StopOrphan.GetNextAction(orphan.Status.State) is not { } action) continue;
+            Reports.Orphans.MarkStopSent(orphan);
             effects.Send(orphan.Node, new StopOrphan(_view.Id, orphan.Id, action));
-            _askAgain.Arm(effects);
+            _resendTimer.Arm(effects);
         }
 
         return orphans.IsSettled;
@@ -415,36 +415,36 @@ internal sealed class Coordinator
 
     /// <summary>Collects all inputs of the planner.</summary>
     /// <param name="reports">What the members have reported, to this node as coordinator or for its clients.</param>
-    public Situation Observe(MemberReports reports) => new(Configuration, reports.Table)
+    public Situation BuildSituation(MemberReports reports) => new(Configuration, reports.Table)
     {
         Members = _view.Members,
         Quorate = _view.IsQuorate, Quorum = _view.Quorum,
         Reported = reports.Reported,
-        KnownOff = TrustedOff(reports) & Configuration.AllNodes,
+        KnownOff = GetTrustedKnownOff(reports) & Configuration.AllNodes,
         Detached = _fencing.Detached,
-        Unsteady = _fencing.Unsteady | (Degraded?.Nodes ?? NodeSet.Empty) | Disks.Avoided | Lagging,
-        Seen = reports.Seen, Remembered = reports.Remembered,
-        Missed = Missing.Missed, Flapping = Missing.Flapping, Rejoining = Missing.Rejoining,
-        DeadtimeOver = Missing.IsDeadtimeOver, IsRegrouping = Missing.IsRegrouping,
-        Standby = _decisions.State.Emptied | Draining, Locked = _decisions.State.Locked,
-        Maintenance = _decisions.State.Maintenance | (Reprobes.IsUnderWay ? Reprobes.Maintenance : NodeSet.Empty),
-        IsManaged = Reprobes.Limit(_decisions.IsManaged),
+        Unsteady = _fencing.Unsteady | (DegradedNodes?.Nodes ?? NodeSet.Empty) | Disks.Avoided | LaggingNodes,
+        Seen = reports.Seen, SeenBeforeRestart = reports.Remembered,
+        Missed = FencingGrace.GraceExpired, Flapping = FencingGrace.Flapping, Rejoining = FencingGrace.Rejoining,
+        DeadtimeOver = FencingGrace.IsDeadtimeOver, IsRegrouping = FencingGrace.IsRegrouping,
+        Standby = _decisions.State.Emptied | DrainingNodes, Locked = _decisions.State.Locked,
+        Maintenance = _decisions.State.Maintenance | (Reprobes.IsInProgress ? Reprobes.Maintenance : NodeSet.Empty),
+        IsManaged = Reprobes.ExcludeAwaitingProbes(_decisions.IsManaged),
         Leaving = reports.Leaving, IsShuttingDown = reports.IsShuttingDown,
-        IsWanted = _decisions.IsWanted, EnabledMembers = _decisions.EnabledMembers,
-        Preferred = _decisions.Preferred,
-        Banned = _decisions.Banned,
+        IsWanted = _decisions.ShouldRun, EnabledMemberCounts = _decisions.EnabledMembers,
+        Preferred = _decisions.PreferredNodes,
+        Banned = _decisions.BannedNodes,
         Pending = Actions.Pending,
-        Condemned = _condemned,
-        LastTargets = _lastTargets.All,
-        MayRun = _lost.MayRun, Confined = Confined.Nodes,
+        Condemned = _membersToFence,
+        LastTargets = _lastTargets.NodeByGroup,
+        MayRun = _lostNodes.PossibleHosts, Confined = Confinement.Nodes,
         MayMigrate = _view.Current is { Level: >= FeatureLevel.LiveMigration },
-        PromotionScores = _attributes.Scores.All, Electable = Scores.Electable, Databases = Scores.Databases,
-        Facts = _attributes.Facts.All, FailedBefore = _attributes.Failures.Bans,
+        PromotionScores = _attributes.Scores.All, Electable = PromotionScores.Electable, Databases = PromotionScores.Databases,
+        Facts = _attributes.Facts.ByNode, FailedBefore = _attributes.Failures.Bans,
         Tickets = _attributes.Tickets.All, PendingTickets = _attributes.Tickets.Pending,
         AreTicketsKnown = _attributes.Tickets.AreKnown,
         LacksAttributes = _view.Current is { Level: < FeatureLevel.ReplicatedState },
-        Currency = Currency, CatchingUp = State.CatchingUp,
-        Date = Dates.Date,
+        StateFreshness = Currency, CatchingUp = StateCatchUp.CatchingUp,
+        Date = DateRules.Date,
         Locks = Locks.All,
         Orphans = reports.Orphans.All,
     };
@@ -454,48 +454,48 @@ internal sealed class Coordinator
     /// was off, so a partition that acts without one trusts no fact from before its own start (see the scenario
     /// <c>a-restarted-minority-does-not-take-the-others-for-off</c>).
     /// </summary>
-    private NodeSet TrustedOff(MemberReports reports) => _view is { IsQuorate: true, Decided.Quorate: false }
-        ? Standings.Off & (reports.Seen | _offWithQuorum)
+    private NodeSet GetTrustedKnownOff(MemberReports reports) => _view is { IsQuorate: true, LastQuorumDecision.Quorate: false }
+        ? Standings.Off & (reports.Seen | _knownOffWithQuorum)
         : Standings.Off;
 
     /// <summary>
     /// Builds this node's report about itself for the coordinator of a view. Its resources are reported separately.
     /// </summary>
-    public MemberReport Report(ViewId view) => new(
+    public MemberReport BuildMemberReport(ViewId view) => new(
         view, Reports.Seen, Departure.IsLeaving, _decisions.State, Departure.IsDetaching, Departure.IsDetached,
-        _view.Current is { Level: >= FeatureLevel.RememberedNodes } ? Remembered.Nodes : NodeSet.Empty,
-        Departure.EndingView == view);
+        _view.Current is { Level: >= FeatureLevel.RememberedNodes } ? RememberedNodes.Nodes : NodeSet.Empty,
+        Departure.ClusterStopView == view);
 
     private void SendReport(Effects effects)
     {
-        if (_view.Current is { } view) effects.Send(view.Coordinator, Report(view.Id));
+        if (_view.Current is { } view) effects.Send(view.Coordinator, BuildMemberReport(view.Id));
     }
 
     /// <summary>Records a reported status, and updates the progress of the pending action on that resource.</summary>
-    private void Absorb(NodeId node, int resource, in ResourceStatus status, bool refused)
+    private void RecordStatus(NodeId node, int resource, in ResourceStatus status, bool refused)
     {
         Invariant.That(_view.IsHead && _view.Members.Contains(node));
         Reports.Table.Set(node, resource, status);
-        Actions.Follow(node, resource, status, refused);
+        Actions.UpdateProgress(node, resource, status, refused);
     }
 
     /// <summary>Replicates the operator state. The newest state is known only when all members have reported.</summary>
-    private void Spread(Effects effects)
+    private void ReplicateOperatorState(Effects effects)
     {
         Invariant.That(Reports.AreComplete);
-        if (_decisions.Spread(effects)) _askAgain.Arm(effects);
+        if (_decisions.Replicate(effects)) _resendTimer.Arm(effects);
     }
 
     /// <summary>Tells the fencing component which nodes to fence. An empty set withdraws the request.</summary>
-    private void Want(NodeSet targets, in Situation situation, Effects effects)
+    private void RequestFencing(NodeSet targets, in Situation situation, Effects effects)
     {
         var reason = FencingNeed.Describe(situation, targets);
         Invariant.That(targets.IsEmpty || (_view.IsCoordinator && Configuration.Properties.FencingEnabled));
         Invariant.That(targets.IsEmpty == (reason == "")); // The history must show why a node was fenced.
-        FencingWanted = targets;
+        NodesToFence = targets;
         effects.Raise(new FenceWanted(targets, reason)
         {
-            Delay = FencingNeed.DelayOf(situation, targets), Heard = targets & Missing.Heard,
+            Delay = FencingNeed.DelayOf(situation, targets), Heard = targets & FencingGrace.HeardNodes,
         });
     }
 }

@@ -11,11 +11,11 @@ internal interface IPlanningManager : IManager
 
     ClusterOverview Overview { get; }
 
-    Countdowns Countdowns { get; }
+    LifetimeCountdowns Countdowns { get; }
 
     /// <summary>Whether this node has completed its departure from the cluster.</summary>
     bool HasLeft { get; }
 
     /// <summary>The nodes that a recovery has declared lost, and that are not known to be back.</summary>
-    NodeSet GivenUp { get; }
+    NodeSet DeclaredLostNodes { get; }
 }

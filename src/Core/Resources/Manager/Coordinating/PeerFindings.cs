@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class PeerFindings
 {
-    private const int MaxOrphans = 10;
+    private const int MaxReportedOrphans = 10;
 
     private static readonly FindingKind LeavesHeldBack = new(
         "leaves-held-back", "delays the shutdown of other nodes until {peer} is ready to leave too",
@@ -35,18 +35,18 @@ internal static class PeerFindings
     {
         var cluster = view.Configuration;
         // Orphans whose stop has failed come first, so that the limit does not hide them.
-        var orphans = overview.Reports.Orphans.All.OrderBy(orphan => !orphan.HasFailedToStop).Take(MaxOrphans);
+        var orphans = overview.Reports.Orphans.All.OrderBy(orphan => !orphan.HasFailedToStop).Take(MaxReportedOrphans);
         return
         [
-            .. About(LeavesHeldBack, coordinator.Grants.Awaited),
-            .. About(PeerDetached, coordinator.Detached),
-            .. About(PeerMayLackStorage, FindUnsureOfStorage(view, overview)),
-            .. About(PeerLocked, decisions.Locked & cluster.AllNodes),
-            .. About(PeerDegraded, coordinator.Degraded?.Nodes ?? NodeSet.Empty),
-            .. orphans.Select(orphan => orphan.FindingIn(cluster)),
+            .. CreateFindings(LeavesHeldBack, coordinator.DepartureGrants.AwaitedNodes),
+            .. CreateFindings(PeerDetached, coordinator.DetachedNodes),
+            .. CreateFindings(PeerMayLackStorage, FindPeersWithUnverifiedStorage(view, overview)),
+            .. CreateFindings(PeerLocked, decisions.Locked & cluster.AllNodes),
+            .. CreateFindings(PeerDegraded, coordinator.DegradedNodes?.Nodes ?? NodeSet.Empty),
+            .. orphans.Select(orphan => orphan.ToFinding(cluster)),
         ];
 
-        IEnumerable<Finding> About(FindingKind kind, NodeSet nodes) =>
+        IEnumerable<Finding> CreateFindings(FindingKind kind, NodeSet nodes) =>
             nodes.Select(node => kind.About(cluster.NameOf(node)));
     }
 
@@ -54,7 +54,7 @@ internal static class PeerFindings
     /// Returns the other members that run resources, but cannot tell whether they have been fenced from their storage,
     /// because no fence device answers.
     /// </summary>
-    private static NodeSet FindUnsureOfStorage(ManagerView view, ClusterOverview overview)
+    private static NodeSet FindPeersWithUnverifiedStorage(ManagerView view, ClusterOverview overview)
     {
         var cluster = view.Configuration;
         if (!cluster.Fencing.Any(device => device.LeavesPower)) return NodeSet.Empty;

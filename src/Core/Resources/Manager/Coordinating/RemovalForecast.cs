@@ -7,58 +7,58 @@ namespace Ocf.Resources;
 /// Predicts the effect of removing a node (paper 4.7). It answers each <see cref="RemovalConsidered"/> once all members
 /// have reported.
 /// </summary>
-internal sealed class RemovalForecast(ClusterOverview snapshot, OperatorDecisions decisions)
+internal sealed class RemovalForecast(ClusterOverview overview, OperatorDecisions decisions)
 {
-    private readonly List<RemovalConsidered> _open = [];
+    private readonly List<RemovalConsidered> _pendingQueries = [];
 
-    public void OnConsidered(RemovalConsidered question, Effects effects)
+    public void OnRemovalQuery(RemovalConsidered query, Effects effects)
     {
-        if (!_open.Contains(question)) _open.Add(question);
-        snapshot.OnWanted(effects);
+        if (!_pendingQueries.Contains(query)) _pendingQueries.Add(query);
+        overview.RequestReports(effects);
     }
 
     public void Advance(Effects effects)
     {
-        if (_open.Count == 0 || snapshot.Now is not { } now) return;
+        if (_pendingQueries.Count == 0 || overview.CurrentSituation is not { } situation) return;
         // While the replicated state is disputed, starts are held back, and no other node would seem to run anything
         // (see the scenario a-removal-right-after-a-boot-is-not-refused).
-        if (now.Currency == StateCurrency.Disputed) return;
-        var groups = now.Configuration.Groups;
-        foreach (var question in _open.Where(each => now.Members.Contains(each.Node)))
+        if (situation.StateFreshness == StateFreshness.Disputed) return;
+        var groups = situation.Configuration.Groups;
+        foreach (var query in _pendingQueries.Where(each => situation.Members.Contains(each.Node)))
         {
-            var isStillDraining = question.IsDraining && groups.Any(each => IsMoving(each, question.Node, now));
+            var isStillDraining = query.IsDraining && groups.Any(each => IsMoving(each, query.Node, situation));
             effects.Raise(isStillDraining
-                ? new RemovalForeseen(question, LeaveObstacle.StillDraining, Lost: [])
-                : Foresee(question, now));
+                ? new RemovalForeseen(query, LeaveObstacle.StillDraining, Lost: [])
+                : PredictRemoval(query, situation));
         }
 
-        _open.Clear();
+        _pendingQueries.Clear();
     }
 
     /// <summary>
     /// Whether the group waits for an action, and has either not yet stopped on the node or not yet started in full
     /// elsewhere.
     /// </summary>
-    private bool IsMoving(ResourceGroup group, NodeId node, in Situation now) =>
-        snapshot.ObstacleOf(group).Kind == ObstacleKind.WaitsForAction
-        && (now.Table[node, group.Members[0].Index].State != ResourceState.Stopped
-            || now.HomesOf(group).IsEmpty || now.Table.RunningOn(group.Members[^1].Index).IsEmpty);
+    private bool IsMoving(ResourceGroup group, NodeId node, in Situation situation) =>
+        overview.GetObstacle(group).Kind == ObstacleKind.WaitsForAction
+        && (situation.Table[node, group.Members[0].Index].State != ResourceState.Stopped
+            || situation.HomesOf(group).IsEmpty || situation.Table.RunningOn(group.Members[^1].Index).IsEmpty);
 
     /// <summary>
     /// Compares dry runs with and without the node, to find what blocks the removal and which resources would stop
     /// running.
     /// </summary>
-    private RemovalForeseen Foresee(RemovalConsidered question, in Situation now)
+    private RemovalForeseen PredictRemoval(RemovalConsidered query, in Situation situation)
     {
-        var leave = DryRun.OfCommand(now, decisions.State, OperatorAction.Leave, question.Node, subjects: [""]);
+        var withoutNode = DryRun.SimulateCommand(situation, decisions.State, OperatorAction.Leave, query.Node, subjects: [""]);
         var obstacle = LeaveObstacle.None;
-        if (leave.Detached.Contains(question.Node)) obstacle = LeaveObstacle.Unmanaged;
-        else if (!leave.KeepsQuorum) obstacle = LeaveObstacle.Quorum;
-        else if (leave.After.Members.Contains(question.Node)) obstacle = LeaveObstacle.FailedStop;
+        if (withoutNode.Detached.Contains(query.Node)) obstacle = LeaveObstacle.Unmanaged;
+        else if (!withoutNode.KeepsQuorum) obstacle = LeaveObstacle.Quorum;
+        else if (withoutNode.After.Members.Contains(query.Node)) obstacle = LeaveObstacle.FailedStop;
 
-        var stay = DryRun.Of(Foresight.Under(decisions.State, now));
-        var lost = now.Configuration.Resources.Where(each =>
-            leave.After.Table.RunningOn(each.Index).IsEmpty && !stay.After.Table.RunningOn(each.Index).IsEmpty);
-        return new RemovalForeseen(question, obstacle, [.. lost.Select(each => each.Id)]);
+        var withNode = DryRun.SimulateSituation(PlanSimulator.ApplyDecisions(decisions.State, situation));
+        var lostResources = situation.Configuration.Resources.Where(resource =>
+            withoutNode.After.Table.RunningOn(resource.Index).IsEmpty && !withNode.After.Table.RunningOn(resource.Index).IsEmpty);
+        return new RemovalForeseen(query, obstacle, [.. lostResources.Select(resource => resource.Id)]);
     }
 }

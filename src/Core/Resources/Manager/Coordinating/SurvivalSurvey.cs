@@ -9,97 +9,97 @@ namespace Ocf.Resources;
 /// begins on request. It computes one plan per step, with a pause after each, and is valid until an input changes.
 /// </summary>
 internal sealed class SurvivalSurvey(
-    ManagerView view, Coordinator coordinator, OperatorDecisions decisions, Readiness readiness)
+    ManagerView view, Coordinator coordinator, OperatorDecisions decisions, RecoveryReadiness readiness)
 {
     /// <summary>
     /// The pause for each pair of a node and a resource: about three times what planning takes for one.
     /// </summary>
-    private const long PauseTicks = 2 * TimeSpan.TicksPerMicrosecond;
+    private const long PauseTicksPerPair = 2 * TimeSpan.TicksPerMicrosecond;
 
     private readonly List<NodeSurvival> _results = [];
 
     // The running survey; null if none runs. Each step makes one plan, and yields a node's result or null.
-    private IEnumerator<NodeSurvival?>? _work;
+    private IEnumerator<NodeSurvival?>? _remainingSteps;
 
     // The inputs from which the results are computed; null before a survey has begun.
-    private Inputs? _inputs;
-    private long _number;
-    private bool _isArmed;
+    private SurveyInputs? _inputs;
+    private long _surveyNumber;
+    private bool _isTimerSet;
 
     /// <summary>The survey's current inputs; null unless the cluster is stable.</summary>
-    private Inputs? Present => coordinator is { IsStable: true, Plan.Scheduled: { } plan }
-        ? new Inputs(
-            view.Id, view.Quorum, plan.Schedule, decisions.State, coordinator.Confined.Nodes, readiness.Version,
-            coordinator.Scores.Electable, Doubtful)
+    private SurveyInputs? CurrentInputs => coordinator is { IsStable: true, Plan.Scheduled: { } plan }
+        ? new SurveyInputs(
+            view.Id, view.Quorum, plan.Schedule, decisions.State, coordinator.Confinement.Nodes, readiness.Version,
+            coordinator.PromotionScores.Electable, DoubtfulMembers)
         : null;
 
-    private DoubtfulNodes Doubtful =>
-        DoubtfulNodes.Of(view.Configuration, coordinator.Reports.Table, coordinator.Disks.Full);
+    private DoubtfulNodes DoubtfulMembers =>
+        DoubtfulNodes.Find(view.Configuration, coordinator.Reports.Table, coordinator.Disks.Full);
 
-    public static TimeSpan PauseIn(ClusterConfiguration cluster) =>
-        new(PauseTicks * cluster.AllNodes.Count * (cluster.Resources.Count + 1));
+    public static TimeSpan GetPauseBetweenSteps(ClusterConfiguration cluster) =>
+        new(PauseTicksPerPair * cluster.AllNodes.Count * (cluster.Resources.Count + 1));
 
     /// <summary>Answers a member's query with at most one result, and starts a survey if there is none.</summary>
-    public void OnWanted(Instant now, NodeId from, SurvivalWanted wanted, Effects effects)
+    public void OnQuery(Instant now, NodeId from, SurvivalWanted query, Effects effects)
     {
-        DropOutdated();
-        var why = "";
-        if (!view.IsReportFor(from, wanted.View)) why = "the membership is changing";
-        else if (Present is null) why = WhyNotAtRest();
+        DiscardIfOutdated();
+        var whyUnknown = "";
+        if (!view.IsReportFor(from, query.View)) whyUnknown = "the membership is changing";
+        else if (CurrentInputs is null) whyUnknown = DescribeInstability();
 
-        if (why == "" && _inputs is null && readiness.TryGather(now, effects))
+        if (whyUnknown == "" && _inputs is null && readiness.TryCollectReports(now, effects))
         {
-            _inputs = Present;
-            _work = Survey(coordinator.Observe(coordinator.Reports)).GetEnumerator();
-            Arm(effects);
+            _inputs = CurrentInputs;
+            _remainingSteps = EnumerateSteps(coordinator.BuildSituation(coordinator.Reports)).GetEnumerator();
+            ScheduleNextStep(effects);
         }
 
         // Send the first result that the asker lacks. If its copy is of another survey, it lacks all.
-        var firstMissing = wanted.Survey == _number ? wanted.Known : 0;
-        var next = why == "" ? _results.ElementAtOrDefault(firstMissing) : null;
-        effects.Send(from, new SurvivalReport(wanted.View, wanted.Number, _number, why, next));
+        var firstMissing = query.Survey == _surveyNumber ? query.Known : 0;
+        var next = whyUnknown == "" ? _results.ElementAtOrDefault(firstMissing) : null;
+        effects.Send(from, new SurvivalReport(query.View, query.Number, _surveyNumber, whyUnknown, next));
     }
 
-    public void OnDue(Effects effects)
+    public void RunNextStep(Effects effects)
     {
-        _isArmed = false;
-        DropOutdated();
-        if (_work?.MoveNext() != true) _work = null;
-        else if (_work.Current is { } result) _results.Add(result);
-        if (_work is not null) Arm(effects);
+        _isTimerSet = false;
+        DiscardIfOutdated();
+        if (_remainingSteps?.MoveNext() != true) _remainingSteps = null;
+        else if (_remainingSteps.Current is { } result) _results.Add(result);
+        if (_remainingSteps is not null) ScheduleNextStep(effects);
     }
 
-    private IEnumerable<NodeSurvival?> Survey(Situation now) =>
-        now.Members.Select(node => new NodeLoss(now, node, view.Self, readiness, Doubtful))
-            .SelectMany(loss => loss.Foresee());
+    private IEnumerable<NodeSurvival?> EnumerateSteps(Situation situation) =>
+        situation.Members.Select(node => new NodeFailureForecast(situation, node, view.Self, readiness, DoubtfulMembers))
+            .SelectMany(loss => loss.Predict());
 
     /// <summary>
     /// Discards the survey if its inputs have changed. It reads the coordinator's live tables, so it must not continue
     /// after that.
     /// </summary>
-    private void DropOutdated()
+    private void DiscardIfOutdated()
     {
-        if (_inputs is null || _inputs == Present) return;
+        if (_inputs is null || _inputs == CurrentInputs) return;
         _inputs = null;
-        _work = null;
+        _remainingSteps = null;
         _results.Clear();
-        _number++;
+        _surveyNumber++;
     }
 
-    private void Arm(Effects effects)
+    private void ScheduleNextStep(Effects effects)
     {
-        if (!_isArmed) effects.After(PauseIn(view.Configuration), new SurveyDue());
-        _isArmed = true;
+        if (!_isTimerSet) effects.After(GetPauseBetweenSteps(view.Configuration), new SurveyDue());
+        _isTimerSet = true;
     }
 
-    private string WhyNotAtRest()
+    private string DescribeInstability()
     {
         var cluster = view.Configuration;
         var plan = coordinator.Plan;
-        var lost = plan.Fence | (plan.NotKnownOff - plan.Spared);
+        var lost = plan.Fence | (plan.NotKnownOff - plan.SparedNodes);
         if (!lost.IsEmpty)
             return $"the cluster has yet to recover from the loss of {string.Join(", ", lost.Select(cluster.NameOf))}";
-        var group = Array.FindIndex(plan.Obstacles, each => each.IsPassing);
+        var group = Array.FindIndex(plan.Obstacles, obstacle => obstacle.IsPassing);
         return group >= 0
             ? $"{cluster.Groups[group].Id} is not at rest: {plan.Obstacles[group].Describe(cluster)}"
             : "the cluster is changing";
@@ -107,7 +107,7 @@ internal sealed class SurvivalSurvey(
 
     /// <summary>The inputs on which a survey depends. They are only compared, to detect a change.</summary>
     /// <param name="Schedule">Represents the scheduler input from which it was computed.</param>
-    private sealed record Inputs(
+    private sealed record SurveyInputs(
         ViewId View, QuorumForecast Quorum, ClusterSchedule Schedule, OperatorState Decisions,
-        NodeSet Confined, long Readiness, object Electable, DoubtfulNodes Doubtful);
+        NodeSet Confined, long Readiness, object Electable, DoubtfulNodes DoubtfulMembers);
 }

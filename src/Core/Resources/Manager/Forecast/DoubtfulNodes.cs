@@ -11,29 +11,29 @@ namespace Ocf.Resources;
 /// <param name="WithoutAgents">The members that cannot run their agents, as an unmonitored resource shows.</param>
 internal readonly record struct DoubtfulNodes(NodeSet FullDisks, NodeSet WithoutAgents)
 {
-    public static DoubtfulNodes Of(ClusterConfiguration cluster, ResourceTable table, NodeSet fullDisks)
+    public static DoubtfulNodes Find(ClusterConfiguration cluster, ResourceTable table, NodeSet fullDisks)
     {
-        var nodes = NodeSet.Empty;
+        var withoutAgents = NodeSet.Empty;
         for (var i = 0; i < cluster.Resources.Count; i++)
             foreach (var node in table.RunningOn(i))
-                if (table[node, i].IsUnmonitored || ReleasedReasons.SaysUnmonitored(table[node, i]))
-                    nodes += node;
-        return new(fullDisks, nodes);
+                if (table[node, i].IsUnmonitored || LegacyReasonParser.IndicatesUnmonitored(table[node, i]))
+                    withoutAgents += node;
+        return new(fullDisks, withoutAgents);
     }
 
     /// <summary>
     /// Describes the first start or promotion that would depend on one of these nodes; null if there is none.
     /// </summary>
-    public string? FindReliance(in Situation now, in Situation after)
+    public string? DescribeDependence(in Situation before, in Situation after)
     {
         foreach (var node in (FullDisks | WithoutAgents) & after.Members)
-        foreach (var resource in now.Configuration.Resources)
+        foreach (var resource in before.Configuration.Resources)
         {
-            var transition = (now.Table[node, resource.Index].State, after.Table[node, resource.Index].State);
+            var transition = (before.Table[node, resource.Index].State, after.Table[node, resource.Index].State);
             var isStartOrPromotion = transition is (ResourceState.Stopped, ResourceState.Started)
                 or (not ResourceState.Promoted, ResourceState.Promoted);
             if (isStartOrPromotion)
-                return $"{resource.Id} would need {now.Configuration.NameOf(node)}, "
+                return $"{resource.Id} would need {before.Configuration.NameOf(node)}, "
                     + (WithoutAgents.Contains(node) ? "which cannot run its agents" : "whose disk is full");
         }
 

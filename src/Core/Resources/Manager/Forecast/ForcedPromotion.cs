@@ -9,53 +9,53 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopies copies)
 {
-    private const int MaxNamed = 3;
+    private const int MaxNodesListed = 3;
 
     /// <summary>The nodes whose copies the election needs, and that neither run nor start.</summary>
-    public NodeSet Missing => Lacking(copies.Present | copies.Starting);
+    public NodeSet MissingNodes => FindMissingNodes(copies.RunningNodes | copies.StartingNodes);
 
     /// <summary>What keeps the copies from electing a primary; null if nothing does.</summary>
-    public string? WhyNeeded
+    public string? ElectionObstacle
     {
         get
         {
-            if (Succession.IsAmbiguous(State, copies.Present))
+            if (Succession.IsAmbiguous(State, copies.RunningNodes))
                 return "its copies are different databases, or one was promoted by hand, so an operator must choose";
-            if (Missing.IsEmpty) return Delay;
-            if (State.Record.Primary is not { Node: var last })
-                return $"any node may have its newest data, so it waits for {Names(Missing)}";
-            return $"the copy of the last primary on {NameOf(last)} is "
-                + $"{(copies.CopyOn(last).IsIncomplete ? "incomplete" : "missing")}, and those that run may lack "
+            if (MissingNodes.IsEmpty) return DelayReason;
+            if (State.Record.Primary is not { Node: var lastPrimary })
+                return $"any node may have its newest data, so it waits for {FormatNodes(MissingNodes)}";
+            return $"the copy of the last primary on {NameOf(lastPrimary)} is "
+                + $"{(copies.GetReportedCopy(lastPrimary).IsIncomplete ? "incomplete" : "missing")}, and those that run may lack "
                 + "acknowledged writes"
-                + ((Missing - last).IsEmpty ? "" : $"; {Names(Missing - last)} could stand in for it");
+                + ((MissingNodes - lastPrimary).IsEmpty ? "" : $"; {FormatNodes(MissingNodes - lastPrimary)} could stand in for it");
         }
     }
 
     /// <summary>The copies that can be forced, the newest first. Copies of another database come last.</summary>
-    public IEnumerable<NodeId> Candidates => copies.Present.Select(node => node).Where(HasData)
-        .OrderBy(node => State.Record.IsForeign(copies.CopyOn(node)))
-        .ThenByDescending(node => copies.CopyOn(node).Position.Rank);
+    public IEnumerable<NodeId> Candidates => copies.RunningNodes.Select(node => node).Where(HasData)
+        .OrderBy(node => State.Record.IsForeign(copies.GetReportedCopy(node)))
+        .ThenByDescending(node => copies.GetReportedCopy(node).Position.Rank);
 
     private DatabaseState State => copies.State;
 
     /// <summary>What an election is waiting for although none of its copies is missing; null if nothing.</summary>
-    private string? Delay
+    private string? DelayReason
     {
         get
         {
-            if ((Lacking(copies.Present) & copies.Starting) is { IsEmpty: false } starting)
-                return $"the election waits for its start on {Names(starting)}";
+            if ((FindMissingNodes(copies.RunningNodes) & copies.StartingNodes) is { IsEmpty: false } starting)
+                return $"the election waits for its start on {FormatNodes(starting)}";
             if (!State.Record.IsElecting) return null;
-            var fetching = copies.Promoting.Where(node => copies.CopyOn(node).Upstream is not null);
-            var answered = copies.Present.Where(State.HasAnswered) | fetching;
-            if ((Lacking(answered) & copies.Present) is { IsEmpty: false } silent)
-                return $"the election waits for an answer from {Names(silent)}";
-            if (!fetching.IsEmpty) return $"the election waits for {Names(fetching)} to fetch WAL from another copy";
-            var eligible = copies.Present.Where(
-                node => Succession.ScoreOf(State, copies.Nodes, copies.Present, node) > 0);
-            var next = copies.Promoting.IsEmpty ? eligible : copies.Promoting;
-            var areAllReplaying = !next.IsEmpty && next.Where(node => copies.CopyOn(node).IsReplaying) == next;
-            return areAllReplaying ? $"the election waits for the replay of WAL on {Names(next)}" : null;
+            var fetching = copies.PromotingNodes.Where(node => copies.GetReportedCopy(node).Upstream is not null);
+            var answered = copies.RunningNodes.Where(State.HasAnswered) | fetching;
+            if ((FindMissingNodes(answered) & copies.RunningNodes) is { IsEmpty: false } silent)
+                return $"the election waits for an answer from {FormatNodes(silent)}";
+            if (!fetching.IsEmpty) return $"the election waits for {FormatNodes(fetching)} to fetch WAL from another copy";
+            var eligible = copies.RunningNodes.Where(
+                node => Succession.GetPromotionScore(State, copies.Nodes, copies.RunningNodes, node) > 0);
+            var successors = copies.PromotingNodes.IsEmpty ? eligible : copies.PromotingNodes;
+            var areAllReplaying = !successors.IsEmpty && successors.Where(node => copies.GetReportedCopy(node).IsReplaying) == successors;
+            return areAllReplaying ? $"the election waits for the replay of WAL on {FormatNodes(successors)}" : null;
         }
     }
 
@@ -63,76 +63,76 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
     /// Builds the command that lets the node win the next election, or revokes that if the node is null. It is
     /// conditional on the record's revision, so it cannot apply to a state other than the one that was checked.
     /// </summary>
-    public static StateCommand Permit(string resource, DatabaseState state, NodeId? node) => new(
-        [new StateCondition(DatabaseKeys.Record(resource), state.Revision)],
-        [new(StateActionKind.Set, DatabaseKeys.Record(resource), (state.Record with { Forced = node }).ToText())]);
+    public static StateCommand CreatePermitCommand(string resource, DatabaseState state, NodeId? node) => new(
+        [new StateCondition(DatabaseKeys.GetRecordKey(resource), state.Revision)],
+        [new(StateActionKind.Set, DatabaseKeys.GetRecordKey(resource), (state.Record with { Forced = node }).ToText())]);
 
     /// <summary>Returns why the node's copy cannot be forced; null if it can.</summary>
     public string? WhyRefused(NodeId node) =>
-        Candidates.Contains(node) ? null : $"the copy on {NameOf(node)} is {copies.On(node).Activity}";
+        Candidates.Contains(node) ? null : $"the copy on {NameOf(node)} is {copies.SummarizeCopy(node).Activity}";
 
     /// <summary>
     /// Describes the loss from forcing the node, as a phrase that completes "the cluster would". Reports lag behind
     /// their copies, so the amount is a lower bound.
     /// </summary>
-    public string LossOf(NodeId node)
+    public string DescribeLoss(NodeId node)
     {
-        var own = copies.CopyOn(node);
+        var candidate = copies.GetReportedCopy(node);
         var name = NameOf(node);
-        if (own.Data != CopyData.Whole) return $"create an empty database on {name}, and give up any other";
+        if (candidate.Data != CopyData.Whole) return $"create an empty database on {name}, and give up any other";
         var peers = State.Reports
-            .Where(each => each.Copy is { Data: CopyData.Whole } or { IsIncomplete: true, System: not 0 }).ToList();
+            .Where(report => report.Copy is { Data: CopyData.Whole } or { IsIncomplete: true, System: not 0 }).ToList();
         // System is PostgreSQL's system identifier, which differs between unrelated databases.
-        var isOtherDatabase = State.Record.IsForeign(own)
-            || (State.Record.Primary is null && peers.Exists(each => each.Copy.System != own.System));
+        var isOtherDatabase = State.Record.IsForeign(candidate)
+            || (State.Record.Primary is null && peers.Exists(report => report.Copy.System != candidate.System));
         if (isOtherDatabase)
-            return $"go on with the database {own.System} of {name}, and give up all data of any other";
+            return $"go on with the database {candidate.System} of {name}, and give up all data of any other";
 
-        peers.RemoveAll(each => each.Copy.System != own.System);
+        peers.RemoveAll(report => report.Copy.System != candidate.System);
         // A copy that was promoted by hand has the highest timeline, and lacks what the primary has written since.
-        var isUnelected = State.Record.Primary is not null && own.Position.Timeline > State.Record.Timeline;
-        var best = peers.Where(each => !isUnelected || each.Copy.Position.Timeline <= State.Record.Timeline)
-            .MaxBy(each => each.Copy.Position.Rank) ?? new CopyReport(node, Election: 0, own);
-        var newest = best.Copy.Position;
-        var unfetched = $"that {name} cannot fetch from a running copy";
-        if (SharedEnd(own, best.Copy) is not { } fork)
-            return $"lose all writes {unfetched} ({NameOf(best.Node)} is on timeline {newest.Timeline}, "
+        var wasPromotedByHand = State.Record.Primary is not null && candidate.Position.Timeline > State.Record.Timeline;
+        var newestReport = peers.Where(report => !wasPromotedByHand || report.Copy.Position.Timeline <= State.Record.Timeline)
+            .MaxBy(report => report.Copy.Position.Rank) ?? new CopyReport(node, Election: 0, candidate);
+        var newest = newestReport.Copy.Position;
+        var unfetchedText = $"that {name} cannot fetch from a running copy";
+        if (FindCommonWalEnd(candidate, newestReport.Copy) is not { } fork)
+            return $"lose all writes {unfetchedText} ({NameOf(newestReport.Node)} is on timeline {newest.Timeline}, "
                 + "and no report shows where their histories fork)";
 
         // The candidate first fetches WAL from the copies whose history continues its own.
-        var sources = peers.Where(each => copies.Present.Contains(each.Node) && each.Copy.IsSource)
-            .Where(each => SharedEnd(own, each.Copy) == own.Position);
-        var kept = sources.Max(each => SharedEnd(each.Copy, best.Copy)?.Lsn) ?? fork.Lsn;
-        var known = newest.Lsn > kept
-            ? $"{NameOf(best.Node)} has at least {CopyWords.Size(newest.Lsn - kept)} more WAL"
+        var sources = peers.Where(report => copies.RunningNodes.Contains(report.Node) && report.Copy.IsSource)
+            .Where(report => FindCommonWalEnd(candidate, report.Copy) == candidate.Position);
+        var keptLsn = sources.Max(report => FindCommonWalEnd(report.Copy, newestReport.Copy)?.Lsn) ?? fork.Lsn;
+        var amountText = newest.Lsn > keptLsn
+            ? $"{NameOf(newestReport.Node)} has at least {DatabaseCopyFormatter.FormatSize(newest.Lsn - keptLsn)} more WAL"
             : "no copy has reported any, but reports lag by seconds";
-        return $"lose all writes after {CopyWords.Lsn(fork.Lsn)} on timeline {fork.Timeline} {unfetched} ({known})";
+        return $"lose all writes after {DatabaseCopyFormatter.FormatLsn(fork.Lsn)} on timeline {fork.Timeline} {unfetchedText} ({amountText})";
     }
 
     /// <summary>
     /// Returns the end of the WAL that both copies have; null if their reported forks do not show it.
     /// </summary>
-    private static WalPosition? SharedEnd(LocalCopy one, LocalCopy other)
+    private static WalPosition? FindCommonWalEnd(LocalCopy first, LocalCopy second)
     {
         var shared =
-            from own in (one.Forks?.Ends ?? []).Append(one.Position)
-            from theirs in (other.Forks?.Ends ?? []).Append(other.Position)
-            where own.Timeline == theirs.Timeline
-            select (WalPosition?)(own.IsBehind(theirs) ? own : theirs);
+            from firstEnd in (first.Forks?.Ends ?? []).Append(first.Position)
+            from secondEnd in (second.Forks?.Ends ?? []).Append(second.Position)
+            where firstEnd.Timeline == secondEnd.Timeline
+            select (WalPosition?)(firstEnd.IsBehind(secondEnd) ? firstEnd : secondEnd);
         return shared.LastOrDefault();
     }
 
     /// <summary>Returns the nodes whose copies the election needs in addition to the given ones.</summary>
-    private NodeSet Lacking(NodeSet present) => Succession.Missing(State, copies.Nodes, present);
+    private NodeSet FindMissingNodes(NodeSet present) => Succession.FindMissingNodes(State, copies.Nodes, present);
 
     /// <summary>
     /// Whether the node's copy is complete, or no running copy has any data, so that an empty one is as good as any.
     /// </summary>
-    private bool HasData(NodeId node) => copies.CopyOn(node).Data == CopyData.Whole
-        || State.ReportsOf(copies.Present).All(each => each.Copy.Data == CopyData.None);
+    private bool HasData(NodeId node) => copies.GetReportedCopy(node).Data == CopyData.Whole
+        || State.ReportsOf(copies.RunningNodes).All(report => report.Copy.Data == CopyData.None);
 
     private string NameOf(NodeId node) => cluster.AllNodes.Contains(node) ? cluster.NameOf(node) : "a removed node";
 
-    private string Names(NodeSet nodes) => string.Join(", ", nodes.Select(NameOf).Take(MaxNamed))
-        + (nodes.Count > MaxNamed ? $" and {nodes.Count - MaxNamed} more" : "");
+    private string FormatNodes(NodeSet nodes) => string.Join(", ", nodes.Select(NameOf).Take(MaxNodesListed))
+        + (nodes.Count > MaxNodesListed ? $" and {nodes.Count - MaxNodesListed} more" : "");
 }

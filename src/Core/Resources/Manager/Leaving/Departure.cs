@@ -11,33 +11,33 @@ namespace Ocf.Resources;
 /// <remarks>
 /// This folder handles nodes that leave the cluster. <c>Departure</c> runs on the leaving node, and
 /// <c>DepartureGrants</c> decides on the coordinator when it may go, after <c>VoteHandover</c> has secured the quorum.
-/// <c>LockedNodes</c> asks locked members to leave, and <c>QuorumLoss</c> cuts the power of a node without quorum if
+/// <c>LockedNodeEvictor</c> asks locked members to leave, and <c>QuorumLossHandler</c> cuts the power of a node without quorum if
 /// the policy says so.
 /// </remarks>
-/// <param name="report">Sends this node's <see cref="MemberReport"/> to the coordinator.</param>
-internal sealed class Departure(ManagerView view, OperatorDecisions decisions, Action<Effects> report)
+/// <param name="sendReport">Sends this node's <see cref="MemberReport"/> to the coordinator.</param>
+internal sealed class Departure(ManagerView view, OperatorDecisions decisions, Action<Effects> sendReport)
 {
-    private static readonly FindingKind Leaving = new(
+    private static readonly FindingKind LeavingFinding = new(
         "leaving", "is leaving the cluster", "wait until it has stopped its resources");
 
-    private static readonly FindingKind KeepsWatchdog = new(
+    private static readonly FindingKind KeepsWatchdogFinding = new(
         "detach-keeps-watchdog",
         "cannot detach, because it may stop its watchdog only while a majority of the nodes is online; {remedy}",
         "start other nodes");
 
-    private static readonly FindingKind NeedsMajority = new(
+    private static readonly FindingKind NeedsMajorityFinding = new(
         "detach-needs-majority",
         "cannot detach without a majority of the nodes, because the others would assume that it is off without "
         + "fencing it; {remedy}",
         "start other nodes");
 
     // The confirmation that members have stored this node's detach; null until one arrives.
-    private DetachRecorded? _recorded;
-    private (bool IsDetaching, bool IsDetached) _reported;
+    private DetachRecorded? _detachConfirmation;
+    private (bool IsDetaching, bool IsDetached) _lastReported;
 
     // Whether probes have yet to show if this node runs resources that the cluster must not stop.
     private bool _awaitsProbes;
-    private bool _leavesResources;
+    private bool _leavesResourcesRunning;
     private bool _hadQuorum;
 
     // Whether the node may end with everything stopped.
@@ -47,13 +47,13 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     private bool _mayDetach;
 
     // Whether this node is fenced from its storage, and whether all resources that use the storage have stopped since.
-    private bool _isCutOff;
+    private bool _isStorageCut;
     private bool _isStorageUnused;
 
-    private bool _goesAlone;
+    private bool _mustLeaveAlone;
 
     /// <summary>The view whose members were all asked to leave, by a stop of the cluster.</summary>
-    public ViewId? EndingView { get; set; }
+    public ViewId? ClusterStopView { get; set; }
 
     /// <summary>Whether this node was asked to leave.</summary>
     public bool IsLeaving { get; private set; }
@@ -73,7 +73,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     /// <summary>
     /// Whether the node is probing to find out if it must detach, or waits for the members to store its detach.
     /// </summary>
-    public bool IsDetaching => _awaitsProbes || (_leavesResources && !IsDetached);
+    public bool IsDetaching => _awaitsProbes || (_leavesResourcesRunning && !IsDetached);
 
     /// <summary>
     /// Whether the node is ready to exit with its resources running. Unless a majority knows of the detach, that is
@@ -83,10 +83,10 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     {
         get
         {
-            if (!_leavesResources) return false;
+            if (!_leavesResourcesRunning) return false;
             if (IsKnownToMajority) return true;
-            if (MayPassForOff) return false;
-            return _recorded?.View == view.Id || view.Decided is { Quorate: false };
+            if (MayBeAssumedOff) return false;
+            return _detachConfirmation?.View == view.Id || view.LastQuorumDecision is { Quorate: false };
         }
     }
 
@@ -94,32 +94,32 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     {
         get
         {
-            if (IsLeaving) yield return Leaving.Of();
-            if (_leavesResources && !IsDetached && _recorded?.View == view.Id)
-                yield return MayHaveStartedWatchdog ? KeepsWatchdog.Of() : NeedsMajority.Of();
+            if (IsLeaving) yield return LeavingFinding.Of();
+            if (_leavesResourcesRunning && !IsDetached && _detachConfirmation?.View == view.Id)
+                yield return MayHaveStartedWatchdog ? KeepsWatchdogFinding.Of() : NeedsMajorityFinding.Of();
         }
     }
 
     /// <summary>Whether there is no coordinator to move this node's resources or grant its leave.</summary>
-    private bool IsAlone => !view.IsQuorate || _goesAlone;
+    private bool IsLeavingAlone => !view.IsQuorate || _mustLeaveAlone;
 
-    private bool IsKnownToMajority => _recorded is { IsByMajority: true };
+    private bool IsKnownToMajority => _detachConfirmation is { IsByMajority: true };
 
     /// <summary>Whether the others might count this node as off without having a device fence it.</summary>
-    private bool MayPassForOff => MayHaveStartedWatchdog
+    private bool MayBeAssumedOff => MayHaveStartedWatchdog
         || view.Configuration.Properties is not { FencingEnabled: true, StartupFencing: true };
 
     private bool MayHaveStartedWatchdog =>
-        view.Configuration.WatchdogOf(view.Self) is { } watchdog && (_hadQuorum || watchdog.IsPoisonPill);
+        view.Configuration.FindWatchdog(view.Self) is { } watchdog && (_hadQuorum || watchdog.IsPoisonPill);
 
-    public void Begin(Effects effects)
+    public void BeginLeaving(Effects effects)
     {
         Invariant.That(!IsLeaving && !HasLeft);
         IsLeaving = true;
         _awaitsProbes = decisions.IsUnderMaintenance || !decisions.State.Maintenance.IsEmpty
             || decisions.IsManaged.Contains(false);
-        effects.Raise(new NodeLeaving(StopNow: IsAlone) { ProbesFirst = _awaitsProbes });
-        Report(effects);
+        effects.Raise(new NodeLeaving(StopNow: IsLeavingAlone) { ProbesFirst = _awaitsProbes });
+        SendReport(effects);
     }
 
     /// <summary>
@@ -127,7 +127,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     /// </summary>
     public void OnQuorumDecided(Effects effects)
     {
-        _hadQuorum |= view.Decided is { Quorate: true };
+        _hadQuorum |= view.LastQuorumDecision is { Quorate: true };
         if (IsLeaving && !view.IsQuorate) effects.Raise(new NodeLeaving(StopNow: true));
     }
 
@@ -135,9 +135,9 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     /// Makes the node stop its resources itself instead of waiting for a coordinator
     /// (<see cref="LeaveAloneRequired"/>).
     /// </summary>
-    public void GoAlone(Effects effects)
+    public void LeaveWithoutCoordinator(Effects effects)
     {
-        _goesAlone = true;
+        _mustLeaveAlone = true;
         if (IsLeaving && !HasLeft) effects.Raise(new NodeLeaving(StopNow: true));
     }
 
@@ -147,7 +147,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         {
             case EverythingStopped:
                 Invariant.That(IsLeaving);
-                _mayLeave |= IsAlone;
+                _mayLeave |= IsLeavingAlone;
                 break;
             case DepartGranted granted:
                 _mayLeave |= IsLeaving && view.IsFromCoordinator(input.From, granted.View);
@@ -157,16 +157,16 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
                 break;
             case ResourcesLeftRunning left:
                 _awaitsProbes = false;
-                _leavesResources = left.Instances is not null;
+                _leavesResourcesRunning = left.Instances is not null;
                 break;
             case StorageChanged changed:
-                _isCutOff = changed.Access == StorageAccess.Cut;
+                _isStorageCut = changed.Access == StorageAccess.Cut;
                 break;
             case StorageUnused:
                 _isStorageUnused = true;
                 break;
             case DetachRecorded recorded when !IsKnownToMajority:
-                _recorded = recorded;
+                _detachConfirmation = recorded;
                 break;
         }
     }
@@ -182,8 +182,8 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     {
         Invariant.That(IsLeaving);
         if (HasLeft) return false;
-        if (_reported != (IsDetaching, IsDetached)) Report(effects);
-        var mayEnd = _mayLeave || (IsDetached && (_mayDetach || IsAlone));
+        if (_lastReported != (IsDetaching, IsDetached)) SendReport(effects);
+        var mayEnd = _mayLeave || (IsDetached && (_mayDetach || IsLeavingAlone));
         if (mustStay || !mayEnd) return false;
         HasLeft = true;
         var detaches = !_mayLeave;
@@ -192,15 +192,15 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
             Detaches = detaches,
             KeepsWatchdog = detaches && !IsKnownToMajority,
             Restarts = Restarts,
-            EndsBoot = _mayLeave && (!_isCutOff || _isStorageUnused),
+            EndsBoot = _mayLeave && (!_isStorageCut || _isStorageUnused),
             AwaitsSpace = AwaitsSpace,
         });
         return true;
     }
 
-    private void Report(Effects effects)
+    private void SendReport(Effects effects)
     {
-        _reported = (IsDetaching, IsDetached);
-        report(effects);
+        _lastReported = (IsDetaching, IsDetached);
+        sendReport(effects);
     }
 }

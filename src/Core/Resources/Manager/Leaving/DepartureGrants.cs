@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 /// order, and a watchdog would reset them meanwhile (scenario <c>a-shutdown-of-all-nodes-lets-a-slow-stop-end</c>).
 /// </summary>
 internal sealed class DepartureGrants(
-    ManagerView view, MemberReports reports, OrderedActions actions, LockedNodes locked)
+    ManagerView view, MemberReports reports, PendingActionTracker actions, LockedNodeEvictor locked)
 {
     /// <summary>
     /// How long to wait for a member that makes no progress. Its clients may delay its leave by 30 s.
@@ -19,8 +19,8 @@ internal sealed class DepartureGrants(
     private VoteHandover _handover = new(view);
 
     // The progress of the leaving members that run nothing, and of those that leave resources running.
-    private Stages _drained;
-    private Stages _detached;
+    private LeaveProgress _drained;
+    private LeaveProgress _detached;
 
     // The members that were sent a QuorumEnding, and so will leave too.
     private NodeSet _warned;
@@ -29,9 +29,9 @@ internal sealed class DepartureGrants(
     // Whether StuckTimeout has expired in this view.
     private bool _isOverdue;
 
-    public LockedNodes Locked => locked;
+    public LockedNodeEvictor Locked => locked;
 
-    public ReturningNodes Returning { get; } = new(view);
+    public ReturningNodeTracker Returning { get; } = new(view);
 
     /// <summary>
     /// Called before granting a leave that ends the quorum. If it returns false, <see cref="SiteClosed"/> follows.
@@ -39,21 +39,21 @@ internal sealed class DepartureGrants(
     public Func<Effects, bool> MayEndQuorum { get; set; } = _ => true;
 
     /// <summary>The members that the nodes ready to go are waiting for.</summary>
-    public NodeSet Awaited { get; private set; }
+    public NodeSet AwaitedNodes { get; private set; }
 
-    private NodeSet Ready => _drained.Due | (_detached.Due & reports.Detached);
+    private NodeSet ReadyToGo => _drained.Ready | (_detached.Ready & reports.Detached);
 
     /// <summary>Clears the state. A new view starts from its members' reports.</summary>
-    public void Forget()
+    public void Reset()
     {
         _drained = default;
         _detached = default;
         _warned = NodeSet.Empty;
-        Awaited = NodeSet.Empty;
+        AwaitedNodes = NodeSet.Empty;
         _isTimerSet = false;
         _isOverdue = false;
         _handover = new VoteHandover(view);
-        locked.Forget();
+        locked.Reset();
     }
 
     /// <summary>
@@ -64,25 +64,25 @@ internal sealed class DepartureGrants(
     {
         if (view.Current is null || !reports.AreComplete) return;
         Invariant.That(view.IsCoordinator);
-        foreach (var node in locked.Due)
+        foreach (var node in locked.PendingNodes)
             if (IsDrained(node))
                 locked.OnDrained(node, effects);
-        foreach (var node in reports.Leaving - reports.Detaching - _drained.Found)
+        foreach (var node in reports.Leaving - reports.Detaching - _drained.Detected)
         {
             if (!IsDrained(node)) continue;
-            _drained.Found += node;
+            _drained.Detected += node;
             effects.Raise(new NodeDeparted(node));
             effects.After(view.Configuration.Timing.Token, new DepartureKnown(view.Id, node));
         }
 
-        foreach (var node in reports.Detached - _detached.Found - _drained.Found)
+        foreach (var node in reports.Detached - _detached.Detected - _drained.Detected)
         {
-            _detached.Found += node;
+            _detached.Detected += node;
             effects.After(view.Configuration.Timing.Token, new DetachDue(view.Id, node));
         }
 
-        Invariant.That(reports.Leaving.Contains(_drained.Found));
-        Grant(effects);
+        Invariant.That(reports.Leaving.Contains(_drained.Detected));
+        GrantDueLeaves(effects);
     }
 
     /// <summary>
@@ -90,28 +90,28 @@ internal sealed class DepartureGrants(
     /// </summary>
     public void OnTimer(Event timer, Effects effects)
     {
-        if (timer is DepartureKnown known && known.View == view.Id) _drained.Due += known.Node;
-        else if (timer is DetachDue due && due.View == view.Id) _detached.Due += due.Node;
+        if (timer is DepartureKnown known && known.View == view.Id) _drained.Ready += known.Node;
+        else if (timer is DetachDue due && due.View == view.Id) _detached.Ready += due.Node;
         else if (timer is DeparturesOverdue overdue && overdue.View == view.Id) _isOverdue = true;
         else if (timer is not SiteClosed closed || closed.View != view.Id) return;
-        Invariant.That(view.IsHead && _drained.Found.Contains(_drained.Due));
-        Grant(effects);
+        Invariant.That(view.IsHead && _drained.Detected.Contains(_drained.Ready));
+        GrantDueLeaves(effects);
     }
 
-    public void OnHandover(Event @event, Effects effects)
+    public void OnHandoverEvent(Event @event, Effects effects)
     {
-        if (_handover.TryEnd(@event)) Grant(effects);
+        if (_handover.TryEndWait(@event)) GrantDueLeaves(effects);
     }
 
-    private void Grant(Effects effects)
+    private void GrantDueLeaves(Effects effects)
     {
-        Awaited = NodeSet.Empty;
-        foreach (var node in Ready)
+        AwaitedNodes = NodeSet.Empty;
+        foreach (var node in ReadyToGo)
         {
-            var isDrained = _drained.Due.Contains(node);
-            ref var stages = ref isDrained ? ref _drained : ref _detached;
-            if (stages.Granted.Contains(node) || MustWait(node, effects)) continue;
-            stages.Granted += node;
+            var isDrained = _drained.Ready.Contains(node);
+            ref var progress = ref isDrained ? ref _drained : ref _detached;
+            if (progress.Granted.Contains(node) || MustWait(node, effects)) continue;
+            progress.Granted += node;
             effects.Send(node, isDrained ? new DepartGranted(view.Id) : new DetachGranted(view.Id));
         }
     }
@@ -122,24 +122,24 @@ internal sealed class DepartureGrants(
     /// </summary>
     private bool MustWait(NodeId node, Effects effects)
     {
-        var rest = view.Members - _drained.Granted - _detached.Granted - node;
+        var remaining = view.Members - _drained.Granted - _detached.Granted - node;
         // Wait for detaching nodes: they need a majority, which the last node of a pair is not.
-        var awaited = reports.Detaching & rest;
-        if (MustWaitForReturn(node, rest, effects) is { } mustWait) return mustWait;
+        var awaited = reports.Detaching & remaining;
+        if (MustWaitForReturn(node, remaining, effects) is { } mustWait) return mustWait;
 
         // Drained members go together. Otherwise the first ones could be back before the last have gone, and would have
         // to leave again for their watchdogs (scenario a-restart-of-most-watchdog-nodes-ends).
-        var staying = (rest - _drained.Found) & view.Configuration.MemberNodes;
+        var staying = (remaining - _drained.Detected) & view.Configuration.MemberNodes;
         var voteHeirs = staying - reports.Leaving - _warned;
-        if (_handover.HoldsBack(staying, voteHeirs, effects)) return true;
-        if (view.Decided is { Quorate: true } && !view.Quorum.WouldWin(view.Configuration, staying))
+        if (_handover.MustDelayLeave(staying, voteHeirs, effects)) return true;
+        if (view.LastQuorumDecision is { Quorate: true } && !view.Quorum.WouldHaveQuorum(view.Configuration, staying))
         {
-            Warn(rest - reports.Leaving - _warned, effects);
-            awaited = ((reports.Leaving | _warned) & rest) - Ready;
+            WarnOfQuorumEnd(remaining - reports.Leaving - _warned, effects);
+            awaited = ((reports.Leaving | _warned) & remaining) - ReadyToGo;
             if (awaited.IsEmpty) return !MayEndQuorum(effects);
         }
 
-        return Await(awaited, effects);
+        return TryWaitFor(awaited, effects);
     }
 
     /// <summary>
@@ -149,30 +149,30 @@ internal sealed class DepartureGrants(
     /// longer still provide their votes (scenario <c>a-returning-node-ends-the-need-to-leave-with-the-quorum</c>).
     /// </summary>
     /// <returns>Null if this ordering is not needed, or would not preserve the quorum.</returns>
-    private bool? MustWaitForReturn(NodeId node, NodeSet rest, Effects effects)
+    private bool? MustWaitForReturn(NodeId node, NodeSet remaining, Effects effects)
     {
         var returning = Returning.Nodes;
         var staying = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _warned - returning;
         if (returning.IsEmpty || staying.IsEmpty) return null;
-        var quorumDependsOnReturn = !Wins(staying) && Wins(staying | returning);
+        var quorumDependsOnReturn = !HasQuorum(staying) && HasQuorum(staying | returning);
         if (!quorumDependsOnReturn) return null;
         // A returning node goes at once if the others keep the quorum. Otherwise it waits for those that have gone.
-        if (returning.Contains(node) && Wins(rest & view.Configuration.MemberNodes)) return false;
-        var awaited = returning.Contains(node) ? returning - rest - node : returning;
-        return Await(awaited, effects) ? true : null;
+        if (returning.Contains(node) && HasQuorum(remaining & view.Configuration.MemberNodes)) return false;
+        var awaited = returning.Contains(node) ? returning - remaining - node : returning;
+        return TryWaitFor(awaited, effects) ? true : null;
 
-        bool Wins(NodeSet nodes) => view.Quorum.WouldWin(view.Configuration, nodes);
+        bool HasQuorum(NodeSet nodes) => view.Quorum.WouldHaveQuorum(view.Configuration, nodes);
     }
 
     /// <summary>
     /// Records that the nodes are awaited, and starts the timeout. Returns false if there are none, or they are stuck.
     /// </summary>
-    private bool Await(NodeSet awaited, Effects effects)
+    private bool TryWaitFor(NodeSet awaited, Effects effects)
     {
         if (awaited.IsEmpty || (_isOverdue && !IsProgressing(awaited))) return false;
         if (!_isTimerSet) effects.After(StuckTimeout, new DeparturesOverdue(view.Id));
         _isTimerSet = true;
-        Awaited |= awaited;
+        AwaitedNodes |= awaited;
         return true;
     }
 
@@ -180,12 +180,12 @@ internal sealed class DepartureGrants(
     /// Warns the staying nodes with a watchdog that the quorum is ending. A node with a poison pill needs no warning,
     /// because reading its disk feeds its watchdog.
     /// </summary>
-    private void Warn(NodeSet staying, Effects effects)
+    private void WarnOfQuorumEnd(NodeSet staying, Effects effects)
     {
         if (view.Current is not { Level: >= FeatureLevel.Detaching }) return;
         foreach (var node in staying)
         {
-            if (view.Configuration.WatchdogOf(node) is not { IsPoisonPill: false }) continue;
+            if (view.Configuration.FindWatchdog(node) is not { IsPoisonPill: false }) continue;
             _warned += node;
             effects.Send(node, new QuorumEnding(view.Id));
         }
@@ -197,7 +197,7 @@ internal sealed class DepartureGrants(
     /// </summary>
     private bool IsProgressing(NodeSet nodes)
     {
-        if (actions.Count > 0 || nodes.Overlaps(_drained.Found | reports.Detached)) return true;
+        if (actions.Count > 0 || nodes.Overlaps(_drained.Detected | reports.Detached)) return true;
         for (var i = 0; i < view.Configuration.Resources.Count; i++)
             if (!reports.Table.ChangingOn(i).IsEmpty)
                 return true;
@@ -208,18 +208,18 @@ internal sealed class DepartureGrants(
     {
         Invariant.That(reports.Reported.Contains(node));
         for (var i = 0; i < view.Configuration.Resources.Count; i++)
-            if (!reports.Table.In(i, ResourceState.Stopped).Contains(node) || actions.HasOn(i, node))
+            if (!reports.Table.In(i, ResourceState.Stopped).Contains(node) || actions.HasPendingAction(i, node))
                 return false;
-        return !reports.Orphans.AreOn(node);
+        return !reports.Orphans.HasAnyOn(node);
     }
 
     /// <summary>The leaving nodes that have reached each stage.</summary>
-    /// <param name="Found">The coordinator has found them drained or detached.</param>
-    /// <param name="Due">
+    /// <param name="Detected">The coordinator has found them drained or detached.</param>
+    /// <param name="Ready">
     /// One token has passed since they were found, so nodes that were stopped at the same time have reported that.
     /// </param>
     /// <param name="Granted">They have been sent the permission to go.</param>
-    private record struct Stages(NodeSet Found, NodeSet Due, NodeSet Granted);
+    private record struct LeaveProgress(NodeSet Detected, NodeSet Ready, NodeSet Granted);
 }
 
 /// <summary>Sent by the coordinator to a node that has announced its detach: no other node needs it any more.</summary>

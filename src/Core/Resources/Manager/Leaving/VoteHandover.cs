@@ -14,35 +14,35 @@ internal sealed class VoteHandover(ManagerView view)
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
     // The members to which the last handover was requested; empty before the first.
-    private NodeSet _heirs;
-    private bool _isUnderWay;
+    private NodeSet _recipients;
+    private bool _isInProgress;
     private bool _isOverdue;
 
     /// <summary>
     /// Returns whether the leaving members must wait, and begins the handover if it is needed and possible.
     /// </summary>
-    /// <param name="rest">The members of the next view.</param>
-    /// <param name="heirs">The members of the next view that are not leaving too.</param>
-    public bool HoldsBack(NodeSet rest, NodeSet heirs, Effects effects)
+    /// <param name="remaining">The members of the next view.</param>
+    /// <param name="recipients">The members of the next view that are not leaving too.</param>
+    public bool MustDelayLeave(NodeSet remaining, NodeSet recipients, Effects effects)
     {
-        if (_isOverdue || view is not { Decided.Quorate: true, Quorum.Rules: { } rules }) return false;
-        if (_isUnderWay) return true;
-        if (rest.Contains(view.Members & view.Configuration.MemberNodes)) return false; // Only remote nodes leave.
-        if (heirs == _heirs) return false; // This handover has been tried already.
-        if (rules.Foresee(rest).Outcome == QuorumOutcome.Won || !rules.CanHandOverTo(heirs)) return false;
-        if (_heirs.IsEmpty) effects.After(Timeout, new HandoverOverdue(view.Id));
-        _heirs = heirs;
-        effects.Raise(new HandoverWanted(view.Id, heirs));
-        _isUnderWay = true;
+        if (_isOverdue || view is not { LastQuorumDecision.Quorate: true, Quorum.Rules: { } rules }) return false;
+        if (_isInProgress) return true;
+        if (remaining.Contains(view.Members & view.Configuration.MemberNodes)) return false; // Only remote nodes leave.
+        if (recipients == _recipients) return false; // This handover has been tried already.
+        if (rules.PredictNextRuling(remaining).Outcome == QuorumOutcome.Won || !rules.CanHandOverTo(recipients)) return false;
+        if (_recipients.IsEmpty) effects.After(Timeout, new HandoverOverdue(view.Id));
+        _recipients = recipients;
+        effects.Raise(new HandoverWanted(view.Id, recipients));
+        _isInProgress = true;
         return true;
     }
 
     /// <summary>
     /// Handles the completion or the timeout of the handover. Returns true if the event ends the wait.
     /// </summary>
-    public bool TryEnd(Event @event)
+    public bool TryEndWait(Event @event)
     {
-        if (@event is HandoverDone done && done.View == view.Id) _isUnderWay = false;
+        if (@event is HandoverDone done && done.View == view.Id) _isInProgress = false;
         else if (@event is HandoverOverdue overdue && overdue.View == view.Id) _isOverdue = true;
         else return false;
         return true;

@@ -48,7 +48,7 @@ internal sealed partial record ProcedureSummary(
     public string Name => Goal.Task switch
     {
         DatabaseTask.Restart => "restart",
-        DatabaseTask.Restore => $"restore to {Goal.Moment()}",
+        DatabaseTask.Restore => $"restore to {Goal.FormatRestoreTarget()}",
         DatabaseTask.Upgrade => $"upgrade to version {Goal.Place?.Version}",
         _ => $"return to version {Goal.Place?.Version}",
     };
@@ -56,19 +56,19 @@ internal sealed partial record ProcedureSummary(
     /// <summary>What the procedure is doing now, or why it failed, for status output.</summary>
     public string Activity => Failure != "" ? $"failed: {Failure}" : Stage switch
     {
-        DatabaseStage.Checking when Goal.Task == DatabaseTask.Restore => $"checking the backup and its WAL on {Nodes}",
-        DatabaseStage.Checking => $"checking on {Nodes}",
-        DatabaseStage.Standbys when Awaited.Count > 0 => $"restarting the standbys, waiting for {Nodes}",
+        DatabaseStage.Checking when Goal.Task == DatabaseTask.Restore => $"checking the backup and its WAL on {AwaitedNodesText}",
+        DatabaseStage.Checking => $"checking on {AwaitedNodesText}",
+        DatabaseStage.Standbys when Awaited.Count > 0 => $"restarting the standbys, waiting for {AwaitedNodesText}",
         DatabaseStage.Standbys or DatabaseStage.Switching => "restarting the primary",
         DatabaseStage.Ready => $"checked, waiting for the copies to run with version={Goal.Place?.Version}",
         DatabaseStage.Stopping => "stopping the primary",
-        DatabaseStage.Working => $"making the new data on {Nodes}",
-        DatabaseStage.Following => Awaited.Count > 0 ? $"waiting for {Nodes} to stream" : "ending",
+        DatabaseStage.Working => $"making the new data on {AwaitedNodesText}",
+        DatabaseStage.Following => Awaited.Count > 0 ? $"waiting for {AwaitedNodesText} to stream" : "ending",
         _ => StageWord,
     };
 
     /// <summary>The names of the first three awaited nodes, followed by a count of the others.</summary>
-    private string Nodes =>
+    private string AwaitedNodesText =>
         string.Join(", ", Awaited.Take(3)) + (Awaited.Count > 3 ? $" and {Awaited.Count - 3} more" : "");
 }
 
@@ -127,12 +127,12 @@ internal sealed partial record CopySummary(
                     + string.Join(", ", facts.HasNewPrograms ? facts.Pending.Append("new programs") : facts.Pending);
             if (facts.Differing.Count > 0)
                 yield return $"differs from the primary in {string.Join(", ", facts.Differing)}";
-            if (facts.Slots.Count > 0) yield return $"a failover to it would lose {CopyWords.Slots(facts.Slots)}";
+            if (facts.Slots.Count > 0) yield return $"a failover to it would lose {DatabaseCopyFormatter.FormatSlots(facts.Slots)}";
         }
     }
 
     /// <summary>The state with its progress, if that is known, such as "rewinding, 40 %".</summary>
-    public string Activity => Percent is { } done ? $"{State}, {done} %" : State;
+    public string Activity => Percent is { } percent ? $"{State}, {percent} %" : State;
 }
 
 /// <summary>The role of a copy for the clients of its database.</summary>
@@ -174,16 +174,16 @@ internal enum CopyPhase
 }
 
 /// <summary>Formats the details of a database copy in the same way for all outputs.</summary>
-internal static class CopyWords
+internal static class DatabaseCopyFormatter
 {
-    public static string Word(this CopyRole role) =>
+    public static string ToDisplayName(this CopyRole role) =>
         role == CopyRole.SyncStandby ? "sync-standby" : role.ToString().ToLowerInvariant();
 
     /// <summary>Formats the target of a restore in the syntax that the command accepts.</summary>
-    public static string Moment(this DatabaseGoal goal) => goal.Target switch
+    public static string FormatRestoreTarget(this DatabaseGoal goal) => goal.Target switch
     {
-        null => goal.Time == DatabaseGoal.Latest ? "latest" : Timestamp(goal.Time),
-        { Kind: RestoreTargetKind.Lsn } target => $"lsn:{Lsn(target.Number)}",
+        null => goal.Time == DatabaseGoal.Latest ? "latest" : FormatTimestamp(goal.Time),
+        { Kind: RestoreTargetKind.Lsn } target => $"lsn:{FormatLsn(target.Number)}",
         { Kind: RestoreTargetKind.Transaction } target => $"xid:{target.Number}",
         { Kind: RestoreTargetKind.RestorePoint } target =>
             $"name:{string.Concat(target.Name.Where(each => !char.IsControl(each)))}",
@@ -191,26 +191,26 @@ internal static class CopyWords
     };
 
     /// <summary>Formats a timestamp as PostgreSQL does.</summary>
-    public static string Timestamp(long microseconds)
+    public static string FormatTimestamp(long microseconds)
     {
         var (seconds, fraction) = Math.DivRem(microseconds, 1_000_000);
-        var day = new Scheduling.CivilTime(seconds);
+        var date = new Scheduling.CivilTime(seconds);
         var time = $"{seconds / 3600 % 24:D2}:{seconds / 60 % 60:D2}:{seconds % 60:D2}";
         // PostgreSQL omits trailing zeros, and the decimal point too if the fraction is zero.
         var decimals = $".{fraction:D6}".TrimEnd('0').TrimEnd('.');
-        return $"{day.Year:D4}-{day.Month:D2}-{day.MonthDay:D2} {time}{decimals}+00";
+        return $"{date.Year:D4}-{date.Month:D2}-{date.MonthDay:D2} {time}{decimals}+00";
     }
 
     /// <summary>Formats a phrase that names up to eight logical replication slots.</summary>
-    public static string Slots(IReadOnlyList<string> names) =>
+    public static string FormatSlots(IReadOnlyList<string> names) =>
         $"the logical slot{(names.Count == 1 ? "" : "s")} {string.Join(", ", names.Take(8))}"
         + (names.Count > 8 ? " and more" : "");
 
     /// <summary>Formats a position as PostgreSQL writes a <c>pg_lsn</c>.</summary>
-    public static string Lsn(ulong position) => $"{position >> 32:X}/{position & uint.MaxValue:X}";
+    public static string FormatLsn(ulong position) => $"{position >> 32:X}/{position & uint.MaxValue:X}";
 
     /// <summary>Formats a size in the units of <c>pg_size_pretty</c>, rounded down.</summary>
-    public static string Size(ulong bytes) => bytes switch
+    public static string FormatSize(ulong bytes) => bytes switch
     {
         < 10UL << 10 => $"{bytes} bytes",
         < 10UL << 20 => $"{bytes >> 10} kB",

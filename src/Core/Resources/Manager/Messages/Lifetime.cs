@@ -35,10 +35,10 @@ public readonly partial record struct Lifetime(
     };
 
     /// <summary>Returns the group's overrides without the move or ban that has this lifetime.</summary>
-    internal GroupOverride End(GroupOverride word)
+    internal GroupOverride RemoveFrom(GroupOverride overrides)
     {
-        var remaining = Banned is { } node ? word with { Banned = word.Banned - node } : word with { Preferred = null };
-        var endsOpenMove = word.Moving == (Banned ?? word.Preferred);
-        return endsOpenMove ? remaining with { Moving = null } : remaining;
+        var remaining = Banned is { } node ? overrides with { Banned = overrides.Banned - node } : overrides with { Preferred = null };
+        var endsMoveInProgress = overrides.Moving == (Banned ?? overrides.Preferred);
+        return endsMoveInProgress ? remaining with { Moving = null } : remaining;
     }
 }

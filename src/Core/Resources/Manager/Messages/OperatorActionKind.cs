@@ -31,22 +31,22 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
         new(OperatorAction.Cleanup, OperatorSubject.Resource, "Clear the fail count of a resource"),
         new(OperatorAction.Disable, OperatorSubject.Group, "Stop a resource or group and keep it stopped")
         {
-            Change = (state, _, group) => state.Overriding(state.WordOn(group) with { IsWanted = false }),
+            Change = (state, _, group) => state.WithOverride(state.WordOn(group) with { IsWanted = false }),
         },
         new(OperatorAction.Enable, OperatorSubject.Group, "Let a resource or group run")
         {
-            Change = (state, _, group) => state.Overriding(state.WordOn(group) with { IsWanted = true }),
+            Change = (state, _, group) => state.WithOverride(state.WordOn(group) with { IsWanted = true }),
             Undoes = OperatorAction.Disable,
         },
         new(OperatorAction.Move, OperatorSubject.GroupAndNode, "Prefer a node for a resource or group, until 'unmove'")
         {
             // The preference outweighs all scores except minus infinity, as with crm_resource --move.
-            Change = (state, node, group) => state.Overriding(state.WordOn(group).Lasting with { Preferred = node }),
+            Change = (state, node, group) => state.WithOverride(state.WordOn(group).WithoutSwitchover with { Preferred = node }),
         },
         new(OperatorAction.Unmove, OperatorSubject.Group, "Remove the moves and bans of a resource")
         {
-            Change = (state, _, group) => state.Overriding(
-                state.WordOn(group).Lasting with { Preferred = null, Banned = NodeSet.Empty }),
+            Change = (state, _, group) => state.WithOverride(
+                state.WordOn(group).WithoutSwitchover with { Preferred = null, Banned = NodeSet.Empty }),
             Undoes = OperatorAction.Move,
         },
         new(OperatorAction.Maintenance, OperatorSubject.Node, "Neither start, stop nor monitor anything on a node")
@@ -60,17 +60,17 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
         },
         new(OperatorAction.Unmanage, OperatorSubject.Group, "Monitor a resource or group, but never start or stop it")
         {
-            Change = (state, _, group) => state.Overriding(state.WordOn(group) with { IsManaged = false }),
+            Change = (state, _, group) => state.WithOverride(state.WordOn(group) with { IsManaged = false }),
         },
         new(OperatorAction.Manage, OperatorSubject.Group, "Start and stop a resource or group again as needed")
         {
-            Change = (state, _, group) => state.Overriding(state.WordOn(group) with { IsManaged = true }),
+            Change = (state, _, group) => state.WithOverride(state.WordOn(group) with { IsManaged = true }),
             Undoes = OperatorAction.Unmanage,
         },
         new(OperatorAction.Ban, OperatorSubject.GroupAndNode, "Keep a resource or group off a node, until 'unmove'")
         {
-            Change = (state, node, group) => state.Overriding(
-                state.WordOn(group).Lasting with { Banned = state.WordOn(group).Banned + node }),
+            Change = (state, node, group) => state.WithOverride(
+                state.WordOn(group).WithoutSwitchover with { Banned = state.WordOn(group).Banned + node }),
         },
         new(OperatorAction.Restart, OperatorSubject.Resource, "Stop a resource and start it again where it runs"),
         new(
@@ -90,13 +90,13 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
         },
         new(OperatorAction.Switchover, OperatorSubject.GroupAndNode, "Make a standby the primary, without a constraint")
         {
-            Change = SwitchOver,
+            Change = ApplySwitchover,
         },
         new(
             OperatorAction.ForcePromote, OperatorSubject.GroupAndNode,
             "Promote a copy of a database that has no primary, although it may lack acknowledged writes")
         {
-            Change = SwitchOver,
+            Change = ApplySwitchover,
         },
     ];
 
@@ -133,7 +133,7 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
     /// Whether the command accepts this id although it is not of the command's usual <see cref="Subject"/>. Enable and
     /// disable also accept a member of a group. Cleanup, refresh and restart also accept a whole group.
     /// </summary>
-    internal bool AlsoAccepts(string id, ClusterConfiguration cluster) => Action switch
+    internal bool AcceptsAsOtherSubject(string id, ClusterConfiguration cluster) => Action switch
     {
         OperatorAction.Disable or OperatorAction.Enable => cluster.FindResource(id) >= 0 && cluster.FindGroup(id) < 0,
         OperatorAction.Cleanup or OperatorAction.Refresh or OperatorAction.Restart =>
@@ -142,7 +142,7 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
     };
 
     /// <summary>The resources on which nodes carry the command out. A group restarts with its first member.</summary>
-    internal IReadOnlyList<Resource> ResourcesOf(string id, ClusterConfiguration cluster)
+    internal IReadOnlyList<Resource> GetTargetResources(string id, ClusterConfiguration cluster)
     {
         if (Subject != OperatorSubject.Resource) return [];
         if (cluster.FindResource(id) is >= 0 and var resource) return [cluster.Resources[resource]];
@@ -158,6 +158,6 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
         return kind;
     }
 
-    private static OperatorState SwitchOver(OperatorState state, NodeId node, string group) =>
-        state.Overriding(state.WordOn(group) with { Preferred = node, Moving = node, IsSwitchover = true });
+    private static OperatorState ApplySwitchover(OperatorState state, NodeId node, string group) =>
+        state.WithOverride(state.WordOn(group) with { Preferred = node, Moving = node, IsSwitchover = true });
 }

@@ -38,7 +38,7 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     internal bool IsRetry { get; init; }
 
     /// <summary>The command represents an <see cref="AwaitSettled"/>, and its action is never forwarded.</summary>
-    internal bool OnlyWaits { get; init; }
+    internal bool IsWaitOnly { get; init; }
 
     /// <summary>Whether this is one of the leave commands that make up a <see cref="StopCluster"/>.</summary>
     internal bool StopsCluster { get; init; }
@@ -62,7 +62,7 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     internal bool IsMove { get; init; }
 
     /// <summary>The lowest protocol level at which members can receive and store the command.</summary>
-    internal int Level
+    internal int RequiredProtocolLevel
     {
         get
         {

@@ -23,7 +23,7 @@ public readonly partial record struct GroupOverride(
     [Since(FeatureLevel.Switchovers)] bool IsSwitchover = false)
 {
     /// <summary>These decisions without a switchover that is in progress.</summary>
-    internal GroupOverride Lasting =>
+    internal GroupOverride WithoutSwitchover =>
         IsSwitchover ? this with { Preferred = null, Moving = null, IsSwitchover = false } : this;
 
     /// <summary>Whether the move in progress is a ban, which moves the group off a node rather than onto one.</summary>
@@ -36,7 +36,7 @@ public readonly partial record struct GroupOverride(
 /// </summary>
 /// <param name="Taken">The idempotency keys of the most recent commands, by which repetitions are recognised.</param>
 /// <param name="Lifetimes">The lifetimes of the moves and bans that expire.</param>
-/// <param name="Locked">The nodes that are not to be members (<see cref="LockedNodes"/>).</param>
+/// <param name="Locked">The nodes that are not to be members (<see cref="LockedNodeEvictor"/>).</param>
 /// <param name="Followed">The last configuration revision whose renames have been applied to the decisions.</param>
 [Wire, ReleasedAt(4)]
 public sealed partial record OperatorState(
@@ -45,7 +45,7 @@ public sealed partial record OperatorState(
     NodeSet Standby,
     [Max(OperatorState.MaxOverrides)] IReadOnlyList<GroupOverride> Overrides,
     [Since(2)] NodeSet Maintenance,
-    [Since(2), Max(OperatorState.MaxTaken, OperatorState.MaxOnce)] IReadOnlyList<string> Taken,
+    [Since(2), Max(OperatorState.MaxIdempotencyKeys, OperatorState.MaxOnce)] IReadOnlyList<string> Taken,
     [Since(2), Max(OperatorState.MaxOverrides * (NodeSet.Capacity + 1))] IReadOnlyList<Lifetime> Lifetimes,
     [Since(2)] NodeSet Locked = default,
     [Since(FeatureLevel.Renames)] ulong Followed = 0)
@@ -53,7 +53,7 @@ public sealed partial record OperatorState(
     /// <summary>The maximum length of a command's idempotency key, in bytes.</summary>
     public const int MaxOnce = 40;
 
-    private const int MaxTaken = 100;
+    private const int MaxIdempotencyKeys = 100;
     private const int MaxOverrides = 10_000;
 
     /// <summary>The state travels in one datagram, which also needs room for the keys and the envelope.</summary>
@@ -65,7 +65,7 @@ public sealed partial record OperatorState(
     /// <summary>The nodes that must run no resources, because they are on standby or locked.</summary>
     public NodeSet Emptied => Standby | Locked;
 
-    internal (ulong Epoch, ulong Change) Number => (Epoch, Change);
+    internal (ulong Epoch, ulong Change) Version => (Epoch, Change);
 
     /// <inheritdoc cref="Message.IsPlausible"/>
     internal bool IsPlausible => Change < long.MaxValue && !Taken.Contains("")
@@ -86,7 +86,7 @@ public sealed partial record OperatorState(
     internal bool IsWanted(Resource member) => WordOn(member.Id).IsWanted ?? member.Started;
 
     /// <summary>How many members come before the first disabled one.</summary>
-    internal int EnabledMembers(ResourceGroup group) =>
+    internal int CountEnabledMembers(ResourceGroup group) =>
         Overrides.Count == 0 ? group.StartedMembers : group.Members.TakeWhile(IsWanted).Count();
 
     public bool IsManaged(ResourceGroup group) =>
@@ -111,11 +111,11 @@ public sealed partial record OperatorState(
         var lifetimes = Lifetimes.Where(each => !each.IsReplacedBy(action, node, group));
         if (until != 0 && OperatorActionKind.Of(action).HasLifetime)
             lifetimes = lifetimes.Append(new Lifetime(group, action == OperatorAction.Ban ? node : null, until));
-        var next = change(this, node, group).Numbered(epoch, once) with { Lifetimes = [.. lifetimes] };
+        var next = change(this, node, group).WithNextVersion(epoch, once) with { Lifetimes = [.. lifetimes] };
         var replacesMove = WordOn(group).Moving is { } moving
             && (action is OperatorAction.Move or OperatorAction.Unmove
                 || (action == OperatorAction.Ban && node == moving));
-        return replacesMove ? next.Overriding(next.WordOn(group) with { Moving = null }) : next;
+        return replacesMove ? next.WithOverride(next.WordOn(group) with { Moving = null }) : next;
     }
 
     /// <summary>
@@ -127,15 +127,15 @@ public sealed partial record OperatorState(
         var node = request.Node;
         var group = request.Subject;
         var next = After(epoch, action, node, group, request.Once, request.Until);
-        if (request.IsMove) next = next.Overriding(next.WordOn(group) with { Moving = node });
+        if (request.IsMove) next = next.WithOverride(next.WordOn(group) with { Moving = node });
         if (request.Lifetime == 0) return next;
         // The call above has appended the command's lifetime. Its countdown starts with this version of the state.
-        var counted = next.Lifetimes[^1] with { Left = request.Lifetime, Epoch = next.Epoch, Change = next.Change };
-        return next with { Lifetimes = [.. next.Lifetimes.SkipLast(1), counted] };
+        var withCountdown = next.Lifetimes[^1] with { Left = request.Lifetime, Epoch = next.Epoch, Change = next.Change };
+        return next with { Lifetimes = [.. next.Lifetimes.SkipLast(1), withCountdown] };
     }
 
     /// <summary>Whether a command about that group, or about a node, has left all decisions unchanged.</summary>
-    internal bool DecidesAs(OperatorState before, string group)
+    internal bool HasSameDecisionsAs(OperatorState before, string group)
     {
         Invariant.That(IsNewerThan(before));
         return (Standby, Maintenance, Locked) == (before.Standby, before.Maintenance, before.Locked)
@@ -144,9 +144,9 @@ public sealed partial record OperatorState(
     }
 
     /// <summary>Whether an earlier attempt may have been carried out, although the state lacks its key.</summary>
-    internal bool MayHaveForgotten(OperatorRequest request)
+    internal bool MayHaveLostKeyOf(OperatorRequest request)
     {
-        var isFull = Taken.Count == MaxTaken;
+        var isFull = Taken.Count == MaxIdempotencyKeys;
         // The key of a restart or similar command is stored only after the members have begun to execute it.
         if (request.IsRetry) return isFull || OperatorActionKind.Of(request.Action).Change is null;
         return isFull && request.KeyBefore is { } before && !Taken.Contains(before);
@@ -163,14 +163,14 @@ public sealed partial record OperatorState(
     }
 
     /// <summary>Returns this state with the next version number, and with the idempotency key recorded.</summary>
-    internal OperatorState Numbered(ulong epoch, string once)
+    internal OperatorState WithNextVersion(ulong epoch, string idempotencyKey)
     {
-        Invariant.That(!Taken.Contains(once));
+        Invariant.That(!Taken.Contains(idempotencyKey));
         // Never lower the epoch: view epochs start again when all members have lost their disks (scenario
         // a-remote-node-outlives-the-disks-of-all-members).
         epoch = Math.Max(epoch, Epoch);
         var next = this with { Epoch = epoch, Change = Epoch == epoch ? Change + 1 : 1 };
-        if (once != "") next = next with { Taken = [.. Taken.TakeLast(MaxTaken - 1), once] };
+        if (idempotencyKey != "") next = next with { Taken = [.. Taken.TakeLast(MaxIdempotencyKeys - 1), idempotencyKey] };
         // Even a command that changes nothing gets a new number, so that a state held only by a lost coordinator cannot
         // win when it returns.
         Invariant.That(next.IsNewerThan(this));
@@ -179,10 +179,10 @@ public sealed partial record OperatorState(
 
     /// <summary>Returns the state without a move or ban and its lifetime.</summary>
     /// <param name="banned">The node of the ban; null for the move.</param>
-    internal OperatorState Without(string group, NodeId? banned)
+    internal OperatorState WithoutMoveOrBan(string group, NodeId? banned)
     {
-        var remaining = new Lifetime(group, banned, Until: 0).End(WordOn(group));
-        return Overriding(remaining) with
+        var remaining = new Lifetime(group, banned, Until: 0).RemoveFrom(WordOn(group));
+        return WithOverride(remaining) with
         {
             Lifetimes = [.. Lifetimes.Where(each => (each.Group, each.Banned) != (group, banned))],
         };
@@ -192,7 +192,7 @@ public sealed partial record OperatorState(
     /// Returns the state without the decisions about deleted things, and without those that only repeat the
     /// configuration, which would override its next change. Returns null if there is nothing to remove.
     /// </summary>
-    internal OperatorState? Pruned(ClusterConfiguration configuration)
+    internal OperatorState? PruneOrNull(ClusterConfiguration configuration)
     {
         // The decisions use ids from a revision that this node has not applied yet.
         if (Followed > configuration.Agreed.Number) return null;
@@ -203,31 +203,31 @@ public sealed partial record OperatorState(
             Maintenance = Maintenance & nodes,
             Locked = Locked & nodes,
             Overrides =
-                [.. Overrides.Select(Prune).Where(word => word != new GroupOverride(word.Group, IsWanted: null))],
+                [.. Overrides.Select(PruneEntry).Where(entry => entry != new GroupOverride(entry.Group, IsWanted: null))],
             Lifetimes = [.. Lifetimes.Where(each => configuration.FindGroup(each.Group) >= 0)],
         };
         Invariant.That(next.Overrides.Count <= Overrides.Count);
         return next == this ? null : next;
 
-        GroupOverride Prune(GroupOverride word)
+        GroupOverride PruneEntry(GroupOverride entry)
         {
-            if (configuration.FindGroup(word.Group) is >= 0 and var index)
+            if (configuration.FindGroup(entry.Group) is >= 0 and var index)
             {
                 var group = configuration.Groups[index];
                 return new GroupOverride(
-                    word.Group,
-                    IsWanted: word.IsWanted == group.Started ? null : word.IsWanted,
-                    Preferred: IsConfigured(word.Preferred) ? word.Preferred : null,
-                    IsManaged: word.IsManaged == group.IsManaged ? null : word.IsManaged,
-                    Banned: word.Banned & nodes,
-                    Moving: IsConfigured(word.Moving) ? word.Moving : null,
-                    IsSwitchover: word.IsSwitchover && IsConfigured(word.Moving));
+                    entry.Group,
+                    IsWanted: entry.IsWanted == group.Started ? null : entry.IsWanted,
+                    Preferred: IsConfigured(entry.Preferred) ? entry.Preferred : null,
+                    IsManaged: entry.IsManaged == group.IsManaged ? null : entry.IsManaged,
+                    Banned: entry.Banned & nodes,
+                    Moving: IsConfigured(entry.Moving) ? entry.Moving : null,
+                    IsSwitchover: entry.IsSwitchover && IsConfigured(entry.Moving));
             }
 
             // The entry is about a member of a group, or about something deleted.
-            var differs = configuration.FindResource(word.Group) is >= 0 and var member
-                && configuration.Resources[member].Started != word.IsWanted;
-            return new GroupOverride(word.Group, differs ? word.IsWanted : null);
+            var differs = configuration.FindResource(entry.Group) is >= 0 and var member
+                && configuration.Resources[member].Started != entry.IsWanted;
+            return new GroupOverride(entry.Group, differs ? entry.IsWanted : null);
         }
 
         bool IsConfigured(NodeId? node) => node is { } id && nodes.Contains(id);
@@ -236,11 +236,11 @@ public sealed partial record OperatorState(
     /// <summary>
     /// Whether a decision that the current configuration makes obsolete would take effect again under the next.
     /// </summary>
-    internal bool WouldRevive(ClusterConfiguration now, ClusterConfiguration next)
+    internal bool WouldReviveDecision(ClusterConfiguration current, ClusterConfiguration next)
     {
-        if (Pruned(now) is not { } pruned) return false;
-        var prunedByBoth = pruned.Pruned(next) ?? pruned;
-        var prunedByNextOnly = Pruned(next) ?? this;
+        if (PruneOrNull(current) is not { } pruned) return false;
+        var prunedByBoth = pruned.PruneOrNull(next) ?? pruned;
+        var prunedByNextOnly = PruneOrNull(next) ?? this;
         return prunedByBoth != prunedByNextOnly;
     }
 
@@ -254,12 +254,12 @@ public sealed partial record OperatorState(
     }
 
     /// <summary>Returns the state with the group's entry replaced. An entry that decides nothing is removed.</summary>
-    internal OperatorState Overriding(GroupOverride word)
+    internal OperatorState WithOverride(GroupOverride entry)
     {
-        Invariant.That(word.Group != "");
-        var others = Overrides.Where(each => each.Group != word.Group);
-        var isEmpty = word is { IsWanted: null, Preferred: null, IsManaged: null, Banned.IsEmpty: true };
-        GroupOverride[] all = isEmpty ? [.. others] : [.. others, word];
+        Invariant.That(entry.Group != "");
+        var others = Overrides.Where(each => each.Group != entry.Group);
+        var isEmpty = entry is { IsWanted: null, Preferred: null, IsManaged: null, Banned.IsEmpty: true };
+        GroupOverride[] all = isEmpty ? [.. others] : [.. others, entry];
         // Members could not decode a longer list.
         Invariant.That(all.Length <= MaxOverrides);
         return this with { Overrides = all };

@@ -59,7 +59,7 @@ public sealed partial record OrderGiven(
     public override ClientAccess Needs => ClientAccess.Administer;
 
     /// <summary>The command in the syntax of the command line, for the audit trail.</summary>
-    internal override string Audited
+    internal override string AuditText
     {
         get
         {
@@ -96,7 +96,7 @@ public sealed partial record OrderAnswered(
     public void Deconstruct(out OperatorOutcome Outcome, out string Why, out bool WasSoAlready) =>
         (Outcome, Why, WasSoAlready, _, _) = this;
 
-    internal override string Audited => Worded(Outcome, Why);
+    internal override string AuditOutcome => FormatOutcome(Outcome, Why);
 }
 
 /// <summary>
@@ -117,7 +117,7 @@ public sealed partial record AwaitSettled(TimeSpan Timeout) : ClientRequest
 [Wire(7, 57), Since(3)]
 public sealed partial record StopCluster(TimeSpan Timeout) : ClientRequest
 {
-    internal override string Audited => "cluster stop";
+    internal override string AuditText => "cluster stop";
 
     public override ClientAccess Needs => ClientAccess.Administer;
 }

@@ -54,9 +54,9 @@ internal sealed partial record Regrouping(
     public const int MaxHeirs = 100;
 
     /// <summary>Computes which ids of the next configuration inherit commands from ids of the previous one.</summary>
-    public static Heir[] HeirsBetween(ClusterConfiguration previous, ClusterConfiguration next)
+    public static Heir[] ComputeHeirs(ClusterConfiguration previous, ClusterConfiguration next)
     {
-        var renamed = Renames.Between(previous.Resources, next.Resources);
+        var renamed = RenameDetector.FindRenames(previous.Resources, next.Resources);
         // For each resource that remains: its old group, its old id, its new id and its new group.
         var moves =
             from old in previous.Groups
@@ -65,11 +65,11 @@ internal sealed partial record Regrouping(
             where next.FindResource(id) >= 0
             select (Group: old.Id, Member: member.Id, Id: id, Into: next.Groups[next.FindGroupWith(id)].Id);
         var heirs = new List<Heir>();
-        foreach (var joined in moves.GroupBy(each => each.Into))
+        foreach (var newGroup in moves.GroupBy(each => each.Into))
         {
             // The new group is a merger if its members come from more than one old group.
-            var isMerged = joined.DistinctBy(each => each.Group).Count() > 1;
-            foreach (var (group, member, id, into) in joined)
+            var isMerged = newGroup.DistinctBy(each => each.Group).Count() > 1;
+            foreach (var (group, member, id, into) in newGroup)
             {
                 // If the old group has the resource's id, the resource keeps that id, and with it its own 'disable'.
                 var kindIfUnmerged = group == id ? Inheritance.Placement : Inheritance.All;
@@ -86,53 +86,53 @@ internal sealed partial record Regrouping(
     /// <summary>
     /// Applies to the operator state those regroupings that the configuration includes and the state does not yet.
     /// </summary>
-    public static OperatorState Follow(OperatorState state, IReadOnlyList<Regrouping> all, ClusterConfiguration cluster)
+    public static OperatorState ApplyPending(OperatorState state, IReadOnlyList<Regrouping> regroupings, ClusterConfiguration cluster)
     {
-        foreach (var change in all.GroupBy(each => each.Revision))
+        foreach (var change in regroupings.GroupBy(each => each.Revision))
         {
             if (change.Key <= state.Followed || change.Key > cluster.Agreed.Number) continue;
             // For the current revision, the hash excludes regroupings of a different change with the same number.
-            var committed = change.Where(each => change.Key < cluster.Agreed.Number || each.Ids == HashOf(cluster));
-            state = Pass(state, committed.SelectMany(each => each.Heirs)) with { Followed = change.Key };
+            var committed = change.Where(each => change.Key < cluster.Agreed.Number || each.Ids == ComputeIdHash(cluster));
+            state = InheritCommands(state, committed.SelectMany(each => each.Heirs)) with { Followed = change.Key };
         }
 
         return state;
     }
 
     /// <summary>Returns the 64-bit FNV-1a hash of the ids of all groups and their members, in order.</summary>
-    public static ulong HashOf(ClusterConfiguration cluster)
+    public static ulong ComputeIdHash(ClusterConfiguration cluster)
     {
         const ulong OffsetBasis = 14695981039346656037;
         const ulong Prime = 1099511628211;
         return cluster.Groups
             .SelectMany(group => $"{group.Id}={string.Join(',', group.Members.Select(member => member.Id))};")
-            .Aggregate(OffsetBasis, (hash, letter) => unchecked((hash ^ letter) * Prime));
+            .Aggregate(OffsetBasis, (hash, character) => unchecked((hash ^ character) * Prime));
     }
 
     /// <summary>
     /// Copies the commands from old ids to their heirs. The old ids keep theirs until they are pruned. If two commands
     /// conflict, the stricter one wins.
     /// </summary>
-    public static OperatorState Pass(OperatorState before, IEnumerable<Heir> heirs)
+    public static OperatorState InheritCommands(OperatorState before, IEnumerable<Heir> heirs)
     {
         var state = before;
         foreach (var (from, to, kind) in heirs)
         {
-            var passed = Restrict(before.WordOn(from), kind);
-            var own = state.WordOn(to);
-            var inheritsNothing = passed == new GroupOverride(from, null);
+            var inherited = SelectInherited(before.WordOn(from), kind);
+            var existing = state.WordOn(to);
+            var inheritsNothing = inherited == new GroupOverride(from, null);
             if (inheritsNothing) continue;
             // A lifetime carries over only with a ban or move that the heir does not have yet.
             var lifetimes = before.Lifetimes.Where(each => each.Group == from && (each.Banned is { } node
-                ? (passed.Banned - own.Banned).Contains(node)
-                : passed.Preferred is not null && own.Preferred is null));
-            var hasOwnMove = own.Preferred is not null || own.Moving is not null;
-            var word = (hasOwnMove ? own : passed) with
+                ? (inherited.Banned - existing.Banned).Contains(node)
+                : inherited.Preferred is not null && existing.Preferred is null));
+            var hasOwnMove = existing.Preferred is not null || existing.Moving is not null;
+            var merged = (hasOwnMove ? existing : inherited) with
             {
-                Group = to, Banned = own.Banned | passed.Banned, IsWanted = Stricter(own.IsWanted, passed.IsWanted),
-                IsManaged = Stricter(own.IsManaged, passed.IsManaged),
+                Group = to, Banned = existing.Banned | inherited.Banned, IsWanted = ChooseStricter(existing.IsWanted, inherited.IsWanted),
+                IsManaged = ChooseStricter(existing.IsManaged, inherited.IsManaged),
             };
-            state = state.Overriding(word) with
+            state = state.WithOverride(merged) with
             {
                 Lifetimes = [.. state.Lifetimes, .. lifetimes.Select(each => each with { Group = to })],
             };
@@ -142,14 +142,14 @@ internal sealed partial record Regrouping(
     }
 
     /// <summary>Returns false if either value is false. Otherwise returns true if either is true, or null.</summary>
-    private static bool? Stricter(bool? one, bool? other) => one == false ? false : other ?? one;
+    private static bool? ChooseStricter(bool? first, bool? second) => first == false ? false : second ?? first;
 
     /// <summary>Returns the part of a group's overrides that carries over with this kind of inheritance.</summary>
-    private static GroupOverride Restrict(GroupOverride word, Inheritance kind) => kind switch
+    private static GroupOverride SelectInherited(GroupOverride overrides, Inheritance kind) => kind switch
     {
-        Inheritance.All => word,
-        Inheritance.Placement => word with { IsWanted = null },
-        Inheritance.Disable => new(word.Group, word.IsWanted == false ? false : null),
-        _ => new(word.Group, IsWanted: null, IsManaged: word.IsManaged == false ? false : null, Banned: word.Banned),
+        Inheritance.All => overrides,
+        Inheritance.Placement => overrides with { IsWanted = null },
+        Inheritance.Disable => new(overrides.Group, overrides.IsWanted == false ? false : null),
+        _ => new(overrides.Group, IsWanted: null, IsManaged: overrides.IsManaged == false ? false : null, Banned: overrides.Banned),
     };
 }

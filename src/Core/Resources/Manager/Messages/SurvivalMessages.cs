@@ -28,7 +28,7 @@ public sealed partial record SurvivalTold(NodeSurvival Survival) : ClientAnswer
 public sealed partial record NodeSurvival(
     [Max(MemberTold.MaxName)] string Node,
     SurvivalVerdict Verdict,
-    [Max(Outage.MaxText)] string WhyUnknown,
+    [Max(Outage.MaxTextLength)] string WhyUnknown,
     [Max(NodeSurvival.MaxOutages)] IReadOnlyList<Outage> Outages)
 {
     internal const int MaxOutages = 24;
@@ -58,14 +58,14 @@ public enum SurvivalVerdict
 [Wire]
 public sealed partial record Outage(
     OutageCause Cause,
-    [Max(Outage.MaxText)] string Reason,
-    [Max(Outage.MaxText)] string Remedy,
+    [Max(Outage.MaxTextLength)] string Reason,
+    [Max(Outage.MaxTextLength)] string Remedy,
     [Max(int.MaxValue)] int Services,
-    [Max(Outage.MaxNamed, WireBounds.Id)] IReadOnlyList<string> Down,
-    [Max(Outage.MaxNamed, WireBounds.Id)] IReadOnlyList<string> WithoutPrimary)
+    [Max(Outage.MaxListedServices, WireBounds.Id)] IReadOnlyList<string> Down,
+    [Max(Outage.MaxListedServices, WireBounds.Id)] IReadOnlyList<string> WithoutPrimary)
 {
-    internal const int MaxText = 400;
-    internal const int MaxNamed = 200;
+    internal const int MaxTextLength = 400;
+    internal const int MaxListedServices = 200;
 
     /// <summary>The cause as JSON and metrics spell it, such as <c>zone-quorum</c>.</summary>
     public string CauseName => Cause switch
@@ -118,7 +118,7 @@ internal sealed partial record SurvivalWanted(ViewId View, long Number, long Sur
 /// <param name="Next">The next result. Null if the member has all results computed so far.</param>
 [Wire(7, 59), Since(FeatureLevel.Survival)]
 internal sealed partial record SurvivalReport(
-    ViewId View, long Number, long Survey, [Max(Outage.MaxText)] string WhyUnknown, NodeSurvival? Next) : Message
+    ViewId View, long Number, long Survey, [Max(Outage.MaxTextLength)] string WhyUnknown, NodeSurvival? Next) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }

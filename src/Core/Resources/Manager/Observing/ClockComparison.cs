@@ -13,14 +13,14 @@ internal sealed class ClockComparison(ManagerView view)
     private const long ToleratedSeconds = 5;
 
     /// <summary>The error of a reading: dates have whole seconds, and an answer takes up to one more.</summary>
-    private const long ErrorSeconds = 2;
+    private const long MeasurementErrorSeconds = 2;
 
-    private static readonly FindingKind Skew = new(
+    private static readonly FindingKind ClockSkewFinding = new(
         "clock-skew", "finds a clock skew: {peer} is {seconds} s {direction} {reference}; {remedy}",
         "synchronize the clocks by NTP");
 
     private static readonly TimeSpan MaxRoundTrip = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RoundInterval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(3);
 
     // By node: how many seconds its clock is ahead of the head's.
@@ -28,7 +28,7 @@ internal sealed class ClockComparison(ManagerView view)
 
     // The current round: its number, and the monotonic time and wall-clock date at which it began.
     private (long Number, Instant At, long Date) _round;
-    private bool _isOn;
+    private bool _isEnabled;
 
     /// <summary>
     /// The clock skew warnings. The median clock is the reference, so that one wrong clock is blamed rather than all
@@ -38,13 +38,13 @@ internal sealed class ClockComparison(ManagerView view)
     {
         get
         {
-            var known = _offsets.Where(each => view.Members.Contains(each.Key)).OrderBy(each => each.Value).ToList();
-            foreach (var (node, offset) in known)
+            var sortedOffsets = _offsets.Where(each => view.Members.Contains(each.Key)).OrderBy(each => each.Value).ToList();
+            foreach (var (node, offset) in sortedOffsets)
             {
-                var median = known[known.Count / 2];
+                var median = sortedOffsets[sortedOffsets.Count / 2];
                 var skew = offset - median.Value;
                 if (Math.Abs(skew) <= ToleratedSeconds) continue;
-                yield return Skew.About(
+                yield return ClockSkewFinding.About(
                     view.Configuration.NameOf(node), $"{Math.Abs(skew)}", skew > 0 ? "ahead of" : "behind",
                     view.Configuration.NameOf(median.Key));
             }
@@ -57,7 +57,7 @@ internal sealed class ClockComparison(ManagerView view)
     public void OnView(Effects effects)
     {
         foreach (var node in _offsets.Keys.Where(each => !view.Members.Contains(each)).ToList()) _offsets.Remove(node);
-        if (!_isOn) return;
+        if (!_isEnabled) return;
         _round.Number++;
         effects.After(MaxRoundTrip, new ClockRoundDue(_round.Number));
     }
@@ -66,11 +66,11 @@ internal sealed class ClockComparison(ManagerView view)
     {
         switch (input.Event)
         {
-            case ClockComparisonWanted when !_isOn:
+            case ClockComparisonWanted when !_isEnabled:
                 OnClockComparisonWanted(effects);
                 break;
             case ClockRoundDue due when due.After == _round.Number:
-                Ask(input.Now, due.Date, effects);
+                StartRound(input.Now, due.Date, effects);
                 break;
             case ClockWanted request when view.IsFromCoordinator(input.From, request.View):
                 OnClockRequest(request, effects);
@@ -86,7 +86,7 @@ internal sealed class ClockComparison(ManagerView view)
 
     private void OnClockComparisonWanted(Effects effects)
     {
-        _isOn = true;
+        _isEnabled = true;
         OnView(effects);
     }
 
@@ -106,17 +106,17 @@ internal sealed class ClockComparison(ManagerView view)
     }
 
     /// <summary>On the head of the view: asks the members for their clocks, and sends the known offsets.</summary>
-    private void Ask(Instant now, long date, Effects effects)
+    private void StartRound(Instant now, long date, Effects effects)
     {
         if (!view.IsHead || view.Current?.Level < FeatureLevel.Countdowns || view.Members.Count == 1) return;
         _round = (_round.Number + 1, now, Math.Clamp(date, 0, Lifetime.LastDate));
         // The offsets of an earlier head are relative to another clock.
         if (_offsets.GetValueOrDefault(view.Self) != 0) _offsets.Clear();
         _offsets[view.Self] = 0;
-        var offsets = _offsets.Select(it => new ClockOffset(it.Key, Math.Max(0, it.Value), Math.Max(0, -it.Value)));
+        var offsets = _offsets.Select(entry => new ClockOffset(entry.Key, Math.Max(0, entry.Value), Math.Max(0, -entry.Value)));
         effects.Send(view.Members - view.Self, new ClockWanted(view.Id, _round.Number, [.. offsets]));
-        var unknown = view.Members.Where(node => !_offsets.ContainsKey(node));
-        effects.After(unknown.IsEmpty ? Interval : RetryInterval, new ClockRoundDue(_round.Number));
+        var unmeasured = view.Members.Where(node => !_offsets.ContainsKey(node));
+        effects.After(unmeasured.IsEmpty ? RoundInterval : RetryInterval, new ClockRoundDue(_round.Number));
     }
 
     /// <summary>
@@ -125,8 +125,8 @@ internal sealed class ClockComparison(ManagerView view)
     /// </summary>
     private void RecordOffset(NodeId node, long offset, Effects effects)
     {
-        if (_offsets.TryGetValue(node, out var known) && Math.Abs(offset - known) <= ErrorSeconds) return;
-        _offsets[node] = Math.Abs(offset) <= ErrorSeconds ? 0 : offset;
+        if (_offsets.TryGetValue(node, out var previousOffset) && Math.Abs(offset - previousOffset) <= MeasurementErrorSeconds) return;
+        _offsets[node] = Math.Abs(offset) <= MeasurementErrorSeconds ? 0 : offset;
         effects.After(MaxRoundTrip, new ClockRoundDue(_round.Number));
     }
 }

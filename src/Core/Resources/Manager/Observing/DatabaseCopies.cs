@@ -16,25 +16,25 @@ internal sealed class DatabaseCopies(
     ClusterConfiguration cluster, Resource resource, DatabaseState state, NodeSet members,
     Func<NodeId, ResourceState> stateOn, bool isCurrent)
 {
-    public DatabaseSettings Settings { get; } = DatabaseSettings.Of(resource);
+    public DatabaseSettings Settings { get; } = DatabaseSettings.FromResource(resource);
 
     public DatabaseState State => state;
 
     public string Id => resource.Id;
 
     /// <summary>The nodes that are configured to hold a copy.</summary>
-    public NodeSet Nodes => Settings.NodesIn(cluster);
+    public NodeSet Nodes => Settings.GetAllowedNodes(cluster);
 
     /// <summary>The members on which the instance runs, and whose copies would therefore answer an election.</summary>
-    public NodeSet Present => (members & Nodes).Where(node => stateOn(node) is
+    public NodeSet RunningNodes => (members & Nodes).Where(node => stateOn(node) is
         ResourceState.Started or ResourceState.Promoting or ResourceState.Promoted or ResourceState.Demoting);
 
-    public NodeSet Starting => (members & Nodes).Where(node => stateOn(node) == ResourceState.Starting);
+    public NodeSet StartingNodes => (members & Nodes).Where(node => stateOn(node) == ResourceState.Starting);
 
-    public NodeSet Promoting => Present.Where(node => stateOn(node) == ResourceState.Promoting);
+    public NodeSet PromotingNodes => RunningNodes.Where(node => stateOn(node) == ResourceState.Promoting);
 
     /// <summary>The nodes for which the current stage of the procedure waits.</summary>
-    public NodeSet Awaited => ProcedureRules.Awaited(state, Nodes, members) & cluster.AllNodes;
+    public NodeSet AwaitedNodes => ProcedureRules.GetAwaitedNodes(state, Nodes, members) & cluster.AllNodes;
 
     /// <summary>The status of the latest procedure; null if there is none.</summary>
     public ProcedureSummary? Procedure
@@ -43,7 +43,7 @@ internal sealed class DatabaseCopies(
         {
             if (state.Record.Procedure is not { } last) return null;
             return new(
-                last.Id, last.Goal, last.Stage, Awaited.Select(cluster.NameOf), last.IsCheckOnly, last.Failure,
+                last.Id, last.Goal, last.Stage, AwaitedNodes.Select(cluster.NameOf), last.IsCheckOnly, last.Failure,
                 state.Record.Restored is { } restored && restored.Procedure.Id == last.Id ? restored.Result : null);
         }
     }
@@ -62,20 +62,20 @@ internal sealed class DatabaseCopies(
     /// null. The change of parameters may have been under way when another operator cancelled the upgrade (scenario
     /// <c>a-late-change-of-version-is-undone</c>).
     /// </summary>
-    public ServerPlace? Stranded => state.Record switch
+    public ServerPlace? StrandedDataPlace => state.Record switch
     {
-        { Former: null, Procedure: { Stage: DatabaseStage.Failed, From: { } from } } => IfLeft(from),
+        { Former: null, Procedure: { Stage: DatabaseStage.Failed, From: { } from } } => PlaceIfNewerVersionRuns(from),
         { Former: null, Procedure: { Stage: >= DatabaseStage.Following, Goal: (DatabaseTask.Undo, _, { } to, _) } } =>
-            IfLeft(to),
+            PlaceIfNewerVersionRuns(to),
         _ => null,
     };
 
     /// <summary>The serving primary's report; null if there is none, or if this node's state may be outdated.</summary>
-    private LocalCopy? Primary
+    private LocalCopy? PrimaryCopy
     {
         get
         {
-            if (!isCurrent || state.Serving is not { Node: var node } report) return null;
+            if (!isCurrent || state.ServingPrimary is not { Node: var node } report) return null;
             if (!members.Contains(node)) return null;
             return stateOn(node) is ResourceState.Promoted or ResourceState.Unknown ? report.Copy : null;
         }
@@ -84,32 +84,32 @@ internal sealed class DatabaseCopies(
     /// <summary>
     /// Returns the copies of the group's database, or null if no member of the group uses Ocf's own agent.
     /// </summary>
-    public static DatabaseCopies? Of(ResourceGroup group, Situation now) =>
+    public static DatabaseCopies? Create(ResourceGroup group, Situation situation) =>
         group.Members.FirstOrDefault(each => each.IsDatabase) is { } resource
-            ? Of(resource, now, node => now.Table[node, resource.Index].State)
+            ? Create(resource, situation, node => situation.Table[node, resource.Index].State)
             : null;
 
-    public static DatabaseCopies Of(Resource resource, Situation now, Func<NodeId, ResourceState> stateOn) => new(
-        now.Configuration, resource, now.Databases?[resource.Index] ?? DatabaseState.In(0), now.Members, stateOn,
-        now is { Quorate: true, IsStale: false });
+    public static DatabaseCopies Create(Resource resource, Situation situation, Func<NodeId, ResourceState> stateOn) => new(
+        situation.Configuration, resource, situation.Databases?[resource.Index] ?? DatabaseState.CreateEmpty(0), situation.Members, stateOn,
+        situation is { Quorate: true, IsStale: false });
 
     public DatabaseSummary Summarize() => new(
         resource.Id, Settings.Mode.ToString().ToLowerInvariant(),
-        (Present | Nodes.Where(node => state.ReportOf(node) is not null)).Select(On),
-        IsBlocked: Primary is { Rule: { IsAlone: false } rule }
-            && !rule.Awaited.Any(each => PhaseOf(each.Node) == CopyPhase.Streaming),
-        CannotFlush: Primary is { CannotFlush: true }, IsUnreachable: Primary is { IsUnreachable: true },
-        Procedure: Procedure, IsFull: Primary is { Room: DiskRoom.Full }, UndoneInPart: UndoneInPart);
+        (RunningNodes | Nodes.Where(node => state.ReportOf(node) is not null)).Select(SummarizeCopy),
+        IsBlocked: PrimaryCopy is { Rule: { IsAlone: false } rule }
+            && !rule.Awaited.Any(each => GetPhase(each.Node) == CopyPhase.Streaming),
+        CannotFlush: PrimaryCopy is { CannotFlush: true }, IsUnreachable: PrimaryCopy is { IsUnreachable: true },
+        Procedure: Procedure, IsFull: PrimaryCopy is { Room: DiskRoom.Full }, UndoneInPart: UndoneInPart);
 
     /// <summary>Whether the resource's version parameter names the version of the given server location.</summary>
     public bool IsConfiguredFor(ServerPlace place) =>
-        DatabaseSettings.ParametersOf(resource)(ServerPlace.VersionKey) == $"{place.Version}";
+        DatabaseSettings.CreateParameterLookup(resource)(ServerPlace.VersionKey) == $"{place.Version}";
 
     /// <summary>Builds the status of the copy on the given node.</summary>
-    public CopySummary On(NodeId node)
+    public CopySummary SummarizeCopy(NodeId node)
     {
-        var copy = CopyOn(node);
-        var phase = PhaseOf(node);
+        var copy = GetReportedCopy(node);
+        var phase = GetPhase(node);
         var role = phase switch
         {
             CopyPhase.Running => CopyRole.Primary,
@@ -119,41 +119,41 @@ internal sealed class DatabaseCopies(
             CopyPhase.Streaming or CopyPhase.Waiting => CopyRole.Standby,
             _ => CopyRole.None,
         };
-        var end = copy.Data == CopyData.Whole ? copy.Position : default;
-        var runs = phase is not (CopyPhase.Offline or CopyPhase.Stopped);
-        var fault = runs ? copy.Fault : "";
+        var walEnd = copy.Data == CopyData.Whole ? copy.Position : default;
+        var isRunning = phase is not (CopyPhase.Offline or CopyPhase.Stopped);
+        var fault = isRunning ? copy.Fault : "";
         if (fault == "" && phase == CopyPhase.Streaming && !copy.IsSource) fault = "it admits no session";
         return new CopySummary(
-            cluster.NameOf(node), role, phase, end.Timeline, end.Lsn,
-            phase == CopyPhase.Streaming ? state.LagOf(node) : null,
+            cluster.NameOf(node), role, phase, walEnd.Timeline, walEnd.Lsn,
+            phase == CopyPhase.Streaming ? state.GetLagBytes(node) : null,
             phase is CopyPhase.Rewinding or CopyPhase.Copying ? copy.Percent : null,
             fault, IsIncomplete: phase == CopyPhase.Empty && copy.IsIncomplete,
             Job: phase is CopyPhase.Copying or CopyPhase.Waiting ? copy.Job : CopyJob.None,
-            Facts: runs && copy.Facts is { } facts ? facts with { Slots = state.SlotsLackingOn(node) } : null);
+            Facts: isRunning && copy.Facts is { } facts ? facts with { Slots = state.GetMissingSlots(node) } : null);
     }
 
-    public LocalCopy CopyOn(NodeId node) => state.ReportOf(node)?.Copy ?? LocalCopy.Empty;
+    public LocalCopy GetReportedCopy(NodeId node) => state.ReportOf(node)?.Copy ?? LocalCopy.Empty;
 
     /// <summary>Returns the place if a running copy has a newer version than the place; otherwise null.</summary>
-    private ServerPlace? IfLeft(ServerPlace place) =>
-        Present.Where(node => CopyOn(node).Version > place.Version).IsEmpty ? null : place;
+    private ServerPlace? PlaceIfNewerVersionRuns(ServerPlace place) =>
+        RunningNodes.Where(node => GetReportedCopy(node).Version > place.Version).IsEmpty ? null : place;
 
-    private CopyPhase PhaseOf(NodeId node) => !members.Contains(node) ? CopyPhase.Offline : stateOn(node) switch
+    private CopyPhase GetPhase(NodeId node) => !members.Contains(node) ? CopyPhase.Offline : stateOn(node) switch
     {
         // Under maintenance no monitor notices that the server has ended.
         ResourceState.Promoted when state.ReportOf(node) is { Copy.Server: ServerState.Down } => CopyPhase.Stopped,
         ResourceState.Promoted => CopyPhase.Running,
         ResourceState.Starting => CopyPhase.Starting,
-        ResourceState.Unknown when state.Serving?.Node == node => CopyPhase.Running,
+        ResourceState.Unknown when state.ServingPrimary?.Node == node => CopyPhase.Running,
         ResourceState.Started or ResourceState.Promoting or ResourceState.Demoting or ResourceState.Unknown =>
-            PhaseOfStandby(node, CopyOn(node)),
+            GetStandbyPhase(node, GetReportedCopy(node)),
         _ => CopyPhase.Stopped,
     };
 
     /// <summary>
     /// Returns a standby's phase. Either end of a stream may be the first to notice that it has broken.
     /// </summary>
-    private CopyPhase PhaseOfStandby(NodeId node, LocalCopy copy) => copy switch
+    private CopyPhase GetStandbyPhase(NodeId node, LocalCopy copy) => copy switch
     {
         { Job: CopyJob.Rewind } => CopyPhase.Rewinding,
         { Job: CopyJob.Copy or CopyJob.Restore or CopyJob.Upgrade } => CopyPhase.Copying,
@@ -163,7 +163,7 @@ internal sealed class DatabaseCopies(
         { Obstacle: not FollowObstacle.None } => CopyPhase.Diverged,
         { Data: not CopyData.Whole, Server: ServerState.Down } => CopyPhase.Empty,
         { Data: not CopyData.Whole } or { Server: ServerState.Down or ServerState.Primary } => CopyPhase.Starting,
-        _ when Primary is not null && state.Streams(node) => CopyPhase.Streaming,
+        _ when PrimaryCopy is not null && state.IsStreamingTo(node) => CopyPhase.Streaming,
         { Server: ServerState.Starting } => CopyPhase.Starting,
         _ => CopyPhase.Waiting,
     };

@@ -14,13 +14,13 @@ internal sealed class DateRules(ClusterConfiguration configuration)
     /// <summary>The wall clock is read at least this often, so that a jump of the clock is noticed.</summary>
     public const long RecheckSeconds = 10;
 
-    private Rule[] _rules = RulesOf(configuration);
+    private Rule[] _rules = FindDateRules(configuration);
 
     // The next date at which a rule's result may change.
-    private long _nextChange;
+    private long _nextChangeDate;
 
     // Timers carry this count, so that one set under an earlier configuration is ignored.
-    private long _changes;
+    private long _configurationChanges;
 
     /// <summary>The date in seconds since 1970; zero if no rule depends on it.</summary>
     public long Date { get; private set; }
@@ -29,34 +29,34 @@ internal sealed class DateRules(ClusterConfiguration configuration)
     public bool OnClockRead(long date, Effects effects)
     {
         if (_rules.Length == 0) return false;
-        Invariant.That(Date <= _nextChange);
+        Invariant.That(Date <= _nextChangeDate);
         // A date before the last one means that the clock was set back.
-        var isNew = date < Date || date >= _nextChange;
-        if (isNew)
+        var mayHaveChanged = date < Date || date >= _nextChangeDate;
+        if (mayHaveChanged)
         {
             Date = date;
-            _nextChange = NextChangeAfter(date);
+            _nextChangeDate = NextChangeAfter(date);
         }
-        Invariant.That(_nextChange > date); // Otherwise the timer would fire endlessly.
-        var nextReading = Math.Min(_nextChange, date + RecheckSeconds);
-        effects.After(TimeSpan.FromSeconds(nextReading - date), new DateDue(_changes));
-        return isNew;
+        Invariant.That(_nextChangeDate > date); // Otherwise the timer would fire endlessly.
+        var nextReading = Math.Min(_nextChangeDate, date + RecheckSeconds);
+        effects.After(TimeSpan.FromSeconds(nextReading - date), new DateDue(_configurationChanges));
+        return mayHaveChanged;
     }
 
-    public bool OnDue(DateDue due, Effects effects) => due.Changes == _changes && OnClockRead(due.Date, effects);
+    public bool OnDue(DateDue due, Effects effects) => due.Changes == _configurationChanges && OnClockRead(due.Date, effects);
 
     public void OnReconfigured(Reconfigured changed, Effects effects)
     {
-        _rules = RulesOf(changed.Next);
+        _rules = FindDateRules(changed.Next);
         Date = 0;
-        _nextChange = 0;
-        _changes++;
+        _nextChangeDate = 0;
+        _configurationChanges++;
         OnClockRead(changed.Date, effects);
         Invariant.That(_rules.Length > 0 || Date == 0);
     }
 
-    private static Rule[] RulesOf(ClusterConfiguration configuration) =>
-        [.. configuration.Locations.SelectMany(each => each.Rules).Where(DateChanges.Has)];
+    private static Rule[] FindDateRules(ClusterConfiguration configuration) =>
+        [.. configuration.Locations.SelectMany(each => each.Rules).Where(DateChanges.DependsOnDate)];
 
-    private long NextChangeAfter(long date) => _rules.Min(rule => DateChanges.After(date, rule)) ?? long.MaxValue;
+    private long NextChangeAfter(long date) => _rules.Min(rule => DateChanges.FindNextChange(date, rule)) ?? long.MaxValue;
 }

@@ -17,50 +17,50 @@ internal sealed class DegradedNodes(ManagerView view)
     private const int RecoveryFactor = 10;
 
     // By node: how often its symptoms have appeared or vanished. A timer with an older count is stale.
-    private long[] _changes = new long[view.Configuration.AllNodes.IndexLimit];
+    private long[] _symptomChanges = new long[view.Configuration.AllNodes.IndexLimit];
     private NodeSet _withSymptoms;
 
     /// <summary>The degraded nodes; empty if the configuration turns handover off.</summary>
     public NodeSet Nodes
     {
-        get => Handover > TimeSpan.Zero ? field & view.Configuration.AllNodes : NodeSet.Empty;
+        get => HandoverDelay > TimeSpan.Zero ? field & view.Configuration.AllNodes : NodeSet.Empty;
         private set;
     }
 
     /// <summary>
     /// How long a node must show symptoms to count as degraded; zero if the configuration turns handover off.
     /// </summary>
-    private TimeSpan Handover => view.Configuration.Properties.SickNodeHandover;
+    private TimeSpan HandoverDelay => view.Configuration.Properties.SickNodeHandover;
 
     /// <summary>Updates which nodes show symptoms, and starts a timer for each node whose condition changed.</summary>
-    public void OnHeard(Connectivity contacts, Effects effects)
+    public void OnConnectivityChanged(Connectivity connectivity, Effects effects)
     {
-        Invariant.That(contacts.Self == view.Self);
-        var found = Handover > TimeSpan.Zero ? contacts.SlowDisks | WithOtherSymptoms(contacts) : NodeSet.Empty;
+        Invariant.That(connectivity.Self == view.Self);
+        var symptomatic = HandoverDelay > TimeSpan.Zero ? connectivity.SlowDisks | FindNodesWithOtherSymptoms(connectivity) : NodeSet.Empty;
         // If all nodes have symptoms, blame none. Otherwise resources would leave the node that noticed first
         // (scenario no-resource-moves-when-all-disks-are-slow).
-        if (found.Contains(contacts.Hears + contacts.Self)) found = NodeSet.Empty;
-        found &= view.Configuration.AllNodes; // Liveness may have yet to learn of a removal.
-        found.MakeRoomIn(ref _changes);
-        var changedNodes = (found - _withSymptoms) | (_withSymptoms - found);
+        if (symptomatic.Contains(connectivity.Hears + connectivity.Self)) symptomatic = NodeSet.Empty;
+        symptomatic &= view.Configuration.AllNodes; // Liveness may have yet to learn of a removal.
+        symptomatic.MakeRoomIn(ref _symptomChanges);
+        var changedNodes = (symptomatic - _withSymptoms) | (_withSymptoms - symptomatic);
         foreach (var node in changedNodes)
         {
-            var wait = found.Contains(node) ? Handover : new TimeSpan(RecoveryFactor * Handover.Ticks);
-            _changes[node.Index]++;
-            effects.After(wait, new ConditionLasted(node, _changes[node.Index]));
+            var wait = symptomatic.Contains(node) ? HandoverDelay : new TimeSpan(RecoveryFactor * HandoverDelay.Ticks);
+            _symptomChanges[node.Index]++;
+            effects.After(wait, new ConditionLasted(node, _symptomChanges[node.Index]));
         }
 
-        _withSymptoms = found;
+        _withSymptoms = symptomatic;
         Invariant.That(view.Configuration.AllNodes.Contains(_withSymptoms));
     }
 
     /// <summary>
     /// Marks a node degraded or healthy once its condition has lasted. Returns true if the set has changed.
     /// </summary>
-    public bool OnLasted(ConditionLasted lasted)
+    public bool OnConditionLasted(ConditionLasted lasted)
     {
-        Invariant.That(lasted.Change <= _changes[lasted.Node.Index]);
-        if (lasted.Change != _changes[lasted.Node.Index]) return false;
+        Invariant.That(lasted.Change <= _symptomChanges[lasted.Node.Index]);
+        if (lasted.Change != _symptomChanges[lasted.Node.Index]) return false;
         var before = Nodes;
         Nodes = _withSymptoms.Contains(lasted.Node) ? Nodes + lasted.Node : Nodes - lasted.Node;
         return Nodes != before;
@@ -70,19 +70,19 @@ internal sealed class DegradedNodes(ManagerView view)
     /// Returns the nodes with a slow processor or many bad links. A single bad link does not show which end is at
     /// fault.
     /// </summary>
-    private static NodeSet WithOtherSymptoms(Connectivity contacts)
+    private static NodeSet FindNodesWithOtherSymptoms(Connectivity connectivity)
     {
-        var heard = contacts.Hears + contacts.Self;
-        var bad = NodeSet.Empty;
+        var heard = connectivity.Hears + connectivity.Self;
+        var symptomatic = NodeSet.Empty;
         foreach (var node in heard)
         {
-            var doubted = contacts.BadLinksOf(node, heard, heard);
-            var hasManyBadLinks = doubted.Count > 1 && 2 * doubted.Count >= heard.Count;
-            if (hasManyBadLinks) bad += node;
-            if (contacts.Said[node.Index].HasSlowProcessor) bad += node;
+            var badLinks = connectivity.BadLinksOf(node, heard, heard);
+            var hasManyBadLinks = badLinks.Count > 1 && 2 * badLinks.Count >= heard.Count;
+            if (hasManyBadLinks) symptomatic += node;
+            if (connectivity.Said[node.Index].HasSlowProcessor) symptomatic += node;
         }
 
-        Invariant.That(heard.Contains(bad));
-        return bad;
+        Invariant.That(heard.Contains(symptomatic));
+        return symptomatic;
     }
 }

@@ -10,7 +10,7 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// This folder collects the facts from which the coordinator plans. <c>ManagerView</c> has the view and quorum,
-/// <c>MemberReports</c> has what the members run, and <c>MissingNodes</c> keeps the grace period of absent nodes.
+/// <c>MemberReports</c> has what the members run, and <c>FencingGracePeriod</c> keeps the grace period of absent nodes.
 /// <c>PlacementAttributes</c> bundles the attributes that affect placement, and <c>StateTransferMonitor</c> decides
 /// whether they are current enough.
 /// </remarks>
@@ -19,10 +19,10 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     // The hash of the last vote configuration in which this node was the only member. Its view keeps those votes until
     // an added node joins, and planning must go on meanwhile (scenario
     // a-single-node-recovers-resources-while-its-new-peer-is-away).
-    private ulong? _soleVotes;
+    private ulong? _singleNodeVotesHash;
 
     /// <summary>The hash of the configuration's settings, which is compared with the hash in node reports.</summary>
-    public ulong Settings { get; private set; } = SettingList.Of(configuration).Hash;
+    public ulong SettingsHash { get; private set; } = SettingList.Of(configuration).Hash;
 
     /// <summary>
     /// Whether a configuration change requires a new view. No report counts until then, so nothing is planned.
@@ -30,12 +30,12 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     public bool IsOutdated { get; private set; }
 
     /// <summary>The latest quorum decision; null until the first view of this incarnation.</summary>
-    public QuorumDecided? Decided { get; private set; }
+    public QuorumDecided? LastQuorumDecision { get; private set; }
 
     /// <summary>The quorum rules and witness contacts, from which the effect of a departure is predicted.</summary>
     public QuorumForecast Quorum { get; private set; }
 
-    public KnownStandings Standings { get; } = new();
+    public AbsentNodeTracker Standings { get; } = new();
 
     public ClusterConfiguration Configuration => configuration;
 
@@ -64,21 +64,21 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     /// <summary>Applies a quorum decision. Returns true if it belongs to a new view.</summary>
     public bool Apply(QuorumDecided decided)
     {
-        var isNew = Current is null || Current.Id != decided.View.Id;
+        var isNewView = Current is null || Current.Id != decided.View.Id;
         Invariant.That(decided.View.Contains(self));
-        Invariant.That(!isNew || Current is null || decided.View.Id.CompareTo(Current.Id) > 0);
-        Decided = decided;
+        Invariant.That(!isNewView || Current is null || decided.View.Id.CompareTo(Current.Id) > 0);
+        LastQuorumDecision = decided;
         Current = decided.View;
         Standings.OnView(Current);
-        if (isNew)
+        if (isNewView)
         {
-            Quorum = new(ViewQuorum.Of(Current, configuration), IsHead ? NodeSet.Empty : null);
+            Quorum = new(ViewQuorum.ForView(Current, configuration), IsHead ? NodeSet.Empty : null);
             // A view can be outdated from its start: once all members use the same votes, an administrator may change
             // them again.
-            IsOutdated = Current.Votes != 0 && !HasVotesOf(Current);
+            IsOutdated = Current.Votes != 0 && !HasValidVotes(Current);
         }
         IsQuorate = Authority.MayManage(decided.Quorate, configuration);
-        return isNew;
+        return isNewView;
     }
 
     /// <summary>
@@ -88,8 +88,8 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     {
         var before = Quorum;
         if (@event is ElectorateEstablished established && established.View == Id)
-            Quorum = Quorum with { Rules = Quorum.Rules?.After(established.Electorate) };
-        if (@event is WitnessReached reached && reached.View == Id) Quorum = Quorum with { Claimants = reached.By };
+            Quorum = Quorum with { Rules = Quorum.Rules?.WithEstablished(established.Electorate) };
+        if (@event is WitnessReached reached && reached.View == Id) Quorum = Quorum with { MembersReachingWitness = reached.By };
         return Quorum != before;
     }
 
@@ -97,15 +97,15 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     public void Apply(ClusterConfiguration next)
     {
         Invariant.That(next.AllNodes.Contains(Members + self));
-        if (configuration.MemberNodes.Count == 1) _soleVotes = VoteChange.HashOf(configuration);
+        if (configuration.MemberNodes.Count == 1) _singleNodeVotesHash = VoteChange.HashOf(configuration);
         configuration = next;
-        Settings = SettingList.Of(next).Hash;
-        IsOutdated = Current is not { Level: >= FeatureLevel.ChangesInView } || !HasVotesOf(Current);
+        SettingsHash = SettingList.Of(next).Hash;
+        IsOutdated = Current is not { Level: >= FeatureLevel.ChangesInView } || !HasValidVotes(Current);
     }
 
     /// <summary>Whether the sender's configuration is compatible, so that both mean the same resources.</summary>
-    public bool Understands(NodeReport report) =>
-        !IsOutdated && (report.Settings == 0 || SettingList.AgreeOnVital(report.Settings, Settings));
+    public bool IsCompatibleWith(NodeReport report) =>
+        !IsOutdated && (report.Settings == 0 || SettingList.AgreeOnVital(report.Settings, SettingsHash));
 
     /// <summary>
     /// Whether a message comes from the coordinator of this node's current view, and was sent in that view.
@@ -123,5 +123,5 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     public bool IsReportFor(NodeId from, ViewId view) => IsHead && IsFromMember(from, view);
 
     /// <summary>Whether the view was formed with a vote configuration that is still valid.</summary>
-    private bool HasVotesOf(View view) => view.Votes == VoteChange.HashOf(configuration) || view.Votes == _soleVotes;
+    private bool HasValidVotes(View view) => view.Votes == VoteChange.HashOf(configuration) || view.Votes == _singleNodeVotesHash;
 }

@@ -11,7 +11,7 @@ namespace Ocf.Resources;
 internal sealed class MemberReports(ManagerView view)
 {
     // By node: how many resources the parts of its report have covered so far.
-    private int[] _reportedUpTo = new int[view.Configuration.Nodes.Count];
+    private int[] _reportedResourceCounts = new int[view.Configuration.Nodes.Count];
     private ResourceTable? _table;
     private NodeSet _resourcesReported;
     private NodeSet _membersReported;
@@ -32,8 +32,8 @@ internal sealed class MemberReports(ManagerView view)
 
     /// <summary>Nodes that earlier incarnations of some member have seen (<see cref="RememberedNodes"/>).</summary>
     public NodeSet Remembered => view.Configuration.AllNodes
-        & (view.Current is { Level: < FeatureLevel.RememberedNodes } old
-            ? RememberedNodes.In(old.LastSeen)
+        & (view.Current is { Level: < FeatureLevel.RememberedNodes } olderLevelView
+            ? RememberedNodes.FromLastSeen(olderLevelView.LastSeen)
             : _remembered);
 
     /// <summary>Members of the view that have reported that they leave.</summary>
@@ -55,13 +55,13 @@ internal sealed class MemberReports(ManagerView view)
     public bool AreComplete => view.Current is not null && Reported.Contains(view.Members);
 
     /// <summary>Discards the reports of the previous view, because only reports sent in the new view count.</summary>
-    public void Begin(View begun)
+    public void BeginView(View newView)
     {
-        Seen |= begun.Nodes;
+        Seen |= newView.Nodes;
         _table?.Clear();
         IsShuttingDown = false;
         Orphans.Clear();
-        Array.Clear(_reportedUpTo);
+        Array.Clear(_reportedResourceCounts);
         _resourcesReported = NodeSet.Empty;
         _membersReported = NodeSet.Empty;
         Leaving = NodeSet.Empty;
@@ -76,15 +76,15 @@ internal sealed class MemberReports(ManagerView view)
     {
         _table = null;
         Seen &= view.Configuration.AllNodes;
-        view.Configuration.AllNodes.MakeRoomIn(ref _reportedUpTo);
-        Array.Clear(_reportedUpTo);
+        view.Configuration.AllNodes.MakeRoomIn(ref _reportedResourceCounts);
+        Array.Clear(_reportedResourceCounts);
         _resourcesReported = NodeSet.Empty;
     }
 
     /// <summary>
     /// Ignores reports from members that may have been sent actions, until each has confirmed the revocation.
     /// </summary>
-    public void Revoke(long upTo) => _revoking = (_revoking.Nodes | _resourcesReported, upTo);
+    public void BeginRevocation(long lastActionId) => _revoking = (_revoking.Nodes | _resourcesReported, lastActionId);
 
     public void OnRevoked(NodeId from, ActionsRevoked revoked)
     {
@@ -94,9 +94,9 @@ internal sealed class MemberReports(ManagerView view)
     /// <summary>Whether this part of a report follows the previous part, and may be accepted.</summary>
     public bool IsNextPart(NodeId from, NodeReport report)
     {
-        var follows = report.First == 0 || report.First == _reportedUpTo[from.Index];
-        return follows
-            && view.Understands(report)
+        var isInSequence = report.First == 0 || report.First == _reportedResourceCounts[from.Index];
+        return isInSequence
+            && view.IsCompatibleWith(report)
             && !_revoking.Nodes.Contains(from)
             && Orphans.HasListFor(from, report)
             && report.First + report.Statuses.Count <= view.Configuration.Resources.Count;
@@ -106,8 +106,8 @@ internal sealed class MemberReports(ManagerView view)
     /// Returns this node's index of the resource at the given position in a report, or -1 if this node's configuration
     /// lacks it.
     /// </summary>
-    public int ResourceAt(NodeReport report, int place) =>
-        view.Configuration.FindResource(report.Statuses[place].Resource, report.First + place);
+    public int FindResourceIndex(NodeReport report, int position) =>
+        view.Configuration.FindResource(report.Statuses[position].Resource, report.First + position);
 
     /// <summary>
     /// Records that a part of a member's resource report has been applied. Returns true if it was the last part.
@@ -115,9 +115,9 @@ internal sealed class MemberReports(ManagerView view)
     public bool RecordPart(NodeId from, NodeReport report)
     {
         Invariant.That(view.Members.Contains(from) && IsNextPart(from, report));
-        _reportedUpTo[from.Index] = report.First + report.Statuses.Count;
-        Invariant.That(_reportedUpTo[from.Index] <= view.Configuration.Resources.Count);
-        if (_reportedUpTo[from.Index] < view.Configuration.Resources.Count) return false;
+        _reportedResourceCounts[from.Index] = report.First + report.Statuses.Count;
+        Invariant.That(_reportedResourceCounts[from.Index] <= view.Configuration.Resources.Count);
+        if (_reportedResourceCounts[from.Index] < view.Configuration.Resources.Count) return false;
         Orphans.ApplyListFor(from, report);
         _resourcesReported += from;
         return true;
@@ -146,13 +146,13 @@ internal sealed class MemberReports(ManagerView view)
     /// Requests the reports that are missing. A member that installed the view first has reported before the
     /// coordinator was ready to receive it.
     /// </summary>
-    public void AskMissing(View asked, Effects effects)
+    public void RequestMissingReports(View currentView, Effects effects)
     {
-        var nodes = asked.Nodes - Reported;
+        var nodes = currentView.Nodes - Reported;
         Invariant.That(nodes.Contains(_revoking.Nodes));
         if (!_revoking.Nodes.IsEmpty && !view.IsOutdated)
-            effects.Send(_revoking.Nodes, new RevokeActions(asked.Id, _revoking.UpTo));
-        effects.Send(nodes, new NodeReportWanted(asked.Id));
-        effects.Send(nodes, new MemberReportWanted(asked.Id));
+            effects.Send(_revoking.Nodes, new RevokeActions(currentView.Id, _revoking.UpTo));
+        effects.Send(nodes, new NodeReportWanted(currentView.Id));
+        effects.Send(nodes, new MemberReportWanted(currentView.Id));
     }
 }

@@ -15,15 +15,15 @@ internal sealed class PlacementAttributes(ClusterConfiguration configuration, Pl
 {
     public PromotionScores Scores { get; } = new(configuration);
 
-    public NodeFacts Facts { get; } = new(configuration);
+    public RuleAttributes Facts { get; } = new(configuration);
 
-    public TicketStates Tickets { get; } = previous?.Tickets.For(configuration) ?? new(configuration);
+    public TicketStates Tickets { get; } = previous?.Tickets.CreateFor(configuration) ?? new(configuration);
 
-    public EarlierFailures Failures { get; } = new(configuration);
+    public FailureBans Failures { get; } = new(configuration);
 
     public PlacementLocks Locks { get; } = new(configuration, previous?.Locks);
 
-    public ShortDisks Disks { get; } = new(configuration, previous?.Disks);
+    public DiskShortageTracker Disks { get; } = new(configuration, previous?.Disks);
 
     /// <summary>Applies changed attributes. Returns true if anything that affects placement has changed.</summary>
     public bool Apply(AttributesChanged changed)

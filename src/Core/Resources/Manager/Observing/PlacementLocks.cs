@@ -19,51 +19,51 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
 
     // By the id of the group; null while the cluster has had no lock.
     private SortedDictionary<string, Entry>? _entries;
-    private long _lastNumber = previous?._lastNumber ?? 0;
+    private long _lastTimerNumber = previous?._lastTimerNumber ?? 0;
 
     public IReadOnlyList<PlacementLock> All { get; private set; } = [];
 
     /// <summary>Updates the locks from changed attributes. Returns true if a lock may have changed.</summary>
     public bool Apply(AttributesChanged changed)
     {
-        var isNew = changed.IsWhole && _entries is not null;
+        var hasChanged = changed.IsWhole && _entries is not null;
         if (changed.IsWhole) _entries = null;
         for (var i = 0; i < changed.Changes.Count; i++)
         {
             var (name, value) = changed.Changes[i];
             if (name.Scope != Scope) continue;
-            isNew = true;
+            hasChanged = true;
             if (value is null) Entries.Remove(name.Owner);
-            else Entries[name.Owner] = new Entry { Lock = Read(name.Owner, value) };
+            else Entries[name.Owner] = new Entry { Lock = ParseLock(name.Owner, value) };
         }
 
-        if (isNew) All = [.. Entries.Values.Select(entry => entry.Lock).OfType<PlacementLock>()];
+        if (hasChanged) All = [.. Entries.Values.Select(entry => entry.Lock).OfType<PlacementLock>()];
         Invariant.That(All.Count <= configuration.Groups.Count);
-        return isNew;
+        return hasChanged;
     }
 
     /// <summary>
     /// Starts the <c>shutdown-lock-limit</c> timers. Every node runs them, because it may become the coordinator.
     /// </summary>
-    public void ArmLimits(Effects effects)
+    public void StartExpiryTimers(Effects effects)
     {
         var limit = configuration.Properties.ShutdownLockLimit;
         if (_entries is null || limit == TimeSpan.Zero) return;
         foreach (var (group, entry) in _entries)
         {
             // Only a lock that names a node expires, and it needs only one timer.
-            if (entry is not { Number: 0, Lock.Node: not null }) continue;
+            if (entry is not { TimerNumber: 0, Lock.Node: not null }) continue;
             Invariant.That(!entry.IsExpired);
-            entry.Number = ++_lastNumber;
-            effects.After(limit, new ShutdownLockExpired(group, entry.Number));
+            entry.TimerNumber = ++_lastTimerNumber;
+            effects.After(limit, new ShutdownLockExpired(group, entry.TimerNumber));
         }
     }
 
     /// <summary>Marks a lock as expired. Returns false if the timer's lock no longer exists.</summary>
     public bool OnExpired(ShutdownLockExpired expired)
     {
-        Invariant.That(expired.Number <= _lastNumber);
-        if (!Entries.TryGetValue(expired.Group, out var entry) || entry.Number != expired.Number) return false;
+        Invariant.That(expired.Number <= _lastTimerNumber);
+        if (!Entries.TryGetValue(expired.Group, out var entry) || entry.TimerNumber != expired.Number) return false;
         entry.IsExpired = true;
         return true;
     }
@@ -76,26 +76,26 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
         if (!situation.KnowsState || situation.Reported != situation.Members) return;
         for (var i = 0; i < configuration.Groups.Count; i++)
         {
-            if (PlacementLock.MissingFor(configuration.Groups[i], situation) is not { } missing) continue;
-            var value = missing.Node is { } at ? configuration.NameOf(at) : NoNode;
-            Write(configuration.Groups[i].Id, value, effects);
+            if (PlacementLock.FindMissingLock(configuration.Groups[i], situation) is not { } missing) continue;
+            var value = missing.Node is { } node ? configuration.NameOf(node) : NoNode;
+            SubmitChange(configuration.Groups[i].Id, value, effects);
         }
         if (_entries is null) return;
         foreach (var (group, entry) in _entries)
             if (HasEnded(entry, situation, fenced))
-                Write(group, null, effects);
+                SubmitChange(group, null, effects);
     }
 
     /// <summary>
     /// Releases the resource's lock before a cleanup or refresh, and returns true if there was one. The sender repeats
     /// the request, which is then confirmed.
     /// </summary>
-    public bool MustReleaseFor(OperatorRequest request, Effects effects)
+    public bool TryReleaseFor(OperatorRequest request, Effects effects)
     {
         if (All.Count == 0 || request.Action is not (OperatorAction.Cleanup or OperatorAction.Refresh)) return false;
         var group = configuration.Groups[configuration.FindGroupWith(request.Subject)].Id;
         if (!Entries.ContainsKey(group)) return false;
-        Write(group, null, effects);
+        SubmitChange(group, null, effects);
         return true;
     }
 
@@ -119,20 +119,20 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     /// <summary>
     /// Parses a stored lock. Returns null if the configuration has changed and no longer has such a lock.
     /// </summary>
-    private PlacementLock? Read(string id, string value)
+    private PlacementLock? ParseLock(string id, string value)
     {
         Invariant.That(id != "");
         if (configuration.FindGroup(id) is not (>= 0 and var index)) return null;
         var group = configuration.Groups[index];
         var node = configuration.FindNode(value);
-        var isMeant = value == NoNode
+        var isConfigured = value == NoNode
             ? group.MultipleActive == MultipleActivePolicy.StopOnly
             : node is not null && configuration.Properties.ShutdownLock;
-        return isMeant && group.CloneOptions is null ? new PlacementLock(index, node) : null;
+        return isConfigured && group.CloneOptions is null ? new PlacementLock(index, node) : null;
     }
 
     /// <summary>Submits a change of a group's lock, unless one is pending. A null value removes the lock.</summary>
-    private void Write(string group, string? value, Effects effects)
+    private void SubmitChange(string group, string? value, Effects effects)
     {
         Invariant.That(value is not null || Entries.ContainsKey(group));
         if (!Entries.TryGetValue(group, out var entry))
@@ -155,7 +155,7 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
         public PlacementLock? Lock { get; init; }
 
         /// <summary>The number of its timer; zero if it has none.</summary>
-        public long Number { get; set; }
+        public long TimerNumber { get; set; }
 
         public bool IsExpired { get; set; }
 

@@ -12,16 +12,16 @@ internal sealed record PromotionBan(string Group, string Id, IReadOnlyList<strin
 {
     public const string Scope = "promotion-ban";
 
-    public AttributeName Name => new(Scope, Group, Id);
+    public AttributeName AttributeName => new(Scope, Group, Id);
 
     /// <summary>The attribute's value: the exempt nodes on the first line, followed by the original text.</summary>
     public string Value => $"{string.Join(' ', Exempt)}\n{Source}";
 
     /// <summary>Parses the attribute, or returns null if it is not a promotion ban.</summary>
-    public static PromotionBan? Read(AttributeName name, string? value) =>
+    public static PromotionBan? Parse(AttributeName name, string? value) =>
         name.Scope == Scope && value?.Split('\n', 2) is [var exempt, var source]
             ? new PromotionBan(name.Owner, name.Name, exempt.Split(' '), source)
             : null;
 
-    public bool Covers(string node) => !Exempt.Contains(node, StringComparer.OrdinalIgnoreCase);
+    public bool BansNode(string node) => !Exempt.Contains(node, StringComparer.OrdinalIgnoreCase);
 }

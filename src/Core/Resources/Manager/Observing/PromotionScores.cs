@@ -15,7 +15,7 @@ namespace Ocf.Resources;
 /// </remarks>
 internal sealed class PromotionScores(ClusterConfiguration configuration)
 {
-    private const string DataStatus = "-data-status";
+    private const string DataStatusSuffix = "-data-status";
 
     private readonly SortedDictionary<string, PromotionBan> _bans = new(StringComparer.Ordinal);
 
@@ -35,14 +35,14 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     public IReadOnlyList<(int Resource, NodeId Node)> Electable { get; private set; } = [];
 
     /// <inheritdoc cref="Situation.Databases"/>
-    public IReadOnlyList<DatabaseState?>? Databases { get; private set; } = NoEntries(configuration, generation: 0);
+    public IReadOnlyList<DatabaseState?>? Databases { get; private set; } = CreateEmptyDatabaseStates(configuration, generation: 0);
 
     /// <summary>Returns the names of the attributes that determine the score of a resource on a node.</summary>
-    public static AttributeName[] NamesOf(string node, string resource) =>
+    public static AttributeName[] GetAttributeNames(string node, string resource) =>
     [
         AttributeName.PromotionScore(node, resource),
         AttributeName.PromotionScore(node, resource) with { Scope = AttributeName.Permanent },
-        new(AttributeName.Permanent, node, resource + DataStatus),
+        new(AttributeName.Permanent, node, resource + DataStatusSuffix),
     ];
 
     /// <returns>True if scores, bans or database states may have changed.</returns>
@@ -55,48 +55,48 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
             Electable = [];
             _bans.Clear();
         }
-        var isNew = changed.IsWhole;
+        var hasChanged = changed.IsWhole;
         foreach (var (name, value) in changed.Changes)
-            isNew |= name.Scope == PromotionBan.Scope ? ApplyBan(name, value) : ApplyReport(name, value);
-        return ApplyDatabases(changed) | isNew;
+            hasChanged |= name.Scope == PromotionBan.Scope ? ApplyBan(name, value) : ApplyScoreOrStatus(name, value);
+        return ApplyDatabases(changed) | hasChanged;
     }
 
     /// <summary>Creates an empty state for each database, by resource index. Returns null if there is none.</summary>
-    private static DatabaseState?[]? NoEntries(ClusterConfiguration cluster, ulong generation) =>
+    private static DatabaseState?[]? CreateEmptyDatabaseStates(ClusterConfiguration cluster, ulong generation) =>
         cluster.Resources.Any(each => each.IsDatabase)
-            ? [.. cluster.Resources.Select(each => each.IsDatabase ? DatabaseState.In(generation) : null)]
+            ? [.. cluster.Resources.Select(each => each.IsDatabase ? DatabaseState.CreateEmpty(generation) : null)]
             : null;
 
     private bool ApplyDatabases(AttributesChanged changed)
     {
         if (Databases is null) return false;
-        var all = changed.IsWhole ? NoEntries(configuration, changed.Generation) : [.. Databases];
-        var isNew = false;
-        foreach (var change in changed.Changes.Where(each => each.Name.Scope == AttributeName.Database))
-            if (configuration.FindResource(change.Name.Owner) is >= 0 and var resource && all?[resource] is { } state)
+        var databases = changed.IsWhole ? CreateEmptyDatabaseStates(configuration, changed.Generation) : [.. Databases];
+        var hasChanged = false;
+        foreach (var change in changed.Changes.Where(each => each.Name.Scope == AttributeName.DatabaseScope))
+            if (configuration.FindResource(change.Name.Owner) is >= 0 and var resource && databases?[resource] is { } state)
             {
-                all[resource] = state.With(change.Name.Key, change.Value, change.Revision);
-                isNew = true;
+                databases[resource] = state.With(change.Name.Key, change.Value, change.Revision);
+                hasChanged = true;
             }
-        Databases = all;
-        return isNew;
+        Databases = databases;
+        return hasChanged;
     }
 
     private bool ApplyBan(AttributeName name, string? value)
     {
         if (configuration.FindGroup(name.Owner) is not (>= 0 and var group)) return false;
-        if (PromotionBan.Read(name, value) is { } ban) _bans[name.Key] = ban;
+        if (PromotionBan.Parse(name, value) is { } ban) _bans[name.Key] = ban;
         else _bans.Remove(name.Key);
         foreach (var member in configuration.Groups[group].Members)
         foreach (var node in configuration.AllNodes)
-            Update(member.Index, node);
+            RecomputeScore(member.Index, node);
         return true;
     }
 
     /// <summary>Applies a score or data status attribute. Returns false for any other attribute.</summary>
-    private bool ApplyReport(AttributeName name, string? value)
+    private bool ApplyScoreOrStatus(AttributeName name, string? value)
     {
-        if (ResourceOf(name) is not { } id || configuration.FindNode(name.Owner) is not { } node) return false;
+        if (ParseResourceId(name) is not { } id || configuration.FindNode(name.Owner) is not { } node) return false;
         if (configuration.FindResource(id) is not (>= 0 and var resource)) return false;
         _reported ??= new (int?, int?, string?)[configuration.Resources.Count, configuration.Nodes.Count];
         ref var reported = ref _reported[resource, node.Index];
@@ -106,12 +106,12 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         else reported.Permanent = value is null ? null : Score.Parse(value);
         // A score affects only its own node. A data status may affect the nodes that have none (see IsOutdated).
         foreach (var each in isScore ? NodeSet.Of(node) : configuration.AllNodes)
-            Update(resource, each);
+            RecomputeScore(resource, each);
         return true;
     }
 
     /// <summary>Recomputes one instance's score and electability from its attributes and the bans.</summary>
-    private void Update(int resource, NodeId node)
+    private void RecomputeScore(int resource, NodeId node)
     {
         var reported = _reported?[resource, node.Index] ?? default;
         var isOutdated = IsOutdated(configuration.Resources[resource], reported.Status);
@@ -120,7 +120,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         var isElectable = (reported.Status is "STREAMING|SYNC" or "STREAMING|ASYNC") && !isOutdated;
         foreach (var ban in _bans.Values)
             if (configuration.Groups[configuration.FindGroup(ban.Group)].Has(configuration.Resources[resource].Id)
-                && ban.Covers(configuration.NameOf(node)))
+                && ban.BansNode(configuration.NameOf(node)))
             {
                 score = Score.MinusInfinity;
                 isElectable = false;
@@ -132,10 +132,10 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     }
 
     /// <summary>Returns the resource id in the name of a score or data status attribute; otherwise null.</summary>
-    private static string? ResourceOf(AttributeName name) => name.Scope switch
+    private static string? ParseResourceId(AttributeName name) => name.Scope switch
     {
-        AttributeName.Permanent when name.Name.EndsWith(DataStatus, StringComparison.Ordinal) =>
-            name.Name[..^DataStatus.Length],
+        AttributeName.Permanent when name.Name.EndsWith(DataStatusSuffix, StringComparison.Ordinal) =>
+            name.Name[..^DataStatusSuffix.Length],
         AttributeName.Transient or AttributeName.Permanent => name.PromotedResource,
         _ => null,
     };

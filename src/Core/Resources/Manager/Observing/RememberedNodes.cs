@@ -22,14 +22,14 @@ internal sealed partial record SeenRecord([Max(255)] string Boot, NodeSet Seen, 
 internal sealed class RememberedNodes(ManagerView view)
 {
     private SeenRecord? _stored;
-    private string _boot = "";
+    private string _bootId = "";
 
     public NodeSet Nodes { get; private set; }
 
     /// <summary>
     /// Returns the nodes that have ever been in a view. Used when no record distinguishes a reboot from a restart.
     /// </summary>
-    public static NodeSet In(IReadOnlyList<ulong> lastSeen)
+    public static NodeSet FromLastSeen(IReadOnlyList<ulong> lastSeen)
     {
         var nodes = NodeSet.Empty;
         for (var i = 0; i < lastSeen.Count; i++)
@@ -40,10 +40,10 @@ internal sealed class RememberedNodes(ManagerView view)
 
     public void OnStarted(Started started)
     {
-        _boot = started.Boot;
+        _bootId = started.Boot;
         _stored = started.Records.OfType<SeenRecord>().SingleOrDefault();
-        if (_stored is null) Nodes = In(started.History?.LastSeen ?? []);
-        else Nodes = _stored.Boot == _boot ? _stored.Seen : _stored.Lost;
+        if (_stored is null) Nodes = FromLastSeen(started.History?.LastSeen ?? []);
+        else Nodes = _stored.Boot == _bootId ? _stored.Seen : _stored.Lost;
     }
 
     /// <summary>
@@ -54,7 +54,7 @@ internal sealed class RememberedNodes(ManagerView view)
         if (current.Level < FeatureLevel.RememberedNodes) return;
         if (_stored is null && view.Configuration.Properties.StartupFencing) return;
         var allSeen = Nodes | seen;
-        var record = new SeenRecord(_boot, Seen: allSeen, Lost: allSeen - current.Nodes);
+        var record = new SeenRecord(_bootId, Seen: allSeen, Lost: allSeen - current.Nodes);
         if (record == _stored) return;
         _stored = record;
         effects.Write(record);

@@ -7,66 +7,66 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class ReportedOrphans
 {
-    private static readonly Comparer<(string Id, NodeId Node)> ByName = Comparer<(string Id, NodeId Node)>.Create(
-        (one, other) => one.Id == other.Id
-            ? one.Node.Index - other.Node.Index
-            : string.CompareOrdinal(one.Id, other.Id));
+    private static readonly Comparer<(string Id, NodeId Node)> ByIdThenNode = Comparer<(string Id, NodeId Node)>.Create(
+        (left, right) => left.Id == right.Id
+            ? left.Node.Index - right.Node.Index
+            : string.CompareOrdinal(left.Id, right.Id));
 
-    private readonly SortedDictionary<(string Id, NodeId Node), Orphan> _all = new(ByName);
+    private readonly SortedDictionary<(string Id, NodeId Node), Orphan> _orphans = new(ByIdThenNode);
 
     // By node: the parts of a full list. The list takes effect only with the node report that follows it.
-    private readonly SortedDictionary<byte, List<OrphanStatus>> _listed = [];
+    private readonly SortedDictionary<byte, List<OrphanStatus>> _pendingLists = [];
 
-    public IReadOnlyCollection<Orphan> All => _all.Values;
+    public IReadOnlyCollection<Orphan> All => _orphans.Values;
 
     public void Clear()
     {
-        _all.Clear();
-        _listed.Clear();
+        _orphans.Clear();
+        _pendingLists.Clear();
     }
 
-    public bool AreOn(NodeId node) => All.Any(each => each.Node == node);
+    public bool HasAnyOn(NodeId node) => All.Any(each => each.Node == node);
 
     /// <summary>Applies a change at once, or collects one part of a full list. Part 1 begins a new list.</summary>
     public void Apply(NodeId from, OrphanReport report)
     {
-        if (report.Part == 1) _listed[from.Index] = [];
-        if (report.IsChange) Set(from, report.Orphans);
-        else _listed.GetValueOrDefault(from.Index)?.AddRange(report.Orphans);
+        if (report.Part == 1) _pendingLists[from.Index] = [];
+        if (report.IsChange) ApplyStatuses(from, report.Orphans);
+        else _pendingLists.GetValueOrDefault(from.Index)?.AddRange(report.Orphans);
     }
 
     /// <summary>
     /// Whether the node's orphan list is complete. False if a part arrived before this node had the view.
     /// </summary>
     public bool HasListFor(NodeId from, NodeReport report) =>
-        report.Orphans == 0 || report.Orphans == _listed.GetValueOrDefault(from.Index)?.Count;
+        report.Orphans == 0 || report.Orphans == _pendingLists.GetValueOrDefault(from.Index)?.Count;
 
     /// <summary>Replaces the node's orphans with the list collected before this node report.</summary>
     public void ApplyListFor(NodeId from, NodeReport report)
     {
-        if (_all.Count > 0)
-            foreach (var key in _all.Keys.ToArray())
+        if (_orphans.Count > 0)
+            foreach (var key in _orphans.Keys.ToArray())
                 if (key.Node == from)
-                    _all.Remove(key);
-        if (_listed.Remove(from.Index, out var list) && report.Orphans > 0) Set(from, list);
+                    _orphans.Remove(key);
+        if (_pendingLists.Remove(from.Index, out var list) && report.Orphans > 0) ApplyStatuses(from, list);
     }
 
     /// <summary>Records that a stop has been sent for the orphan.</summary>
-    public void MarkOrdered(Orphan orphan) => _all[(orphan.Id, orphan.Node)] = orphan with { IsOrdered = true };
+    public void MarkStopSent(Orphan orphan) => _orphans[(orphan.Id, orphan.Node)] = orphan with { IsOrdered = true };
 
     /// <summary>
     /// Forgets which stops were sent, so that the next plan repeats those that have not been answered.
     /// </summary>
-    public void ForgetOrders()
+    public void ForgetSentStops()
     {
-        foreach (var orphan in All.Where(each => each.IsOrdered).ToArray()) Set(orphan.Node, [orphan.Status]);
+        foreach (var orphan in All.Where(each => each.IsOrdered).ToArray()) ApplyStatuses(orphan.Node, [orphan.Status]);
     }
 
     /// <summary>Records the statuses that a node has reported. An orphan that has stopped is removed.</summary>
-    private void Set(NodeId node, IEnumerable<OrphanStatus> statuses)
+    private void ApplyStatuses(NodeId node, IEnumerable<OrphanStatus> statuses)
     {
         foreach (var status in statuses)
-            if (status.State == ResourceState.Stopped) _all.Remove((status.Resource, node));
-            else _all[(status.Resource, node)] = new Orphan(node, status);
+            if (status.State == ResourceState.Stopped) _orphans.Remove((status.Resource, node));
+            else _orphans[(status.Resource, node)] = new Orphan(node, status);
     }
 }

@@ -33,10 +33,10 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
     /// Creates the instance for a new configuration. It copies the leases, because only the attributes are raised
     /// again.
     /// </summary>
-    public TicketStates For(ClusterConfiguration next)
+    public TicketStates CreateFor(ClusterConfiguration next)
     {
         var states = new TicketStates(next) { _leases = _leases };
-        states.Renew();
+        states.RebuildLists();
         return states;
     }
 
@@ -46,31 +46,31 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
         var leases = changed.Leases.Select(each => (each.Ticket, each.State)).ToList();
         if (leases.SequenceEqual(_leases)) return false;
         _leases = leases;
-        Renew();
+        RebuildLists();
         return true;
     }
 
     /// <summary>Applies changed ticket attributes. Returns true if the tickets may have changed.</summary>
     public bool Apply(AttributesChanged changed)
     {
-        var isNew = (changed.IsWhole && _states.Count > 0) || (changed.IsCurrent && !AreKnown);
+        var hasChanged = (changed.IsWhole && _states.Count > 0) || (changed.IsCurrent && !AreKnown);
         AreKnown |= changed.IsCurrent;
         if (changed.IsWhole) _states.Clear();
         foreach (var (name, value) in changed.Changes)
         {
-            if (name != AttributeName.Ticket(name.Owner) || configuration.FindArbitrated(name.Owner) is not null)
+            if (name != AttributeName.Ticket(name.Owner) || configuration.FindArbitratedTicket(name.Owner) is not null)
                 continue;
             if (!configuration.Tickets.Any(each => each.Ticket == name.Owner)) continue;
-            isNew = true;
+            hasChanged = true;
             if (value is null) _states.Remove(name.Owner);
             else _states[name.Owner] = value;
         }
 
-        if (isNew) Renew();
-        return isNew;
+        if (hasChanged) RebuildLists();
+        return hasChanged;
     }
 
-    private void Renew()
+    private void RebuildLists()
     {
         All =
         [

@@ -5,7 +5,7 @@ namespace Ocf.Resources.Scheduling;
 
 /// <summary>
 /// The dependency graph of all candidate steps of a plan. Each step has two flags, required and possible, which
-/// propagate along the links. <see cref="Settle"/> runs that propagation to a fixed point, after which the plan
+/// propagate along the links. <see cref="PropagateFlags"/> runs that propagation to a fixed point, after which the plan
 /// consists of the steps that are both.
 /// </summary>
 internal sealed class ActionGraph(int capacity)
@@ -16,7 +16,7 @@ internal sealed class ActionGraph(int capacity)
     public List<ClusterAction> Actions { get; } = new(capacity);
 
     /// <summary>
-    /// Adds a step. If <paramref name="least"/> is positive, the step is a pseudo-action that is possible only while at
+    /// Adds a step. If <paramref name="minPredecessors"/> is positive, the step is a pseudo-action that is possible only while at
     /// least that many of its predecessors are.
     /// </summary>
     public ClusterAction Add(
@@ -25,17 +25,17 @@ internal sealed class ActionGraph(int capacity)
         Node? node,
         bool isRequired,
         string reason = "",
-        long interval = 0,
-        int least = 0)
+        long intervalMs = 0,
+        int minPredecessors = 0)
     {
-        Invariant.That(interval >= 0 && least >= 0);
+        Invariant.That(intervalMs >= 0 && minPredecessors >= 0);
         var action = new ClusterAction(Actions.Count, task, instance, node)
         {
-            IntervalMs = interval,
+            IntervalMs = intervalMs,
             IsRequired = isRequired,
             Reason = reason,
-            LeastBefore = least,
-            IsPseudo = least > 0,
+            MinPossiblePredecessors = minPredecessors,
+            IsPseudo = minPredecessors > 0,
         };
         Actions.Add(action);
         return action;
@@ -49,45 +49,45 @@ internal sealed class ActionGraph(int capacity)
     }
 
     /// <summary>
-    /// Propagates only impossibility. This must run before <see cref="Settle"/>, because a requirement is never
+    /// Propagates only impossibility. This must run before <see cref="PropagateFlags"/>, because a requirement is never
     /// withdrawn: a start that proves impossible later would already have restarted its followers, and would do so in
     /// each plan (scenario an-instance-that-cannot-start-restarts-nothing).
     /// </summary>
-    public void RuleOut()
+    public void PropagateImpossibility()
     {
         _changed.Clear();
         foreach (var action in Actions)
-            if (!action.IsPossible || action.LeastBefore > 0)
+            if (!action.IsPossible || action.MinPossiblePredecessors > 0)
                 _changed.Enqueue(action);
         while (_changed.TryDequeue(out var action))
         {
-            if (action.LeastBefore > 0) Count(action);
-            foreach (var (then, link) in action.After) SpreadImpossible(action, then, link);
+            if (action.MinPossiblePredecessors > 0) ForbidIfTooFewPredecessors(action);
+            foreach (var (then, link) in action.Successors) PropagateImpossibilityAlongLink(action, then, link);
         }
     }
 
     /// <summary>
     /// Propagates the required and impossible flags along the links. Both sets only grow, so this terminates.
     /// </summary>
-    public void Settle()
+    public void PropagateFlags()
     {
         _changed.Clear();
         foreach (var action in Actions)
-            if (action.IsRequired || !action.IsPossible || action.LeastBefore > 0)
+            if (action.IsRequired || !action.IsPossible || action.MinPossiblePredecessors > 0)
                 _changed.Enqueue(action);
         while (_changed.TryDequeue(out var action))
         {
-            if (action is { IsPossible: false, Undo: { } undo }) Require(undo, "impossible", action);
-            if (action.LeastBefore > 0) Count(action);
-            foreach (var (then, link) in action.After) Spread(action, then, link);
-            foreach (var (first, link) in action.Before) Spread(first, action, link);
+            if (action is { IsPossible: false, Fallback: { } fallback }) Require(fallback, "impossible", action);
+            if (action.MinPossiblePredecessors > 0) ForbidIfTooFewPredecessors(action);
+            foreach (var (then, link) in action.Successors) PropagateAlongLink(action, then, link);
+            foreach (var (first, link) in action.Predecessors) PropagateAlongLink(first, action, link);
         }
 
         // Every impossible step that has a fallback must now require it.
-        Invariant.That(Actions.TrueForAll(action => action is not { IsPossible: false, Undo.IsRequired: false }));
+        Invariant.That(Actions.TrueForAll(action => action is not { IsPossible: false, Fallback.IsRequired: false }));
     }
 
-    private void Spread(ClusterAction first, ClusterAction then, Link link)
+    private void PropagateAlongLink(ClusterAction first, ClusterAction then, Link link)
     {
         Invariant.That(first != then);
         if ((link & Link.RequiresThen) != 0 && first is { IsPlanned: true, IsMigration: false })
@@ -104,26 +104,26 @@ internal sealed class ActionGraph(int capacity)
         }
 
         if ((link & Link.RequiresFirst) != 0 && then.IsRequired) Require(first, "required", then);
-        SpreadImpossible(first, then, link);
+        PropagateImpossibilityAlongLink(first, then, link);
     }
 
-    private void SpreadImpossible(ClusterAction first, ClusterAction then, Link link)
+    private void PropagateImpossibilityAlongLink(ClusterAction first, ClusterAction then, Link link)
     {
         if (first.IsPossible) return;
         if ((link & Link.NeedsFirst) != 0 || ((link & Link.NeedsFirstToAct) != 0 && then.IsRequired))
             Forbid(then, "impossible", first);
-        if (then.LeastBefore > 0) Count(then);
+        if (then.MinPossiblePredecessors > 0) ForbidIfTooFewPredecessors(then);
     }
 
-    private void Count(ClusterAction action)
+    private void ForbidIfTooFewPredecessors(ClusterAction action)
     {
-        Invariant.That(action.LeastBefore > 0);
-        var possible = 0;
-        var missing = default(Instance);
-        foreach (var (first, _) in action.Before)
-            if (first.IsPossible) possible++;
-            else missing ??= first.Instance;
-        if (possible < action.LeastBefore) Forbid(action, "too few instances", missing);
+        Invariant.That(action.MinPossiblePredecessors > 0);
+        var possibleCount = 0;
+        var firstImpossibleInstance = default(Instance);
+        foreach (var (first, _) in action.Predecessors)
+            if (first.IsPossible) possibleCount++;
+            else firstImpossibleInstance ??= first.Instance;
+        if (possibleCount < action.MinPossiblePredecessors) Forbid(action, "too few instances", firstImpossibleInstance);
     }
 
     /// <summary>Marks a step as required, unless it is fixed. An earlier reason is kept.</summary>
@@ -150,21 +150,21 @@ internal sealed class ActionGraph(int capacity)
     }
 
     /// <summary>Requires an action because of another. The reason text is built only if the action changes.</summary>
-    private void Require(ClusterAction action, string reason, ClusterAction because)
+    private void Require(ClusterAction action, string reason, ClusterAction trigger)
     {
-        if (!action.IsRequired && !action.IsFixed) Require(action, $"{reason} {Name(because)}", Owner(because, action));
+        if (!action.IsRequired && !action.IsFixed) Require(action, $"{reason} {Describe(trigger)}", FindCause(trigger, action));
     }
 
-    private void Forbid(ClusterAction action, string reason, ClusterAction because)
+    private void Forbid(ClusterAction action, string reason, ClusterAction trigger)
     {
-        if (action.IsPossible) Forbid(action, $"{reason} {Name(because)}", Owner(because, action));
+        if (action.IsPossible) Forbid(action, $"{reason} {Describe(trigger)}", FindCause(trigger, action));
     }
 
-    private static string Name(ClusterAction action) => $"{action.Instance?.Id ?? action.Node?.Name} {action.Task}";
+    private static string Describe(ClusterAction action) => $"{action.Instance?.Id ?? action.Node?.Name} {action.Task}";
 
     /// <summary>
     /// Returns the other resource to blame: that of the triggering step, or else that step's own cause.
     /// </summary>
-    private static Instance? Owner(ClusterAction because, ClusterAction action) =>
-        because.Instance is { } other && other != action.Instance ? other : because.Cause;
+    private static Instance? FindCause(ClusterAction trigger, ClusterAction action) =>
+        trigger.Instance is { } other && other != action.Instance ? other : trigger.Cause;
 }

@@ -35,13 +35,13 @@ internal enum Link
 /// </summary>
 internal sealed class ClusterAction(int index, string task, Instance? instance, Node? node)
 {
-    private LinkList _before;
-    private LinkList _after;
+    private LinkList _predecessors;
+    private LinkList _successors;
 
     public int Index { get; } = index;
 
     /// <summary>The step's position in the execution order; -1 if the plan does not contain it.</summary>
-    public int Place { get; set; } = -1;
+    public int ExecutionIndex { get; set; } = -1;
 
     /// <summary>The name of the step, such as <c>start</c>, <c>monitor</c> or <c>reboot</c>.</summary>
     public string Task { get; } = task;
@@ -84,48 +84,48 @@ internal sealed class ClusterAction(int index, string task, Instance? instance, 
     /// <summary>
     /// The step that becomes required if this one is impossible. For a start it is the stop of what is running.
     /// </summary>
-    public ClusterAction? Undo { get; set; }
+    public ClusterAction? Fallback { get; set; }
 
     /// <summary>The minimum number of preceding steps that must be possible; zero for no minimum.</summary>
-    public int LeastBefore { get; init; }
+    public int MinPossiblePredecessors { get; init; }
 
-    public ReadOnlySpan<(ClusterAction First, Link Link)> Before => _before.All;
+    public ReadOnlySpan<(ClusterAction First, Link Link)> Predecessors => _predecessors.All;
 
-    public ReadOnlySpan<(ClusterAction Then, Link Link)> After => _after.All;
+    public ReadOnlySpan<(ClusterAction Then, Link Link)> Successors => _successors.All;
 
     public static void Connect(ClusterAction first, ClusterAction then, Link link)
     {
         Invariant.That(first != then);
-        first._after.Add(then, link);
-        then._before.Add(first, link);
+        first._successors.Add(then, link);
+        then._predecessors.Add(first, link);
     }
 
     /// <summary>
     /// Returns the indexes of all steps that wait for this one, directly or not. A link from one of them would close a
     /// cycle.
     /// </summary>
-    public SortedSet<int> Followers()
+    public SortedSet<int> FindTransitiveSuccessors()
     {
-        var seen = new SortedSet<int>();
-        var open = new Stack<ClusterAction>([this]);
-        while (open.TryPop(out var action))
-            foreach (var (next, _) in action.After)
-                if ((next.IsPlanned || next.LeastBefore > 0) && seen.Add(next.Index))
-                    open.Push(next);
-        return seen;
+        var visited = new SortedSet<int>();
+        var pending = new Stack<ClusterAction>([this]);
+        while (pending.TryPop(out var action))
+            foreach (var (next, _) in action.Successors)
+                if ((next.IsPlanned || next.MinPossiblePredecessors > 0) && visited.Add(next.Index))
+                    pending.Push(next);
+        return visited;
     }
 
     /// <summary>Returns the execution positions of the directly preceding steps, in ascending order.</summary>
-    public int[] PlacesBefore()
+    public int[] GetPredecessorExecutionIndexes()
     {
-        List<int>? places = null;
-        foreach (var (first, _) in Before)
+        List<int>? indexes = null;
+        foreach (var (first, _) in Predecessors)
         {
-            if (first.Place < 0) continue;
-            places ??= [];
-            places.Add(first.Place);
+            if (first.ExecutionIndex < 0) continue;
+            indexes ??= [];
+            indexes.Add(first.ExecutionIndex);
         }
-        return places is { Count: > 1 } ? [.. places.Order().Distinct()] : places?.ToArray() ?? [];
+        return indexes is { Count: > 1 } ? [.. indexes.Order().Distinct()] : indexes?.ToArray() ?? [];
     }
 
     public override string ToString() => $"{Instance?.Id}_{Task}_{IntervalMs}@{Node}";

@@ -9,48 +9,48 @@ internal static class ExecutionOrder
     /// Returns the steps in execution order. Among the ready steps, the one with the lowest index comes next. Steps
     /// that wait for each other in a cycle are forbidden, and so are the steps after them.
     /// </summary>
-    public static ClusterAction[] Of(ActionGraph graph)
+    public static ClusterAction[] Sort(ActionGraph graph)
     {
         var count = graph.Actions.Count(IsInPlan);
         if (count == 0) return [];
-        var isIn = new bool[graph.Actions.Count];
+        var isInPlan = new bool[graph.Actions.Count];
         // By step: how many of its predecessors are not in the order yet.
-        var waits = new int[graph.Actions.Count];
+        var pendingPredecessors = new int[graph.Actions.Count];
         var ordered = new ClusterAction[count];
-        var done = 0;
+        var orderedCount = 0;
         // Steps that the scan skipped, and that have become ready since.
-        var passed = new PriorityQueue<ClusterAction, int>();
-        foreach (var action in graph.Actions) isIn[action.Index] = IsInPlan(action);
+        var readyBehindScan = new PriorityQueue<ClusterAction, int>();
+        foreach (var action in graph.Actions) isInPlan[action.Index] = IsInPlan(action);
         foreach (var action in graph.Actions)
-            if (isIn[action.Index])
-                foreach (var (before, _) in action.Before)
-                    if (isIn[before.Index])
-                        waits[action.Index]++;
+            if (isInPlan[action.Index])
+                foreach (var (predecessor, _) in action.Predecessors)
+                    if (isInPlan[predecessor.Index])
+                        pendingPredecessors[action.Index]++;
         foreach (var action in graph.Actions)
         {
-            if (!isIn[action.Index] || waits[action.Index] > 0) continue;
+            if (!isInPlan[action.Index] || pendingPredecessors[action.Index] > 0) continue;
             Append(action, action.Index);
-            while (passed.TryDequeue(out var next, out _)) Append(next, action.Index);
+            while (readyBehindScan.TryDequeue(out var next, out _)) Append(next, action.Index);
         }
 
         // A step that still has a predecessor left is in a cycle, or behind one.
         foreach (var action in graph.Actions)
-            if (isIn[action.Index] && waits[action.Index] > 0)
+            if (isInPlan[action.Index] && pendingPredecessors[action.Index] > 0)
                 graph.Forbid(action, "it would have to wait for itself");
-        Array.Resize(ref ordered, done);
+        Array.Resize(ref ordered, orderedCount);
         return ordered;
 
         // Appends a step and releases its successors. The scan will reach those with a higher index by itself.
-        void Append(ClusterAction next, int place)
+        void Append(ClusterAction next, int scanIndex)
         {
-            Invariant.That(isIn[next.Index]);
-            next.Place = done;
-            ordered[done++] = next;
-            foreach (var (then, _) in next.After)
+            Invariant.That(isInPlan[next.Index]);
+            next.ExecutionIndex = orderedCount;
+            ordered[orderedCount++] = next;
+            foreach (var (successor, _) in next.Successors)
             {
-                if (!isIn[then.Index]) continue;
-                waits[then.Index]--;
-                if (waits[then.Index] == 0 && then.Index < place) passed.Enqueue(then, then.Index);
+                if (!isInPlan[successor.Index]) continue;
+                pendingPredecessors[successor.Index]--;
+                if (pendingPredecessors[successor.Index] == 0 && successor.Index < scanIndex) readyBehindScan.Enqueue(successor, successor.Index);
             }
         }
     }
@@ -61,9 +61,9 @@ internal static class ExecutionOrder
     /// </summary>
     private static bool IsInPlan(ClusterAction action)
     {
-        if (action.IsPlanned || action is not { LeastBefore: > 0, IsPossible: true }) return action.IsPlanned;
-        foreach (var (before, _) in action.Before)
-            if (before.IsPlanned)
+        if (action.IsPlanned || action is not { MinPossiblePredecessors: > 0, IsPossible: true }) return action.IsPlanned;
+        foreach (var (predecessor, _) in action.Predecessors)
+            if (predecessor.IsPlanned)
                 return true;
         return false;
     }

@@ -22,7 +22,7 @@ internal sealed class FencingSteps
         {
             if (!node.IsUnclean || state.Options.Maintenance) continue;
             if (!state.Options.FencingEnabled && node.Kind != NodeKind.Guest) continue;
-            if (state.Has(Quirk.FencingNeedsResources) && !state.Resources.Exists(Placement.IsManaged)) continue;
+            if (state.HasQuirk(Quirk.FencingNeedsResources) && !state.Resources.Exists(Placement.IsManaged)) continue;
             var fence = graph.Add(
                 state.Options.FencingAction, instance: null, node, isRequired: true, node.FenceReason ?? "unclean");
             // A guest needs no fence device, because it ends with its container.
@@ -35,7 +35,7 @@ internal sealed class FencingSteps
     /// <summary>
     /// Turns a stop on a node that will be fenced into a pseudo-action, because fencing stops the resource.
     /// </summary>
-    public void ReplaceStop(ClusterAction stop, Node node)
+    public void ReplaceStopWithFencing(ClusterAction stop, Node node)
     {
         Invariant.That(stop.Node == node);
         if (_fences[node.Index] is not { } fence) return;
@@ -46,7 +46,7 @@ internal sealed class FencingSteps
     /// <summary>
     /// Orders a start after all fencing steps, because the resource may have been started on any unclean node.
     /// </summary>
-    public void DelayStart(ClusterAction start, Instance instance)
+    public void OrderStartAfterFencing(ClusterAction start, Instance instance)
     {
         Invariant.That(start.Instance == instance);
         if (!instance.NeedsFencing) return;
@@ -61,7 +61,7 @@ internal sealed class FencingSteps
     /// <summary>
     /// Orders a promotion after all fencing steps, because a lost node may still have the promoted instance.
     /// </summary>
-    public void DelayPromotion(ClusterAction promote)
+    public void OrderPromotionAfterFencing(ClusterAction promote)
     {
         Invariant.That(promote.Action == AgentAction.Promote);
         foreach (var fence in _fences)

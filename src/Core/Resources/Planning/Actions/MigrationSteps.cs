@@ -10,45 +10,45 @@ namespace Ocf.Resources.Scheduling;
 internal sealed class MigrationSteps(ActionGraph graph)
 {
     // By the index of the instance; null if nothing migrates.
-    private SortedDictionary<int, Move>? _moves;
+    private SortedDictionary<int, Move>? _migrations;
 
     /// <summary>Whether the instance is allowed and healthy enough to migrate from its node to its target.</summary>
-    public static bool IsPossible(Instance instance)
+    public static bool CanMigrate(Instance instance)
     {
         Invariant.That(instance.IsPrimitive);
         // By default, only the connection to a remote node without a container migrates.
         var isAllowed = instance.Settings.AllowsMigration ?? instance is { RemoteNode: not null, Container: null };
         if (!isAllowed || instance.IsFailed || instance.IsOnlyInferred || instance.IsStarting) return false;
         if (instance.Target is not { } target) return false;
-        if (instance.PartialMigration is { } half) return half.Target == target;
+        if (instance.PartialMigration is { } partialMigration) return partialMigration.Target == target;
         return instance.RunningOn is [var source] && source != target && source is { IsOnline: true, IsUnclean: false };
     }
 
     /// <summary>Whether a migration takes the place of the planned stop and start.</summary>
-    public static bool IsPlanned(ResourceSteps steps) =>
-        steps.Start is { IsPlanned: true, IsMigration: true } && !IsAwaited(steps);
+    public static bool IsMigrationPlanned(ResourceSteps steps) =>
+        steps.Start is { IsPlanned: true, IsMigration: true } && !IsStopNeededByDemotion(steps);
 
     /// <summary>Adds the steps of every planned migration, and orders them after their prerequisites.</summary>
-    public void Add(List<ResourceSteps> all)
+    public void Add(List<ResourceSteps> allSteps)
     {
-        foreach (var steps in all)
+        foreach (var steps in allSteps)
         {
             Invariant.That(!steps.IsMigrating);
-            if (IsPlanned(steps) && steps.Start is { } start) Add(steps, start);
+            if (IsMigrationPlanned(steps) && steps.Start is { } start) Add(steps, start);
         }
 
-        if (_moves is null) return;
-        foreach (var move in _moves.Values) Order(move);
+        if (_migrations is null) return;
+        foreach (var migration in _migrations.Values) OrderAfterPrerequisites(migration);
     }
 
     /// <summary>
     /// Whether a planned demotion of another resource needs this resource to stop first, which rules out a migration.
     /// </summary>
-    private static bool IsAwaited(ResourceSteps steps)
+    private static bool IsStopNeededByDemotion(ResourceSteps steps)
     {
         Invariant.That(steps.Start is not null);
         foreach (var stop in steps.Stops)
-            foreach (var (then, link) in stop.After)
+            foreach (var (then, link) in stop.Successors)
                 if ((link & Link.NeedsFirst) != 0 && then is { IsPlanned: true, Action: AgentAction.Demote }
                     && then.Instance != steps.Instance)
                     return true;
@@ -58,25 +58,25 @@ internal sealed class MigrationSteps(ActionGraph graph)
     private void Add(ResourceSteps steps, ClusterAction start)
     {
         var instance = steps.Instance;
-        var half = instance.PartialMigration;
-        var source = half?.Source ?? instance.RunningOn[0];
+        var partialMigration = instance.PartialMigration;
+        var source = partialMigration?.Source ?? instance.RunningOn[0];
         Invariant.That(source != start.Node);
-        var arrive = graph.Add(AgentAction.MigrateFrom, instance, start.Node, isRequired: true, "moves alive");
+        var migrateFrom = graph.Add(AgentAction.MigrateFrom, instance, start.Node, isRequired: true, "moves alive");
         // A migration that is half done needs only its migrate_from.
-        var first = half is null
+        var firstStep = partialMigration is null
             ? graph.Add(AgentAction.MigrateTo, instance, source, isRequired: true, "moves alive")
-            : arrive;
-        if (first != arrive) ClusterAction.Connect(first, arrive, Link.NeedsFirst);
-        _moves ??= [];
-        _moves.Add(instance.Index, new Move(steps, first, arrive));
+            : migrateFrom;
+        if (firstStep != migrateFrom) ClusterAction.Connect(firstStep, migrateFrom, Link.NeedsFirst);
+        _migrations ??= [];
+        _migrations.Add(instance.Index, new Move(steps, firstStep, migrateFrom));
         start.IsPseudo = true;
         foreach (var stop in steps.Stops)
         {
-            if (stop.Node == source) ClusterAction.Connect(arrive, stop, Link.Order);
+            if (stop.Node == source) ClusterAction.Connect(migrateFrom, stop, Link.Order);
             // Stop the leftovers of an earlier migration first
             // (scenario a-resource-migrates-back-to-what-it-has-left-behind).
-            else if (stop.Node is { } node && instance.Leftovers.Contains(node))
-                ClusterAction.Connect(stop, first, Link.Order);
+            else if (stop.Node is { } node && instance.LeftoverNodes.Contains(node))
+                ClusterAction.Connect(stop, firstStep, Link.Order);
             else stop.IsRequired = false;
         }
 
@@ -88,21 +88,21 @@ internal sealed class MigrationSteps(ActionGraph graph)
     /// target and the dependents on the source have stopped. If that is another migration, it waits only for the
     /// arrival.
     /// </summary>
-    private void Order(Move move)
+    private void OrderAfterPrerequisites(Move migration)
     {
-        Invariant.That(_moves is not null && move.Steps.Start is not null);
-        if (move.First == move.Arrival) return;
-        foreach (var own in move.Steps.Stops.Append(move.Steps.Start))
-            foreach (var (before, _) in own.Before)
+        Invariant.That(_migrations is not null && migration.Steps.Start is not null);
+        if (migration.First == migration.Arrival) return;
+        foreach (var replacedStep in migration.Steps.Stops.Append(migration.Steps.Start))
+            foreach (var (predecessor, _) in replacedStep.Predecessors)
             {
-                if (before.Instance == own.Instance) continue;
-                var other = _moves.GetValueOrDefault(before.Instance?.Index ?? -1);
-                if (other is not null && before.Action != AgentAction.Start) continue;
-                var awaited = other?.Arrival ?? before;
+                if (predecessor.Instance == replacedStep.Instance) continue;
+                var otherMigration = _migrations.GetValueOrDefault(predecessor.Instance?.Index ?? -1);
+                if (otherMigration is not null && predecessor.Action != AgentAction.Start) continue;
+                var prerequisite = otherMigration?.Arrival ?? predecessor;
 
                 // Skip a link that would close a cycle.
-                if (!move.First.Followers().Contains(awaited.Index))
-                    ClusterAction.Connect(awaited, move.First, Link.Order);
+                if (!migration.First.FindTransitiveSuccessors().Contains(prerequisite.Index))
+                    ClusterAction.Connect(prerequisite, migration.First, Link.Order);
             }
     }
 

@@ -9,18 +9,18 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTable table)
 {
-    public void Add()
+    public void AddProbes()
     {
         if (!state.Options.StartupProbes) return;
         foreach (var node in state.Nodes)
         {
             // A remote node or guest that is offline can be probed if the plan opens its connection.
-            var isReached = node.IsOnline || node is { Kind: NodeKind.Remote, Connection.Target: not null }
+            var isReachable = node.IsOnline || node is { Kind: NodeKind.Remote, Connection.Target: not null }
                 || node is { Connection: { Target: not null, Container: { IsActive: true, IsFailed: false } } };
-            if (!isReached || node.IsUnclean || node.Connection is { IsOrphan: true }) continue;
-            if (!node.Attributes.Flag("probe_complete", otherwise: true)) continue;
+            if (!isReachable || node.IsUnclean || node.Connection is { IsOrphan: true }) continue;
+            if (!node.Attributes.GetBoolean("probe_complete", defaultValue: true)) continue;
             if (IsGuestAboutToRestart(node)) continue;
-            foreach (var resource in state.Resources) Add(resource, node);
+            foreach (var resource in state.Resources) AddProbes(resource, node);
         }
     }
 
@@ -34,57 +34,57 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         return container.Target != host || container.MustRestart || connection.Target is null;
     }
 
-    private void Add(Instance resource, Node node)
+    private void AddProbes(Instance resource, Node node)
     {
         if (resource.Clone is { IsUnique: false })
         {
-            AddAnonymous(resource, node);
+            AddAnonymousCloneProbes(resource, node);
             return;
         }
 
-        foreach (var child in resource.Children) Add(child, node);
+        foreach (var child in resource.Children) AddProbes(child, node);
         if (!resource.IsPrimitive || resource.IsKnownOn[node.Index]) return;
-        Probe(resource, node);
+        AddProbe(resource, node);
     }
 
     /// <summary>
     /// Probes an anonymous clone. Its instances are interchangeable, so one probe per node is enough.
     /// </summary>
-    private void AddAnonymous(Instance clone, Node node)
+    private void AddAnonymousCloneProbes(Instance clone, Node node)
     {
         Invariant.That(clone.Children.Length > 0);
         foreach (var part in clone.Children[0].Primitives)
         {
-            Instance? there = null;
+            Instance? instanceOnNode = null;
             var isKnown = false;
             foreach (var each in clone.Primitives)
             {
                 if (each.Definition.Id != part.Definition.Id) continue;
                 isKnown |= each.IsKnownOn[node.Index];
-                if (each.Target == node) there ??= each;
+                if (each.Target == node) instanceOnNode ??= each;
             }
 
-            if (!isKnown) Probe(there ?? part, node);
+            if (!isKnown) AddProbe(instanceOnNode ?? part, node);
         }
     }
 
     /// <summary>Adds one probe, and orders it relative to the resource's start and the node's connection.</summary>
-    private void Probe(Instance instance, Node node)
+    private void AddProbe(Instance instance, Node node)
     {
         Invariant.That(instance.IsPrimitive);
         if (!instance.IsProbedOn(node)) return;
         var probe = graph.Add(AgentAction.Monitor, instance, node, isRequired: true, "probe");
-        if (table.Of(instance).Start is { } start)
+        if (table.GetSteps(instance).Start is { } start)
             ClusterAction.Connect(probe, start, instance.IsActive ? Link.Order : Link.NeedsFirstToAct);
         // A connection needs its container before it can be tried.
-        if (instance is { RemoteNode: not null, Container: { } around } && table.Of(around).Start is { } begin
-            && !begin.IsMigration)
+        if (instance is { RemoteNode: not null, Container: { } container } && table.GetSteps(container).Start is { } containerStart
+            && !containerStart.IsMigration)
             ClusterAction.Connect(
-                begin, probe, around.IsActive || instance.Parent is null ? Link.Order : Link.NeedsFirst);
+                containerStart, probe, container.IsActive || instance.Parent is null ? Link.Order : Link.NeedsFirst);
         // On a remote node, probe before the connection closes, or after it opens.
-        if (node.Connection is { Target: null } ending)
-            foreach (var disconnect in table.Of(ending).Stops) ClusterAction.Connect(probe, disconnect, Link.Order);
-        else if (node.Connection is { } way && table.Of(way).Start is { } connect)
+        if (node.Connection is { Target: null } closingConnection)
+            foreach (var disconnect in table.GetSteps(closingConnection).Stops) ClusterAction.Connect(probe, disconnect, Link.Order);
+        else if (node.Connection is { } connection && table.GetSteps(connection).Start is { } connect)
             ClusterAction.Connect(connect, probe, Link.NeedsFirst);
         if (node.IsPending) ForbidOnJoiningNode(probe, instance);
     }
@@ -96,13 +96,13 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         if (instance.EnclosingClone is not { Clone: { } settings } clone) return;
         // Any instance may be active on the joining node, so the others wait for the probe. That even stops running
         // unique instances and, in Pacemaker, cloned groups.
-        var stopsClonedGroup = state.Has(Quirk.JoiningNodeStopsGroups) && instance.Parent != clone;
-        var isSpared = settings.IsUnique
+        var stopsClonedGroup = state.HasQuirk(Quirk.JoiningNodeStopsGroups) && instance.Parent != clone;
+        var mayPeersRun = settings.IsUnique
             ? instance.IsActive
             : !stopsClonedGroup && Array.Exists(clone.Primitives, peer => peer.IsActive);
-        if (isSpared) return;
+        if (mayPeersRun) return;
         foreach (var peer in clone.Primitives)
-            if (peer != instance && table.Of(peer).Start is { } other)
-                ClusterAction.Connect(probe, other, Link.NeedsFirst);
+            if (peer != instance && table.GetSteps(peer).Start is { } peerStart)
+                ClusterAction.Connect(probe, peerStart, Link.NeedsFirst);
     }
 }

@@ -14,7 +14,7 @@ internal sealed class ResourceSteps(Instance instance)
     /// <summary>
     /// Stops that will not happen. They block the stops of the earlier members of the group, and nothing else.
     /// </summary>
-    public ClusterAction[] Stays { get; set; } = [];
+    public ClusterAction[] BlockedStops { get; set; } = [];
 
     public ClusterAction[] Demotes { get; set; } = [];
 
@@ -25,7 +25,7 @@ internal sealed class ResourceSteps(Instance instance)
     public bool IsMigrating { get; set; }
 
     /// <summary>Whether the agent is to reload changed parameters.</summary>
-    public bool Reloads { get; set; }
+    public bool NeedsReload { get; set; }
 
     /// <summary>
     /// The node on which the resource counts for orders between instances on the same node: its target, or else where
@@ -34,18 +34,18 @@ internal sealed class ResourceSteps(Instance instance)
     public Node? Node => Instance.Target ?? Instance.RunningOn.FirstOrDefault();
 
     /// <summary>Returns the steps for a task name, as order constraints use it; none for an unknown name.</summary>
-    public ClusterAction[] Of(string task) => task switch
+    public ClusterAction[] GetStepsForTask(string task) => task switch
     {
         "start" when Start is { } start => [start],
         "promote" when Promote is { } promote => [promote],
         "stop" => Stops,
-        "stay" => Stays,
+        "stay" => BlockedStops,
         "demote" => Demotes,
         _ => [],
     };
 
     /// <summary>Returns the stop step on a node; null if the resource does not run there.</summary>
-    public ClusterAction? StopOn(Node? node)
+    public ClusterAction? FindStopOn(Node? node)
     {
         foreach (var stop in Stops)
             if (stop.Node == node)
@@ -53,9 +53,9 @@ internal sealed class ResourceSteps(Instance instance)
         return null;
     }
 
-    public void Check()
+    public void CheckInvariants()
     {
         Invariant.That(Instance.IsPrimitive);
-        Invariant.That(Stops.Length <= Instance.RunningOn.Length + Instance.Leftovers.Length);
+        Invariant.That(Stops.Length <= Instance.RunningOn.Length + Instance.LeftoverNodes.Length);
     }
 }

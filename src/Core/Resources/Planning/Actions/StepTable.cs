@@ -3,12 +3,12 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>Holds the <see cref="ResourceSteps"/> of every primitive of a plan, and finds them by instance.</summary>
-internal sealed class StepTable(int instances)
+internal sealed class StepTable(int instanceCount)
 {
-    private readonly ResourceSteps?[] _byInstance = new ResourceSteps?[instances];
+    private readonly ResourceSteps?[] _byInstance = new ResourceSteps?[instanceCount];
 
     /// <summary>The steps of all primitives, sorted by id.</summary>
-    public List<ResourceSteps> All { get; } = new(instances);
+    public List<ResourceSteps> All { get; } = new(instanceCount);
 
     public void Add(ResourceSteps steps)
     {
@@ -17,9 +17,9 @@ internal sealed class StepTable(int instances)
         All.Add(steps);
     }
 
-    public void Sort() => All.Sort((one, other) => string.CompareOrdinal(one.Instance.Id, other.Instance.Id));
+    public void SortById() => All.Sort((one, other) => string.CompareOrdinal(one.Instance.Id, other.Instance.Id));
 
-    public ResourceSteps Of(Instance primitive)
+    public ResourceSteps GetSteps(Instance primitive)
     {
         var steps = _byInstance[primitive.Index];
         Invariant.That(steps is not null);

@@ -9,7 +9,7 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 /// <remarks>
 /// This folder holds the scheduler's working model. <c>ClusterState</c> has each <c>Node</c> and each <c>Instance</c>;
-/// <c>ResourceTree</c> makes the instances from their definitions, and <c>InstanceIndex</c> finds them by id.
+/// <c>InstanceBuilder</c> makes the instances from their definitions, and <c>InstanceIndex</c> finds them by id.
 /// <c>NodeHealth</c> and <c>RemoteNodes</c> derive the condition of nodes.
 /// </remarks>
 internal sealed class ClusterState
@@ -23,7 +23,7 @@ internal sealed class ClusterState
         Input = input;
         _instances = new InstanceIndex(input.Resources.Count);
         Rules = new RuleContext(input.Now);
-        Options = input.Settings ?? MetaAttributes.OfCluster(Rules.Evaluate(input.Options));
+        Options = input.Settings ?? MetaAttributes.ReadClusterOptions(Rules.MergeBlocks(input.Options));
         Nodes = new List<Node>(input.Nodes.Count);
         Resources = new List<Instance>(input.Resources.Count);
     }
@@ -42,12 +42,12 @@ internal sealed class ClusterState
     public List<Instance> Resources { get; }
 
     /// <summary>The records that nodes hold of resources that were deleted, or now have another agent.</summary>
-    public List<(string Id, Node Node)> Obsolete { get; } = [];
+    public List<(string Id, Node Node)> ObsoleteRecords { get; } = [];
 
     public bool HasQuorum => Input.HasQuorum;
 
     /// <summary>Tests whether a quirk is in force.</summary>
-    public required Predicate<Quirk> Has { get; init; }
+    public required Predicate<Quirk> HasQuirk { get; init; }
 
     /// <summary>
     /// Returns the promotion score that a primitive's agent has reported on a node; null if there is none.
@@ -73,17 +73,17 @@ internal sealed class ClusterState
     {
         if (node.Connection?.Container is { } container)
             return Array.TrueForAll(
-                container.RunningOn, at => at.IsOnline || (at.Kind != NodeKind.Guest && CanFence(at)));
+                container.RunningOn, host => host.IsOnline || (host.Kind != NodeKind.Guest && CanFence(host)));
         if (!Options.FencingEnabled || LacksFencing) return false;
         return HasQuorum || Options.QuorumPolicy == QuorumPolicy.Ignore || node.IsOnline;
     }
 
-    public Instance[] Primitives => _primitives ??= Instance.PrimitivesOf([.. Resources]);
+    public Instance[] Primitives => _primitives ??= Instance.FlattenToPrimitives([.. Resources]);
 
     /// <summary>How many instances there are, of all kinds.</summary>
     public int InstanceCount { get; private set; }
 
-    public void Add(Node node)
+    public void AddNode(Node node)
     {
         Invariant.That(node.Index == Nodes.Count);
         Nodes.Add(node);
@@ -92,11 +92,11 @@ internal sealed class ClusterState
     /// <summary>Sets a node's attributes, and derives its health and its capacity.</summary>
     public void SetAttributes(Node node, IReadOnlyList<AttributeBlock> reported)
     {
-        node.Attributes = AttributesOf(node, reported);
+        node.Attributes = BuildAttributes(node, reported);
         if (Options.HealthStrategy != NodeHealthStrategy.None)
-            node.Health = new NodeHealth(Options).Judge(node.Attributes);
+            node.Health = new NodeHealth(Options).Evaluate(node.Attributes);
         var rules = Rules with { NodeAttributes = node.Attributes };
-        var capacity = node.Definition.Capacity ?? MetaAttributes.Amounts(rules.Evaluate(node.Definition.Utilization));
+        var capacity = node.Definition.Capacity ?? MetaAttributes.ReadUtilization(rules.MergeBlocks(node.Definition.Utilization));
         foreach (var (name, amount) in capacity) node.Capacity[name] = amount;
     }
 
@@ -104,7 +104,7 @@ internal sealed class ClusterState
     /// Returns the node's built-in, reported and configured attributes. Reported values override configured ones. The
     /// rule of an attribute block sees only the attributes collected before that block.
     /// </summary>
-    private Values AttributesOf(Node node, IReadOnlyList<AttributeBlock> reported)
+    private Values BuildAttributes(Node node, IReadOnlyList<AttributeBlock> reported)
     {
         var kind = node.Kind switch
         {
@@ -112,31 +112,31 @@ internal sealed class ClusterState
             NodeKind.Remote => "remote",
             _ => node.Definition.IsAttached ? "remote" : "cluster",
         };
-        var known = Values.Of(
+        var attributes = Values.Create(
             new("#id", node.Id), new("#is_dc", node.Id == Input.Coordinator ? "true" : "false"),
             new("#kind", kind), new("#uname", node.Name));
-        if (Options.ClusterName is { } cluster) known = known.And([new("#cluster-name", cluster)]);
-        known = (Rules with { NodeAttributes = known }).Evaluate(reported, known);
-        known = (Rules with { NodeAttributes = known }).Evaluate(node.Definition.Attributes, known);
-        Invariant.That(known["#uname"] == node.Name);
-        return (known["site-name"] ?? Options.ClusterName) is { } site
-            ? Values.Of(KeyValuePair.Create("#site-name", site)).And(known.All)
-            : known;
+        if (Options.ClusterName is { } cluster) attributes = attributes.WithFallback([new("#cluster-name", cluster)]);
+        attributes = (Rules with { NodeAttributes = attributes }).MergeBlocks(reported, attributes);
+        attributes = (Rules with { NodeAttributes = attributes }).MergeBlocks(node.Definition.Attributes, attributes);
+        Invariant.That(attributes["#uname"] == node.Name);
+        return (attributes["site-name"] ?? Options.ClusterName) is { } site
+            ? Values.Create(KeyValuePair.Create("#site-name", site)).WithFallback(attributes.All)
+            : attributes;
     }
 
     /// <summary>
     /// Finds a node by name, or else by id. A linear search is cheaper than an index, because callers go on to process
     /// all nodes anyway.
     /// </summary>
-    public Node? NodeNamed(string name)
+    public Node? FindNodeByName(string name)
     {
         foreach (var node in Nodes)
             if (node.Name == name)
                 return node;
-        return NodeWithId(name);
+        return FindNodeById(name);
     }
 
-    public Node? NodeWithId(string id)
+    public Node? FindNodeById(string id)
     {
         foreach (var node in Nodes)
             if (node.Id == id)
@@ -157,9 +157,9 @@ internal sealed class ClusterState
     public Instance? Find(string id) => _instances.Find(id);
 
     /// <summary>Returns the resources that an id in a constraint names: one, or all of a tag or template.</summary>
-    public Instance[] Resolve(string id) => Find(id) is { } one ? one.Alone : Tagged(id);
+    public Instance[] Resolve(string id) => Find(id) is { } instance ? instance.AsArray : ResolveTag(id);
 
-    private Instance[] Tagged(string id)
+    private Instance[] ResolveTag(string id)
     {
         var taggedIds = Input.Tags.LastOrDefault(tag => tag.Key == id).Value ?? [];
         return [.. taggedIds.Where(each => each != id).SelectMany(Resolve)];

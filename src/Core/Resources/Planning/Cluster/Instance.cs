@@ -6,12 +6,12 @@ namespace Ocf.Resources.Scheduling;
 /// A resource as the scheduler works on it: a primitive, a group, a clone, or one numbered instance inside a clone.
 /// </summary>
 internal sealed class Instance(
-    ResourceDefinition definition, string id, Instance? parent, ResourceSettings settings, int nodes)
+    ResourceDefinition definition, string id, Instance? parent, ResourceSettings settings, int nodeCount)
 {
     private Instance[]? _primitives;
 
     // By node: why the resource avoids it. Allocated when the first reason is recorded.
-    private Reason[]? _bans;
+    private Reason[]? _banReasons;
 
     public ResourceDefinition Definition { get; } = definition;
 
@@ -46,7 +46,7 @@ internal sealed class Instance(
     public Values Meta { get; init; }
 
     /// <summary>The clone settings; null unless this is a clone.</summary>
-    public CloneSettings? Clone { get; } = settings.AsClone;
+    public CloneSettings? Clone { get; } = settings.CloneSettings;
 
     /// <summary>The instance number within the enclosing clone; -1 outside of clones.</summary>
     public int Number { get; init; } = -1;
@@ -70,7 +70,7 @@ internal sealed class Instance(
     /// <summary>
     /// Whether this is a clone with an instance for every node, so that no other resource's preference can move it.
     /// </summary>
-    public bool IsEverywhere { get; set; }
+    public bool HasInstancePerNode { get; set; }
 
     /// <summary>Whether a failure forbids every action until an administrator has cleaned up.</summary>
     public bool IsBlocked { get; set; }
@@ -95,10 +95,10 @@ internal sealed class Instance(
     public Node[] PromotedOn { get; set; } = [];
 
     /// <summary>Nodes that the resource has migrated away from, and where it still needs a stop to clean up.</summary>
-    public Node[] Leftovers { get; set; } = [];
+    public Node[] LeftoverNodes { get; set; } = [];
 
     /// <summary>By node: whether this resource has been probed there.</summary>
-    public bool[] IsKnownOn { get; } = new bool[nodes];
+    public bool[] IsKnownOn { get; } = new bool[nodeCount];
 
     /// <summary>By node: what a CIB has recorded of this resource.</summary>
     public ResourceRecord?[] Records => field ??= new ResourceRecord?[Scores.Length];
@@ -106,22 +106,22 @@ internal sealed class Instance(
     /// <summary>
     /// The action needed on the target node if the resource runs there with parameters other than the configured ones.
     /// </summary>
-    public Change Change { get; set; }
+    public Change ParameterChange { get; set; }
 
     /// <summary>The id under which nodes record the resource, if that is not its own.</summary>
     public string? RecordedId { get; set; }
 
     /// <summary>Whether nodes record the instances of this clone without their numbers.</summary>
-    public bool HasPlainRecords { get; set; }
+    public bool HasUnnumberedRecords { get; set; }
 
     /// <summary>By node: the placement score.</summary>
-    public int[] Scores { get; } = new int[nodes];
+    public int[] Scores { get; } = new int[nodeCount];
 
     /// <summary>By node: how location constraints affect probing there.</summary>
-    public Mention[] Mentions { get; } = new Mention[nodes];
+    public DiscoveryMode[] DiscoveryModes { get; } = new DiscoveryMode[nodeCount];
 
     /// <summary>Whether the resource may run only on nodes where a constraint allows probing it.</summary>
-    public bool IsExclusive { get; set; }
+    public bool HasExclusiveDiscovery { get; set; }
 
     /// <summary>Scores for the promoted role alone.</summary>
     public (Node Node, int Score, Reason Reason)[] PromotionPreferences { get; private set; } = [];
@@ -146,7 +146,7 @@ internal sealed class Instance(
     public int BestPromotionScore { get; set; }
 
     /// <summary>Where an instance of a clone runs, if it has no reason to change places with another one.</summary>
-    public Node? SettledOn { get; set; }
+    public Node? NodeToKeep { get; set; }
 
     /// <summary>
     /// Whether this resource's preferences are being merged right now. The flag breaks cycles of colocations.
@@ -154,13 +154,13 @@ internal sealed class Instance(
     public bool IsMergingScores { get; set; }
 
     /// <summary>Colocations of this resource with another one, which is placed first.</summary>
-    public Colocation[] Primaries { get; set; } = [];
+    public Colocation[] PrimaryColocations { get; set; } = [];
 
     /// <summary>Colocations of others with this resource.</summary>
-    public Colocation[] Dependents { get; set; } = [];
+    public Colocation[] DependentColocations { get; set; } = [];
 
     /// <summary>How much of a node's capacity the resource uses.</summary>
-    public KeyValuePair<string, int>[] Needs { get; init; } = [];
+    public KeyValuePair<string, int>[] CapacityNeeds { get; init; } = [];
 
     /// <summary>The virtual machine or container in which this resource's node lives.</summary>
     public Instance? Container { get; set; }
@@ -171,7 +171,7 @@ internal sealed class Instance(
     public Node? Guest { get; set; }
 
     /// <summary>For a resource in a bundle: the guest node of its container, which is its only possible node.</summary>
-    public Node? Home { get; set; }
+    public Node? BundleNode { get; set; }
 
     /// <summary>The node that a connection resource reaches.</summary>
     public Node? RemoteNode { get; set; }
@@ -179,7 +179,7 @@ internal sealed class Instance(
     /// <summary>How long a lost connection is left alone (<c>reconnect_interval</c>).</summary>
     public long ReconnectMs { get; set; }
 
-    public long FailureTimeoutMs => ReconnectMs > 0 ? ReconnectMs : Meta.Milliseconds("failure-timeout");
+    public long FailureTimeoutMs => ReconnectMs > 0 ? ReconnectMs : Meta.GetMilliseconds("failure-timeout");
 
     /// <summary>Whether a promotion has failed, so that the resource is recovered in the unpromoted role.</summary>
     public bool HasFailedToPromote { get; set; }
@@ -193,25 +193,25 @@ internal sealed class Instance(
     public Role ActiveRole => EnclosingClone is { Clone.IsPromotable: true } ? Role.Unpromoted : Role.Started;
 
     /// <summary>The outermost clone, group or bundle; itself if it stands alone.</summary>
-    public Instance Top => Parent?.Top ?? this;
+    public Instance Root => Parent?.Root ?? this;
 
     /// <summary>The clone of which this is an instance, or a part of one.</summary>
     public Instance? EnclosingClone { get; } = parent?.Clone is null ? parent?.EnclosingClone : parent;
 
     /// <summary>All primitives inside, or itself.</summary>
-    public Instance[] Primitives => _primitives ??= IsPrimitive ? [this] : PrimitivesOf(Children);
+    public Instance[] Primitives => _primitives ??= IsPrimitive ? [this] : FlattenToPrimitives(Children);
 
     /// <summary>
     /// The primitive that represents this resource in placement: the first one, except that a bundle's replica (an
     /// address, a container and a connection) is represented by its container.
     /// </summary>
-    public Instance Lead => Primitives[Definition.IsImplied && Children is [_, { RemoteNode: null }, ..] ? 1 : 0];
+    public Instance LeadPrimitive => Primitives[Definition.IsImplied && Children is [_, { RemoteNode: null }, ..] ? 1 : 0];
 
     /// <summary>An array with only this resource. A primitive reuses its cached array.</summary>
-    public Instance[] Alone => IsPrimitive ? Primitives : [this];
+    public Instance[] AsArray => IsPrimitive ? Primitives : [this];
 
     /// <summary>Flattens resources to their primitives. Returns the same array if it has only primitives.</summary>
-    public static Instance[] PrimitivesOf(Instance[] resources) =>
+    public static Instance[] FlattenToPrimitives(Instance[] resources) =>
         Array.TrueForAll(resources, each => each.IsPrimitive)
             ? resources
             : [.. resources.SelectMany(each => each.Primitives)];
@@ -219,23 +219,23 @@ internal sealed class Instance(
     /// <summary>Whether this primitive is probed on the node, if the node has no record of it.</summary>
     public bool IsProbedOn(Node node)
     {
-        if (IsOrphan || Mentions[node.Index] == Mention.Hidden) return false;
-        var isWrongNode = Home is { } home ? home != node : node.IsReserved;
+        if (IsOrphan || DiscoveryModes[node.Index] == DiscoveryMode.Hidden) return false;
+        var isWrongNode = BundleNode is { } home ? home != node : node.IsBundleContainer;
         if (isWrongNode) return false;
         // Of the resources inside a container, only the connection to the guest is probed.
         if (Container is not null && RemoteNode is null) return false;
-        if (IsExclusive && Mentions[node.Index] != Mention.Exclusive) return false;
+        if (HasExclusiveDiscovery && DiscoveryModes[node.Index] != DiscoveryMode.Exclusive) return false;
         if (node.Kind == NodeKind.Guest && (Definition.IsImplied || Guest is not null)) return false;
         if (!node.IsRemote) return true;
         return !IsFenceDevice && RemoteNode is null
-            && node.Attributes.Flag("resource-discovery-enabled", otherwise: true);
+            && node.Attributes.GetBoolean("resource-discovery-enabled", defaultValue: true);
     }
 
-    public void PreferPromotion(Node node, int score, Reason reason) =>
+    public void AddPromotionPreference(Node node, int score, Reason reason) =>
         PromotionPreferences = [.. PromotionPreferences, (node, score, reason)];
 
     /// <summary>After placement, returns why the resource could not use that node.</summary>
-    public Reason BanOn(Node node) => _bans?[node.Index] ?? default;
+    public Reason GetBanReason(Node node) => _banReasons?[node.Index] ?? default;
 
     /// <summary>
     /// Adds a score, and records its reason if it is negative. The reason of a finite score is dropped in favour of an
@@ -243,46 +243,46 @@ internal sealed class Instance(
     /// </summary>
     public void AddScore(Node node, int score, Reason reason)
     {
-        var wasFinal = Scores[node.Index] <= Score.MinusInfinity;
-        var isFinal = score <= Score.MinusInfinity;
+        var wasBanned = Scores[node.Index] <= Score.MinusInfinity;
+        var isBan = score <= Score.MinusInfinity;
         Scores[node.Index] = Score.Add(Scores[node.Index], score);
-        if (isFinal && !wasFinal) ClearBan(node.Index);
-        if (isFinal || (score < 0 && !wasFinal)) RuleOut(node, reason);
+        if (isBan && !wasBanned) ClearBanReason(node.Index);
+        if (isBan || (score < 0 && !wasBanned)) RecordBanReason(node, reason);
     }
 
     /// <summary>Records a reason why the resource avoids the node, without changing its score.</summary>
-    public void RuleOut(Node node, Reason reason)
+    public void RecordBanReason(Node node, Reason reason)
     {
-        _bans ??= new Reason[Scores.Length];
-        _bans[node.Index] = BanOn(node).Or(reason);
+        _banReasons ??= new Reason[Scores.Length];
+        _banReasons[node.Index] = GetBanReason(node).OrHigherPrecedence(reason);
     }
 
     /// <summary>
     /// Records the reason for each node with a negative score that has no reason yet, and clears the reasons of the
     /// other nodes.
     /// </summary>
-    public void Blame(Reason reason)
+    public void UpdateBanReasons(Reason reason)
     {
         for (var i = 0; i < Scores.Length; i++)
         {
             if (Scores[i] >= 0)
             {
-                ClearBan(i);
+                ClearBanReason(i);
                 continue;
             }
 
-            _bans ??= new Reason[Scores.Length];
-            if (!_bans[i].Exists) _bans[i] = reason;
+            _banReasons ??= new Reason[Scores.Length];
+            if (!_banReasons[i].Exists) _banReasons[i] = reason;
         }
     }
 
-    private void ClearBan(int nodeIndex)
+    private void ClearBanReason(int nodeIndex)
     {
-        if (_bans is not null) _bans[nodeIndex] = default;
+        if (_banReasons is not null) _banReasons[nodeIndex] = default;
     }
 
     /// <summary>Records that the resource is currently active on the node, in the given role.</summary>
-    public void RunOn(Node node, Role role)
+    public void MarkRunningOn(Node node, Role role)
     {
         RunningOn = [.. RunningOn, node];
         if (role == Role.Promoted) PromotedOn = [.. PromotedOn, node];
@@ -290,9 +290,9 @@ internal sealed class Instance(
     }
 
     /// <summary>Returns the contained primitive with that configured id, or null.</summary>
-    public Instance? FindPart(string plainId) => Array.Find(Primitives, each => each.Definition.Id == plainId);
+    public Instance? FindPrimitive(string definitionId) => Array.Find(Primitives, each => each.Definition.Id == definitionId);
 
-    public void Add(params Instance[] children)
+    public void AddChildren(params Instance[] children)
     {
         Invariant.That(children[0].Parent == this);
         Children = Children is [] ? children : [.. Children, .. children];
@@ -304,20 +304,20 @@ internal sealed class Instance(
     /// Returns the id under which this resource's actions are shown. An instance of an anonymous clone uses the id that
     /// nodes record.
     /// </summary>
-    public string ActionId(Node? node)
+    public string GetActionId(Node? node)
     {
         if (EnclosingClone is not { Clone.IsUnique: false } clone || node is null) return Id;
         Invariant.That(clone != this);
-        return RecordedId ?? (clone.HasPlainRecords ? Definition.Id : Id);
+        return RecordedId ?? (clone.HasUnnumberedRecords ? Definition.Id : Id);
     }
 
     /// <summary>Assigns the primitive to a node, or to none, and moves its use of capacity there.</summary>
-    public void Place(Node? node)
+    public void AssignTo(Node? node)
     {
         Invariant.That(IsPrimitive);
-        if (Target is not null) Target.Use(Needs, sign: -1);
+        if (Target is not null) Target.AdjustUsage(CapacityNeeds, sign: -1);
         Target = node;
-        node?.Use(Needs, sign: 1);
+        node?.AdjustUsage(CapacityNeeds, sign: 1);
         Phase = PlacingPhase.Placed;
     }
 
@@ -347,13 +347,13 @@ internal sealed record Colocation(
     string Attribute,
     bool Influences)
 {
-    public const string OfGroup = "group:members";
+    public const string GroupColocationId = "group:members";
 
-    public Reason Reason => new(Id == OfGroup ? ReasonKind.Sibling : ReasonKind.Colocation, Id);
+    public Reason Reason => new(Id == GroupColocationId ? ReasonKind.Sibling : ReasonKind.Colocation, Id);
 }
 
 /// <summary>How a location constraint affects the probing of a resource on a node (resource discovery).</summary>
-internal enum Mention : byte
+internal enum DiscoveryMode : byte
 {
     None,
 

@@ -8,26 +8,26 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class InstanceIndex(int capacity)
 {
-    private readonly List<(string Id, Instance Instance)> _all = new(capacity);
-    private readonly SortedDictionary<string, int> _places = new(StringComparer.Ordinal);
-    private int _next;
+    private readonly List<(string Id, Instance Instance)> _entries = new(capacity);
+    private readonly SortedDictionary<string, int> _positionById = new(StringComparer.Ordinal);
+    private int _nextPosition;
 
     /// <summary>Registers an id. If it is already registered, the first instance keeps it.</summary>
     public void Add(string id, Instance instance)
     {
-        if (_places.TryAdd(id, _all.Count)) _all.Add((id, instance));
-        Invariant.That(_places.Count == _all.Count);
+        if (_positionById.TryAdd(id, _entries.Count)) _entries.Add((id, instance));
+        Invariant.That(_positionById.Count == _entries.Count);
     }
 
     public Instance? Find(string id)
     {
-        if (_next >= _all.Count || _all[_next].Id != id)
+        if (_nextPosition >= _entries.Count || _entries[_nextPosition].Id != id)
         {
-            if (!_places.TryGetValue(id, out var place)) return null;
-            _next = place;
+            if (!_positionById.TryGetValue(id, out var position)) return null;
+            _nextPosition = position;
         }
 
-        Invariant.That(_all[_next].Id == id);
-        return _all[_next++].Instance;
+        Invariant.That(_entries[_nextPosition].Id == id);
+        return _entries[_nextPosition++].Instance;
     }
 }

@@ -9,12 +9,12 @@ internal static class MetaAttributes
     /// The resource options whose defaults a CIB may also give as cluster options, such as
     /// <c>default-resource-stickiness</c>.
     /// </summary>
-    private static readonly string[] PreviousDefaults =
+    private static readonly string[] LegacyDefaultOptions =
         ["resource-stickiness", "is-managed", "migration-threshold", "failure-timeout"];
 
     /// <summary>Reads the settings of a resource. The number of nodes is the default of <c>clone-max</c>.</summary>
     /// <param name="meta">The meta attributes, including inherited ones.</param>
-    public static ResourceSettings OfResource(Values meta, bool isClone, int nodes) => new()
+    public static ResourceSettings ReadResourceSettings(Values meta, bool isClone, int nodeCount) => new()
     {
         TargetRole = meta["target-role"]?.ToLowerInvariant() switch
         {
@@ -23,32 +23,32 @@ internal static class MetaAttributes
             "unpromoted" or "slave" => Role.Unpromoted,
             _ => Role.Started,
         },
-        IsManaged = (Flag(meta, "is-managed") != false || meta["is-managed"] is "default" or "#default")
-            && !meta.Flag("maintenance"),
-        AllowsMigration = Flag(meta, "allow-migrate"),
-        Priority = meta.Score("priority"),
-        IsCritical = Flag(meta, "critical"),
+        IsManaged = (ReadOptionalFlag(meta, "is-managed") != false || meta["is-managed"] is "default" or "#default")
+            && !meta.GetBoolean("maintenance"),
+        AllowsMigration = ReadOptionalFlag(meta, "allow-migrate"),
+        Priority = meta.GetScore("priority"),
+        IsCritical = ReadOptionalFlag(meta, "critical"),
         Stickiness = meta["resource-stickiness"] is { } score ? Written.Score(score) : null,
-        IsOrdered = Flag(meta, "ordered"),
-        AsClone = isClone ? OfClone(meta, nodes) : null,
+        IsOrdered = ReadOptionalFlag(meta, "ordered"),
+        CloneSettings = isClone ? ReadCloneSettings(meta, nodeCount) : null,
     };
 
-    public static ClusterOptions OfCluster(Values values) => new()
+    public static ClusterOptions ReadClusterOptions(Values values) => new()
     {
-        FencingEnabled = values.Flag("stonith-enabled", otherwise: true),
-        HasWatchdog = values.Flag("have-watchdog"),
-        HasWatchdogFencing = values.Milliseconds("stonith-watchdog-timeout") > 0,
+        FencingEnabled = values.GetBoolean("stonith-enabled", defaultValue: true),
+        HasWatchdog = values.GetBoolean("have-watchdog"),
+        HasWatchdogFencing = values.GetMilliseconds("stonith-watchdog-timeout") > 0,
         FencingAction = values["stonith-action"] is "off" or "poweroff" ? "off" : "reboot",
-        ConcurrentFencing = values.Flag("concurrent-fencing"),
-        StartupFencing = values.Flag("startup-fencing", otherwise: true),
-        StartupProbes = values.Flag("enable-startup-probes", otherwise: true),
-        Symmetric = values.Flag("symmetric-cluster", otherwise: true),
-        Maintenance = values.Flag("maintenance-mode"),
-        StopAll = values.Flag("stop-all-resources"),
-        ShutdownLock = values.Flag("shutdown-lock"),
-        ShutdownLockLimit = values.Milliseconds("shutdown-lock-limit") / 1000,
-        StopOrphans = values.Flag("stop-orphan-resources", otherwise: true),
-        StopOrphanActions = values.Flag("stop-orphan-actions", otherwise: true),
+        ConcurrentFencing = values.GetBoolean("concurrent-fencing"),
+        StartupFencing = values.GetBoolean("startup-fencing", defaultValue: true),
+        StartupProbes = values.GetBoolean("enable-startup-probes", defaultValue: true),
+        Symmetric = values.GetBoolean("symmetric-cluster", defaultValue: true),
+        Maintenance = values.GetBoolean("maintenance-mode"),
+        StopAll = values.GetBoolean("stop-all-resources"),
+        ShutdownLock = values.GetBoolean("shutdown-lock"),
+        ShutdownLockLimit = values.GetMilliseconds("shutdown-lock-limit") / 1000,
+        StopOrphans = values.GetBoolean("stop-orphan-resources", defaultValue: true),
+        StopOrphanActions = values.GetBoolean("stop-orphan-actions", defaultValue: true),
         PlacementStrategy = values["placement-strategy"] switch
         {
             "utilization" => PlacementStrategy.Utilization,
@@ -60,19 +60,19 @@ internal static class MetaAttributes
             ? NodeHealthStrategies.All.Where(each => each.Word == word).Select(each => each.Strategy)
                 .FirstOrDefault(NodeHealthStrategy.Custom)
             : NodeHealthStrategy.None,
-        HealthScores = HealthScores.Read((name, otherwise) => values.Score(name, otherwise)),
+        HealthScores = HealthScores.Read((name, otherwise) => values.GetScore(name, otherwise)),
         ClusterName = values["cluster-name"],
         QuorumPolicy = values["no-quorum-policy"] switch
         {
             "ignore" => QuorumPolicy.Ignore,
             "freeze" => QuorumPolicy.Freeze,
             "demote" => QuorumPolicy.Demote,
-            "suicide" when values.Flag("stonith-enabled", otherwise: true) => QuorumPolicy.Suicide,
+            "suicide" when values.GetBoolean("stonith-enabled", defaultValue: true) => QuorumPolicy.Suicide,
             _ => QuorumPolicy.Stop,
         },
         ResourceDefaults =
         [
-            .. from name in PreviousDefaults
+            .. from name in LegacyDefaultOptions
                let value = values["default-" + name] ?? values[name + "-default"]
                where value is not null
                select KeyValuePair.Create(name, value),
@@ -80,21 +80,21 @@ internal static class MetaAttributes
     };
 
     /// <summary>Parses utilization attributes, whose values are read like scores.</summary>
-    public static KeyValuePair<string, int>[] Amounts(Values amounts) =>
+    public static KeyValuePair<string, int>[] ReadUtilization(Values amounts) =>
         [.. amounts.All.Select(each => KeyValuePair.Create(each.Key, Written.Score(each.Value)))];
 
-    private static CloneSettings OfClone(Values meta, int nodes) => new(
-        Math.Max(0, meta.Number("clone-max", Math.Max(1, nodes))), meta.Flag("promotable"),
-        meta.Number("promoted-max", meta.Number("master-max", otherwise: 1)))
+    private static CloneSettings ReadCloneSettings(Values meta, int nodeCount) => new(
+        Math.Max(0, meta.GetInt32("clone-max", Math.Max(1, nodeCount))), meta.GetBoolean("promotable"),
+        meta.GetInt32("promoted-max", meta.GetInt32("master-max", defaultValue: 1)))
     {
-        IsUnique = meta.Flag("globally-unique"),
-        HasNamedInstances = meta.Flag(CloneSettings.NamedInstances),
-        IsInterleaved = meta.Flag("interleave"),
-        Notifies = meta.Flag("notify"),
-        NodeMax = meta.Flag("globally-unique") ? Math.Max(1, meta.Number("clone-node-max", otherwise: 1)) : 1,
-        Min = Math.Max(0, meta.Number("clone-min", otherwise: 0)),
-        PromotedNodeMax = meta.Number("promoted-node-max", meta.Number("master-node-max", otherwise: 1)),
+        IsUnique = meta.GetBoolean("globally-unique"),
+        HasNamedInstances = meta.GetBoolean(CloneSettings.NamedInstancesAttribute),
+        IsInterleaved = meta.GetBoolean("interleave"),
+        Notifies = meta.GetBoolean("notify"),
+        NodeMax = meta.GetBoolean("globally-unique") ? Math.Max(1, meta.GetInt32("clone-node-max", defaultValue: 1)) : 1,
+        Min = Math.Max(0, meta.GetInt32("clone-min", defaultValue: 0)),
+        PromotedNodeMax = meta.GetInt32("promoted-node-max", meta.GetInt32("master-node-max", defaultValue: 1)),
     };
 
-    private static bool? Flag(Values values, string name) => values[name] is { } text ? Written.IsTrue(text) : null;
+    private static bool? ReadOptionalFlag(Values values, string name) => values[name] is { } text ? Written.IsTrue(text) : null;
 }

@@ -23,7 +23,7 @@ internal sealed class Node(int index, NodeDefinition definition)
     public Instance? Connection { get; set; }
 
     /// <summary>Whether the node is a bundle's container, which runs the bundle's resource and nothing else.</summary>
-    public bool IsReserved { get; set; }
+    public bool IsBundleContainer { get; set; }
 
     public bool IsOnline { get; set; }
 
@@ -53,7 +53,7 @@ internal sealed class Node(int index, NodeDefinition definition)
     public (int Score, Reason Reason) Health { get; set; }
 
     /// <summary>The attributes that count failures; most nodes have none.</summary>
-    public IReadOnlyList<KeyValuePair<string, string>> Failures { get; set; } = [];
+    public IReadOnlyList<KeyValuePair<string, string>> FailureAttributes { get; set; } = [];
 
     public NodeRecord? Record { get; set; }
 
@@ -73,7 +73,7 @@ internal sealed class Node(int index, NodeDefinition definition)
     /// <summary>Whether the cluster will have a connection to this remote node.</summary>
     private bool IsReachable => Connection is { Target: not null, Container: null or { Target: not null } };
 
-    public void Fence(string reason)
+    public void MarkForFencing(string reason)
     {
         IsUnclean = true;
         FenceReason ??= reason;
@@ -82,17 +82,17 @@ internal sealed class Node(int index, NodeDefinition definition)
     /// <summary>
     /// Marks a remote node without a connection for fencing. The mark is cleared if the plan establishes a connection.
     /// </summary>
-    public void FenceUnlessReached(string reason)
+    public void MarkForFencingUnlessReachable(string reason)
     {
         _isFencedUnlessReached |= !IsUnclean;
-        Fence(reason);
+        MarkForFencing(reason);
         Invariant.That(Kind == NodeKind.Remote);
     }
 
     /// <summary>
     /// Clears a conditional fencing mark if the node is reachable, now that its connection has been placed.
     /// </summary>
-    public void ReadConnection()
+    public void CancelFencingIfReachable()
     {
         Invariant.That(IsRemote);
         if (!IsReachable || !_isFencedUnlessReached || Connection is { IsFailed: true }) return;
@@ -103,14 +103,14 @@ internal sealed class Node(int index, NodeDefinition definition)
     /// <summary>
     /// Subtracts a resource's needs from the node's capacity if the sign is 1, or adds them back if it is -1.
     /// </summary>
-    public void Use(KeyValuePair<string, int>[] needs, int sign)
+    public void AdjustUsage(KeyValuePair<string, int>[] needs, int sign)
     {
         Invariant.That(sign is 1 or -1);
         Load += sign;
         Invariant.That(Load >= 0);
         foreach (var (name, amount) in needs)
-            if (Capacity.TryGetValue(name, out var left))
-                Capacity[name] = left - sign * amount;
+            if (Capacity.TryGetValue(name, out var remaining))
+                Capacity[name] = remaining - sign * amount;
     }
 
     public override string ToString() => Name;

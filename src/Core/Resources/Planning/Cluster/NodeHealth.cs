@@ -8,16 +8,16 @@ internal sealed class NodeHealth(ClusterOptions options)
     private HealthScores Scores => options.HealthScores;
 
     /// <summary>Returns the total score, and a reason that lists the attributes with negative scores.</summary>
-    public (int Score, Reason Reason) Judge(Values attributes)
+    public (int Score, Reason Reason) Evaluate(Values attributes)
     {
-        var all = attributes.All.Where(each => each.Key.StartsWith("#health", StringComparison.Ordinal)).ToList();
+        var healthAttributes = attributes.All.Where(each => each.Key.StartsWith("#health", StringComparison.Ordinal)).ToList();
         var baseScore = options.HealthStrategy == NodeHealthStrategy.Progressive ? Scores.Base : 0;
-        var score = all.Select(each => ScoreOf(each.Value)).Aggregate(baseScore, Score.Add);
-        var complaints = from each in all where ScoreOf(each.Value) < 0 select $"{each.Key}={each.Value}";
-        return (score, new(ReasonKind.Health, string.Join(" and ", complaints.DefaultIfEmpty("too little health"))));
+        var score = healthAttributes.Select(each => GetScore(each.Value)).Aggregate(baseScore, Score.Add);
+        var negativeAttributes = from each in healthAttributes where GetScore(each.Value) < 0 select $"{each.Key}={each.Value}";
+        return (score, new(ReasonKind.Health, string.Join(" and ", negativeAttributes.DefaultIfEmpty("too little health"))));
     }
 
-    private int ScoreOf(string value) => options.HealthStrategy switch
+    private int GetScore(string value) => options.HealthStrategy switch
     {
         NodeHealthStrategy.MigrateOnRed => value == "red" ? Score.MinusInfinity : 0,
         NodeHealthStrategy.OnlyGreen => value is "red" or "yellow" ? Score.MinusInfinity : 0,

@@ -8,23 +8,23 @@ namespace Ocf.Resources.Scheduling;
 internal static class RemoteNodes
 {
     /// <summary>Finds the connection of each remote node, and the resource inside which a guest lives.</summary>
-    public static void Connect(ClusterState state)
+    public static void LinkConnections(ClusterState state)
     {
         Invariant.That(state.Nodes.TrueForAll(node => node.Connection is null));
-        foreach (var inside in state.Primitives)
-            if (inside.Meta["container"] is { } around && around != inside.Id)
+        foreach (var primitive in state.Primitives)
+            if (primitive.Meta["container"] is { } containerId && containerId != primitive.Id)
             {
-                inside.Container = Primitive(state, around);
-                if (inside.Container is { } container) container.IsContainer = true;
+                primitive.Container = FindPrimitive(state, containerId);
+                if (primitive.Container is { } container) container.IsContainer = true;
             }
 
         foreach (var node in state.Nodes)
         {
-            if (!node.IsRemote || Primitive(state, node.Name) is not { } connection) continue;
+            if (!node.IsRemote || FindPrimitive(state, node.Name) is not { } connection) continue;
             node.Connection = connection;
             connection.RemoteNode = node;
             connection.ReconnectMs =
-                state.Rules.Evaluate(connection.Definition.Parameters).Milliseconds("reconnect_interval");
+                state.Rules.MergeBlocks(connection.Definition.Parameters).GetMilliseconds("reconnect_interval");
             if (connection.Container is { } container)
             {
                 container.Guest = node;
@@ -37,21 +37,21 @@ internal static class RemoteNodes
             if (bundle is { Kind: ResourceKind.Bundle, Children: [_, var inner] })
                 foreach (var instance in inner.Primitives)
                 {
-                    instance.Home = state.NodeNamed($"{bundle.Id}-{instance.Number}");
-                    if (instance.Home is { } home) home.IsReserved = true;
+                    instance.BundleNode = state.FindNodeByName($"{bundle.Id}-{instance.Number}");
+                    if (instance.BundleNode is { } home) home.IsBundleContainer = true;
                 }
     }
 
-    private static Instance? Primitive(ClusterState state, string id) =>
-        state.Find(id) is { IsPrimitive: true } one ? one : Array.Find(state.Primitives, each => each.Id == id);
+    private static Instance? FindPrimitive(ClusterState state, string id) =>
+        state.Find(id) is { IsPrimitive: true } instance ? instance : Array.Find(state.Primitives, each => each.Id == id);
 
     /// <summary>
     /// Links a remote node to its connection, if that was removed from the configuration but still exists.
     /// </summary>
-    public static void ConnectRemoved(ClusterState state, Instance orphan)
+    public static void LinkOrphanedConnection(ClusterState state, Instance orphan)
     {
         Invariant.That(orphan.IsOrphan);
-        if (state.NodeNamed(orphan.Id) is { IsRemote: true, Connection: null } node)
+        if (state.FindNodeByName(orphan.Id) is { IsRemote: true, Connection: null } node)
         {
             node.Connection = orphan;
             orphan.RemoteNode = node;
@@ -61,23 +61,23 @@ internal static class RemoteNodes
     /// <summary>
     /// Marks the node for fencing after an established connection has failed. It is fenced once, whatever runs there.
     /// </summary>
-    public static void Reset(ClusterState state, Instance connection)
+    public static void FenceAfterConnectionFailure(ClusterState state, Instance connection)
     {
         if (state.Options.FencingEnabled && connection.RemoteNode is { Record: not { Fenced: true } } node)
-            node.Fence("remote connection is unrecoverable");
+            node.MarkForFencing("remote connection is unrecoverable");
     }
 
     /// <summary>
     /// Whether a resource that was last recorded on a disconnected node may still run there. If so, the node may be
     /// marked for fencing.
     /// </summary>
-    public static bool MayRun(ClusterState state, Node node, Instance instance)
+    public static bool MayStillRunOn(ClusterState state, Node node, Instance instance)
     {
         if (!state.Options.FencingEnabled) return node is { Kind: NodeKind.Remote, Connection.IsActive: true };
         var reason = instance.Id + " is active there";
-        if (node is { Connection.Container.IsActive: true, IsUnderMaintenance: false }) node.Fence(reason);
+        if (node is { Connection.Container.IsActive: true, IsUnderMaintenance: false }) node.MarkForFencing(reason);
         if (node is { Kind: NodeKind.Remote, Connection: not null, IsUnderMaintenance: false })
-            node.FenceUnlessReached(reason);
+            node.MarkForFencingUnlessReachable(reason);
         return node.IsUnclean || node.Kind == NodeKind.Remote;
     }
 
@@ -90,7 +90,7 @@ internal static class RemoteNodes
     }
 
     /// <summary>Derives whether a remote node is shutting down, under maintenance, online, or to be fenced.</summary>
-    public static void Read(ClusterState state, Node node)
+    public static void DeriveState(ClusterState state, Node node)
     {
         Invariant.That(node.IsRemote);
         if (node.Connection is not { } connection) return;
@@ -105,8 +105,8 @@ internal static class RemoteNodes
 
         // Without a managed connection the node's resources cannot be managed, so the node is under maintenance.
         var isUnmanaged = !connection.IsManaged
-            || Array.Exists(connection.RunningOn, at => at.IsUnderMaintenance)
-            || connection.Container?.Meta.Flag("is-managed", otherwise: true) == false;
+            || Array.Exists(connection.RunningOn, hostNode => hostNode.IsUnderMaintenance)
+            || connection.Container?.Meta.GetBoolean("is-managed", defaultValue: true) == false;
         if (isUnmanaged) node.IsUnderMaintenance = true;
         var host = connection.Container ?? connection;
         node.IsOnline = connection.IsActive && host.IsActive && !connection.IsFailed && !host.IsFailed;
@@ -115,10 +115,10 @@ internal static class RemoteNodes
             // A guest is lost when its container is, or the member that hosts the container or the connection.
             if (connection.IsFailed) container.IsFailed = true;
             var isLost = container.IsFailed || container.RunningOn.Concat(connection.RunningOn)
-                .Any(at => at is { IsUnclean: true, IsOnline: false, IsRemote: false });
+                .Any(hostNode => hostNode is { IsUnclean: true, IsOnline: false, IsRemote: false });
             if (isLost) node.IsOnline = false;
             var isDownButMayRun = container.IsActive && !node.IsOnline;
-            if (isDownButMayRun && (isLost || connection.IsActive)) node.Fence("guest is unclean");
+            if (isDownButMayRun && (isLost || connection.IsActive)) node.MarkForFencing("guest is unclean");
         }
     }
 }

@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// providers is active.
 /// </summary>
 /// <param name="IsSymmetrical">The user also stops or is demoted before the providers are.</param>
-internal sealed record OrderNeed(ResourceRole User, ResourceRole[] Providers, bool IsSymmetrical)
+internal sealed record OrderRequirement(ResourceRole User, ResourceRole[] Providers, bool IsSymmetrical)
 {
     /// <summary>The user needs the instance on its own node, because of <c>interleave</c> or a colocation.</summary>
     public bool IsLocal { get; init; }
@@ -36,8 +36,8 @@ internal sealed class MandatoryOrders
 {
     private readonly ClusterConfiguration _cluster;
     private readonly ILookup<(int Group, int PrimaryGroup), ColocationConstraint> _colocations;
-    private readonly ILookup<int, OrderNeed> _byUser;
-    private readonly ILookup<int, OrderNeed> _byProvider;
+    private readonly ILookup<int, OrderRequirement> _byUser;
+    private readonly ILookup<int, OrderRequirement> _byProvider;
 
     public MandatoryOrders(ClusterConfiguration cluster)
     {
@@ -48,25 +48,25 @@ internal sealed class MandatoryOrders
             .ToLookup(each => (cluster.FindGroupWith(each.Dependent), cluster.FindGroupWith(each.Primary)));
         All =
         [
-            .. cluster.Groups.Where(group => group.IsPromotable).SelectMany(PromotionsWithin),
-            .. cluster.Orders.Where(order => order.Kind == OrderKind.Mandatory).SelectMany(NeedsOf),
+            .. cluster.Groups.Where(group => group.IsPromotable).SelectMany(CreateGroupPromotionOrders),
+            .. cluster.Orders.Where(order => order.Kind == OrderKind.Mandatory).SelectMany(GetRequirements),
         ];
-        _byUser = All.ToLookup(need => need.User.Index);
-        _byProvider = All.Where(need => need.IsSymmetrical)
-            .SelectMany(need => need.Providers, (need, provider) => (provider.Index, Need: need))
+        _byUser = All.ToLookup(requirement => requirement.User.Index);
+        _byProvider = All.Where(requirement => requirement.IsSymmetrical)
+            .SelectMany(requirement => requirement.Providers, (requirement, provider) => (provider.Index, Need: requirement))
             .ToLookup(each => each.Index, each => each.Need);
     }
 
-    public OrderNeed[] All { get; }
+    public OrderRequirement[] All { get; }
 
-    public IEnumerable<OrderNeed> NeedsOf(ResourceRole user) => _byUser[user.Index];
+    public IEnumerable<OrderRequirement> GetRequirements(ResourceRole user) => _byUser[user.Index];
 
     /// <summary>The symmetrical orders in which that role comes first.</summary>
-    public IEnumerable<OrderNeed> UsersOf(ResourceRole provider) => _byProvider[provider.Index];
+    public IEnumerable<OrderRequirement> GetRequirementsOnProvider(ResourceRole provider) => _byProvider[provider.Index];
 
     /// <summary>Returns the implicit orders of a group: each member is promoted after the previous one.</summary>
-    private static IEnumerable<OrderNeed> PromotionsWithin(ResourceGroup group) => group.Members.Skip(1).Select(
-        member => new OrderNeed(
+    private static IEnumerable<OrderRequirement> CreateGroupPromotionOrders(ResourceGroup group) => group.Members.Skip(1).Select(
+        member => new OrderRequirement(
             new(member.Index, IsPromoted: true),
             [new(member.Index - 1, IsPromoted: true)],
             IsSymmetrical: true) { IsLocal = true });
@@ -74,35 +74,35 @@ internal sealed class MandatoryOrders
     /// <summary>
     /// Returns the requirements of an order. A symmetrical order of two stops also orders the two starts, in reverse.
     /// </summary>
-    private IEnumerable<OrderNeed> NeedsOf(OrderConstraint order)
+    private IEnumerable<OrderRequirement> GetRequirements(OrderConstraint order)
     {
-        var firstEnds = StopOrder.Ends(order.FirstAction);
-        if (firstEnds != StopOrder.Ends(order.ThenAction)) return [];
-        if (!firstEnds)
+        var isFirstStopOrDemote = StopOrder.IsStopOrDemote(order.FirstAction);
+        if (isFirstStopOrDemote != StopOrder.IsStopOrDemote(order.ThenAction)) return [];
+        if (!isFirstStopOrDemote)
         {
-            var providers = order.Firsts.Select(id => RoleOf(id, member: ^1, order.FirstAction));
-            return [NeedOf(order, RoleOf(order.Then, member: 0, order.ThenAction), [.. providers])];
+            var providers = order.Firsts.Select(id => ResolveRole(id, member: ^1, order.FirstAction));
+            return [CreateRequirement(order, ResolveRole(order.Then, member: 0, order.ThenAction), [.. providers])];
         }
 
         if (order is not { Symmetrical: true, Sets: [] }) return [];
-        var user = RoleOf(order.First, member: 0, order.FirstAction);
-        return [NeedOf(order, user, [RoleOf(order.Then, member: ^1, order.ThenAction)])];
+        var user = ResolveRole(order.First, member: 0, order.FirstAction);
+        return [CreateRequirement(order, user, [ResolveRole(order.Then, member: ^1, order.ThenAction)])];
     }
 
     /// <summary>Creates a requirement. Only one with a single provider gets more than the default options.</summary>
-    private OrderNeed NeedOf(OrderConstraint order, ResourceRole user, ResourceRole[] providers)
+    private OrderRequirement CreateRequirement(OrderConstraint order, ResourceRole user, ResourceRole[] providers)
     {
-        var need = new OrderNeed(user, [.. providers.SelectMany(WithSiblings).Distinct()], order.Symmetrical);
-        if (need.Providers is not [var provider]) return need;
-        var userGroup = GroupOf(user);
-        var providerGroup = GroupOf(provider);
+        var requirement = new OrderRequirement(user, [.. providers.SelectMany(GetEquivalentRoles).Distinct()], order.Symmetrical);
+        if (requirement.Providers is not [var provider]) return requirement;
+        var userGroup = GetGroup(user);
+        var providerGroup = GetGroup(provider);
         var clone = providerGroup.CloneOptions;
         var isInterleaved =
             clone is { Min: 0 } && userGroup.CloneOptions is { IsInterleaved: true } && order.RequireAll;
         var isColocated = _colocations[(userGroup.Index, providerGroup.Index)].Any(each =>
             (user.IsPromoted || each.DependentRole != Role.Promoted)
             && (!provider.IsPromoted || each.PrimaryRole == Role.Promoted));
-        return need with
+        return requirement with
         {
             IsLocal = isInterleaved || isColocated,
             MinInstances = clone is null ? 1 : Math.Clamp(clone.Min, 1, Math.Max(1, clone.Max)),
@@ -112,9 +112,9 @@ internal sealed class MandatoryOrders
     }
 
     /// <summary>Returns the role that an action on a resource affects, or on the given member of a group.</summary>
-    private ResourceRole RoleOf(string id, Index member, string action)
+    private ResourceRole ResolveRole(string id, Index member, string action)
     {
-        var (resource, isPromoted) = StopOrder.StepOf(_cluster, id, member, action);
+        var (resource, isPromoted) = StopOrder.GetStep(_cluster, id, member, action);
         return new ResourceRole(resource, isPromoted);
     }
 
@@ -122,12 +122,12 @@ internal sealed class MandatoryOrders
     /// Returns the roles that can stand in for this one. For the promoted role of a globally unique clone, any instance
     /// can.
     /// </summary>
-    private IEnumerable<ResourceRole> WithSiblings(ResourceRole role) =>
-        role.IsPromoted && GroupOf(role) is { Instance: not null } group
+    private IEnumerable<ResourceRole> GetEquivalentRoles(ResourceRole role) =>
+        role.IsPromoted && GetGroup(role) is { Instance: not null } group
             ? group.SiblingsIn(_cluster.Groups)
                 .Select(each => new ResourceRole(each.Members[^1].Index, IsPromoted: true))
             : [role];
 
-    private ResourceGroup GroupOf(ResourceRole role) =>
+    private ResourceGroup GetGroup(ResourceRole role) =>
         _cluster.Groups[_cluster.FindGroupWith(_cluster.Resources[role.Resource].Id)];
 }

@@ -14,7 +14,7 @@ internal sealed record PlacementRule(ResourceRole Dependent, ResourceRole[] Prim
 {
     public const string SameNode = "#uname";
 
-    public bool IsApart { get; init; }
+    public bool IsAntiColocation { get; init; }
 
     public int MinInstances { get; init; } = 1;
 
@@ -43,29 +43,29 @@ internal sealed class PlacementRules
     public PlacementRules(ClusterConfiguration cluster, MandatoryOrders orders)
     {
         _cluster = cluster;
-        PlacementRule[] all =
+        PlacementRule[] rules =
         [
-            .. cluster.Groups.SelectMany(RulesWithin), .. cluster.Colocations.SelectMany(RulesOf),
-            .. orders.All.Select(RuleOf),
+            .. cluster.Groups.SelectMany(CreateGroupRules), .. cluster.Colocations.SelectMany(CreateColocationRules),
+            .. orders.All.Select(CreateOrderRule),
         ];
-        _byDependent = all.ToLookup(rule => rule.Dependent.Index);
-        _byPrimary = all.SelectMany(rule => rule.Primaries, (rule, primary) => (primary.Index, Rule: rule))
+        _byDependent = rules.ToLookup(rule => rule.Dependent.Index);
+        _byPrimary = rules.SelectMany(rule => rule.Primaries, (rule, primary) => (primary.Index, Rule: rule))
             .ToLookup(each => each.Index, each => each.Rule);
     }
 
-    public IEnumerable<PlacementRule> WithDependent(ResourceRole role) => _byDependent[role.Index];
+    public IEnumerable<PlacementRule> GetRulesForDependent(ResourceRole role) => _byDependent[role.Index];
 
-    public IEnumerable<PlacementRule> WithPrimary(ResourceRole role) => _byPrimary[role.Index];
+    public IEnumerable<PlacementRule> GetRulesForPrimary(ResourceRole role) => _byPrimary[role.Index];
 
-    private static IEnumerable<PlacementRule> RulesWithin(ResourceGroup group)
+    private static IEnumerable<PlacementRule> CreateGroupRules(ResourceGroup group)
     {
-        foreach (var (place, member) in group.Members.Index())
+        foreach (var (position, member) in group.Members.Index())
         {
             var started = new ResourceRole(member.Index);
             var promoted = started with { IsPromoted = true };
             // A member can be promoted only where it runs.
             if (group.IsPromotable) yield return new PlacementRule(promoted, [started], PlacementRule.SameNode);
-            if (place == 0) continue;
+            if (position == 0) continue;
             var previous = new ResourceRole(member.Index - 1);
             yield return new PlacementRule(started, [previous], PlacementRule.SameNode)
             {
@@ -80,43 +80,43 @@ internal sealed class PlacementRules
         }
     }
 
-    private static PlacementRule RuleOf(OrderNeed need) =>
-        new(need.User, need.Providers, need.IsLocal ? PlacementRule.SameNode : null)
+    private static PlacementRule CreateOrderRule(OrderRequirement requirement) =>
+        new(requirement.User, requirement.Providers, requirement.IsLocal ? PlacementRule.SameNode : null)
         {
-            MinInstances = need.MinInstances, IsOnlyForStart = !need.IsSymmetrical, IsOrder = true,
+            MinInstances = requirement.MinInstances, IsOnlyForStart = !requirement.IsSymmetrical, IsOrder = true,
         };
 
     /// <summary>
     /// Returns the rules of a mandatory colocation. A resource colocated with a group needs its last member; one that
     /// must avoid a group avoids its first.
     /// </summary>
-    private IEnumerable<PlacementRule> RulesOf(ColocationConstraint colocation)
+    private IEnumerable<PlacementRule> CreateColocationRules(ColocationConstraint colocation)
     {
         if (Math.Abs(colocation.Score) < Score.Infinity) return [];
-        var isApart = colocation.Score < 0;
+        var isAntiColocation = colocation.Score < 0;
         var needsReplica = colocation.PrimaryRole == Role.Unpromoted;
-        if (colocation.DependentRole == Role.Unpromoted || (needsReplica && isApart)) return [];
-        var dependent = RoleOf(colocation.Dependent, member: 0, colocation.DependentRole);
-        var primary = RoleOf(colocation.Primary, isApart ? 0 : ^1, colocation.PrimaryRole);
-        if (IsShared(dependent) || IsShared(primary)) return [];
+        if (colocation.DependentRole == Role.Unpromoted || (needsReplica && isAntiColocation)) return [];
+        var dependent = ResolveRole(colocation.Dependent, member: 0, colocation.DependentRole);
+        var primary = ResolveRole(colocation.Primary, isAntiColocation ? 0 : ^1, colocation.PrimaryRole);
+        if (IsUniqueClonePromotedRole(dependent) || IsUniqueClonePromotedRole(primary)) return [];
         var rule = new PlacementRule(dependent, [primary], colocation.NodeAttribute ?? PlacementRule.SameNode)
         {
-            IsApart = isApart,
-            Influences = !isApart && InstanceLimits.InfluenceOf(colocation, _cluster) != false,
+            IsAntiColocation = isAntiColocation,
+            Influences = !isAntiColocation && InstanceLimits.GetInfluence(colocation, _cluster) != false,
         };
         if (!needsReplica) return [rule];
 
         // The dependent needs an unpromoted instance: a node where the primary runs, but is not promoted. That cannot
         // be expressed by attribute, because one value may cover nodes with both roles.
         var promoted = primary with { IsPromoted = true };
-        if (IsShared(promoted) || colocation.NodeAttribute is not null) return [];
-        return [rule, rule with { Primaries = [promoted], IsApart = true }];
+        if (IsUniqueClonePromotedRole(promoted) || colocation.NodeAttribute is not null) return [];
+        return [rule, rule with { Primaries = [promoted], IsAntiColocation = true }];
     }
 
-    private ResourceRole RoleOf(string id, Index member, Role role) =>
-        new(StopOrder.StepOf(_cluster, id, member, "start").Resource, role == Role.Promoted);
+    private ResourceRole ResolveRole(string id, Index member, Role role) =>
+        new(StopOrder.GetStep(_cluster, id, member, "start").Resource, role == Role.Promoted);
 
     /// <summary>Whether this is the promoted role of a globally unique clone, which any instance may hold.</summary>
-    private bool IsShared(ResourceRole role) =>
+    private bool IsUniqueClonePromotedRole(ResourceRole role) =>
         role.IsPromoted && _cluster.Resources[role.Resource].Instance is not null;
 }

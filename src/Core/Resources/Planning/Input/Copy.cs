@@ -41,7 +41,7 @@ internal enum CopyState : byte
 internal readonly record struct Copy(CopyState State, NodeId Peer = default)
 {
     /// <summary>Why the node wants this copy stopped.</summary>
-    public ReasonKind Fault { get; init; }
+    public ReasonKind StopReason { get; init; }
 
     public int? PromotionScore { get; init; }
 
@@ -51,19 +51,19 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     public bool IsBroken => State is >= CopyState.Broken and <= CopyState.Blocked;
 
     /// <summary>Returns this copy marked for a restart, because a resource that it needs has been deleted.</summary>
-    /// <param name="isOfRole">Only the promoted role needed the deleted resource.</param>
-    public Copy WithRestart(bool isOfRole) => (State, isOfRole) switch
+    /// <param name="isPromotedRoleOnly">Only the promoted role needed the deleted resource.</param>
+    public Copy WithRestart(bool isPromotedRoleOnly) => (State, isPromotedRoleOnly) switch
     {
-        (CopyState.Started, false) => this with { State = CopyState.Broken, Fault = ReasonKind.LostPrerequisite },
+        (CopyState.Started, false) => this with { State = CopyState.Broken, StopReason = ReasonKind.LostPrerequisite },
         (CopyState.Promoted, _) => this with
         {
-            State = isOfRole ? CopyState.BrokenRole : CopyState.BrokenPrimary, Fault = ReasonKind.LostPrerequisite,
+            State = isPromotedRoleOnly ? CopyState.BrokenRole : CopyState.BrokenPrimary, StopReason = ReasonKind.LostPrerequisite,
         },
         _ => this,
     };
 
     /// <summary>Derives the copy from the status that a member has reported.</summary>
-    public static Copy OnMember(in Situation situation, Resource resource, NodeId node, bool isToFence)
+    public static Copy FromMemberStatus(in Situation situation, Resource resource, NodeId node, bool willBeFenced)
     {
         var status = situation.Table[node, resource.Index];
         Copy copy = (status.State, status.Demands) switch
@@ -77,21 +77,21 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
             (ResourceState.Promoted, OnFail.Demote) => new(CopyState.BrokenRole),
             (ResourceState.Started or ResourceState.Promoting or ResourceState.Departing, _) => new(CopyState.Started),
             (ResourceState.Promoted or ResourceState.Demoting, _) => new(CopyState.Promoted),
-            (ResourceState.Expected, _) => new(IsOnItsWay(situation, resource) ? CopyState.Stopped : CopyState.Unknown),
-            (ResourceState.Departed, _) when ArrivingOn(situation, resource) is { IsEmpty: false } target =>
+            (ResourceState.Expected, _) => new(IsMigrationPending(situation, resource) ? CopyState.Stopped : CopyState.Unknown),
+            (ResourceState.Departed, _) when FindMigrationTargets(situation, resource) is { IsEmpty: false } target =>
                 new(CopyState.Departed, target.Lowest),
             // A resource that cannot be stopped ends when its node is fenced.
-            (ResourceState.StopFailed, _) => new(isToFence ? CopyState.Broken : CopyState.StopFailed),
+            (ResourceState.StopFailed, _) => new(willBeFenced ? CopyState.Broken : CopyState.StopFailed),
             (ResourceState.Failed, OnFail.Block) => new(CopyState.Blocked),
-            _ => Ending(situation, resource),
+            _ => ClassifyFailedOrStopping(situation, resource),
         };
         return copy with
         {
-            Fault = FaultOf(status, copy.State), PromotionScore = ScoreOf(situation, resource, node, status.State),
+            StopReason = GetStopReason(status, copy.State), PromotionScore = GetPromotionScore(situation, resource, node, status.State),
         };
     }
 
-    private static ReasonKind FaultOf(in ResourceStatus status, CopyState state)
+    private static ReasonKind GetStopReason(in ResourceStatus status, CopyState state)
     {
         if (status.State == ResourceState.Failed || status.Demands > OnFail.Restart || state == CopyState.BrokenRole)
             return ReasonKind.Failed;
@@ -100,13 +100,13 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     }
 
     /// <summary>Derives the copy from the last report of a node whose daemon has detached.</summary>
-    public static Copy OnDetached(DetachedNodes detached, Resource resource, NodeId node)
+    public static Copy FromDetachedNode(DetachedNodes detached, Resource resource, NodeId node)
     {
-        var left = detached.StateOf(node, resource.Id);
+        var lastState = detached.StateOf(node, resource.Id);
         var state = CopyState.Stopped;
-        if (left == ResourceState.Promoted && resource.IsPromotable) state = CopyState.Promoted;
+        if (lastState == ResourceState.Promoted && resource.IsPromotable) state = CopyState.Promoted;
         else if (detached.IsActiveOn(node, resource.Id)) state = CopyState.Started;
-        return new(state) { PromotionScore = resource.IsPromotable ? StalePolicy.ScoreOf(left) : null };
+        return new(state) { PromotionScore = resource.IsPromotable ? StaleStatePolicy.GetRoleKeepingScore(lastState) : null };
     }
 
     /// <summary>
@@ -114,7 +114,7 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     /// over to the next one. A score of minus infinity does, or the primary would be demoted for an instance that then
     /// cannot take over.
     /// </summary>
-    private static int? ScoreOf(in Situation situation, Resource resource, NodeId node, ResourceState state)
+    private static int? GetPromotionScore(in Situation situation, Resource resource, NodeId node, ResourceState state)
     {
         if (!resource.IsPromotable) return null;
         // A healthy primary is not displaced by a replica that has promoted itself, nor by a score that is out of date.
@@ -124,25 +124,25 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
         var isDoubtful = isSuspect
             && situation.Table.In(resource.Index, ResourceState.Promoted).Count >= resource.MaxPromoted;
         var mustKeepRole = situation.IsStale || situation.CatchingUp.Contains(node) || isDoubtful;
-        var score = mustKeepRole ? StalePolicy.ScoreOf(state) : situation.PromotionScoreOf(resource.Index, node);
-        var isOver = state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Starting;
-        return !isOver || score == Score.MinusInfinity ? score : null;
+        var score = mustKeepRole ? StaleStatePolicy.GetRoleKeepingScore(state) : situation.GetPromotionScore(resource.Index, node);
+        var isInactive = state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Starting;
+        return !isInactive || score == Score.MinusInfinity ? score : null;
     }
 
     /// <summary>
     /// Classifies a copy that has failed or is stopping. A failed probe or a stop under way must not interrupt a unique
     /// resource that is healthy on another node. If that one has to be recovered anyway, both are stopped first.
     /// </summary>
-    private static Copy Ending(in Situation situation, Resource resource)
+    private static Copy ClassifyFailedOrStopping(in Situation situation, Resource resource)
     {
         var running = situation.Table.RunningOn(resource.Index) & situation.Members;
         if (resource.CloneOptions is not null || running.Count != 1) return new(CopyState.Broken);
-        var home = OnMember(situation, resource, running.Lowest, isToFence: false);
-        return home.IsBroken ? new(CopyState.Started) : new(CopyState.Leftover, running.Lowest);
+        var runningCopy = FromMemberStatus(situation, resource, running.Lowest, willBeFenced: false);
+        return runningCopy.IsBroken ? new(CopyState.Started) : new(CopyState.Leftover, running.Lowest);
     }
 
     /// <summary>Whether a live migration may still be heading for the node that expects the resource.</summary>
-    private static bool IsOnItsWay(in Situation situation, Resource resource)
+    private static bool IsMigrationPending(in Situation situation, Resource resource)
     {
         var table = situation.Table;
         Invariant.That(!table.In(resource.Index, ResourceState.Expected).IsEmpty);
@@ -155,7 +155,7 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     /// Returns the target of a migration that has left its source. Empty if the resource runs somewhere, because that
     /// migration is then over.
     /// </summary>
-    public static NodeSet ArrivingOn(in Situation situation, Resource resource)
+    public static NodeSet FindMigrationTargets(in Situation situation, Resource resource)
     {
         var table = situation.Table;
         var index = resource.Index;

@@ -14,7 +14,7 @@ internal readonly record struct Wish(int Group, int Member, NodeSet Nodes, int S
 /// Computes the dynamic location scores: the bans and preferences that commands, failures and lost nodes add to the
 /// configured ones.
 /// </summary>
-internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation situation, Losses losses, List<Wish> all)
+internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation situation, LostNodes losses, List<Wish> scores)
 {
     /// <summary>
     /// The bonus for nodes that are not degraded, out of space or often fenced. It outweighs ordinary preferences, but
@@ -23,38 +23,38 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
     private const int SteadyNodeBonus = Score.Infinity / 2;
 
     /// <summary>Appends all dynamic scores of the group to the list.</summary>
-    public void Add(ResourceGroup group)
+    public void AddScores(ResourceGroup group)
     {
         AddBans(group);
         // Skip followers (groups colocated with another): their score is added to their primary's, and two bonuses
         // would make INFINITY and tie with a command (scenario a-switchover-works-beside-a-degraded-node).
-        if (situation.Unsteady.Overlaps(situation.Members) && !model.Followers.Contains(group.Index))
+        if (situation.Unsteady.Overlaps(situation.Members) && !model.FollowerGroups.Contains(group.Index))
             foreach (var node in situation.Members - situation.Unsteady)
                 if (group.Scores[node.Index] >= 0)
-                    Add(group, NodeSet.Of(node), SteadyNodeBonus, ReasonKind.Unsteady);
+                    AddScores(group, NodeSet.Of(node), SteadyNodeBonus, ReasonKind.Unsteady);
 
         // For a promotable clone, an operator's move applies to the promoted role.
         var role = group.CloneOptions is null ? Role.Unknown : Role.Promoted;
-        if (HeldOn(group) is { IsEmpty: false } held) Add(group, held, Score.Infinity, ReasonKind.None, role);
-        else if (PlaceWanted(group) is var (place, score, why)) Add(group, NodeSet.Of(place), score, why, role);
+        if (FindPinnedNodes(group) is { IsEmpty: false } pinnedNodes) AddScores(group, pinnedNodes, Score.Infinity, ReasonKind.None, role);
+        else if (FindPreferredNode(group) is var (preferredNode, score, reasonKind)) AddScores(group, NodeSet.Of(preferredNode), score, reasonKind, role);
 
         // While the node attributes may be outdated, a group that is placed by them stays where it is.
-        if (!situation.IsStale || !model.StaleIn(situation).Confines(group)) return;
+        if (!situation.IsStale || !model.GetStalePolicy(situation).NeedsCurrentState(group)) return;
         var table = situation.Table;
         var first = group.Members[0].Index;
         var absent = table.In(first, ResourceState.Stopped) | table.In(first, ResourceState.Starting);
-        Add(group, situation.Members & absent, Score.MinusInfinity, ReasonKind.StaleState);
-        Add(group, situation.Members - absent, Score.Infinity, ReasonKind.StaleState);
+        AddScores(group, situation.Members & absent, Score.MinusInfinity, ReasonKind.StaleState);
+        AddScores(group, situation.Members - absent, Score.Infinity, ReasonKind.StaleState);
     }
 
-    private void Add(ResourceGroup group, NodeSet nodes, int score, ReasonKind why, Role role = Role.Unknown) =>
-        all.Add(new Wish(group.Index, Member: -1, nodes, score, role, new(why)));
+    private void AddScores(ResourceGroup group, NodeSet nodes, int score, ReasonKind reasonKind, Role role = Role.Unknown) =>
+        scores.Add(new Wish(group.Index, Member: -1, nodes, score, role, new(reasonKind)));
 
-    private void Ban(ResourceGroup group, NodeSet nodes, ReasonKind why, string? subject = null, int member = -1)
+    private void AddBan(ResourceGroup group, NodeSet nodes, ReasonKind reasonKind, string? subject = null, int member = -1)
     {
         nodes &= situation.Members;
         if (nodes.IsEmpty) return;
-        all.Add(new Wish(group.Index, member, nodes, Score.MinusInfinity, Role.Unknown, new(why, subject)));
+        scores.Add(new Wish(group.Index, member, nodes, Score.MinusInfinity, Role.Unknown, new(reasonKind, subject)));
     }
 
     /// <summary>
@@ -67,13 +67,13 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
         var members = situation.Members;
         var blocked = NodeSet.Empty;
         // A lock that is still being written counts already, or the plan would make room for a move that never comes.
-        if ((PlacementLock.MissingFor(group, situation) ?? situation.LockOn(group)) is { } held
-            && held.Forbids(situation))
-            Ban(group, members, ReasonKind.Setting, held.Node is null ? "multiple-active" : "shutdown-lock");
-        if (ScopeRules.IsLost(group, situation)) Ban(group, members, ReasonKind.ZoneQuorum, group.QuorumScope);
+        if ((PlacementLock.FindMissingLock(group, situation) ?? situation.LockOn(group)) is { } placementLock
+            && placementLock.KeepsStopped(situation))
+            AddBan(group, members, ReasonKind.Setting, placementLock.Node is null ? "multiple-active" : "shutdown-lock");
+        if (QuorumScopeRules.HasLostZoneQuorum(group, situation)) AddBan(group, members, ReasonKind.ZoneQuorum, group.QuorumScope);
 
         var stopped = table.In(group.Members[0].Index, ResourceState.Stopped);
-        Ban(group, LeavingWithLastMember() & stopped, ReasonKind.Leaving);
+        AddBan(group, FindRemotesLeavingWithLastMember() & stopped, ReasonKind.Leaving);
 
         // Do not ban a blocked resource from its node: it cannot leave, and would only push away the resources that it
         // follows. But one that has not started would be retried there endlessly
@@ -81,32 +81,32 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
         for (var i = 0; i < group.Members.Count; i++)
             blocked |= table.Demanding(group.Members[i].Index, OnFail.Block)
                 - table.In(group.Members[i].Index, ResourceState.Stopped);
-        Ban(group, situation.Banned[group.Index] - blocked, ReasonKind.OperatorBan);
-        var full = InstanceLimits.FullFor(group, situation);
-        Ban(group, full - blocked, ReasonKind.InstanceLimit, group.Instance?.Owner.Id);
-        Ban(group, MigrationLimits.ThirdNodes(group, situation) - blocked, ReasonKind.Migration);
-        var behind = situation.CatchingUp & stopped;
-        if (model.Stale.Confines(group)) Ban(group, behind - blocked, ReasonKind.StaleState);
-        var critical = group.CriticalMembers;
-        for (var i = 0; i < situation.EnabledMembersOf(group); i++)
+        AddBan(group, situation.Banned[group.Index] - blocked, ReasonKind.OperatorBan);
+        var full = InstanceLimits.GetFullNodes(group, situation);
+        AddBan(group, full - blocked, ReasonKind.InstanceLimit, group.Instance?.Owner.Id);
+        AddBan(group, MigrationLimits.FindForbiddenNodes(group, situation) - blocked, ReasonKind.Migration);
+        var catchingUp = situation.CatchingUp & stopped;
+        if (model.Stale.NeedsCurrentState(group)) AddBan(group, catchingUp - blocked, ReasonKind.StaleState);
+        var criticalCount = group.CriticalMemberCount;
+        for (var i = 0; i < situation.GetEnabledMemberCount(group); i++)
         {
             var index = group.Members[i].Index;
             var id = group.Members[i].Id;
             // A ban of a critical member applies to the whole group (-1), except where the group is blocked.
-            var isCritical = i < critical;
+            var isCritical = i < criticalCount;
             var member = isCritical ? -1 : index;
-            var spared = isCritical ? blocked : NodeSet.Empty;
-            var before = situation is { IsStale: false, FailedBefore: { } bans } ? bans[index] : NodeSet.Empty;
-            Ban(group, (table.BannedOn(index) | before) - spared, ReasonKind.Failures, id, member);
+            var exemptNodes = isCritical ? blocked : NodeSet.Empty;
+            var previouslyFailed = situation is { IsStale: false, FailedBefore: { } bans } ? bans[index] : NodeSet.Empty;
+            AddBan(group, (table.BannedOn(index) | previouslyFailed) - exemptNodes, ReasonKind.Failures, id, member);
             if (group.Members[i].LeavesAfterRepeatedFailures)
             {
                 var failing = table.FailedOn(index, RepeatedFailures.Limit);
-                Ban(group, failing - spared, ReasonKind.RepeatedFailures, id, member);
+                AddBan(group, failing - exemptNodes, ReasonKind.RepeatedFailures, id, member);
             }
 
-            Ban(group, HeldByRivals(index) - spared, ReasonKind.Rival, id, member);
+            AddBan(group, FindNodesBlockedByRivals(index) - exemptNodes, ReasonKind.Rival, id, member);
             if (group.CloneOptions is null && table.InvalidSays(index).Overlaps(members))
-                Ban(group, members, ReasonKind.Invalid, id, member);
+                AddBan(group, members, ReasonKind.Invalid, id, member);
         }
     }
 
@@ -114,13 +114,13 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
     /// Returns the remote nodes that will stop their resources because all members are leaving; empty if a member stays
     /// (scenario the-last-member-moves-no-resource-to-a-remote-node-that-leaves).
     /// </summary>
-    private NodeSet LeavingWithLastMember()
+    private NodeSet FindRemotesLeavingWithLastMember()
     {
         var cluster = situation.Configuration;
         if (!situation.Leaving.Contains(situation.Members & cluster.MemberNodes)) return NodeSet.Empty;
         var remotes = situation.Members & cluster.RemoteNodes;
         return cluster.Properties.NoQuorumPolicy is NoQuorumPolicy.Freeze or NoQuorumPolicy.Ignore
-            ? remotes.Where(node => cluster.WatchdogOf(node) is { IsPoisonPill: false })
+            ? remotes.Where(node => cluster.FindWatchdog(node) is { IsPoisonPill: false })
             : remotes;
     }
 
@@ -128,15 +128,15 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
     /// Returns the nodes on which the resource could never start, because a rival (a resource that it must avoid) stays
     /// there until an operator acts (scenario a-resource-avoids-the-node-of-a-blocked-rival).
     /// </summary>
-    private NodeSet HeldByRivals(int resource)
+    private NodeSet FindNodesBlockedByRivals(int resource)
     {
         var table = situation.Table;
-        var rivals = model.KeptApart[resource];
+        var rivals = model.RivalsByResource[resource];
         var nodes = NodeSet.Empty;
         for (var i = 0; i < rivals.Count; i++)
         {
             // The relation must be symmetric, or the rival could move to this resource's node.
-            Invariant.That(model.KeptApart[rivals[i]].Contains(resource));
+            Invariant.That(model.RivalsByResource[rivals[i]].Contains(resource));
             nodes |= table.Demanding(rivals[i], OnFail.Block) | table.In(rivals[i], ResourceState.StopFailed);
             if (!situation.IsManaged[model.GroupOf(rivals[i]).Index]) nodes |= table.RunningOn(rivals[i]);
         }
@@ -149,14 +149,14 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
     /// there would have to wait for a lost node. Nor does anything move before this node has the attributes of the
     /// others. For a clone, the promoted role is pinned.
     /// </summary>
-    private NodeSet HeldOn(ResourceGroup group)
+    private NodeSet FindPinnedNodes(ResourceGroup group)
     {
-        var lost = losses.NotKnownOff - (losses.Spared & situation.Detached.Without(group.Members));
+        var lost = losses.NotKnownOff - (losses.Spared & situation.Detached.GetNodesWithAllStopped(group.Members));
         if (lost.IsEmpty && (situation.KnowsState || situation.LacksAttributes)) return NodeSet.Empty;
         // Pin only an active group. A stopped one would start on its last node, and be stopped again for the better one
         // (scenario a-stopped-resource-starts-at-its-best-place-during-a-fencing).
         if (group.CloneOptions is null)
-            return situation.IsActive(group) && PlaceOf(group) is { } here ? NodeSet.Of(here) : NodeSet.Empty;
+            return situation.IsActive(group) && FindCurrentOrLastNode(group) is { } currentNode ? NodeSet.Of(currentNode) : NodeSet.Empty;
         return group.IsPromotable && !situation.IsStale ? situation.HomesOf(group) & situation.Members : NodeSet.Empty;
     }
 
@@ -164,36 +164,36 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
     /// Returns the node that the group should move to or stay on, with the score to add there. Returns null if the
     /// ordinary scores decide.
     /// </summary>
-    private (NodeId Node, int Score, ReasonKind Why)? PlaceWanted(ResourceGroup group)
+    private (NodeId Node, int Score, ReasonKind Why)? FindPreferredNode(ResourceGroup group)
     {
         // The instances of a clone without roles are all alike: there is nothing to move.
         if (group.CloneOptions is { IsPromotable: false }) return null;
         if (situation.Preferred[group.Index] is { } preferred) return (preferred, Score.Infinity, ReasonKind.Move);
         // Stickiness counts on neither end of a migration. A tie would then be broken anew, and the migration be given
         // up for an equal node (scenario a-displaced-resource-arrives-where-its-dry-run-said).
-        if (ArrivalOf(group) is { } target) return (target, group.TotalStickiness, ReasonKind.None);
+        if (FindMigrationTarget(group) is { } target) return (target, group.TotalStickiness, ReasonKind.None);
         // A lock ends when the group is active. Until its removal is committed it would draw the group away from where
         // it has just started (scenario a-resource-stays-where-it-has-started-despite-its-lock).
         if (situation.IsActive(group)) return null;
-        if (situation.LockOn(group) is { Node: { } back }) return (back, Score.Infinity, ReasonKind.None);
+        if (situation.LockOn(group) is { Node: { } lockedNode }) return (lockedNode, Score.Infinity, ReasonKind.None);
 
         // Between its stop and its start a group keeps the place that was chosen for it.
-        return group.CloneOptions is null && PlaceOf(group) is { } last ? (last, group.TotalStickiness, default) : null;
+        return group.CloneOptions is null && FindCurrentOrLastNode(group) is { } lastTarget ? (lastTarget, group.TotalStickiness, default) : null;
     }
 
     /// <summary>The target of a live migration that has left its source.</summary>
-    private NodeId? ArrivalOf(ResourceGroup group)
+    private NodeId? FindMigrationTarget(ResourceGroup group)
     {
         if (group.CloneOptions is not null || !situation.Table.HasAny(ResourceState.Departed)) return null;
         foreach (var member in group.Members)
             if (situation.Table.In(member.Index, ResourceState.Departed).Overlaps(situation.Members)
-                && Copy.ArrivingOn(situation, member) is { IsEmpty: false } target)
+                && Copy.FindMigrationTargets(situation, member) is { IsEmpty: false } target)
                 return target.Lowest;
         return null;
     }
 
     /// <summary>Returns the node on which the group's first member runs, or else where it was last placed.</summary>
-    private NodeId? PlaceOf(ResourceGroup group)
+    private NodeId? FindCurrentOrLastNode(ResourceGroup group)
     {
         var running = situation.Table.RunningOn(group.Members[0].Index) & situation.Members;
         if (!running.IsEmpty) return running.Lowest;
@@ -201,8 +201,8 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
         // primary (scenarios a-stopped-follower-does-not-move-a-primary-that-returns and
         // stopped-followers-do-not-move-their-storage).
         var nodes = NodeSet.Empty;
-        foreach (var primary in model.PrimariesOf[group.Index]) nodes |= situation.HomesOf(primary);
+        foreach (var primary in model.PrimariesByGroup[group.Index]) nodes |= situation.HomesOf(primary);
         nodes &= situation.Members;
-        return situation.LastTargets[group.Index] is { } last && (nodes.IsEmpty || nodes.Contains(last)) ? last : null;
+        return situation.LastTargets[group.Index] is { } lastTarget && (nodes.IsEmpty || nodes.Contains(lastTarget)) ? lastTarget : null;
     }
 }

@@ -9,24 +9,24 @@ internal static class LossPolicies
     private const string Stop = "stop";
 
     /// <summary>Returns the constraints with the policies that apply now; the same list if none differs.</summary>
-    public static IReadOnlyList<TicketConstraint> InForce(IReadOnlyList<TicketConstraint> all, in Situation situation)
+    public static IReadOnlyList<TicketConstraint> GetEffectiveConstraints(IReadOnlyList<TicketConstraint> constraints, in Situation situation)
     {
         TicketConstraint[]? changed = null;
-        for (var i = 0; i < all.Count; i++)
+        for (var i = 0; i < constraints.Count; i++)
         {
-            var policy = PolicyOf(all[i], situation);
-            if (policy == all[i].LossPolicy) continue;
-            changed ??= [.. all];
-            changed[i] = all[i] with { LossPolicy = policy };
+            var policy = GetEffectivePolicy(constraints[i], situation);
+            if (policy == constraints[i].LossPolicy) continue;
+            changed ??= [.. constraints];
+            changed[i] = constraints[i] with { LossPolicy = policy };
         }
-        return changed ?? all;
+        return changed ?? constraints;
     }
 
     /// <summary>Whether the scheduler leaves the group as it is because a ticket is missing.</summary>
     public static bool IsFrozen(ResourceGroup group, in Situation situation)
     {
         foreach (var ticket in situation.Configuration.Tickets)
-            if (group.Has(ticket.Resource) && PolicyOf(ticket, situation) == Freeze
+            if (group.Has(ticket.Resource) && GetEffectivePolicy(ticket, situation) == Freeze
                 && !situation.Tickets.Any(held => held.Id == ticket.Ticket && held.Granted))
                 return true;
         return false;
@@ -35,7 +35,7 @@ internal static class LossPolicies
     /// <summary>
     /// Returns the policy in force. A ticket whose state is unknown freezes its resources, so nothing starts or stops.
     /// </summary>
-    private static string PolicyOf(TicketConstraint ticket, in Situation situation)
+    private static string GetEffectivePolicy(TicketConstraint ticket, in Situation situation)
     {
         if (!situation.AreTicketsKnown || situation.PendingTickets.Contains(ticket.Ticket)) return Freeze;
         return ticket.LossPolicy == Freeze && HasOnlyFailedProbes(ticket, situation) ? Stop : ticket.LossPolicy;
@@ -50,9 +50,9 @@ internal static class LossPolicies
     {
         var cluster = situation.Configuration;
         var hasFailed = false;
-        var group = cluster.FindGroupWith(ticket.Resource);
-        if (group < 0 || !situation.Away.IsEmpty) return false;
-        foreach (var member in cluster.Groups[group].Members)
+        var groupIndex = cluster.FindGroupWith(ticket.Resource);
+        if (groupIndex < 0 || !situation.AbsentDetached.IsEmpty) return false;
+        foreach (var member in cluster.Groups[groupIndex].Members)
         foreach (var node in situation.Members)
         {
             var status = situation.Table[node, member.Index];

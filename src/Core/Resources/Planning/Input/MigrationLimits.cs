@@ -15,10 +15,10 @@ internal static class MigrationLimits
         var table = situation.Table;
         for (var i = 1; i < group.Members.Count && group.Members[i].AllowsMigration; i++)
         {
-            var before = group.Members[i - 1].Index;
-            var alive = table.RunningOn(before) | table.In(before, ResourceState.Departing)
-                | table.In(before, ResourceState.Departed);
-            if (alive.IsEmpty) return false;
+            var previousMember = group.Members[i - 1].Index;
+            var activeNodes = table.RunningOn(previousMember) | table.In(previousMember, ResourceState.Departing)
+                | table.In(previousMember, ResourceState.Departed);
+            if (activeNodes.IsEmpty) return false;
         }
 
         return true;
@@ -28,7 +28,7 @@ internal static class MigrationLimits
     /// Returns the nodes that a group must not move to while a migration has spread its members over two nodes: all
     /// other members of the view. Empty if the group is not spread.
     /// </summary>
-    public static NodeSet ThirdNodes(ResourceGroup group, in Situation situation)
+    public static NodeSet FindForbiddenNodes(ResourceGroup group, in Situation situation)
     {
         // Only a group of at least two members, whose first one can migrate, can be spread.
         if (group is not { Members: [{ AllowsMigration: true }, _, ..] }) return NodeSet.Empty;

@@ -7,25 +7,25 @@ namespace Ocf.Resources;
 /// The result of <see cref="FencingNeed"/>: the nodes to fence, the nodes outside the view that may still run
 /// resources, and those of the latter that have detached and are left alone.
 /// </summary>
-internal readonly record struct Losses(NodeSet Fence, NodeSet NotKnownOff, NodeSet Spared);
+internal readonly record struct LostNodes(NodeSet Fence, NodeSet NotKnownOff, NodeSet Spared);
 
 /// <summary>The planner's input about one node.</summary>
 /// <param name="Ban">Why the node accepts no resources.</param>
 /// <param name="IsPresent">
 /// Whether it is known what runs there: the node is a member, or has detached and reported its resources.
 /// </param>
-/// <param name="Facts">The node attributes that rules read. Each change creates a new list.</param>
+/// <param name="Attributes">The node attributes that rules read. Each change creates a new list.</param>
 internal readonly record struct NodeInput(
-    ReasonKind Ban, bool IsPresent, bool IsUnderMaintenance, IReadOnlyList<(string Name, string Value)>? Facts,
+    ReasonKind Ban, bool IsPresent, bool IsUnderMaintenance, IReadOnlyList<(string Name, string Value)>? Attributes,
     bool IsDegraded = false, bool IsLeaving = false)
 {
     /// <summary>Whether the node's resources must move elsewhere.</summary>
-    public bool IsEmptied => Ban is not (ReasonKind.None or ReasonKind.Absent or ReasonKind.Maintenance);
+    public bool MustBeEvacuated => Ban is not (ReasonKind.None or ReasonKind.Absent or ReasonKind.Maintenance);
 }
 
 /// <summary>The planner's input about one group.</summary>
-/// <param name="Stop">Why the whole group is to be stopped.</param>
-internal readonly record struct GroupInput(ReasonKind Stop, int EnabledMembers, bool IsManaged, bool MayMigrate);
+/// <param name="StopReason">Why the whole group is to be stopped.</param>
+internal readonly record struct GroupInput(ReasonKind StopReason, int EnabledMembers, bool IsManaged, bool MayMigrate);
 
 /// <summary>
 /// Everything that a schedule depends on besides the configuration (paper 4.4.5). Placement reads the situation only
@@ -36,55 +36,55 @@ internal readonly record struct GroupInput(ReasonKind Stop, int EnabledMembers, 
 /// <remarks>
 /// This folder translates a running cluster into the scheduler's input. <c>SchedulerModel</c> has what depends on the
 /// configuration alone, and <c>PlanningInput</c> has the rest, with a <see cref="Copy"/> for a resource on a node.
-/// <c>DynamicScoreBuilder</c> computes the dynamic location scores, and <c>InitialState</c> builds the working model.
+/// <c>DynamicScoreBuilder</c> computes the dynamic location scores, and <c>InitialStateBuilder</c> builds the working model.
 /// </remarks>
 internal sealed class PlanningInput
 {
-    private readonly (long Date, bool IsStale, IReadOnlyList<TicketState> Tickets) _cluster;
-    private readonly IReadOnlyList<TicketConstraint> _tickets;
+    private readonly (long Date, bool IsStale, IReadOnlyList<TicketState> Tickets) _clusterState;
+    private readonly IReadOnlyList<TicketConstraint> _ticketConstraints;
 
     // Indexed by resource times the number of nodes, plus node.
     private Copy[] _copies;
 
-    public PlanningInput(SchedulerModel model, in Situation situation, Losses losses)
+    public PlanningInput(SchedulerModel model, in Situation situation, LostNodes losses)
     {
         // The copies and bans of a member that has not reported would be overlooked.
         Invariant.That(situation.Quorate && situation.Reported == situation.Members);
         var cluster = situation.Configuration;
-        var failed = situation.StandbyByFailure;
+        var standbyByFailure = situation.StandbyByFailure;
         Model = model;
         Nodes = new NodeInput[cluster.Nodes.Count];
         Groups = new GroupInput[model.Groups.Length];
-        _cluster = (situation.Date, situation.IsStale, situation.Tickets);
-        _tickets = LossPolicies.InForce(model.Input.TicketConstraints, situation);
+        _clusterState = (situation.Date, situation.IsStale, situation.Tickets);
+        _ticketConstraints = LossPolicies.GetEffectiveConstraints(model.Input.TicketConstraints, situation);
         _copies = new Copy[cluster.Resources.Count * Nodes.Length];
         // A detached node counts as one under maintenance, so that what depends on its resources keeps running.
-        var detached = losses.Spared & situation.Detached.Described;
+        var detached = losses.Spared & situation.Detached.NodesWithKnownResources;
         foreach (var node in cluster.AllNodes)
         {
-            if (situation.Members.Contains(node)) Nodes[node.Index] = OfMember(situation, node, failed, losses.Fence);
+            if (situation.Members.Contains(node)) Nodes[node.Index] = CreateNodeInput(situation, node, standbyByFailure, losses.Fence);
             else if (detached.Contains(node))
                 Nodes[node.Index] = new(
                     ReasonKind.Absent, IsPresent: true, IsUnderMaintenance: true, situation.Facts?[node.Index]);
-            else Nodes[node.Index] = new(ReasonKind.Absent, IsPresent: false, IsUnderMaintenance: false, Facts: null);
+            else Nodes[node.Index] = new(ReasonKind.Absent, IsPresent: false, IsUnderMaintenance: false, Attributes: null);
         }
         for (var i = 0; i < cluster.Resources.Count; i++)
             foreach (var node in situation.Members | detached)
                 _copies[i * Nodes.Length + node.Index] = detached.Contains(node)
-                    ? Copy.OnDetached(situation.Detached, cluster.Resources[i], node)
-                    : Copy.OnMember(situation, cluster.Resources[i], node, losses.Fence.Contains(node));
-        foreach (var user in OrphanRules.UsersToEnd(situation, losses.Fence))
+                    ? Copy.FromDetachedNode(situation.Detached, cluster.Resources[i], node)
+                    : Copy.FromMemberStatus(situation, cluster.Resources[i], node, losses.Fence.Contains(node));
+        foreach (var user in OrphanRules.GetRolesToStopFirst(situation, losses.Fence))
             foreach (var node in situation.Members)
             {
                 ref var copy = ref _copies[user.Resource * Nodes.Length + node.Index];
                 copy = copy.WithRestart(user.IsPromoted);
             }
 
-        var intents = new DynamicScoreBuilder(model, situation, losses, DynamicScores);
+        var scoreBuilder = new DynamicScoreBuilder(model, situation, losses, DynamicScores);
         foreach (var group in model.Groups)
         {
-            Groups[group.Index] = OfGroup(situation, group);
-            intents.Add(group);
+            Groups[group.Index] = CreateGroupInput(situation, group);
+            scoreBuilder.AddScores(group);
         }
     }
 
@@ -108,7 +108,7 @@ internal sealed class PlanningInput
         });
 
     /// <summary>Returns a copy of this input in which those instances have no promotion score.</summary>
-    public PlanningInput WithoutScores(IEnumerable<(int Resource, NodeId Node)> instances)
+    public PlanningInput WithoutPromotionScores(IEnumerable<(int Resource, NodeId Node)> instances)
     {
         var changed = (PlanningInput)MemberwiseClone();
         changed._copies = [.. _copies];
@@ -117,87 +117,87 @@ internal sealed class PlanningInput
         return changed;
     }
 
-    public bool IsSameAs(PlanningInput other) => _cluster == other._cluster && _copies.SequenceEqual(other._copies)
+    public bool IsSameAs(PlanningInput other) => _clusterState == other._clusterState && _copies.SequenceEqual(other._copies)
         && Nodes.SequenceEqual(other.Nodes) && Groups.SequenceEqual(other.Groups)
-        && DynamicScores.SequenceEqual(other.DynamicScores) && _tickets.SequenceEqual(other._tickets);
+        && DynamicScores.SequenceEqual(other.DynamicScores) && _ticketConstraints.SequenceEqual(other._ticketConstraints);
 
     /// <summary>Builds the resources and constraints that are in force, without the state of any node.</summary>
-    /// <param name="grounded">The indexes of groups that must not be live-migrated, even if they could be.</param>
-    /// <param name="intents">The dynamic location scores to apply; null for <see cref="DynamicScores"/>.</param>
-    public SchedulerInput Configuration(List<int>? grounded = null, IEnumerable<Wish>? intents = null)
+    /// <param name="nonMigratingGroups">The indexes of groups that must not be live-migrated, even if they could be.</param>
+    /// <param name="dynamicScores">The dynamic location scores to apply; null for <see cref="DynamicScores"/>.</param>
+    public SchedulerInput BuildSchedulerInput(List<int>? nonMigratingGroups = null, IEnumerable<Wish>? dynamicScores = null)
     {
-        var configured = _cluster.IsStale ? StalePolicy.Restrict(Model.Input) : Model.Input;
+        var configured = _clusterState.IsStale ? StaleStatePolicy.WithoutAttributeConstraints(Model.Input) : Model.Input;
         var locations = configured.Locations.ToList();
-        foreach (var intent in intents ?? DynamicScores)
-            foreach (var node in intent.Nodes)
-                locations.Add(Model.LocationOf(intent, node));
-        var definitions = Array.ConvertAll(Model.Groups, each => Define(each, grounded?.Contains(each.Index) == true));
+        foreach (var dynamicScore in dynamicScores ?? DynamicScores)
+            foreach (var node in dynamicScore.Nodes)
+                locations.Add(Model.ToLocationConstraint(dynamicScore, node));
+        var definitions = Array.ConvertAll(Model.Groups, each => DefineGroup(each, nonMigratingGroups?.Contains(each.Index) == true));
         return configured with
         {
-            Resources = InstanceRoles.Gather(Model.Groups, definitions), Locations = locations,
-            Now = _cluster.Date, Tickets = _cluster.Tickets, TicketConstraints = _tickets,
+            Resources = PromotableUniqueClones.WrapInstancesInClones(Model.Groups, definitions), Locations = locations,
+            Now = _clusterState.Date, Tickets = _clusterState.Tickets, TicketConstraints = _ticketConstraints,
         };
     }
 
     /// <summary>Returns the attributes of a node that rules can read.</summary>
     /// <param name="withScores">Adds the promotion scores, which may be hypothetical in a dry run.</param>
-    public AttributeBlock AttributesOf(NodeId node, bool withScores)
+    public AttributeBlock GetAttributes(NodeId node, bool withScores)
     {
-        List<(string, string)> all = [.. Nodes[node.Index].Facts ?? []];
+        List<(string, string)> attributes = [.. Nodes[node.Index].Attributes ?? []];
         foreach (var resource in withScores ? Model.Cluster.Resources : [])
             if (this[resource.Index, node].PromotionScore is { } score)
-                all.Add(($"master-{resource.Id}", SchedulerModel.Text(score)));
-        return SchedulerModel.Block(all);
+                attributes.Add(($"master-{resource.Id}", SchedulerModel.FormatNumber(score)));
+        return SchedulerModel.CreateAttributeBlock(attributes);
     }
 
-    private static NodeInput OfMember(in Situation situation, NodeId node, NodeSet failed, NodeSet toFence)
+    private static NodeInput CreateNodeInput(in Situation situation, NodeId node, NodeSet standbyByFailure, NodeSet toFence)
     {
         var isLeaving = situation.Leaving.Contains(node);
-        var isLeftAlone = situation.Maintenance.Contains(node);
+        var isUnderMaintenance = situation.Maintenance.Contains(node);
         var ban = ReasonKind.None;
         if ((situation.Standby & situation.Locked).Contains(node)) ban = ReasonKind.Locked;
         else if (situation.Standby.Contains(node)) ban = ReasonKind.Standby;
         else if (isLeaving) ban = ReasonKind.Leaving;
-        else if (failed.Contains(node)) ban = ReasonKind.StandbyByFailure;
+        else if (standbyByFailure.Contains(node)) ban = ReasonKind.StandbyByFailure;
         else if (toFence.Contains(node)) ban = ReasonKind.ToFence;
-        else if (isLeftAlone) ban = ReasonKind.Maintenance;
-        var facts = situation.IsStale ? null : situation.Facts?[node.Index];
-        return new(ban, IsPresent: true, isLeftAlone, facts, situation.Flapping.Contains(node), isLeaving);
+        else if (isUnderMaintenance) ban = ReasonKind.Maintenance;
+        var attributes = situation.IsStale ? null : situation.Facts?[node.Index];
+        return new(ban, IsPresent: true, isUnderMaintenance, attributes, situation.Flapping.Contains(node), isLeaving);
     }
 
-    private static GroupInput OfGroup(in Situation situation, ResourceGroup group)
+    private static GroupInput CreateGroupInput(in Situation situation, ResourceGroup group)
     {
         var stop = ReasonKind.None;
         if (!situation.IsWanted[group.Index]) stop = ReasonKind.Disabled;
         else if (!situation.KeptDownOn(group).IsEmpty) stop = ReasonKind.KeptDown;
-        var enabledMembers = situation.EnabledMembersOf(group);
+        var enabledMembers = situation.GetEnabledMemberCount(group);
         var isManaged = situation.IsManaged[group.Index]
             && (group.MultipleActive != MultipleActivePolicy.Block || situation.RunsTwiceOn(group).IsEmpty);
         return new(stop, enabledMembers, isManaged, MigrationLimits.IsAllowed(group, situation));
     }
 
     /// <summary>Returns the group's definition, adjusted to what is now enabled, managed and migratable.</summary>
-    private ResourceDefinition Define(ResourceGroup group, bool isGrounded)
+    private ResourceDefinition DefineGroup(ResourceGroup group, bool isMigrationForbidden)
     {
         var definition = Model.Definitions[group.Index];
-        var now = Groups[group.Index];
-        if (now.EnabledMembers != group.StartedMembers) definition = WithEnabled(definition, now.EnabledMembers);
-        if (now.Stop != ReasonKind.None) definition = definition.With(it => it with { TargetRole = Role.Stopped });
-        if (!now.IsManaged) definition = definition.With(it => it with { IsManaged = false });
-        return now.MayMigrate && !isGrounded ? definition.With(it => it with { AllowsMigration = true }) : definition;
+        var groupInput = Groups[group.Index];
+        if (groupInput.EnabledMembers != group.StartedMembers) definition = WithEnabledMembers(definition, groupInput.EnabledMembers);
+        if (groupInput.StopReason != ReasonKind.None) definition = definition.WithSettings(settings => settings with { TargetRole = Role.Stopped });
+        if (!groupInput.IsManaged) definition = definition.WithSettings(settings => settings with { IsManaged = false });
+        return groupInput.MayMigrate && !isMigrationForbidden ? definition.WithSettings(settings => settings with { AllowsMigration = true }) : definition;
     }
 
     /// <summary>
     /// Stops the group's members from the given position on. An enabled member gets no role of its own, so that it
     /// inherits that of a disabled group.
     /// </summary>
-    private static ResourceDefinition WithEnabled(ResourceDefinition parent, int members) => parent with
+    private static ResourceDefinition WithEnabledMembers(ResourceDefinition parent, int enabledCount) => parent with
     {
         Children =
         [
             .. parent.Children.Select((child, i) => parent.Kind == ResourceKind.Clone
-                ? WithEnabled(child, members)
-                : child.With(it => it with { TargetRole = i == members ? Role.Stopped : null })),
+                ? WithEnabledMembers(child, enabledCount)
+                : child.WithSettings(settings => settings with { TargetRole = i == enabledCount ? Role.Stopped : null })),
         ],
     };
 }

@@ -14,42 +14,42 @@ namespace Ocf.Resources;
 internal sealed class RestartOrder
 {
     // By group: the starts and promotions that it needs.
-    private readonly ILookup<int, (int Group, AgentAction Action)> _needs;
+    private readonly ILookup<int, (int Group, AgentAction Action)> _prerequisites;
 
     public RestartOrder(ClusterConfiguration configuration)
     {
         var startOrders = configuration.Orders.Where(
             order => order is { Kind: OrderKind.Mandatory, Symmetrical: true, Sets: [] }
                 and { FirstAction: "start" or "promote", ThenAction: "start" or "promote" });
-        _needs = startOrders.ToLookup(
+        _prerequisites = startOrders.ToLookup(
             order => configuration.FindGroupWith(order.Then),
             order => (configuration.FindGroupWith(order.First),
                 order.FirstAction == "start" ? AgentAction.Start : AgentAction.Promote));
     }
 
     /// <summary>Whether a stop of the group may delay a start.</summary>
-    public bool Concerns(ResourceGroup group) => _needs.Contains(group.Index);
+    public bool HasPrerequisites(ResourceGroup group) => _prerequisites.Contains(group.Index);
 
     /// <summary>Removes the starts and promotions that must wait from the actions that could be ordered now.</summary>
-    public void Delay(List<PlannedAction> actions, SchedulerModel model, in Situation situation)
+    public void RemoveDelayedStarts(List<PlannedAction> actions, SchedulerModel model, in Situation situation)
     {
-        if (_needs.Count == 0 || !actions.Exists(each => each.Action is AgentAction.Start or AgentAction.Promote))
+        if (_prerequisites.Count == 0 || !actions.Exists(each => each.Action is AgentAction.Start or AgentAction.Promote))
             return;
         var delayed = new SortedSet<(int Group, AgentAction Action)>();
-        var open = new Queue<int>();
+        var pendingGroups = new Queue<int>();
         // Begin with the groups that are stopping or about to, and delay all that they need, directly or not.
         foreach (var action in actions)
-            if (IsStop(action.Action))
-                open.Enqueue(model.GroupOf(action.Resource).Index);
-        for (var i = 0; i < model.Related.Length; i++)
-            if (_needs.Contains(model.GroupOf(i).Index))
+            if (IsStopOrDemote(action.Action))
+                pendingGroups.Enqueue(model.GroupOf(action.Resource).Index);
+        for (var i = 0; i < model.ComponentByResource.Length; i++)
+            if (_prerequisites.Contains(model.GroupOf(i).Index))
                 foreach (var node in situation.Members)
-                    if (IsStop(situation.UnderWay(i, node)))
-                        open.Enqueue(model.GroupOf(i).Index);
-        while (open.TryDequeue(out var group))
-            foreach (var need in _needs[group])
-                if (delayed.Add(need))
-                    open.Enqueue(need.Group);
+                    if (IsStopOrDemote(situation.UnderWay(i, node)))
+                        pendingGroups.Enqueue(model.GroupOf(i).Index);
+        while (pendingGroups.TryDequeue(out var group))
+            foreach (var prerequisite in _prerequisites[group])
+                if (delayed.Add(prerequisite))
+                    pendingGroups.Enqueue(prerequisite.Group);
         var table = situation.Table;
 
         // Delay an action only if its role is active nowhere.
@@ -61,5 +61,5 @@ internal sealed class RestartOrder
             : table.In(step.Resource, ResourceState.Promoted).IsEmpty;
     }
 
-    private static bool IsStop(AgentAction? action) => action is AgentAction.Stop or AgentAction.Demote;
+    private static bool IsStopOrDemote(AgentAction? action) => action is AgentAction.Stop or AgentAction.Demote;
 }

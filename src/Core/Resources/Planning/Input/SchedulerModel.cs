@@ -9,23 +9,23 @@ namespace Ocf.Resources;
 /// <summary>
 /// Translates a configuration into the scheduler's definitions and lookup tables, once per configuration (paper 4.4.5).
 /// <see cref="PlanningInput"/> adds the current state. Quorum and fencing are not part of placement: see
-/// <see cref="Planner"/> and <see cref="StepRules"/>.
+/// <see cref="Planner"/> and <see cref="StepGuard"/>.
 /// </summary>
 internal sealed class SchedulerModel
 {
-    public const string CloneEnding = "-clone";
+    public const string CloneSuffix = "-clone";
 
-    private static readonly ConditionalWeakTable<ClusterConfiguration, SchedulerModel> Made = [];
+    private static readonly ConditionalWeakTable<ClusterConfiguration, SchedulerModel> Cache = [];
 
     // The stricter policy for a disputed state, under which nothing starts.
-    private readonly StalePolicy _disputed;
+    private readonly StaleStatePolicy _disputedPolicy;
 
     // By the scheduler's node index, which sorts the nodes by name: the node's id.
     private readonly NodeId[] _nodes;
-    private readonly ResourceGroup[] _groupOf;
+    private readonly ResourceGroup[] _groupByResource;
 
     // By group: how a constraint names it.
-    private readonly string[][] _names;
+    private readonly string[][] _constraintNames;
 
     private SchedulerModel(ClusterConfiguration configuration)
     {
@@ -33,20 +33,20 @@ internal sealed class SchedulerModel
         Invariant.That(configuration.Resources.All(each => configuration.FindResource(each.Id) == each.Index));
         Cluster = configuration;
         Groups = [.. configuration.Groups];
-        _names = [.. Groups.Select(group => new[] { NameOf(group) })];
+        _constraintNames = [.. Groups.Select(group => new[] { GetSchedulerName(group) })];
         Definitions = [.. Groups.Select(Define)];
-        Related = Relate();
-        PrimariesOf = FindPrimaries(configuration);
-        RulesReadScores = configuration.Locations.SelectMany(each => each.Rules).SelectMany(NodeFacts.AttributesOf)
+        ComponentByResource = FindComponents();
+        PrimariesByGroup = FindPrimaries(configuration);
+        RulesReadScores = configuration.Locations.SelectMany(each => each.Rules).SelectMany(RuleAttributes.GetReferencedNames)
             .Any(name => name.StartsWith("master-", StringComparison.Ordinal));
-        var related = Groups.ToLookup(group => Related[group.Members[0].Index]);
-        RelatedGroups = [.. configuration.Resources.Select(each => related[each.Index].ToArray())];
-        KeptApart = KeepApart(configuration);
+        var components = Groups.ToLookup(group => ComponentByResource[group.Members[0].Index]);
+        GroupsByComponent = [.. configuration.Resources.Select(each => components[each.Index].ToArray())];
+        RivalsByResource = FindRivals(configuration);
         RoleRivals = FindRoleRivals(configuration);
-        _groupOf = [.. configuration.Groups.SelectMany(group => group.Members.Select(_ => group))];
-        Input = InputOf(configuration);
-        Stale = new StalePolicy(configuration);
-        _disputed = new StalePolicy(configuration, startsNothing: true);
+        _groupByResource = [.. configuration.Groups.SelectMany(group => group.Members.Select(_ => group))];
+        Input = BuildInput(configuration);
+        Stale = new StaleStatePolicy(configuration);
+        _disputedPolicy = new StaleStatePolicy(configuration, startsNothing: true);
         Restarts = new RestartOrder(configuration);
     }
 
@@ -55,10 +55,10 @@ internal sealed class SchedulerModel
     public SchedulerInput Input { get; }
 
     /// <summary>Decides what may run while the replicated state may be outdated.</summary>
-    public StalePolicy Stale { get; }
+    public StaleStatePolicy Stale { get; }
 
-    public StalePolicy StaleIn(in Situation situation) =>
-        situation.Currency == StateCurrency.Disputed ? _disputed : Stale;
+    public StaleStatePolicy GetStalePolicy(in Situation situation) =>
+        situation.StateFreshness == StateFreshness.Disputed ? _disputedPolicy : Stale;
 
     public RestartOrder Restarts { get; }
 
@@ -71,16 +71,16 @@ internal sealed class SchedulerModel
     /// <summary>
     /// By resource: the lowest index in its connected component, where groups and constraints connect resources.
     /// </summary>
-    public int[] Related { get; }
+    public int[] ComponentByResource { get; }
 
     /// <summary>The groups of each connected component, indexed by the component's lowest resource.</summary>
-    public IReadOnlyList<ResourceGroup[]> RelatedGroups { get; }
+    public IReadOnlyList<ResourceGroup[]> GroupsByComponent { get; }
 
     /// <summary>
     /// By group: the groups whose node or promoted role it follows by a colocation, and the head of that chain of
     /// colocations, which stops last.
     /// </summary>
-    public ILookup<int, ResourceGroup> PrimariesOf { get; }
+    public ILookup<int, ResourceGroup> PrimariesByGroup { get; }
 
     /// <summary>
     /// Whether a location rule reads a promotion score, which is an attribute named <c>master-</c> and the resource.
@@ -88,12 +88,12 @@ internal sealed class SchedulerModel
     public bool RulesReadScores { get; }
 
     /// <summary>The indexes of the groups whose node is determined by a mandatory colocation.</summary>
-    public IReadOnlyList<int> Followers => field ??=
+    public IReadOnlyList<int> FollowerGroups => field ??=
     [
         .. from each in Cluster.Colocations
            where each is { Score: >= Score.Infinity, NodeAttribute: null }
-           let dependent = GroupOf(MembersOf(Cluster, each.Dependent).First())
-           let primary = GroupOf(MembersOf(Cluster, each.Primary).First())
+           let dependent = GroupOf(GetResourceIndexes(Cluster, each.Dependent).First())
+           let primary = GroupOf(GetResourceIndexes(Cluster, each.Primary).First())
            let isPrimaryOnOneNode = primary.CloneOptions is null
                || (each.PrimaryRole == Role.Promoted && primary.CloneOptions.PromotedMax == 1)
            where dependent.Index != primary.Index && dependent.CloneOptions is null && isPrimaryOnOneNode
@@ -101,7 +101,7 @@ internal sealed class SchedulerModel
     ];
 
     /// <summary>By resource: the resources that must never share a node with it.</summary>
-    public IReadOnlyList<IReadOnlyList<int>> KeptApart { get; }
+    public IReadOnlyList<IReadOnlyList<int>> RivalsByResource { get; }
 
     /// <summary>
     /// The conflicts from anti-colocations that involve a promoted role. Maps the <see cref="StopStep.Index"/> of the
@@ -113,10 +113,10 @@ internal sealed class SchedulerModel
     public IReadOnlyList<ResourceDefinition> Definitions { get; }
 
     /// <summary>Returns the model of the configuration, which is cached as long as the configuration lives.</summary>
-    public static SchedulerModel Of(ClusterConfiguration configuration) =>
-        Made.GetValue(configuration, static each => new SchedulerModel(each));
+    public static SchedulerModel GetOrCreate(ClusterConfiguration configuration) =>
+        Cache.GetValue(configuration, static each => new SchedulerModel(each));
 
-    public static AttributeBlock Block(params IReadOnlyList<(string Name, string Value)> values)
+    public static AttributeBlock CreateAttributeBlock(params IReadOnlyList<(string Name, string Value)> values)
     {
         var pairs = new KeyValuePair<string, string>[values.Count];
         for (var i = 0; i < pairs.Length; i++) pairs[i] = new(values[i].Name, values[i].Value);
@@ -127,82 +127,82 @@ internal sealed class SchedulerModel
     /// Converts a score on a node into a location constraint. In an opt-in cluster only a configured score, or a
     /// substitute for a rule, admits the resource to the node.
     /// </summary>
-    public LocationConstraint LocationOf(in Wish intent, NodeId node)
+    public LocationConstraint ToLocationConstraint(in Wish dynamicScore, NodeId node)
     {
-        string[] resources = intent.Member < 0 ? _names[intent.Group] : [Cluster.Resources[intent.Member].Id];
+        string[] resources = dynamicScore.Member < 0 ? _constraintNames[dynamicScore.Group] : [Cluster.Resources[dynamicScore.Member].Id];
         var admitsResource = Cluster.Properties.SymmetricCluster
-            || intent.Reason.Kind is ReasonKind.NegativeScore or ReasonKind.StaleState;
+            || dynamicScore.Reason.Kind is ReasonKind.NegativeScore or ReasonKind.StaleState;
         var discovery = admitsResource ? LocationConstraint.Always : LocationConstraint.ScoreOnly;
-        return new(Id: "", resources, Cluster.NameOf(node), intent.Score, intent.Role, discovery, Rules: [])
+        return new(Id: "", resources, Cluster.NameOf(node), dynamicScore.Score, dynamicScore.Role, discovery, Rules: [])
         {
-            Reason = intent.Reason,
+            Reason = dynamicScore.Reason,
         };
     }
 
-    public NodeId IdOf(Node node) => _nodes[node.Index];
+    public NodeId GetNodeId(Node node) => _nodes[node.Index];
 
-    public static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
+    public static string FormatNumber(int number) => number.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>
     /// Splits an agent's name into its parts. A system service has no provider: <c>systemd:nginx</c>.
     /// </summary>
-    public static (string Class, string Provider, string Type) PartsOf(string agent)
+    public static (string Class, string Provider, string Type) SplitAgentName(string agent)
     {
         var parts = agent.Split(':');
         Invariant.That(parts.Length is 2 or 3);
         return (parts[0], parts.Length == 3 ? parts[1] : "", parts[^1]);
     }
 
-    public ResourceGroup GroupOf(int resource) => _groupOf[resource];
+    public ResourceGroup GroupOf(int resource) => _groupByResource[resource];
 
-    private SchedulerInput InputOf(ClusterConfiguration configuration)
+    private SchedulerInput BuildInput(ClusterConfiguration configuration)
     {
         var locations = new List<LocationConstraint>();
         foreach (var group in configuration.Groups)
         foreach (var node in configuration.AllNodes)
         {
-            var (score, reason) = ScopeRules.Outside(group, configuration).Contains(node)
+            var (score, reason) = QuorumScopeRules.GetNodesOutsideScope(group, configuration).Contains(node)
                 ? (Score.MinusInfinity, new Reason(ReasonKind.Zone, group.QuorumScope))
                 : (group.Scores[node.Index], new Reason(ReasonKind.NegativeScore));
             if (score == 0) continue;
-            locations.Add(LocationOf(new(group.Index, Member: -1, Nodes: default, score, Role: default, reason), node));
+            locations.Add(ToLocationConstraint(new(group.Index, Member: -1, Nodes: default, score, Role: default, reason), node));
         }
 
         locations.AddRange(configuration.Locations.Select(
-            each => each with { Resources = [.. each.Resources.Select(id => NameOf(configuration, id))] }));
+            each => each with { Resources = [.. each.Resources.Select(id => GetSchedulerName(configuration, id))] }));
         return new SchedulerInput
         {
             Now = 0,
-            Settings = OptionsOf(configuration.Properties),
+            Settings = BuildOptions(configuration.Properties),
             Nodes = _nodes.Select(node => new NodeDefinition(
                 Cluster.NameOf(node), Cluster.NameOf(node), NodeKind.Member)
             {
                 IsAttached = configuration.RemoteNodes.Contains(node),
-                Capacity = Amounts(configuration.Nodes[node.Index].Utilization),
+                Capacity = ClampUtilization(configuration.Nodes[node.Index].Utilization),
             }).ToArray(),
-            Resources = InstanceRoles.Gather(configuration.Groups, Definitions),
+            Resources = PromotableUniqueClones.WrapInstancesInClones(configuration.Groups, Definitions),
             Locations = locations,
             TicketConstraints = [.. configuration.Tickets.Select(each => each with
             {
                 // FencingNeed carries out the policy "fence", so the scheduler only has to stop the resource.
                 LossPolicy = each.LossPolicy == TicketConstraint.Fences ? "stop" : each.LossPolicy,
-                Resource = NameOf(configuration, each.Resource),
+                Resource = GetSchedulerName(configuration, each.Resource),
             })],
             Colocations = [.. configuration.Colocations.Select(each => each with
             {
-                Dependent = NameOf(configuration, each.Dependent, each.DependentRole > Role.Started),
-                Primary = NameOf(configuration, each.Primary, each.PrimaryRole > Role.Started),
-                Influence = InstanceLimits.InfluenceOf(each, configuration),
+                Dependent = GetSchedulerName(configuration, each.Dependent, each.DependentRole > Role.Started),
+                Primary = GetSchedulerName(configuration, each.Primary, each.PrimaryRole > Role.Started),
+                Influence = InstanceLimits.GetInfluence(each, configuration),
             })],
             Orders =
             [
-                .. configuration.Orders.SelectMany(each => OrdersOf(configuration, each)),
-                .. InstanceLimits.Orders(configuration.Groups),
+                .. configuration.Orders.SelectMany(each => TranslateOrder(configuration, each)),
+                .. InstanceLimits.CreateInstanceOrders(configuration.Groups),
             ],
         };
     }
 
-    private static ClusterOptions OptionsOf(ClusterProperties properties) => new()
+    private static ClusterOptions BuildOptions(ClusterProperties properties) => new()
     {
         PlacementStrategy = properties.PlacementStrategy, Maintenance = properties.MaintenanceMode,
         StopAll = properties.StopAllResources, Symmetric = properties.SymmetricCluster,
@@ -213,44 +213,44 @@ internal sealed class SchedulerModel
     /// Translates an order for the scheduler. If any one of several resources is enough for what follows, a group among
     /// them counts by its last step, and the follower is stopped before any of them that also stops.
     /// </summary>
-    private static IEnumerable<OrderConstraint> OrdersOf(ClusterConfiguration configuration, OrderConstraint order)
+    private static IEnumerable<OrderConstraint> TranslateOrder(ClusterConfiguration configuration, OrderConstraint order)
     {
-        var then = NameOf(configuration, order.Then, order.ThenAction is "promote" or "demote");
-        var isOfRole = order.FirstAction is "promote" or "demote";
-        order = order with { First = NameOf(configuration, order.First, isOfRole), Then = then };
-        if (order.Sets is not [var any, var next]) return [order];
-        Invariant.That(!any.RequireAll && any.Action == order.FirstAction);
-        var stops = any.Resources.Where(_ => order.Symmetrical).Select(id => new OrderConstraint(
-            Id: "", then, OrderConstraint.Inverse(order.ThenAction), NameOf(configuration, id, isOfRole),
+        var then = GetSchedulerName(configuration, order.Then, order.ThenAction is "promote" or "demote");
+        var namesRole = order.FirstAction is "promote" or "demote";
+        order = order with { First = GetSchedulerName(configuration, order.First, namesRole), Then = then };
+        if (order.Sets is not [var alternatives, var followerSet]) return [order];
+        Invariant.That(!alternatives.RequireAll && alternatives.Action == order.FirstAction);
+        var stops = alternatives.Resources.Where(_ => order.Symmetrical).Select(id => new OrderConstraint(
+            Id: "", then, OrderConstraint.Inverse(order.ThenAction), GetSchedulerName(configuration, id, namesRole),
             OrderConstraint.Inverse(order.FirstAction),
             OrderKind.Optional,
             Symmetrical: false,
             RequireAll: true,
             Sets: []));
-        string[] ends = [.. any.Resources.Select(EndOf)];
-        return [order with { Sets = [any with { Resources = ends }, next with { Resources = [then] }] }, .. stops];
+        string[] lastActingIds = [.. alternatives.Resources.Select(GetLastActingResource)];
+        return [order with { Sets = [alternatives with { Resources = lastActingIds }, followerSet with { Resources = [then] }] }, .. stops];
 
         // A group is represented by the member that acts last: its first one for a stop, otherwise its last one.
-        string EndOf(string id) =>
-            !isOfRole && configuration.FindGroup(id) is >= 0 and var group
+        string GetLastActingResource(string id) =>
+            !namesRole && configuration.FindGroup(id) is >= 0 and var group
             && configuration.Groups[group].CloneOptions is null
                 ? configuration.Groups[group].Members[order.FirstAction == "stop" ? 0 : ^1].Id
-                : NameOf(configuration, id, isOfRole);
+                : GetSchedulerName(configuration, id, namesRole);
     }
 
-    private static string NameOf(ResourceGroup group) => group.CloneOptions is null ? group.Id : group.Id + CloneEnding;
+    private static string GetSchedulerName(ResourceGroup group) => group.CloneOptions is null ? group.Id : group.Id + CloneSuffix;
 
     /// <summary>Returns the scheduler's name for the id of a resource or group.</summary>
-    /// <param name="isOfRole">
+    /// <param name="namesRole">
     /// The constraint is about a role, which any instance of a unique clone may have, so the whole clone is named.
     /// </param>
-    private static string NameOf(ClusterConfiguration configuration, string id, bool isOfRole = false) =>
-        (isOfRole ? InstanceRoles.CloneOf(configuration, id) : null)
-        ?? (configuration.FindGroup(id) is >= 0 and var group ? NameOf(configuration.Groups[group]) : id);
+    private static string GetSchedulerName(ClusterConfiguration configuration, string id, bool namesRole = false) =>
+        (namesRole ? PromotableUniqueClones.FindCloneId(configuration, id) : null)
+        ?? (configuration.FindGroup(id) is >= 0 and var group ? GetSchedulerName(configuration.Groups[group]) : id);
 
     private static ResourceDefinition Define(ResourceGroup group)
     {
-        var members = group.Members.Select((member, i) => Define(member, group, group.StickinessOf(i)));
+        var members = group.Members.Select((member, i) => Define(member, group, group.GetMemberStickiness(i)));
         var outer = group.Members.Count == 1 && group.Members[0].Id == group.Id
             ? members.First()
             : new ResourceDefinition(ResourceKind.Group, group.Id)
@@ -260,35 +260,35 @@ internal sealed class SchedulerModel
                 Settings = new() { IsOrdered = true },
             };
         if (group.CloneOptions is { } clone)
-            outer = new ResourceDefinition(ResourceKind.Clone, NameOf(group))
+            outer = new ResourceDefinition(ResourceKind.Clone, GetSchedulerName(group))
             {
                 Children = [outer],
                 Settings = new()
                 {
                     IsOrdered = clone.IsOrdered ? true : null,
-                    AsClone = new(clone.Max, clone.IsPromotable, clone.PromotedMax)
+                    CloneSettings = new(clone.Max, clone.IsPromotable, clone.PromotedMax)
                     {
                         IsInterleaved = clone.IsInterleaved, Min = clone.Min,
                     },
                 },
             };
-        return outer.With(it => it with
+        return outer.WithSettings(settings => settings with
         {
-            TargetRole = group.StaysUnpromoted ? Role.Unpromoted : it.TargetRole,
+            TargetRole = group.StaysUnpromoted ? Role.Unpromoted : settings.TargetRole,
             Priority = group.Priority == 0 ? null : Score.Clamp(group.Priority),
         });
     }
 
     private static ResourceDefinition Define(Resource resource, ResourceGroup group, int stickiness)
     {
-        var (kind, provider, type) = PartsOf(resource.Agent);
+        var (agentClass, provider, type) = SplitAgentName(resource.Agent);
         return new ResourceDefinition(ResourceKind.Primitive, resource.Id)
         {
             Index = resource.Index,
-            Class = kind,
+            Class = agentClass,
             Provider = provider,
             Type = type,
-            Needs = Amounts(resource.Utilization),
+            CapacityNeeds = ClampUtilization(resource.Utilization),
             Settings = new()
             {
                 TargetRole = resource.Started ? null : Role.Stopped,
@@ -302,37 +302,37 @@ internal sealed class SchedulerModel
     }
 
     /// <summary>Clamps utilization amounts like scores, as Pacemaker does, so that no sum overflows.</summary>
-    private static KeyValuePair<string, int>[] Amounts(IReadOnlyList<KeyValuePair<string, int>> amounts) =>
+    private static KeyValuePair<string, int>[] ClampUtilization(IReadOnlyList<KeyValuePair<string, int>> amounts) =>
         [.. amounts.Select(each => KeyValuePair.Create(each.Key, Score.Clamp(each.Value)))];
 
-    /// <summary>Computes <see cref="Related"/> by union-find. The lowest resource stands for its set.</summary>
-    private int[] Relate()
+    /// <summary>Computes <see cref="ComponentByResource"/> by union-find. The lowest resource stands for its set.</summary>
+    private int[] FindComponents()
     {
-        var related = new int[Cluster.Resources.Count];
+        var components = new int[Cluster.Resources.Count];
         // Begin with one set for each group. The instances of a promotable unique clone share a set.
         foreach (var group in Groups)
             foreach (var member in group.Members)
-                related[member.Index] = group is { IsPromotable: true, Instance.Number: > 0 }
-                    ? related[group.Members[0].Index - 1]
+                components[member.Index] = group is { IsPromotable: true, Instance.Number: > 0 }
+                    ? components[group.Members[0].Index - 1]
                     : group.Members[0].Index;
-        foreach (var each in Cluster.Colocations) Join(RootOf(each.Dependent), RootOf(each.Primary));
+        foreach (var each in Cluster.Colocations) Union(FindRoot(each.Dependent), FindRoot(each.Primary));
         foreach (var each in Cluster.Orders)
             foreach (var first in each.Firsts)
-                Join(RootOf(first), RootOf(each.Then));
-        for (var i = 0; i < related.Length; i++) related[i] = related[related[i]];
-        return related;
+                Union(FindRoot(first), FindRoot(each.Then));
+        for (var i = 0; i < components.Length; i++) components[i] = components[components[i]];
+        return components;
 
-        void Join(int one, int other) => related[Math.Max(one, other)] = Math.Min(one, other);
+        void Union(int one, int other) => components[Math.Max(one, other)] = Math.Min(one, other);
 
-        int RootOf(string id)
+        int FindRoot(string id)
         {
-            var at = MembersOf(Cluster, id).First();
-            while (related[at] != at)
+            var current = GetResourceIndexes(Cluster, id).First();
+            while (components[current] != current)
             {
-                related[at] = related[related[at]]; // Path halving.
-                at = related[at];
+                components[current] = components[components[current]]; // Path halving.
+                current = components[current];
             }
-            return at;
+            return current;
         }
     }
 
@@ -343,8 +343,8 @@ internal sealed class SchedulerModel
             where each is
                 { Score: <= Score.MinusInfinity, DependentRole: not Role.Unpromoted, PrimaryRole: not Role.Unpromoted }
                 and ({ DependentRole: Role.Promoted } or { PrimaryRole: Role.Promoted })
-            from dependent in MembersOf(configuration, each.Dependent)
-            from primary in MembersOf(configuration, each.Primary)
+            from dependent in GetResourceIndexes(configuration, each.Dependent)
+            from primary in GetResourceIndexes(configuration, each.Primary)
             let one = new StopStep(dependent, each.DependentRole == Role.Promoted)
             let other = new StopStep(primary, each.PrimaryRole == Role.Promoted)
             from pair in new[] { (Own: one, Rival: other), (Own: other, Rival: one) }
@@ -352,32 +352,32 @@ internal sealed class SchedulerModel
         return pairs.ToLookup(pair => pair.Own.Index, pair => pair.Rival);
     }
 
-    /// <summary>Computes <see cref="KeptApart"/> from the mandatory anti-colocations that name no role.</summary>
-    private static List<int>[] KeepApart(ClusterConfiguration configuration)
+    /// <summary>Computes <see cref="RivalsByResource"/> from the mandatory anti-colocations that name no role.</summary>
+    private static List<int>[] FindRivals(ClusterConfiguration configuration)
     {
-        var apart = configuration.Resources.Select(_ => new List<int>()).ToArray();
+        var rivals = configuration.Resources.Select(_ => new List<int>()).ToArray();
         foreach (var each in configuration.Colocations)
         {
             if (each is not { Score: <= Score.MinusInfinity, DependentRole: <= Role.Started }
                 || each.PrimaryRole > Role.Started) continue;
-            foreach (var one in MembersOf(configuration, each.Dependent))
-            foreach (var other in MembersOf(configuration, each.Primary))
+            foreach (var one in GetResourceIndexes(configuration, each.Dependent))
+            foreach (var other in GetResourceIndexes(configuration, each.Primary))
             {
-                apart[one].Add(other);
-                apart[other].Add(one);
+                rivals[one].Add(other);
+                rivals[other].Add(one);
             }
         }
 
-        return apart;
+        return rivals;
     }
 
     /// <summary>Returns the resource indexes that an id names: a group's members, or a single resource.</summary>
-    private static IEnumerable<int> MembersOf(ClusterConfiguration configuration, string id) =>
+    private static IEnumerable<int> GetResourceIndexes(ClusterConfiguration configuration, string id) =>
         configuration.FindGroup(id) is >= 0 and var group
             ? configuration.Groups[group].Members.Select(member => member.Index)
             : [configuration.FindResource(id)];
 
-    /// <summary>Computes <see cref="PrimariesOf"/>.</summary>
+    /// <summary>Computes <see cref="PrimariesByGroup"/>.</summary>
     private ILookup<int, ResourceGroup> FindPrimaries(ClusterConfiguration cluster)
     {
         var direct = (

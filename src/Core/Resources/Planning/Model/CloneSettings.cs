@@ -4,7 +4,7 @@ namespace Ocf.Resources.Scheduling;
 internal sealed record CloneSettings(int Max, bool IsPromotable, int PromotedMax)
 {
     /// <summary>The name of <see cref="HasNamedInstances"/> in a CIB. Pacemaker has no such attribute.</summary>
-    public const string NamedInstances = "named-instances";
+    public const string NamedInstancesAttribute = "named-instances";
 
     /// <summary>Whether the instances differ from each other, each with its own number.</summary>
     public bool IsUnique { get; init; }

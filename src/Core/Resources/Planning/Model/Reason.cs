@@ -2,7 +2,7 @@ namespace Ocf.Resources.Scheduling;
 
 /// <summary>
 /// Why the planner has ruled a node out, or has planned a step. If there are several bans, the one declared first is
-/// reported. <see cref="Explanations"/> has the text that operators see for each kind.
+/// reported. <see cref="ScheduleExplainer"/> has the text that operators see for each kind.
 /// </summary>
 internal enum ReasonKind : byte
 {
@@ -77,5 +77,5 @@ internal readonly record struct Reason(ReasonKind Kind, string? Subject = null)
     public bool IsConfigured => Kind is >= ReasonKind.NegativeScore and <= ReasonKind.NotAdmitted;
 
     /// <summary>Returns whichever of the two reasons takes precedence.</summary>
-    public Reason Or(Reason other) => !Exists || (other.Exists && other.Kind < Kind) ? other : this;
+    public Reason OrHigherPrecedence(Reason other) => !Exists || (other.Exists && other.Kind < Kind) ? other : this;
 }

@@ -49,9 +49,9 @@ public sealed record ResourceDefinition(ResourceKind Kind, string Id)
     internal ResourceSettings? Settings { get; init; }
 
     /// <summary>Replaces <see cref="Utilization"/> in an Ocf cluster.</summary>
-    internal KeyValuePair<string, int>[]? Needs { get; init; }
+    internal KeyValuePair<string, int>[]? CapacityNeeds { get; init; }
 
-    internal ResourceDefinition With(Func<ResourceSettings, ResourceSettings> change) =>
+    internal ResourceDefinition WithSettings(Func<ResourceSettings, ResourceSettings> change) =>
         this with { Settings = change(Settings ?? ResourceSettings.None) };
 }
 

@@ -35,10 +35,10 @@ internal sealed record ResourceSettings
     public bool? IsOrdered { get; init; }
 
     /// <summary>The clone settings; null unless the resource is a clone. They are not inherited.</summary>
-    public CloneSettings? AsClone { get; init; }
+    public CloneSettings? CloneSettings { get; init; }
 
     /// <summary>Returns these settings, with unset options inherited from the enclosing resource.</summary>
-    public ResourceSettings Within(ResourceSettings? outer) => outer is null ? this : this with
+    public ResourceSettings InheritFrom(ResourceSettings? outer) => outer is null ? this : this with
     {
         TargetRole = TargetRole ?? outer.TargetRole,
         IsManaged = IsManaged ?? outer.IsManaged,

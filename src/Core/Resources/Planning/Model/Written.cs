@@ -29,11 +29,11 @@ public static class Written
     /// </summary>
     public static long Milliseconds(string text)
     {
-        if (text.StartsWith('P')) return IsoDuration(text);
-        var digits = text.TakeWhile(char.IsAsciiDigit).Count();
-        if (digits is 0 or > MaxDurationDigits) return 0;
-        var number = long.Parse(text.AsSpan(0, digits), CultureInfo.InvariantCulture);
-        return text[digits..].Trim().ToLowerInvariant() switch
+        if (text.StartsWith('P')) return ParseIsoDuration(text);
+        var digitCount = text.TakeWhile(char.IsAsciiDigit).Count();
+        if (digitCount is 0 or > MaxDurationDigits) return 0;
+        var number = long.Parse(text.AsSpan(0, digitCount), CultureInfo.InvariantCulture);
+        return text[digitCount..].Trim().ToLowerInvariant() switch
         {
             "ms" or "msec" => number,
             "us" or "usec" => number / 1000,
@@ -44,11 +44,11 @@ public static class Written
     }
 
     /// <summary>Parses an ISO 8601 duration into milliseconds. Years are ignored.</summary>
-    private static long IsoDuration(string text)
+    private static long ParseIsoDuration(string text)
     {
         Invariant.That(text.StartsWith('P'));
-        long total = 0, number = 0;
-        var inTime = false;
+        long totalSeconds = 0, number = 0;
+        var isInTimePart = false;
         foreach (var letter in text.AsSpan(1))
         {
             if (char.IsAsciiDigit(letter))
@@ -58,14 +58,14 @@ public static class Written
                 continue;
             }
 
-            inTime |= letter == 'T';
+            isInTimePart |= letter == 'T';
             // Seconds per unit. M means minutes after the T, and months of 30 days before it.
-            total += number * letter switch
+            totalSeconds += number * letter switch
             {
                 'D' => 86_400,
                 'W' => 604_800,
                 'H' => 3600,
-                'M' when inTime => 60,
+                'M' when isInTimePart => 60,
                 'M' => 2_592_000,
                 'S' => 1,
                 _ => 0,
@@ -73,6 +73,6 @@ public static class Written
             number = 0;
         }
 
-        return total * 1000;
+        return totalSeconds * 1000;
     }
 }

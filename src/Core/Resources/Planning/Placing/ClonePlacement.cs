@@ -13,7 +13,7 @@ internal sealed class ClonePlacement(
     private readonly CloneSettings _settings = clone.Clone ?? throw new ArgumentException("not a clone", nameof(clone));
 
     // By node: how many instances have been placed there.
-    private readonly int[] _onNode = new int[state.Nodes.Count];
+    private readonly int[] _countByNode = new int[state.Nodes.Count];
 
     /// <summary>
     /// By node: whether the clone as a whole has a negative score. No instance stays there, whatever its own score.
@@ -21,57 +21,57 @@ internal sealed class ClonePlacement(
     private readonly bool[] _isBanned = Array.ConvertAll(clone.Scores, score => score < 0);
 
     // The clone's scores that count for the promoted role; null to use its ordinary scores.
-    private int[]? _forPromotion;
-    private int _placed;
+    private int[]? _promotionScores;
+    private int _placedCount;
 
     public void Place()
     {
         Invariant.That(clone.Phase == PlacingPhase.Placing);
-        foreach (var colocation in clone.Primaries) placement.Place(colocation.Primary);
+        foreach (var colocation in clone.PrimaryColocations) placement.Place(colocation.Primary);
         // The containers of a bundle go where the bundle is told to go.
         if (clone.Parent is { } bundle && bundle.Children[0] == clone)
-            foreach (var colocation in bundle.Primaries)
+            foreach (var colocation in bundle.PrimaryColocations)
             {
                 placement.Place(colocation.Primary);
                 if (colocation.DependentRole == Role.Promoted || Math.Abs(colocation.Score) < Score.Infinity) continue;
-                foreach (var child in clone.Children) colocations.Follow(colocation, child.Primitives[0].Scores);
+                foreach (var child in clone.Children) colocations.ApplyToDependent(colocation, child.Primitives[0].Scores);
             }
 
-        clone.IsEverywhere = _settings.Max >= state.Nodes.Count(
+        clone.HasInstancePerNode = _settings.Max >= state.Nodes.Count(
             node => node.IsAvailable && clone.Scores[node.Index] >= 0);
-        if (_settings.IsPromotable && !state.Has(Quirk.FollowersMovePrimary))
-            _forPromotion = colocations.ForPromotion(clone);
-        clone.Blame(default); // Drops the reasons recorded for nodes whose score is not negative.
+        if (_settings.IsPromotable && !state.HasQuirk(Quirk.FollowersMovePrimary))
+            _promotionScores = colocations.GetPromotionScores(clone);
+        clone.UpdateBanReasons(default); // Drops the reasons recorded for nodes whose score is not negative.
         colocations.MergeDependentScores(clone);
-        if (state.Has(Quirk.FollowersLiftBan))
+        if (state.HasQuirk(Quirk.FollowersLiftBan))
             foreach (var node in state.Nodes)
                 _isBanned[node.Index] &= clone.Scores[node.Index] < 0;
         if (_settings.IsPromotable) AddPromotionScores();
-        var instances = clone.Children.Order(new InstanceOrder(state, clone)).ToList();
-        var limit = _settings.NodeMax;
+        var instances = clone.Children.Order(new InstancePlacementComparer(state, clone)).ToList();
+        var nodeLimit = _settings.NodeMax;
         clone.PlacingOrder = instances;
-        var displaces = state.Has(Quirk.InstancesDisplace);
-        var areAlike = !_settings.IsUnique && !displaces;
+        var mayDisplace = state.HasQuirk(Quirk.InstancesDisplace);
+        var areInterchangeable = !_settings.IsUnique && !mayDisplace;
         // Alternate between keeping the instances that can stay, and placing one that cannot.
         while (true)
         {
-            Keep(instances, limit);
-            if (displaces) break;
-            var hasPlaced = areAlike ? TryPlaceSpare(instances, limit) : TryPlaceNext(instances);
+            KeepRunningInstances(instances, nodeLimit);
+            if (mayDisplace) break;
+            var hasPlaced = areInterchangeable ? TryPlaceSpare(instances, nodeLimit) : TryPlaceNext(instances);
             if (!hasPlaced) break;
         }
-        foreach (var instance in instances) Place(instance, limit);
-        if (state.Has(Quirk.MovingGroupOverlooked)) KeepLimit(instances, limit);
-        if (areAlike) KeepInPlace(instances);
-        if (_settings.IsPromotable) Promote();
+        foreach (var instance in instances) Place(instance, nodeLimit);
+        if (state.HasQuirk(Quirk.MovingGroupOverlooked)) EnforceNodeLimit(instances, nodeLimit);
+        if (areInterchangeable) SwapTargetsToAvoidMoves(instances);
+        if (_settings.IsPromotable) ChoosePromotedInstances();
     }
 
     /// <summary>Places each unplaced instance that may stay on its current node.</summary>
-    private void Keep(List<Instance> instances, int limit)
+    private void KeepRunningInstances(List<Instance> instances, int nodeLimit)
     {
         foreach (var instance in instances)
-            if (instance.Phase == PlacingPhase.Open && NodeToKeep(instance, limit) is { } node)
-                TryToKeep(instance, node, limit);
+            if (instance.Phase == PlacingPhase.Open && FindNodeToKeep(instance, nodeLimit) is { } node)
+                TryToKeep(instance, node, nodeLimit);
     }
 
     /// <summary>
@@ -80,13 +80,13 @@ internal sealed class ClonePlacement(
     /// (scenario a-clone-moves-one-instance-to-a-better-node).
     /// </summary>
     /// <returns>False if no instance that could stay is left to place.</returns>
-    private bool TryPlaceSpare(List<Instance> instances, int limit)
+    private bool TryPlaceSpare(List<Instance> instances, int nodeLimit)
     {
-        var open = instances.FindAll(each => each.Phase == PlacingPhase.Open);
-        if (!open.Exists(each => HomeOf(each, limit) is not null)) return false;
-        var spare = open.Find(each => HomeOf(each, limit) is null || !Placement.IsManaged(each.Primitives[0]));
-        spare ??= open[^1];
-        Place(spare, limit);
+        var unplaced = instances.FindAll(each => each.Phase == PlacingPhase.Open);
+        if (!unplaced.Exists(each => FindUsableCurrentNode(each, nodeLimit) is not null)) return false;
+        var spare = unplaced.Find(each => FindUsableCurrentNode(each, nodeLimit) is null || !Placement.IsManaged(each.Primitives[0]));
+        spare ??= unplaced[^1];
+        Place(spare, nodeLimit);
         Invariant.That(spare.Phase == PlacingPhase.Placed);
         return true;
     }
@@ -98,9 +98,9 @@ internal sealed class ClonePlacement(
     /// </summary>
     private bool TryPlaceNext(List<Instance> instances)
     {
-        var placed = _placed;
-        Keep(instances, _settings.NodeMax); // An instance that stays may have filled the better node of another.
-        if (_placed > placed) return true;
+        var placed = _placedCount;
+        KeepRunningInstances(instances, _settings.NodeMax); // An instance that stays may have filled the better node of another.
+        if (_placedCount > placed) return true;
         var next = instances.Where(each => each.Phase == PlacingPhase.Open)
             .MinBy(each => (Placement.IsManaged(each.Primitives[0]), each.Number));
         if (next is not null) Place(next, _settings.NodeMax);
@@ -112,29 +112,29 @@ internal sealed class ClonePlacement(
     /// Swaps targets between anonymous instances, which are interchangeable, so that an instance stays on its node if
     /// another one was assigned to that node.
     /// </summary>
-    private void KeepInPlace(List<Instance> instances)
+    private void SwapTargetsToAvoidMoves(List<Instance> instances)
     {
-        foreach (var here in instances.ToArray())
+        foreach (var instance in instances.ToArray())
         {
-            var active = Array.Find(here.Primitives, each => each.IsActive);
-            if (active?.RunningOn is not [var node] || here.Primitives[0].Target == node) continue;
+            var active = Array.Find(instance.Primitives, each => each.IsActive);
+            if (active?.RunningOn is not [var node] || instance.Primitives[0].Target == node) continue;
             var other = instances.Find(each => each.Primitives[0].Target == node && !RunsOn(each, node));
             if (other is null) continue;
-            Invariant.That(other != here);
+            Invariant.That(other != instance);
             // Swap the list positions too, because the order of the nodes breaks ties between promotion scores.
-            var own = instances.IndexOf(here);
-            var its = instances.IndexOf(other);
-            instances[own] = other;
-            instances[its] = here;
-            Invariant.That(other.Primitives.Length == here.Primitives.Length);
-            foreach (var (one, two) in here.Primitives.Zip(other.Primitives))
+            var instanceIndex = instances.IndexOf(instance);
+            var otherIndex = instances.IndexOf(other);
+            instances[instanceIndex] = other;
+            instances[otherIndex] = instance;
+            Invariant.That(other.Primitives.Length == instance.Primitives.Length);
+            foreach (var (primitive, otherPrimitive) in instance.Primitives.Zip(other.Primitives))
             {
-                var target = one.Target;
-                var role = one.NextRole;
-                one.Place(two.Target);
-                two.Place(target);
-                one.NextRole = two.NextRole;
-                two.NextRole = role;
+                var target = primitive.Target;
+                var role = primitive.NextRole;
+                primitive.AssignTo(otherPrimitive.Target);
+                otherPrimitive.AssignTo(target);
+                primitive.NextRole = otherPrimitive.NextRole;
+                otherPrimitive.NextRole = role;
             }
         }
     }
@@ -144,19 +144,19 @@ internal sealed class ClonePlacement(
     /// could not stop, and starts one more instance on their node. Ocf does not start that instance. As in Pacemaker,
     /// it gets no other node and still adds to the load.
     /// </summary>
-    private void KeepLimit(List<Instance> instances, int limit)
+    private void EnforceNodeLimit(List<Instance> instances, int nodeLimit)
     {
         Invariant.That(instances.TrueForAll(each => each.Phase == PlacingPhase.Placed));
         foreach (var node in state.Nodes)
         {
-            var here = instances.FindAll(each => each.Primitives[0].Target == node);
-            if (here.Count <= limit) continue;
-            foreach (var extra in here.OrderByDescending(each => RunsOn(each, node)).Skip(limit))
+            var instancesOnNode = instances.FindAll(each => each.Primitives[0].Target == node);
+            if (instancesOnNode.Count <= nodeLimit) continue;
+            foreach (var extra in instancesOnNode.OrderByDescending(each => RunsOn(each, node)).Skip(nodeLimit))
             foreach (var each in extra.Primitives.Where(Placement.IsManaged))
             {
                 // Compensate for the release of capacity by the next line, so that the load stays.
-                each.Target?.Use(each.Needs, sign: 1);
-                each.Place(node: null);
+                each.Target?.AdjustUsage(each.CapacityNeeds, sign: 1);
+                each.AssignTo(node: null);
                 each.NextRole = Role.Stopped;
             }
         }
@@ -167,34 +167,34 @@ internal sealed class ClonePlacement(
 
     /// <summary>
     /// Whether this is an instance of a cloned group, which Pacemaker overlooks if it moves (see
-    /// <see cref="KeepLimit"/>).
+    /// <see cref="EnforceNodeLimit"/>).
     /// </summary>
     private bool MayBeOverlooked(Instance instance) =>
-        state.Has(Quirk.MovingGroupOverlooked) && !instance.IsPrimitive && !_settings.IsUnique;
+        state.HasQuirk(Quirk.MovingGroupOverlooked) && !instance.IsPrimitive && !_settings.IsUnique;
 
     /// <summary>Returns the node on which the instance runs healthily and may stay; otherwise null.</summary>
-    private Node? HomeOf(Instance instance, int limit)
+    private Node? FindUsableCurrentNode(Instance instance, int nodeLimit)
     {
-        Invariant.That(limit > 0);
+        Invariant.That(nodeLimit > 0);
         var first = instance.Primitives[0];
-        if (instance.Lead is { Definition.IsImplied: true, IsActive: false }) return null;
+        if (instance.LeadPrimitive is { Definition.IsImplied: true, IsActive: false }) return null;
         if (Array.Find(instance.Primitives, each => each.IsActive) is not { RunningOn: [var node] }) return null;
-        var mayStay = !first.IsFailed && node.IsAvailable && _onNode[node.Index] < limit
-            && instance.Lead.Scores[node.Index] >= 0;
+        var mayStay = !first.IsFailed && node.IsAvailable && _countByNode[node.Index] < nodeLimit
+            && instance.LeadPrimitive.Scores[node.Index] >= 0;
         return mayStay ? node : null;
     }
 
     /// <summary>
     /// Returns the instance's current node if it may stay there and no other node is better; otherwise null.
     /// </summary>
-    private Node? NodeToKeep(Instance instance, int limit)
+    private Node? FindNodeToKeep(Instance instance, int nodeLimit)
     {
         Invariant.That(instance.Phase == PlacingPhase.Open); // Placing overwrites the scores.
         var scores = instance.Primitives[0].Scores;
-        if (MayBeOverlooked(instance)) return HomeOf(instance, limit);
-        if (HomeOf(instance, limit) is not { } node) return null;
+        if (MayBeOverlooked(instance)) return FindUsableCurrentNode(instance, nodeLimit);
+        if (FindUsableCurrentNode(instance, nodeLimit) is not { } node) return null;
         var hasBetterNode = state.Nodes.Exists(
-            other => other.IsAvailable && _onNode[other.Index] < limit && scores[other.Index] > scores[node.Index]);
+            other => other.IsAvailable && _countByNode[other.Index] < nodeLimit && scores[other.Index] > scores[node.Index]);
         return hasBetterNode ? null : node;
     }
 
@@ -202,20 +202,20 @@ internal sealed class ClonePlacement(
     /// Places an instance, and undoes that if a colocation pulls it off its node. It then waits until the others are
     /// placed; otherwise it would take the node of another instance, and both would restart.
     /// </summary>
-    private void TryToKeep(Instance instance, Node node, int limit)
+    private void TryToKeep(Instance instance, Node node, int nodeLimit)
     {
         var first = instance.Primitives[0];
-        var before = Array.ConvertAll(instance.Primitives, each => (each, each.NextRole, (int[])each.Scores.Clone()));
-        first.SettledOn = node;
-        Place(instance, limit);
+        var snapshot = Array.ConvertAll(instance.Primitives, each => (each, each.NextRole, (int[])each.Scores.Clone()));
+        first.NodeToKeep = node;
+        Place(instance, nodeLimit);
         if (first.Target is not { } other || other == node) return;
-        Invariant.That(_onNode[other.Index] > 0);
-        _onNode[other.Index]--;
-        _placed--;
+        Invariant.That(_countByNode[other.Index] > 0);
+        _countByNode[other.Index]--;
+        _placedCount--;
         if (MayBeOverlooked(instance) && !RunsOn(clone, other)) return;
-        foreach (var (each, role, scores) in before)
+        foreach (var (each, role, scores) in snapshot)
         {
-            each.Place(node: null);
+            each.AssignTo(node: null);
             scores.CopyTo(each.Scores, 0);
             each.Phase = PlacingPhase.Open;
             each.NextRole = role;
@@ -226,36 +226,36 @@ internal sealed class ClonePlacement(
     }
 
     /// <summary>Bans the nodes that the instance cannot use, places it, and counts it on its node.</summary>
-    private void Place(Instance instance, int limit)
+    private void Place(Instance instance, int nodeLimit)
     {
         if (instance.Phase != PlacingPhase.Open) return;
         // A part that cannot be moved holds the whole instance, and keeps other instances from its node.
-        var held = Array.Find(instance.Primitives, each => each.IsActive && !Placement.IsManaged(each))?.RunningOn[0];
+        var pinnedNode = Array.Find(instance.Primitives, each => each.IsActive && !Placement.IsManaged(each))?.RunningOn[0];
         foreach (var node in state.Nodes)
-            if (IsRuledOut(instance, node, limit, held))
+            if (IsRuledOut(instance, node, nodeLimit, pinnedNode))
                 foreach (var each in instance.Primitives.Where(each => each.RemoteNode is null))
                 {
                     each.Scores[node.Index] = Score.MinusInfinity;
-                    each.RuleOut(node, clone.BanOn(node).Or(new(ReasonKind.Sibling)));
+                    each.RecordBanReason(node, clone.GetBanReason(node).OrHigherPrecedence(new(ReasonKind.Sibling)));
                 }
 
         foreach (var each in instance.Primitives) placement.Reservations?.Update(each);
         placement.Place(instance);
-        if (_placed >= _settings.Max && state.Has(Quirk.SurplusHasNoLoad))
+        if (_placedCount >= _settings.Max && state.HasQuirk(Quirk.SurplusHasNoLoad))
             foreach (var each in instance.Primitives)
-                each.Place(node: null);
-        var occupiedNode = instance.Primitives[0].Target ?? (instance.IsPrimitive ? null : held);
+                each.AssignTo(node: null);
+        var occupiedNode = instance.Primitives[0].Target ?? (instance.IsPrimitive ? null : pinnedNode);
         if (occupiedNode is not { } target) return;
-        _onNode[target.Index]++;
-        _placed++;
-        Invariant.That(_placed <= clone.Children.Length);
+        _countByNode[target.Index]++;
+        _placedCount++;
+        Invariant.That(_placedCount <= clone.Children.Length);
     }
 
-    private bool IsRuledOut(Instance instance, Node node, int limit, Node? pinnedNode)
+    private bool IsRuledOut(Instance instance, Node node, int nodeLimit, Node? pinnedNode)
     {
-        if (_onNode[node.Index] >= limit || _placed >= _settings.Max || _isBanned[node.Index]) return true;
+        if (_countByNode[node.Index] >= nodeLimit || _placedCount >= _settings.Max || _isBanned[node.Index]) return true;
         if (pinnedNode is not null && node != pinnedNode) return true;
-        return instance.Definition.IsImplied && instance.Lead.Scores[node.Index] <= Score.MinusInfinity;
+        return instance.Definition.IsImplied && instance.LeadPrimitive.Scores[node.Index] <= Score.MinusInfinity;
     }
 
     /// <summary>Adds the agents' promotion scores to the placement scores of the instances.</summary>
@@ -266,9 +266,9 @@ internal sealed class ClonePlacement(
             foreach (var node in state.Nodes)
             {
                 // A negative promotion score is not added if it would keep the instance from running on the node.
-                if (AttributeScore(instance, node) is not { } score) continue;
+                if (GetAgentScore(instance, node) is not { } score) continue;
                 if (node.IsAvailable) instance.BestPromotionScore = Math.Max(instance.BestPromotionScore, score);
-                if (state.Has(Quirk.GroupsIgnorePromotionScore) && instance.Parent != clone) continue;
+                if (state.HasQuirk(Quirk.GroupsIgnorePromotionScore) && instance.Parent != clone) continue;
                 var sum = Score.Add(instance.Scores[node.Index], score);
                 if (sum >= 0 || instance.Scores[node.Index] < 0) instance.Scores[node.Index] = sum;
             }
@@ -279,7 +279,7 @@ internal sealed class ClonePlacement(
     /// attribute, which counts for the instance on that node. The score on a node where the clone was never probed does
     /// not count for an instance that is known elsewhere.
     /// </summary>
-    private int? AttributeScore(Instance instance, Node node)
+    private int? GetAgentScore(Instance instance, Node node)
     {
         Invariant.That(_settings.IsPromotable);
         var isKnown = instance.IsKnownOn.Contains(true);
@@ -293,29 +293,29 @@ internal sealed class ClonePlacement(
         || Array.TrueForAll(clone.Primitives, peer => !peer.IsKnownOn[node.Index]);
 
     /// <summary>Chooses the instances to promote, best first, within the limits per node and per clone.</summary>
-    private void Promote()
+    private void ChoosePromotedInstances()
     {
         Invariant.That(_settings.IsPromotable);
-        foreach (var instance in clone.Children) instance.PromotionScore = PromotionScore(instance);
-        var promoted = 0;
-        var onNode = new int[state.Nodes.Count];
+        foreach (var instance in clone.Children) instance.PromotionScore = ComputePromotionScore(instance);
+        var promotedCount = 0;
+        var promotedByNode = new int[state.Nodes.Count];
         // Ties go to the higher current role. After that, a degraded node or an unclean container comes last.
         var candidates = clone.PlacingOrder
             .OrderByDescending(instance => instance.PromotionScore)
-            .ThenByDescending(RoleToKeep)
-            .ThenBy(each => each.Primitives[0].Target is { IsDegraded: true } or { IsReserved: true, IsUnclean: true })
-            .ThenBy(instance => state.Has(Quirk.RoleMovesWithInstance) && IsBannedFromCurrentNode(instance));
+            .ThenByDescending(GetRetainedRole)
+            .ThenBy(each => each.Primitives[0].Target is { IsDegraded: true } or { IsBundleContainer: true, IsUnclean: true })
+            .ThenBy(instance => state.HasQuirk(Quirk.RoleMovesWithInstance) && IsBannedFromCurrentNode(instance));
         foreach (var instance in candidates)
         {
             var first = instance.Primitives[0];
             if (first.Target is not { } node) continue;
-            var hasRoom = onNode[node.Index] < _settings.PromotedNodeMax && promoted < _settings.PromotedMax;
+            var hasRoom = promotedByNode[node.Index] < _settings.PromotedNodeMax && promotedCount < _settings.PromotedMax;
             var isPromoted = Placement.IsManaged(first)
                 ? node.IsAvailable && instance.PromotionScore >= 0 && hasRoom && MayPromote(instance)
                 : first.Role == Role.Promoted;
             if (!isPromoted) continue;
-            promoted++;
-            onNode[node.Index]++;
+            promotedCount++;
+            promotedByNode[node.Index]++;
             foreach (var each in instance.Primitives) each.NextRole = Role.Promoted;
         }
     }
@@ -324,9 +324,9 @@ internal sealed class ClonePlacement(
         instance.Primitives[0] is { RunningOn: [var current] } first && first.Scores[current.Index] < 0;
 
     /// <summary>The role of an instance that stays. Pacemaker also counts that of an instance that moves.</summary>
-    private Role RoleToKeep(Instance instance)
+    private Role GetRetainedRole(Instance instance)
     {
-        if (state.Has(Quirk.RoleMovesWithInstance)) return instance.Primitives.Max(each => each.Role);
+        if (state.HasQuirk(Quirk.RoleMovesWithInstance)) return instance.Primitives.Max(each => each.Role);
         var first = instance.Primitives[0];
         return first.Target is { } node && first.RunningOn.Contains(node) ? first.Role : Role.Stopped;
     }
@@ -339,30 +339,30 @@ internal sealed class ClonePlacement(
     /// Computes the score for promoting the instance on its target, from the agent's score, location preferences and
     /// colocations. A negative result forbids the promotion.
     /// </summary>
-    private int PromotionScore(Instance instance)
+    private int ComputePromotionScore(Instance instance)
     {
         Invariant.That(_settings.IsPromotable);
         var first = instance.Primitives[0];
         if (first.Target is not { } node) return Score.MinusInfinity;
         if (!Placement.IsManaged(first) && first.Role == Role.Promoted) return Score.Infinity;
-        var attributes = instance.Primitives.Select(each => AttributeScore(each, node)).OfType<int>().ToList();
+        var agentScores = instance.Primitives.Select(each => GetAgentScore(each, node)).OfType<int>().ToList();
         // Without any reported score, the score is negative, so the instance is normally not promoted.
-        var score = attributes.Count == 0 ? -1 : attributes.Aggregate(0, Score.Add);
+        var score = agentScores.Count == 0 ? -1 : agentScores.Aggregate(0, Score.Add);
         foreach (var (preferred, value, _) in first.PromotionPreferences)
             if (preferred == node)
                 score = Score.Add(score, value);
-        if (score is < 0 and > Score.MinusInfinity && colocations.BindsPromotion(first, node))
+        if (score is < 0 and > Score.MinusInfinity && colocations.IsPromotionBoundTo(first, node))
             return Score.Infinity;
         if (score < 0) return score;
-        var colocationsRank = state.Has(Quirk.ColocationRanksPromotion);
-        if (colocationsRank && colocations.BindsPromotion(first, node)) score = Score.Infinity;
+        var colocationsRank = state.HasQuirk(Quirk.ColocationRanksPromotion);
+        if (colocationsRank && colocations.IsPromotionBoundTo(first, node)) score = Score.Infinity;
         if (colocationsRank)
         {
             // The clone's preference for the node never outweighs a colocation that wants the promotion elsewhere.
-            var withoutPreference = colocations.PromotionScore(first, node, score);
+            var withoutPreference = colocations.AdjustPromotionScore(first, node, score);
             if (withoutPreference < 0) return withoutPreference;
         }
 
-        return colocations.PromotionScore(first, node, Score.Add(score, (_forPromotion ?? clone.Scores)[node.Index]));
+        return colocations.AdjustPromotionScore(first, node, Score.Add(score, (_promotionScores ?? clone.Scores)[node.Index]));
     }
 }

@@ -22,29 +22,29 @@ internal sealed class ColocationScores(ClusterState state)
     /// Returns all colocations in which a primitive is the dependent. The first member of a group represents the whole
     /// group.
     /// </summary>
-    public static IEnumerable<Colocation> PrimariesOf(Instance instance)
+    public static IEnumerable<Colocation> GetPrimaryColocations(Instance instance)
     {
         Invariant.That(instance.IsPrimitive);
-        if (instance is { Parent: null, Primaries: [] }) return [];
-        var all = instance.Primaries.AsEnumerable();
+        if (instance is { Parent: null, PrimaryColocations: [] }) return [];
+        var colocations = instance.PrimaryColocations.AsEnumerable();
         var inner = instance;
         for (var outer = instance.Parent; outer is not null; outer = outer.Parent)
         {
             // Stop at a clone: what is inside a bundle goes where its container goes.
             if (outer.Clone is not null)
             {
-                all = all.Concat(Enumerable.Reverse(outer.Primaries));
+                colocations = colocations.Concat(Enumerable.Reverse(outer.PrimaryColocations));
                 break;
             }
 
             if (outer.Kind is ResourceKind.Group or ResourceKind.Bundle && outer.Children[0] != inner) break;
-            all = all.Concat(Enumerable.Reverse(outer.Primaries));
+            colocations = colocations.Concat(Enumerable.Reverse(outer.PrimaryColocations));
             inner = outer;
         }
 
         // Among colocations with the same primary, those of a group or clone come first, in order, and then the
         // primitive's own, in reverse.
-        return all.Reverse().OrderByDescending(colocation => colocation.Primary.Priority)
+        return colocations.Reverse().OrderByDescending(colocation => colocation.Primary.Priority)
             .ThenByDescending(colocation => colocation.Primary.Kind)
             .ThenBy(colocation => colocation.Primary.Id, StringComparer.Ordinal);
     }
@@ -52,87 +52,87 @@ internal sealed class ColocationScores(ClusterState state)
     /// <summary>
     /// Returns the colocations in which a primitive is the primary. The last member of a group represents the group.
     /// </summary>
-    private IEnumerable<Colocation> DependentsOf(Instance instance)
+    private IEnumerable<Colocation> GetDependentColocations(Instance instance)
     {
         Invariant.That(instance.IsPrimitive);
-        var all = instance.Dependents.AsEnumerable();
-        var whole = instance;
+        var colocations = instance.DependentColocations.AsEnumerable();
+        var outermost = instance;
         if (instance.Parent is { Kind: ResourceKind.Group } group && group.Children[^1] == instance)
         {
-            all = all.Concat(group.Dependents);
-            whole = group;
+            colocations = colocations.Concat(group.DependentColocations);
+            outermost = group;
         }
 
-        if (whole.Parent is { Clone: not null } clone)
-            all = all.Concat(clone.Dependents.Where(colocation => AppliesToInstances(colocation, clone)));
-        return all.Reverse().OrderByDescending(colocation => colocation.Dependent.Priority)
+        if (outermost.Parent is { Clone: not null } clone)
+            colocations = colocations.Concat(clone.DependentColocations.Where(colocation => AppliesToInstances(colocation, clone)));
+        return colocations.Reverse().OrderByDescending(colocation => colocation.Dependent.Priority)
             .ThenByDescending(colocation => colocation.Dependent.Kind)
             .ThenBy(colocation => colocation.Dependent.Id, StringComparer.Ordinal);
     }
 
     /// <summary>Whether a colocation with a whole clone also influences the placement of each instance.</summary>
     private bool AppliesToInstances(Colocation colocation, Instance clone) =>
-        (state.Has(Quirk.InstancesYieldToRivals) && colocation.Score < 0)
-        || (!clone.IsEverywhere && colocation.PrimaryRole != Role.Promoted);
+        (state.HasQuirk(Quirk.InstancesYieldToRivals) && colocation.Score < 0)
+        || (!clone.HasInstancePerNode && colocation.PrimaryRole != Role.Promoted);
 
     /// <summary>
     /// Adjusts the dependent's scores to prefer or avoid the nodes on which the primary has been placed.
     /// </summary>
-    /// <param name="isIntent">
+    /// <param name="isDroppable">
     /// Whether an optional colocation is dropped if it would leave no node. Such a colocation never keeps a resource
     /// from running, but it may keep an instance from being promoted.
     /// </param>
-    public void Follow(Colocation colocation, int[] scores, bool isIntent = true)
+    public void ApplyToDependent(Colocation colocation, int[] scores, bool isDroppable = true)
     {
         Invariant.That(scores.Length == state.Nodes.Count);
         // In a cycle of colocations the first one decides.
         if (colocation.Primary.Phase == PlacingPhase.Placing) return;
         // An optional positive colocation has no effect on a clone that has an instance for every node.
-        if (colocation.Dependent.IsEverywhere && colocation.DependentRole != Role.Promoted
+        if (colocation.Dependent.HasInstancePerNode && colocation.DependentRole != Role.Promoted
             && colocation.Score is > 0 and < Score.Infinity) return;
-        if (state.Has(Quirk.EachInstanceCounts) && isIntent && Math.Abs(colocation.Score) < Score.Infinity
+        if (state.HasQuirk(Quirk.EachInstanceCounts) && isDroppable && Math.Abs(colocation.Score) < Score.Infinity
             && colocation is { Primary.Clone: not null, PrimaryRole: Role.Unknown })
         {
-            foreach (var each in colocation.Primary.PlacingOrder.Select(First))
+            foreach (var each in colocation.Primary.PlacingOrder.Select(GetFirstMember))
                 if (each.Target is not null || colocation.Score > 0)
-                    Follow(colocation, each.Target, scores, isIntent);
+                    ApplyToDependent(colocation, each.Target, scores, isDroppable);
             return;
         }
 
-        var hosts = HostsFor(colocation).Select(host => NodeFor(colocation.Dependent, host)).ToList();
+        var hosts = GetPrimaryHosts(colocation).Select(host => GetEffectiveHost(colocation.Dependent, host)).ToList();
         // Any member can hold the connection to a bundle's replica, so the colocation becomes a mere preference.
         // Without its container the connection cannot start anyway.
         if (colocation is { Dependent: { RemoteNode: not null, Parent.Definition.IsImplied: true } }
             and { Primary.Target: not { IsRemote: true } })
         {
             colocation = colocation with { Score = ConnectionAffinity };
-            isIntent = false;
+            isDroppable = false;
         }
-        if (hosts.Count == 0 && !isIntent && colocation.Score < Score.Infinity) return;
+        if (hosts.Count == 0 && !isDroppable && colocation.Score < Score.Infinity) return;
         if (hosts.Count == 0 && colocation.Score > 0)
         {
             // The primary runs nowhere, so every node loses the score.
             var before = (int[])scores.Clone();
             foreach (var node in state.Nodes)
                 scores[node.Index] = Score.Add(scores[node.Index], -colocation.Score);
-            if (isIntent && colocation.Score < Score.Infinity && !IsPossible(scores) && IsPossible(before))
+            if (isDroppable && colocation.Score < Score.Infinity && !HasUsableNode(scores) && HasUsableNode(before))
                 before.CopyTo(scores, 0);
         }
         else if (colocation.Score >= Score.Infinity)
         {
             // A mandatory colocation bans every node that does not match a host.
-            var isOfClone = colocation is { Primary.Clone: not null, PrimaryRole: not Role.Promoted };
-            var attribute = state.Has(Quirk.CloneIgnoresAttribute) && isOfClone ? "#uname" : colocation.Attribute;
+            var isWithCloneInstance = colocation is { Primary.Clone: not null, PrimaryRole: not Role.Promoted };
+            var attribute = state.HasQuirk(Quirk.CloneIgnoresAttribute) && isWithCloneInstance ? "#uname" : colocation.Attribute;
             foreach (var node in state.Nodes)
-                if (!hosts.Exists(host => AreAlike(host, node, attribute)))
+                if (!hosts.Exists(host => HaveSameAttribute(host, node, attribute)))
                     scores[node.Index] = Score.MinusInfinity;
-            if (isIntent && FollowsRoleOfClone(colocation)) PreferBestInstance(colocation.Primary, scores);
+            if (isDroppable && FollowsRoleOfClone(colocation)) PreferBestInstance(colocation.Primary, scores);
         }
         else
         {
             // Several hosts with the same value of the attribute count once.
             foreach (var host in hosts.DistinctBy(each => each.Attributes[colocation.Attribute]))
-                Follow(colocation, host, scores, isIntent);
+                ApplyToDependent(colocation, host, scores, isDroppable);
         }
     }
 
@@ -140,7 +140,7 @@ internal sealed class ColocationScores(ClusterState state)
     {
         if (colocation.Primary.Clone is null) return false;
         return colocation.PrimaryRole == Role.Promoted
-            || (colocation.PrimaryRole == Role.Unpromoted && state.Has(Quirk.RoleColocationsPlace));
+            || (colocation.PrimaryRole == Role.Unpromoted && state.HasQuirk(Quirk.RoleColocationsPlace));
     }
 
     /// <summary>
@@ -150,7 +150,7 @@ internal sealed class ColocationScores(ClusterState state)
     private static void PreferBestInstance(Instance clone, int[] scores)
     {
         Invariant.That(clone.Clone is not null);
-        foreach (var instance in clone.Children.Select(First))
+        foreach (var instance in clone.Children.Select(GetFirstMember))
             if (instance.Target is { Index: var node } && instance.Scores[node] > 0)
                 scores[node] = Score.Add(scores[node], instance.Scores[node]);
     }
@@ -158,85 +158,85 @@ internal sealed class ColocationScores(ClusterState state)
     /// <summary>
     /// Adds the colocation's score to the nodes that are like the host. Without a host, subtracts it from all nodes.
     /// </summary>
-    private void Follow(Colocation colocation, Node? host, int[] scores, bool isIntent)
+    private void ApplyToDependent(Colocation colocation, Node? host, int[] scores, bool isDroppable)
     {
         Invariant.That(colocation.Score < Score.Infinity);
         var before = (int[])scores.Clone();
         foreach (var node in state.Nodes)
-            if (host is null || AreAlike(host, node, colocation.Attribute))
+            if (host is null || HaveSameAttribute(host, node, colocation.Attribute))
                 scores[node.Index] = Score.Add(scores[node.Index], host is null ? -colocation.Score : colocation.Score);
-        if (isIntent && colocation.Score > Score.MinusInfinity && IsVoid(before, scores)) before.CopyTo(scores, 0);
+        if (isDroppable && colocation.Score > Score.MinusInfinity && ShouldDropPreference(before, scores)) before.CopyTo(scores, 0);
     }
 
     /// <summary>
     /// Whether a preference is dropped because it would remove the last possible node. Pacemaker drops every preference
     /// that leaves no node.
     /// </summary>
-    private bool IsVoid(int[] before, int[] after) =>
-        !IsPossible(after) && (state.Has(Quirk.HopelessWishesDropped) || IsPossible(before));
+    private bool ShouldDropPreference(int[] before, int[] after) =>
+        !HasUsableNode(after) && (state.HasQuirk(Quirk.HopelessWishesDropped) || HasUsableNode(before));
 
     /// <summary>
     /// Merges the scores of the resource's dependents into its own, so that they influence its placement.
     /// </summary>
     public void MergeDependentScores(Instance instance)
     {
-        if (instance is { Parent: null, Dependents: [] }) return;
-        var dependents = instance.IsPrimitive ? DependentsOf(instance) : instance.Dependents;
+        if (instance is { Parent: null, DependentColocations: [] }) return;
+        var dependents = instance.IsPrimitive ? GetDependentColocations(instance) : instance.DependentColocations;
         foreach (var colocation in dependents)
-            if (Influences(colocation, instance) && (instance.Clone is null || colocation.Score > 0))
-                Add(colocation, instance.Scores, sign: 1, depth: 0, owner: instance);
+            if (HasInfluence(colocation, instance) && (instance.Clone is null || colocation.Score > 0))
+                MergeDependent(colocation, instance.Scores, sign: 1, depth: 0, owner: instance);
     }
 
     /// <summary>
     /// Returns the clone's scores that count for its promoted role. A dependent that can run beside any instance is no
     /// reason to demote a primary, although it is in Pacemaker (scenario a-held-follower-does-not-move-its-primary).
     /// </summary>
-    public int[] ForPromotion(Instance clone)
+    public int[] GetPromotionScores(Instance clone)
     {
         var scores = (int[])clone.Scores.Clone();
-        foreach (var colocation in clone.Dependents)
+        foreach (var colocation in clone.DependentColocations)
             if (colocation is { Influences: true, Score: > 0, PrimaryRole: Role.Promoted })
-                Add(colocation, scores, sign: 1, depth: 0);
+                MergeDependent(colocation, scores, sign: 1, depth: 0);
         return scores;
     }
 
-    private bool Influences(Colocation colocation, Instance primary) => colocation.Influences
-        || (state.Has(Quirk.StoppedIsInfluenced) && !Array.Exists(primary.Primitives, each => each.IsActive));
+    private bool HasInfluence(Colocation colocation, Instance primary) => colocation.Influences
+        || (state.HasQuirk(Quirk.StoppedIsInfluenced) && !Array.Exists(primary.Primitives, each => each.IsActive));
 
     /// <summary>
     /// Returns the promotion score on the node, adjusted by the colocations of and with the promoted role.
     /// </summary>
-    public int PromotionScore(Instance instance, Node node, int score)
+    public int AdjustPromotionScore(Instance instance, Node node, int score)
     {
         Invariant.That(instance.IsPrimitive);
         var scores = new int[state.Nodes.Count];
-        foreach (var colocation in (instance.EnclosingClone ?? instance).Dependents)
+        foreach (var colocation in (instance.EnclosingClone ?? instance).DependentColocations)
             if (colocation.PrimaryRole == Role.Promoted && colocation.Influences)
-                Add(colocation, scores, sign: 1, depth: 0);
+                MergeDependent(colocation, scores, sign: 1, depth: 0);
         // A dependent that may not run there is no reason against the promotion.
         var sum = Math.Max(0, Score.Add(score, scores[node.Index]));
         Array.Clear(scores);
-        foreach (var colocation in (instance.EnclosingClone ?? instance).Primaries)
+        foreach (var colocation in (instance.EnclosingClone ?? instance).PrimaryColocations)
             if (colocation.DependentRole == Role.Promoted)
-                Follow(colocation, scores, isIntent: false);
+                ApplyToDependent(colocation, scores, isDroppable: false);
         return Score.Add(sum, scores[node.Index]);
     }
 
     /// <summary>
     /// Whether a mandatory colocation ties the promoted role to this node. That overrides the agent's score.
     /// </summary>
-    public bool BindsPromotion(Instance instance, Node node)
+    public bool IsPromotionBoundTo(Instance instance, Node node)
     {
         Invariant.That(instance.IsPrimitive);
-        return (instance.EnclosingClone ?? instance).Primaries.Any(
+        return (instance.EnclosingClone ?? instance).PrimaryColocations.Any(
             colocation => colocation is { DependentRole: Role.Promoted, Score: >= Score.Infinity }
                 && !IsIgnoredForPromotion(colocation)
-                && HostsOf(colocation.Primary, colocation.PrimaryRole).Contains(node));
+                && GetHostsInRole(colocation.Primary, colocation.PrimaryRole).Contains(node));
     }
 
     /// <summary>In Pacemaker, a colocation with any instance of a clone binds only an interleaved dependent.</summary>
     private bool IsIgnoredForPromotion(Colocation colocation) =>
-        state.Has(Quirk.ColocationRanksPromotion)
+        state.HasQuirk(Quirk.ColocationRanksPromotion)
         && colocation is
             { Primary.Clone: not null, PrimaryRole: not Role.Promoted, Dependent.Clone.IsInterleaved: false };
     /// <summary>
@@ -246,27 +246,27 @@ internal sealed class ColocationScores(ClusterState state)
     /// <param name="sign">-1 after an odd number of negative colocations in the chain, otherwise 1.</param>
     /// <param name="group">The group that the chain has last entered, whose own dependents are skipped.</param>
     /// <param name="owner">The resource on which the reasons for negative scores are recorded, if any.</param>
-    private void Add(
+    private void MergeDependent(
         Colocation colocation, int[] scores, int sign, int depth, Instance? group = null, Instance? owner = null)
     {
         Invariant.That(sign is 1 or -1);
-        var dependent = First(colocation.Dependent);
+        var dependent = GetFirstMember(colocation.Dependent);
         if (dependent.IsMergingScores || depth > MaxMergeDepth) return;
-        var next = (int[])scores.Clone();
+        var merged = (int[])scores.Clone();
         foreach (var node in state.Nodes)
-            next[node.Index] = Score.Add(
-                next[node.Index], Scale(DependentScoreOn(dependent, node, colocation), sign * colocation.Score));
-        if (IsVoid(scores, next)) return;
+            merged[node.Index] = Score.Add(
+                merged[node.Index], Scale(GetDependentScore(dependent, node, colocation), sign * colocation.Score));
+        if (ShouldDropPreference(scores, merged)) return;
         dependent.IsMergingScores = true;
-        next.CopyTo(scores, 0);
-        owner?.Blame(colocation.Score < 0 ? new(ReasonKind.LeftToRival, colocation.Id) : colocation.Reason);
+        merged.CopyTo(scores, 0);
+        owner?.UpdateBanReasons(colocation.Score < 0 ? new(ReasonKind.LeftToRival, colocation.Id) : colocation.Reason);
         // Dependents of a group as a whole are merged when the group is placed, unless it has one member.
         if (dependent != colocation.Dependent && colocation.Dependent.Children.Length > 1) group = colocation.Dependent;
         var isInEnteredGroup = group is not null && dependent.Parent == group;
-        var more = dependent.IsPrimitive && !isInEnteredGroup ? DependentsOf(dependent) : dependent.Dependents;
-        foreach (var further in more)
-            if (Influences(further, dependent))
-                Add(further, scores, colocation.Score < 0 ? -sign : sign, depth + 1, group, owner);
+        var nestedColocations = dependent.IsPrimitive && !isInEnteredGroup ? GetDependentColocations(dependent) : dependent.DependentColocations;
+        foreach (var nested in nestedColocations)
+            if (HasInfluence(nested, dependent))
+                MergeDependent(nested, scores, colocation.Score < 0 ? -sign : sign, depth + 1, group, owner);
         dependent.IsMergingScores = false;
     }
 
@@ -274,10 +274,10 @@ internal sealed class ColocationScores(ClusterState state)
     /// Returns the dependent's score for the node. For a colocation by attribute, that is the best score among the
     /// nodes with the same value.
     /// </summary>
-    private int DependentScoreOn(Instance dependent, Node node, Colocation colocation)
+    private int GetDependentScore(Instance dependent, Node node, Colocation colocation)
     {
         if (colocation.Attribute == "#uname") return dependent.Scores[node.Index];
-        var matching = state.Nodes.Where(other => other.IsAvailable && AreAlike(other, node, colocation.Attribute));
+        var matching = state.Nodes.Where(other => other.IsAvailable && HaveSameAttribute(other, node, colocation.Attribute));
         return matching.Select(other => dependent.Scores[other.Index]).DefaultIfEmpty(Score.MinusInfinity).Max();
     }
 
@@ -285,32 +285,32 @@ internal sealed class ColocationScores(ClusterState state)
     /// Returns the node that counts as the host. A container on a remote node is reached through the member that holds
     /// that node's connection.
     /// </summary>
-    private static Node NodeFor(Instance dependent, Node node)
+    private static Node GetEffectiveHost(Instance dependent, Node node)
     {
         Invariant.That(node.Connection?.Target is not { IsRemote: true });
         return dependent.RemoteNode is not null && node.Connection?.Target is { } member ? member : node;
     }
 
     /// <summary>Returns the first member of a group, which is placed first; any other resource is its own.</summary>
-    private static Instance First(Instance instance) =>
-        instance.Kind == ResourceKind.Group && instance.Children.Length > 0 ? First(instance.Children[0]) : instance;
+    private static Instance GetFirstMember(Instance instance) =>
+        instance.Kind == ResourceKind.Group && instance.Children.Length > 0 ? GetFirstMember(instance.Children[0]) : instance;
 
     /// <summary>Weights a dependent's score by a colocation's score, as a fraction of infinity.</summary>
-    public static int Scale(int intent, int score)
+    public static int Scale(int dependentScore, int colocationScore)
     {
-        Invariant.That(Math.Abs(intent) <= Score.Infinity);
-        if (intent == 0 || (intent < 0 && score < 0)) return 0;
-        if (Math.Abs(score) >= Score.Infinity) return score > 0 ? intent : -intent;
+        Invariant.That(Math.Abs(dependentScore) <= Score.Infinity);
+        if (dependentScore == 0 || (dependentScore < 0 && colocationScore < 0)) return 0;
+        if (Math.Abs(colocationScore) >= Score.Infinity) return colocationScore > 0 ? dependentScore : -dependentScore;
         // Pacemaker rounds a result of zero towards the sign of the colocation, even if the dependent avoids the node.
-        var scaled = (int)((long)intent * score / Score.Infinity);
-        return scaled != 0 ? scaled : Math.Sign(score);
+        var scaled = (int)((long)dependentScore * colocationScore / Score.Infinity);
+        return scaled != 0 ? scaled : Math.Sign(colocationScore);
     }
 
-    private bool IsPossible(int[] scores) =>
+    private bool HasUsableNode(int[] scores) =>
         state.Nodes.Exists(node => scores[node.Index] >= 0 && node.IsAvailable);
 
     /// <summary>Whether two nodes have the same value of the attribute. <c>#uname</c> is the node's name.</summary>
-    public static bool AreAlike(Node host, Node node, string attribute) =>
+    public static bool HaveSameAttribute(Node host, Node node, string attribute) =>
         attribute == "#uname" ? host == node
             : host.Attributes[attribute] == node.Attributes[attribute];
 
@@ -318,17 +318,17 @@ internal sealed class ColocationScores(ClusterState state)
     /// Returns the nodes that host the colocation's primary. A dependent colocated with a group needs the whole group.
     /// One that must keep away avoids every member of a group and every instance of a clone, even a blocked one.
     /// </summary>
-    public IEnumerable<Node> HostsFor(Colocation colocation) => colocation switch
+    public IEnumerable<Node> GetPrimaryHosts(Colocation colocation) => colocation switch
     {
         { Score: >= Score.Infinity, Primary: { Kind: ResourceKind.Group, Children: [.., var last] } } =>
-            HostsOf(last, colocation.PrimaryRole),
+            GetHostsInRole(last, colocation.PrimaryRole),
         { Score: <= Score.MinusInfinity, PrimaryRole: Role.Unknown, Primary.Kind: not ResourceKind.Bundle } =>
             colocation.Primary.Primitives.Select(each => each.Target).OfType<Node>(),
-        _ => HostsOf(colocation.Primary, colocation.PrimaryRole),
+        _ => GetHostsInRole(colocation.Primary, colocation.PrimaryRole),
     };
 
     /// <summary>Returns the nodes on which the resource has been placed in that role.</summary>
-    private IEnumerable<Node> HostsOf(Instance primary, Role role)
+    private IEnumerable<Node> GetHostsInRole(Instance primary, Role role)
     {
         Invariant.That(role != Role.Started);
         if (primary is { Kind: ResourceKind.Bundle, Children: [var replicas, ..] })
@@ -336,31 +336,31 @@ internal sealed class ColocationScores(ClusterState state)
             // The resource inside the bundle has the role, and its container has the node.
             foreach (var replica in replicas.Children)
             {
-                if (First(replica) is not { Target: { } host, IsBlocked: false }) continue;
+                if (GetFirstMember(replica) is not { Target: { } host, IsBlocked: false }) continue;
                 var hasRole = role == Role.Unknown
-                    || primary.Children.Skip(1).Any(clone => Fits(clone.Children[replica.Number].Primitives[0], role));
+                    || primary.Children.Skip(1).Any(clone => WillHaveRole(clone.Children[replica.Number].Primitives[0], role));
                 if (hasRole) yield return host;
             }
 
             yield break;
         }
 
-        var speaker = First(primary);
-        IEnumerable<Instance> candidates = speaker.Clone is null
-            ? [speaker]
-            : speaker.PlacingOrder.Select(First);
+        var representative = GetFirstMember(primary);
+        IEnumerable<Instance> candidates = representative.Clone is null
+            ? [representative]
+            : representative.PlacingOrder.Select(GetFirstMember);
         foreach (var instance in candidates)
-            if (instance.Target is { } node && Fits(instance, role))
+            if (instance.Target is { } node && WillHaveRole(instance, role))
             {
-                var isIgnored = speaker.Clone is not null && IsBlockedOrFrozen(instance);
+                var isIgnored = representative.Clone is not null && IsBlockedOrFrozen(instance);
                 if (!isIgnored) yield return node;
             }
     }
 
     private bool IsBlockedOrFrozen(Instance instance) =>
-        instance.IsBlocked || (instance.IsFrozen && state.Has(Quirk.FrozenIsNoCompany));
+        instance.IsBlocked || (instance.IsFrozen && state.HasQuirk(Quirk.FrozenIsNoCompany));
 
-    private static bool Fits(Instance instance, Role role) => role switch
+    private static bool WillHaveRole(Instance instance, Role role) => role switch
     {
         Role.Promoted => instance.NextRole == Role.Promoted,
         Role.Unpromoted => instance.NextRole is Role.Unpromoted,

@@ -8,26 +8,26 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 /// <remarks>
 /// This folder chooses a node for each instance. <c>Preferences</c> computes the initial scores,
-/// <c>ColocationScores</c> and <c>TicketRules</c> adjust them, and <c>NodeChoice</c> picks the best node.
+/// <c>ColocationScores</c> and <c>TicketRules</c> adjust them, and <c>NodeSelector</c> picks the best node.
 /// <c>Placement</c> directs this work, and leaves clones to <c>ClonePlacement</c>. <c>Utilization</c> and
 /// <c>Reservations</c> account for capacity.
 /// </remarks>
 internal sealed class Placement(ClusterState state)
 {
     private readonly ColocationScores _colocations = new(state);
-    private readonly NodeChoice _choice = new(state);
+    private readonly NodeSelector _nodeSelector = new(state);
 
     /// <summary>
     /// The capacity that running resources reserve. Null if capacity does not count, and when planning as Pacemaker,
     /// which has no reservations.
     /// </summary>
-    public Reservations? Reservations { get; } =
-        state.Options.CountsCapacity && !state.Has(Quirk.NoReservations) ? new Reservations(state) : null;
+    public CapacityReservations? Reservations { get; } =
+        state.Options.CountsCapacity && !state.HasQuirk(Quirk.NoReservations) ? new CapacityReservations(state) : null;
 
     public void PlaceAll()
     {
         Invariant.That(state.Nodes.TrueForAll(node => node.Load == 0));
-        new ColocationReader(state).Read();
+        new ColocationBuilder(state).AddAll();
         // Place the connections of remote nodes first, because they decide which of those nodes are available.
         foreach (var node in state.Nodes)
         {
@@ -35,14 +35,14 @@ internal sealed class Placement(ClusterState state)
             Invariant.That(node.IsRemote);
             if (connection.Container is { } container) Place(container);
             Place(connection);
-            node.ReadConnection();
-            if (connection is { Target: null, IsFailed: true, Container: null }) RemoteNodes.Reset(state, connection);
+            node.CancelFencingIfReachable();
+            if (connection is { Target: null, IsFailed: true, Container: null }) RemoteNodes.FenceAfterConnectionFailure(state, connection);
             if (IsLostWithResources(node, connection))
-                node.Fence("resources may be active but connection is unrecoverable");
+                node.MarkForFencing("resources may be active but connection is unrecoverable");
             RemoteNodes.RecoverGuest(node);
         }
 
-        foreach (var resource in state.Options.CountsCapacity ? ResourceOrder.Of(state) : state.Resources)
+        foreach (var resource in state.Options.CountsCapacity ? ResourceOrder.Sort(state) : state.Resources)
             Place(resource);
         Invariant.That(state.Primitives.All(instance => instance.Phase == PlacingPhase.Placed));
     }
@@ -88,28 +88,28 @@ internal sealed class Placement(ClusterState state)
     public Node? PlacePrimitive(Instance instance)
     {
         Invariant.That(instance.IsPrimitive);
-        instance.Blame(default); // Drops the reasons recorded for nodes whose score is not negative.
-        var rolesPlace = state.Has(Quirk.RoleColocationsPlace);
-        foreach (var colocation in ColocationScores.PrimariesOf(instance))
+        instance.UpdateBanReasons(default); // Drops the reasons recorded for nodes whose score is not negative.
+        var roleColocationsPlace = state.HasQuirk(Quirk.RoleColocationsPlace);
+        foreach (var colocation in ColocationScores.GetPrimaryColocations(instance))
         {
             // A colocation of the promoted role does not affect where the instance runs, except by this quirk.
-            var appliesByQuirk = rolesPlace && colocation.Score is < 0 and > Score.MinusInfinity;
+            var appliesByQuirk = roleColocationsPlace && colocation.Score is < 0 and > Score.MinusInfinity;
             if (colocation.DependentRole == Role.Promoted && !appliesByQuirk) continue;
-            if (rolesPlace && colocation is { DependentRole: Role.Unpromoted, Score: > 0 }) continue;
+            if (roleColocationsPlace && colocation is { DependentRole: Role.Unpromoted, Score: > 0 }) continue;
             Place(colocation.Primary);
-            _colocations.Follow(colocation, instance.Scores);
-            instance.Blame(colocation.Reason);
+            _colocations.ApplyToDependent(colocation, instance.Scores);
+            instance.UpdateBanReasons(colocation.Reason);
             Reservations?.Update(instance);
         }
 
         _colocations.MergeDependentScores(instance);
-        instance.Place(Choose(instance));
+        instance.AssignTo(ChooseNode(instance));
         Reservations?.Update(instance);
         instance.NextRole = instance.Target is null ? Role.Stopped : instance.ActiveRole;
         return instance.Target;
     }
 
-    private Node? Choose(Instance instance)
+    private Node? ChooseNode(Instance instance)
     {
         Invariant.That(instance.Phase == PlacingPhase.Placing);
         var mustStop = instance.NextRole == Role.Stopped || state.Options.StopAll || instance.IsOrphan
@@ -117,10 +117,10 @@ internal sealed class Placement(ClusterState state)
         if (!IsManaged(instance)) return instance.RunningOn.FirstOrDefault();
         if (state.Options.StopAll)
             foreach (var node in state.Nodes)
-                instance.RuleOut(node, new(ReasonKind.Setting, "stop-all-resources"));
+                instance.RecordBanReason(node, new(ReasonKind.Setting, "stop-all-resources"));
         if (mustStop) return null;
         // A resource in a bundle has no choice of node. If its container does not run, it cannot be started.
-        return instance.Home ?? _choice.Best(instance, Reservations);
+        return instance.BundleNode ?? _nodeSelector.SelectBest(instance, Reservations);
     }
 
     public static bool IsManaged(Instance instance) =>

@@ -9,60 +9,60 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal static class ResourceOrder
 {
-    public static List<Instance> Of(ClusterState state)
+    public static List<Instance> Sort(ClusterState state)
     {
         var nodes = state.Options.PlacementStrategy == PlacementStrategy.Balanced
-            ? state.Nodes.Order(Comparer<Node>.Create(Utilization.Compare)).ToList()
+            ? state.Nodes.Order(Comparer<Node>.Create(Utilization.CompareFreeCapacity)).ToList()
             : state.Nodes.OrderBy(node => node.Name, StringComparer.Ordinal).ToList();
         nodes = [.. nodes.OrderBy(node => !node.IsAvailable)];
-        var byFirstDifference = Comparer<int[]>.Create((one, other) => one.AsSpan().SequenceCompareTo(other));
-        var countsRivals = state.Has(Quirk.RivalsRank);
-        return [.. state.Resources.OrderByDescending(each => RankOf(each, nodes, countsRivals), byFirstDifference)];
+        var lexicographicOrder = Comparer<int[]>.Create((one, other) => one.AsSpan().SequenceCompareTo(other));
+        var countsAntiColocations = state.HasQuirk(Quirk.RivalsRank);
+        return [.. state.Resources.OrderByDescending(each => GetSortKey(each, nodes, countsAntiColocations), lexicographicOrder)];
     }
 
-    private static int[] RankOf(Instance resource, List<Node> nodes, bool countsRivals) =>
+    private static int[] GetSortKey(Instance resource, List<Node> nodes, bool countsAntiColocations) =>
     [
-        resource.Priority, ScoreAtHome(resource, countsRivals),
-        .. nodes.Select(node => ScoreOn(resource, node, countsRivals)),
+        resource.Priority, GetScoreOnCurrentNode(resource, countsAntiColocations),
+        .. nodes.Select(node => GetCombinedScore(resource, node, countsAntiColocations)),
     ];
 
     /// <summary>
     /// Returns the score on the resource's current node. For a group or clone that is the first node that runs a part
     /// of it.
     /// </summary>
-    private static int ScoreAtHome(Instance instance, bool countsRivals) =>
-        instance.Primitives.SelectMany(each => each.RunningOn.Take(1)).MinBy(node => node.Index) is { } home
-            ? ScoreOn(instance, home, countsRivals)
+    private static int GetScoreOnCurrentNode(Instance instance, bool countsAntiColocations) =>
+        instance.Primitives.SelectMany(each => each.RunningOn.Take(1)).MinBy(node => node.Index) is { } currentNode
+            ? GetCombinedScore(instance, currentNode, countsAntiColocations)
             : Score.MinusInfinity;
 
     /// <summary>
     /// Returns the resource's score on a node, plus those of the resources colocated with it, except dependent clones.
     /// For those resources, and for a group, an unavailable node has the lowest score. With
-    /// <paramref name="countsRivals"/>, the resources that it avoids count too, as they do in Pacemaker.
+    /// <paramref name="countsAntiColocations"/>, the resources that it avoids count too, as they do in Pacemaker.
     /// </summary>
-    private static int ScoreOn(Instance instance, Node node, bool countsRivals)
+    private static int GetCombinedScore(Instance instance, Node node, bool countsAntiColocations)
     {
         Invariant.That(instance.Parent is null);
-        var primaries = instance.Primaries
-            .Where(each => each.Score > 0 || countsRivals)
+        var primaries = instance.PrimaryColocations
+            .Where(each => each.Score > 0 || countsAntiColocations)
             .Select(each => (each.Primary, each.Score));
-        var dependents = instance.Dependents
+        var dependents = instance.DependentColocations
             .Where(each => each.Dependent.Clone is null)
             .Select(each => (each.Dependent, each.Score));
-        var company = primaries.Concat(dependents);
+        var colocated = primaries.Concat(dependents);
         if (!node.IsAvailable && instance is { Kind: ResourceKind.Group, Children.Length: > 1 })
             return Score.MinusInfinity;
-        var sum = OwnScore(instance, node);
-        foreach (var (other, score) in company)
+        var sum = GetOwnScore(instance, node);
+        foreach (var (other, score) in colocated)
         {
-            var otherScore = node.IsAvailable ? OwnScore(other, node) : Score.MinusInfinity;
+            var otherScore = node.IsAvailable ? GetOwnScore(other, node) : Score.MinusInfinity;
             sum = Score.Add(sum, ColocationScores.Scale(otherScore, score));
         }
 
         return sum;
     }
 
-    private static int OwnScore(Instance instance, Node node) =>
+    private static int GetOwnScore(Instance instance, Node node) =>
         instance.Clone is not null ? instance.Scores[node.Index]
             : instance.Primitives.Aggregate(0, (sum, each) => Score.Add(sum, each.Scores[node.Index]));
 }

@@ -30,7 +30,7 @@ internal sealed class TicketRules(ClusterState state)
         // The ticket is granted but in standby, so the loss policy does not apply.
         if (ticket is { Granted: true })
         {
-            Forbid(instance, isPromotedOnly);
+            BanEverywhere(instance, isPromotedOnly);
             return;
         }
 
@@ -40,15 +40,15 @@ internal sealed class TicketRules(ClusterState state)
                 foreach (var each in instance.Primitives)
                     if (role != Role.Promoted || each.Role == Role.Promoted)
                         foreach (var node in each.RunningOn)
-                            node.Fence("deadman ticket was lost");
-                Forbid(instance, isPromotedOnly);
+                            node.MarkForFencing("deadman ticket was lost");
+                BanEverywhere(instance, isPromotedOnly);
                 break;
             case "freeze" when instance.Primitives.Any(each => each.IsActive):
                 // Freezing leaves active resources as they are, except on a node that is leaving the cluster.
                 foreach (var each in instance.Primitives)
                     if (Array.Exists(each.RunningOn, node => node.IsLeaving))
                     {
-                        Forbid(each, isRoleOnly: false);
+                        BanEverywhere(each, bansOnlyPromotion: false);
                     }
                     else
                     {
@@ -57,16 +57,16 @@ internal sealed class TicketRules(ClusterState state)
                     }
                 break;
             default:
-                Forbid(instance, isPromotedOnly);
+                BanEverywhere(instance, isPromotedOnly);
                 break;
         }
 
-        void Forbid(Instance resource, bool isRoleOnly)
+        void BanEverywhere(Instance resource, bool bansOnlyPromotion)
         {
             var reason = new Reason(ReasonKind.Ticket, constraint.Ticket);
             foreach (var each in resource.Primitives)
                 foreach (var node in state.Nodes)
-                    if (isRoleOnly) each.PreferPromotion(node, Score.MinusInfinity, reason);
+                    if (bansOnlyPromotion) each.AddPromotionPreference(node, Score.MinusInfinity, reason);
                     else each.AddScore(node, Score.MinusInfinity, reason);
         }
     }

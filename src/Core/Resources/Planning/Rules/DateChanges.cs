@@ -14,26 +14,26 @@ internal static class DateChanges
 
     private const long SecondsPerDay = 86_400;
 
-    private static readonly (string Part, long Seconds)[] Fine = [("seconds", 1), ("minutes", 60), ("hours", 3600)];
+    private static readonly (string Part, long Seconds)[] SubDayUnits = [("seconds", 1), ("minutes", 60), ("hours", 3600)];
 
-    public static bool Has(Rule rule) => ConditionsOf(rule).Any();
+    public static bool DependsOnDate(Rule rule) => GetDateConditions(rule).Any();
 
     /// <summary>
     /// Returns the first moment after now at which the rule's result may change; null if there is none.
     /// </summary>
-    public static long? After(long now, Rule rule)
+    public static long? FindNextChange(long now, Rule rule)
     {
         var next = default(long?);
-        foreach (var date in ConditionsOf(rule))
-            foreach (var moment in MomentsOf(date, now))
+        foreach (var date in GetDateConditions(rule))
+            foreach (var moment in GetChangeCandidates(date, now))
                 if (moment > now && (next is null || moment < next))
                     next = moment;
         return next;
     }
 
-    private static IEnumerable<DateCondition> ConditionsOf(Rule rule) => rule.Conditions.SelectMany(each => each switch
+    private static IEnumerable<DateCondition> GetDateConditions(Rule rule) => rule.Conditions.SelectMany(each => each switch
     {
-        NestedCondition nested => ConditionsOf(nested.Rule),
+        NestedCondition nested => GetDateConditions(nested.Rule),
         DateCondition date => [date],
         _ => [],
     });
@@ -42,25 +42,25 @@ internal static class DateChanges
     /// The moments at which a condition may change. A missing bound yields <c>now</c>, which the caller ignores. One
     /// second is added where the result changes only after the bound.
     /// </summary>
-    private static long[] MomentsOf(DateCondition date, long now) => date switch
+    private static long[] GetChangeCandidates(DateCondition date, long now) => date switch
     {
-        { Specification: { } parts } => [ChangeOf(parts, now)],
+        { Specification: { } specification } => [FindSpecificationChange(specification, now)],
         { Operation: "lt", End: { } end } => [end],
         { Operation: "gt" } => [(date.Start + 1) ?? now, (date.End + 1) ?? now],
         _ => [date.Start ?? now, (date.End + 1) ?? now],
     };
 
-    private static long ChangeOf(DateSpecification parts, long now)
+    private static long FindSpecificationChange(DateSpecification specification, long now)
     {
         // Advance in the smallest unit that the specification names, or else in days.
-        var unit = Fine.FirstOrDefault(each => parts.Ranges.Any(range => range.Key == each.Part)).Seconds;
-        if (unit == 0) unit = SecondsPerDay;
+        var unitSeconds = SubDayUnits.FirstOrDefault(each => specification.Ranges.Any(range => range.Key == each.Part)).Seconds;
+        if (unitSeconds == 0) unitSeconds = SecondsPerDay;
         // Round down to the start of the current unit, also for moments before 1970.
-        var moment = now - (now % unit + unit) % unit;
+        var moment = now - (now % unitSeconds + unitSeconds) % unitSeconds;
         for (var step = 0; step < MaxSteps; step++)
         {
-            moment += unit;
-            if (new CivilTime(moment).Fits(parts) != new CivilTime(now).Fits(parts)) break;
+            moment += unitSeconds;
+            if (new CivilTime(moment).Matches(specification) != new CivilTime(now).Matches(specification)) break;
         }
 
         Invariant.That(moment > now);

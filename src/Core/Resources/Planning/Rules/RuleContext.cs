@@ -7,7 +7,7 @@ namespace Ocf.Resources.Scheduling;
 /// Evaluates rules against a time, node, resource and operation. Conditions on anything that is not given are false.
 /// </summary>
 /// <remarks>
-/// This folder parses and evaluates rules about attributes and dates. <c>RuleText</c> and <c>DateText</c> convert them
+/// This folder parses and evaluates rules about attributes and dates. <c>RuleText</c> and <c>DateConditionSyntax</c> convert them
 /// to and from text, and <c>RuleContext</c> evaluates them. <c>DateChanges</c> finds the next moment at which a result
 /// may change.
 /// </remarks>
@@ -27,9 +27,9 @@ internal readonly record struct RuleContext(long Now)
 
     /// <summary>
     /// Merges the values of all blocks whose rule holds. If two blocks set the same name, the one with the higher score
-    /// wins, and on a tie the first. The values already in <paramref name="known"/> override those of every block.
+    /// wins, and on a tie the first. The values already in <paramref name="merged"/> override those of every block.
     /// </summary>
-    public Values Evaluate(IReadOnlyList<AttributeBlock> blocks, Values known = default)
+    public Values MergeBlocks(IReadOnlyList<AttributeBlock> blocks, Values merged = default)
     {
         // Sort only if the blocks are out of order.
         var sorted = blocks;
@@ -37,18 +37,18 @@ internal readonly record struct RuleContext(long Now)
             if (blocks[index].Score > blocks[index - 1].Score)
                 sorted = [.. blocks.OrderByDescending(block => block.Score)];
         for (var index = 0; index < sorted.Count; index++)
-            if (sorted[index].Rule is not { } rule || Holds(rule))
-                known = known.And(sorted[index].Values);
-        return known;
+            if (sorted[index].Rule is not { } rule || IsSatisfied(rule))
+                merged = merged.WithFallback(sorted[index].Values);
+        return merged;
     }
 
-    public bool Holds(Rule rule) => rule.Any ? rule.Conditions.Any(Holds) : rule.Conditions.All(Holds);
+    public bool IsSatisfied(Rule rule) => rule.Any ? rule.Conditions.Any(IsSatisfied) : rule.Conditions.All(IsSatisfied);
 
-    private bool Holds(Condition condition) => condition switch
+    private bool IsSatisfied(Condition condition) => condition switch
     {
-        NestedCondition nested => Holds(nested.Rule),
-        AttributeCondition attribute => Holds(attribute),
-        DateCondition date => Holds(date),
+        NestedCondition nested => IsSatisfied(nested.Rule),
+        AttributeCondition attribute => IsSatisfied(attribute),
+        DateCondition date => IsSatisfied(date),
         AgentCondition agent => MatchesAgent(agent),
         OperationCondition operation => operation.Name == Operation
             && (operation.IntervalMs is null || operation.IntervalMs == OperationIntervalMs),
@@ -64,19 +64,19 @@ internal readonly record struct RuleContext(long Now)
         return matchesClass && matchesProvider && matchesType;
     }
 
-    private bool Holds(DateCondition date) => date.Operation switch
+    private bool IsSatisfied(DateCondition date) => date.Operation switch
     {
         "gt" => Now > date.Start,
         "lt" => Now < date.End,
-        "date_spec" => date.Specification is { } parts && new CivilTime(Now).Fits(parts),
+        "date_spec" => date.Specification is { } parts && new CivilTime(Now).Matches(parts),
         _ => (date.Start is null || Now >= date.Start) && (date.End is null || Now <= date.End),
     };
 
-    private bool Holds(AttributeCondition condition)
+    private bool IsSatisfied(AttributeCondition condition)
     {
         var actual = NodeAttributes[condition.Attribute];
         // The condition's value is a literal, or the name of a parameter or meta attribute of the resource.
-        var wanted = condition.Source switch
+        var expected = condition.Source switch
         {
             "param" => condition.Value is null ? null : Parameters[condition.Value],
             "meta" => condition.Value is null ? null : Meta[condition.Value],
@@ -86,20 +86,20 @@ internal readonly record struct RuleContext(long Now)
         {
             case "defined": return actual is not null;
             case "not_defined": return actual is null;
-            case "ne" when actual is null || wanted is null: return actual != wanted;
+            case "ne" when actual is null || expected is null: return actual != expected;
         }
 
-        if (actual is null || wanted is null) return false;
+        if (actual is null || expected is null) return false;
         Invariant.That(condition.Operation.Length > 0);
-        var order = Compare(actual, wanted, condition);
+        var comparison = Compare(actual, expected, condition);
         return condition.Operation switch
         {
-            "eq" => order == 0,
-            "ne" => order != 0,
-            "lt" => order < 0,
-            "lte" => order <= 0,
-            "gt" => order > 0,
-            "gte" => order >= 0,
+            "eq" => comparison == 0,
+            "ne" => comparison != 0,
+            "lt" => comparison < 0,
+            "lte" => comparison <= 0,
+            "gt" => comparison > 0,
+            "gte" => comparison >= 0,
             _ => false,
         };
     }
@@ -109,10 +109,10 @@ internal readonly record struct RuleContext(long Now)
         var type = condition.Type == "" ? InferType(left, right, condition.Operation) : condition.Type;
         if (type == "version") return CompareVersions(left, right);
         if (type is "number" or "integer"
-            && decimal.TryParse(left, NumberStyles.Float, CultureInfo.InvariantCulture, out var one)
-            && decimal.TryParse(right, NumberStyles.Float, CultureInfo.InvariantCulture, out var two))
+            && decimal.TryParse(left, NumberStyles.Float, CultureInfo.InvariantCulture, out var leftNumber)
+            && decimal.TryParse(right, NumberStyles.Float, CultureInfo.InvariantCulture, out var rightNumber))
         {
-            return type == "number" ? one.CompareTo(two) : decimal.Truncate(one).CompareTo(decimal.Truncate(two));
+            return type == "number" ? leftNumber.CompareTo(rightNumber) : decimal.Truncate(leftNumber).CompareTo(decimal.Truncate(rightNumber));
         }
 
         return string.Compare(left, right, StringComparison.OrdinalIgnoreCase);
@@ -126,14 +126,14 @@ internal readonly record struct RuleContext(long Now)
 
     private static int CompareVersions(string left, string right)
     {
-        var one = left.Split('.');
-        var two = right.Split('.');
-        for (var index = 0; index < Math.Max(one.Length, two.Length); index++)
+        var leftParts = left.Split('.');
+        var rightParts = right.Split('.');
+        for (var index = 0; index < Math.Max(leftParts.Length, rightParts.Length); index++)
         {
             // A missing or non-numeric part counts as 0.
-            _ = int.TryParse(one.ElementAtOrDefault(index), CultureInfo.InvariantCulture, out var a);
-            _ = int.TryParse(two.ElementAtOrDefault(index), CultureInfo.InvariantCulture, out var b);
-            if (a != b) return a.CompareTo(b);
+            _ = int.TryParse(leftParts.ElementAtOrDefault(index), CultureInfo.InvariantCulture, out var leftPart);
+            _ = int.TryParse(rightParts.ElementAtOrDefault(index), CultureInfo.InvariantCulture, out var rightPart);
+            if (leftPart != rightPart) return leftPart.CompareTo(rightPart);
         }
 
         return 0;

@@ -17,10 +17,10 @@ public static class RuleText
     {
         var text = string.Join(' ', words).Replace("(", " ( ", StringComparison.Ordinal)
             .Replace(")", " ) ", StringComparison.Ordinal);
-        var rest = new Queue<string>(text.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        var tokens = new Queue<string>(text.Split(' ', StringSplitOptions.RemoveEmptyEntries));
         if (IsTooDeep(text)) return null;
-        var rule = ReadAny(rest);
-        return rest.Count == 0 ? rule : null;
+        var rule = ParseOr(tokens);
+        return tokens.Count == 0 ? rule : null;
     }
 
     /// <summary>
@@ -50,59 +50,59 @@ public static class RuleText
     private static string? Write(Condition condition) => condition switch
     {
         NestedCondition nested => Write(nested.Rule) is { } text ? $"({text})" : null,
-        DateCondition date => DateText.Write(date),
-        AttributeCondition { Operation: "defined" or "not_defined" } asked => $"{asked.Operation} {asked.Attribute}",
-        AttributeCondition { Source: "" or "literal", Value: { } value } asked when IsPlain(value) =>
-            string.Join(' ', new[] { asked.Attribute, asked.Operation, asked.Type, value }.Where(word => word != "")),
+        DateCondition date => DateConditionSyntax.Format(date),
+        AttributeCondition { Operation: "defined" or "not_defined" } attribute => $"{attribute.Operation} {attribute.Attribute}",
+        AttributeCondition { Source: "" or "literal", Value: { } value } attribute when IsSingleWord(value) =>
+            string.Join(' ', new[] { attribute.Attribute, attribute.Operation, attribute.Type, value }.Where(word => word != "")),
         _ => null,
     };
 
-    private static bool IsPlain(string value) => value != "" && !value.Any(each => each is ' ' or '(' or ')');
+    private static bool IsSingleWord(string value) => value != "" && !value.Any(each => each is ' ' or '(' or ')');
 
-    private static Rule? ReadAny(Queue<string> rest) => ReadList(rest, "or", ReadAll);
+    private static Rule? ParseOr(Queue<string> tokens) => ParseSeparatedList(tokens, "or", ParseAnd);
 
-    private static Rule? ReadAll(Queue<string> rest) => ReadList(rest, "and", ReadOne);
+    private static Rule? ParseAnd(Queue<string> tokens) => ParseSeparatedList(tokens, "and", ParseTerm);
 
-    /// <summary>Parses one or more operands separated by <paramref name="word"/>. Returns null on an error.</summary>
-    private static Rule? ReadList(Queue<string> rest, string word, Func<Queue<string>, Rule?> readPart)
+    /// <summary>Parses one or more operands separated by <paramref name="separator"/>. Returns null on an error.</summary>
+    private static Rule? ParseSeparatedList(Queue<string> tokens, string separator, Func<Queue<string>, Rule?> parsePart)
     {
         var parts = new List<Rule>();
         while (true)
         {
-            if (readPart(rest) is not { } part) return null;
+            if (parsePart(tokens) is not { } part) return null;
             parts.Add(part);
-            if (!rest.TryPeek(out var next) || next != word) break;
-            rest.Dequeue();
+            if (!tokens.TryPeek(out var next) || next != separator) break;
+            tokens.Dequeue();
         }
-        return parts.Count == 1 ? parts[0] : Of(word == "or", [.. parts.Select(AsCondition)]);
+        return parts.Count == 1 ? parts[0] : CreateRule(separator == "or", [.. parts.Select(AsCondition)]);
     }
 
     /// <summary>Parses a rule in parentheses, a date condition or an attribute condition.</summary>
-    private static Rule? ReadOne(Queue<string> rest)
+    private static Rule? ParseTerm(Queue<string> tokens)
     {
-        if (!rest.TryDequeue(out var first)) return null;
+        if (!tokens.TryDequeue(out var first)) return null;
         if (first == "(")
-            return ReadAny(rest) is { } inner && rest.TryDequeue(out var end) && end == ")" ? inner : null;
+            return ParseOr(tokens) is { } inner && tokens.TryDequeue(out var end) && end == ")" ? inner : null;
         if (first is "date" or "date-spec")
-            return DateText.Read(first, rest) is { } date ? Of(any: false, [date]) : null;
-        if (first == ")" || !rest.TryDequeue(out var second) || second == ")") return null;
+            return DateConditionSyntax.Parse(first, tokens) is { } date ? CreateRule(any: false, [date]) : null;
+        if (first == ")" || !tokens.TryDequeue(out var second) || second == ")") return null;
         if (first is "defined" or "not_defined")
-            return Of(any: false, [new AttributeCondition(second, first, null, Type: "", Source: "")]);
-        if (!Comparisons.Contains(second) || !rest.TryDequeue(out var value) || value == ")") return null;
+            return CreateRule(any: false, [new AttributeCondition(second, first, null, Type: "", Source: "")]);
+        if (!Comparisons.Contains(second) || !tokens.TryDequeue(out var value) || value == ")") return null;
         // A comparison is "ATTRIBUTE OPERATOR [TYPE] VALUE". A type name counts as the type only if a value follows.
         var type = "";
-        if (rest.Count > 0 && Types.Contains(value) && rest.Peek() is not ("and" or "or" or ")"))
+        if (tokens.Count > 0 && Types.Contains(value) && tokens.Peek() is not ("and" or "or" or ")"))
         {
             type = value;
-            value = rest.Dequeue();
+            value = tokens.Dequeue();
         }
 
-        return Of(any: false, [new AttributeCondition(first, second, value, type, Source: "")]);
+        return CreateRule(any: false, [new AttributeCondition(first, second, value, type, Source: "")]);
     }
 
     private static Condition AsCondition(Rule rule) =>
         rule.Conditions.Count == 1 ? rule.Conditions[0] : new NestedCondition(rule);
 
-    private static Rule Of(bool any, IReadOnlyList<Condition> conditions) =>
+    private static Rule CreateRule(bool any, IReadOnlyList<Condition> conditions) =>
         new(Id: "", any, Score: 0, ScoreAttribute: null, Role.Unknown, conditions);
 }

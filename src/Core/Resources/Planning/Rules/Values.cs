@@ -20,50 +20,50 @@ internal readonly struct Values
     // The backing field is null in the struct's default value, which is the empty map.
     private KeyValuePair<string, string>[] Pairs => field ?? [];
 
-    public string? this[string name] => Find(Pairs, name) is >= 0 and var index ? Pairs[index].Value : null;
+    public string? this[string name] => BinarySearch(Pairs, name) is >= 0 and var index ? Pairs[index].Value : null;
 
-    public static Values Of(params KeyValuePair<string, string>[] pairs) => default(Values).And(pairs);
+    public static Values Create(params KeyValuePair<string, string>[] pairs) => default(Values).WithFallback(pairs);
 
     /// <summary>
-    /// Returns these values plus those of <paramref name="more"/>. An existing value wins, so add the more specific
+    /// Returns these values plus those of <paramref name="fallbacks"/>. An existing value wins, so add the more specific
     /// values first.
     /// </summary>
-    public Values And(IReadOnlyList<KeyValuePair<string, string>> more)
+    public Values WithFallback(IReadOnlyList<KeyValuePair<string, string>> fallbacks)
     {
-        if (more.Count == 0) return this;
+        if (fallbacks.Count == 0) return this;
         // Share the caller's array if it can be used as it is.
-        if (Pairs.Length == 0 && more is KeyValuePair<string, string>[] own && IsInOrder(own)) return new Values(own);
-        var all = new KeyValuePair<string, string>[Pairs.Length + more.Count];
+        if (Pairs.Length == 0 && fallbacks is KeyValuePair<string, string>[] array && IsSorted(array)) return new Values(array);
+        var merged = new KeyValuePair<string, string>[Pairs.Length + fallbacks.Count];
         var count = Pairs.Length;
-        Pairs.CopyTo(all, 0);
-        for (var i = 0; i < more.Count; i++)
+        Pairs.CopyTo(merged, 0);
+        for (var i = 0; i < fallbacks.Count; i++)
         {
-            Invariant.That(more[i].Key.Length > 0);
-            var index = Find(all.AsSpan(0, count), more[i].Key);
+            Invariant.That(fallbacks[i].Key.Length > 0);
+            var index = BinarySearch(merged.AsSpan(0, count), fallbacks[i].Key);
             if (index >= 0) continue;
             var insertAt = ~index;
-            Array.Copy(all, insertAt, all, insertAt + 1, count - insertAt);
-            all[insertAt] = more[i];
+            Array.Copy(merged, insertAt, merged, insertAt + 1, count - insertAt);
+            merged[insertAt] = fallbacks[i];
             count++;
         }
 
-        Array.Resize(ref all, count);
-        return new Values(all);
+        Array.Resize(ref merged, count);
+        return new Values(merged);
     }
 
-    public bool Flag(string name, bool otherwise = false) => this[name] is { } text ? Written.IsTrue(text) : otherwise;
+    public bool GetBoolean(string name, bool defaultValue = false) => this[name] is { } text ? Written.IsTrue(text) : defaultValue;
 
-    public int Score(string name, int otherwise = 0) => this[name] is { } text ? Written.Score(text) : otherwise;
+    public int GetScore(string name, int defaultValue = 0) => this[name] is { } text ? Written.Score(text) : defaultValue;
 
-    public int Number(string name, int otherwise) =>
+    public int GetInt32(string name, int defaultValue) =>
         int.TryParse(this[name], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             ? number
-            : otherwise;
+            : defaultValue;
 
-    public long Milliseconds(string name, long otherwise = 0) =>
-        this[name] is { } text ? Written.Milliseconds(text) : otherwise;
+    public long GetMilliseconds(string name, long defaultValue = 0) =>
+        this[name] is { } text ? Written.Milliseconds(text) : defaultValue;
 
-    private static bool IsInOrder(KeyValuePair<string, string>[] pairs)
+    private static bool IsSorted(KeyValuePair<string, string>[] pairs)
     {
         Invariant.That(pairs[0].Key.Length > 0);
         for (var i = 1; i < pairs.Length; i++)
@@ -76,7 +76,7 @@ internal readonly struct Values
     /// Binary search. Returns the index of the name or, if it is missing, the bitwise complement of the index at which
     /// to insert it.
     /// </summary>
-    private static int Find(ReadOnlySpan<KeyValuePair<string, string>> pairs, string name)
+    private static int BinarySearch(ReadOnlySpan<KeyValuePair<string, string>> pairs, string name)
     {
         var low = 0;
         var high = pairs.Length - 1;

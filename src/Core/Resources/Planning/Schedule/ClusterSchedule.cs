@@ -18,44 +18,44 @@ internal readonly record struct ScheduledStep(int Resource, NodeId Node, AgentAc
 /// </summary>
 /// <remarks>
 /// This folder computes the schedule of a running cluster. <c>ClusterSchedule</c> runs placement and ordering. If a
-/// wanted role stays down, <c>BetterPlacement</c> tries a <c>PlacementSearch</c>. <c>MigrationDeadlock</c> and
-/// <c>VanishingScores</c> find moves that could never begin or would undo themselves.
+/// wanted role stays down, <c>PlacementOptimizer</c> tries a <c>PlacementSearch</c>. <c>MigrationDeadlock</c> and
+/// <c>PromotionLoopGuard</c> find moves that could never begin or would undo themselves.
 /// </remarks>
 internal sealed class ClusterSchedule
 {
-    private readonly InitialState _initial;
+    private readonly InitialStateBuilder _initial;
     private readonly Transition _transition;
     private readonly OwnPreference[] _preferences;
 
     // By the index of the role: where it is active after all steps.
-    private readonly NodeSet[] _nodesAfter;
+    private readonly NodeSet[] _finalNodes;
     private ILookup<int, Instance>? _instances;
 
     /// <summary>
-    /// Runs the scheduler once. <paramref name="grounded"/> has the indexes of the groups that must not migrate live.
+    /// Runs the scheduler once. <paramref name="nonMigratingGroups"/> has the indexes of the groups that must not migrate live.
     /// </summary>
-    private ClusterSchedule(PlanningInput input, List<int> grounded, IEnumerable<Wish> intents)
+    private ClusterSchedule(PlanningInput input, List<int> nonMigratingGroups, IEnumerable<Wish> dynamicScores)
     {
         Input = input;
-        _initial = new InitialState(input, input.Configuration(grounded, intents));
+        _initial = new InitialStateBuilder(input, input.BuildSchedulerInput(nonMigratingGroups, dynamicScores));
         new Preferences(State).Apply();
         new TicketRules(State).Apply();
-        _preferences = OwnPreference.Read(State, Model);
+        _preferences = OwnPreference.ReadAll(State, Model);
         new Placement(State).PlaceAll();
         _transition = new Transition(State);
-        _transition.Settle(Model.Orders.All is [] ? null : new UserRestarts(Model.Orders, Instances, _transition));
-        Steps = Array.ConvertAll(ExecutionOrder.Of(_transition.Graph), step =>
+        _transition.ResolveSteps(Model.Orders.All is [] ? null : new DependentRestarts(Model.Orders, Instances, _transition));
+        Steps = Array.ConvertAll(ExecutionOrder.Sort(_transition.Graph), step =>
             step is { IsPseudo: false, Action: { } action, Instance: { } instance, Node: { } node }
-                ? new ScheduledStep(instance.Definition.Index, Model.IdOf(node), action, step.PlacesBefore())
-                : new ScheduledStep(Resource: -1, Node: default, Action: default, step.PlacesBefore()));
+                ? new ScheduledStep(instance.Definition.Index, Model.GetNodeId(node), action, step.GetPredecessorExecutionIndexes())
+                : new ScheduledStep(Resource: -1, Node: default, Action: default, step.GetPredecessorExecutionIndexes()));
         // Each resource has two roles: started and promoted.
-        _nodesAfter = new NodeSet[2 * Model.Related.Length];
+        _finalNodes = new NodeSet[2 * Model.ComponentByResource.Length];
         foreach (var instance in State.Primitives)
         {
             var role = new ResourceRole(instance.Definition.Index);
-            foreach (var node in _transition.NodesAfter(instance)) _nodesAfter[role.Index] += Model.IdOf(node);
-            foreach (var node in _transition.PromotedAfter(instance))
-                _nodesAfter[(role with { IsPromoted = true }).Index] += Model.IdOf(node);
+            foreach (var node in _transition.GetFinalActiveNodes(instance)) _finalNodes[role.Index] += Model.GetNodeId(node);
+            foreach (var node in _transition.GetFinalPromotedNodes(instance))
+                _finalNodes[(role with { IsPromoted = true }).Index] += Model.GetNodeId(node);
         }
     }
 
@@ -68,7 +68,7 @@ internal sealed class ClusterSchedule
 
     private SchedulerModel Model => Input.Model;
 
-    /// <summary>The schedule by Pacemaker's rules, if this one is a <see cref="BetterPlacement"/>.</summary>
+    /// <summary>The schedule by Pacemaker's rules, if this one is a <see cref="PlacementOptimizer"/>.</summary>
     private ClusterSchedule? Original { get; set; }
 
     private ILookup<int, Instance> Instances => _instances ??= State.Primitives.ToLookup(each => each.Definition.Index);
@@ -76,17 +76,17 @@ internal sealed class ClusterSchedule
     private ILookup<int, Wish> DynamicScores => field ??= Input.DynamicScores.ToLookup(each => each.Group);
 
     /// <summary>Computes the schedule, and again with additional bans if a move in it would undo itself.</summary>
-    public static ClusterSchedule Of(PlanningInput input)
+    public static ClusterSchedule Create(PlanningInput input)
     {
         var schedule = ComputeWithSearch(input, input.DynamicScores);
-        var bans = VanishingScores.FindBans(schedule, next => ComputeWithSearch(next, next.DynamicScores));
+        var bans = PromotionLoopGuard.FindBans(schedule, next => ComputeWithSearch(next, next.DynamicScores));
         return bans.Count == 0 ? schedule : ComputeWithSearch(input, input.DynamicScores.Concat(bans).ToList());
     }
 
-    private static ClusterSchedule ComputeWithSearch(PlanningInput input, List<Wish> all)
+    private static ClusterSchedule ComputeWithSearch(PlanningInput input, List<Wish> dynamicScores)
     {
-        var (original, intents) = ComputeWithAvoidances(input, all);
-        var better = BetterPlacement.Find(original, bans => Compute(input, intents.Concat(bans)));
+        var (original, appliedScores) = ComputeWithAvoidances(input, dynamicScores);
+        var better = PlacementOptimizer.Optimize(original, bans => Compute(input, appliedScores.Concat(bans)));
         if (better != original) better.Original = original;
         return better;
     }
@@ -97,155 +97,155 @@ internal sealed class ClusterSchedule
     /// a-unit-that-keeps-dying-stays-if-it-has-no-other-node). An avoidance is the score that drives it off that node.
     /// </summary>
     /// <returns>The schedule, and the dynamic scores that it has applied.</returns>
-    private static (ClusterSchedule, List<Wish>) ComputeWithAvoidances(PlanningInput input, List<Wish> intents)
+    private static (ClusterSchedule, List<Wish>) ComputeWithAvoidances(PlanningInput input, List<Wish> dynamicScores)
     {
-        var avoiding = Compute(input, intents);
-        if (!intents.Exists(IsAvoidance)) return (avoiding, intents);
+        var withAvoidances = Compute(input, dynamicScores);
+        if (!dynamicScores.Exists(IsAvoidance)) return (withAvoidances, dynamicScores);
 
-        var others = intents.FindAll(static each => !IsAvoidance(each));
-        var staying = Compute(input, others);
-        var related = input.Model.Related;
+        var otherScores = dynamicScores.FindAll(static each => !IsAvoidance(each));
+        var withoutAvoidances = Compute(input, otherScores);
+        var related = input.Model.ComponentByResource;
         // The sets of related resources that would run on fewer nodes because of an avoidance.
-        int[] harmed =
+        int[] harmedRoots =
         [
             .. from resource in Enumerable.Range(0, related.Length)
-               where avoiding.ActiveOn(resource).Count < staying.ActiveOn(resource).Count
+               where withAvoidances.GetFinalActiveNodes(resource).Count < withoutAvoidances.GetFinalActiveNodes(resource).Count
                select related[resource],
         ];
-        var harmless = intents.FindAll(each =>
-            !IsAvoidance(each) || !harmed.Contains(related[input.Model.Groups[each.Group].Members[0].Index]));
-        if (harmless.Count == intents.Count) return (avoiding, intents);
-        return harmless.Count == others.Count ? (staying, others) : (Compute(input, harmless), harmless);
+        var harmlessScores = dynamicScores.FindAll(each =>
+            !IsAvoidance(each) || !harmedRoots.Contains(related[input.Model.Groups[each.Group].Members[0].Index]));
+        if (harmlessScores.Count == dynamicScores.Count) return (withAvoidances, dynamicScores);
+        return harmlessScores.Count == otherScores.Count ? (withoutAvoidances, otherScores) : (Compute(input, harmlessScores), harmlessScores);
 
-        static bool IsAvoidance(Wish intent) => intent.Reason.Kind == ReasonKind.RepeatedFailures;
+        static bool IsAvoidance(Wish score) => score.Reason.Kind == ReasonKind.RepeatedFailures;
     }
 
-    private static ClusterSchedule Compute(PlanningInput input, IEnumerable<Wish> intents)
+    private static ClusterSchedule Compute(PlanningInput input, IEnumerable<Wish> dynamicScores)
     {
         // A group whose live migration would deadlock is stopped and started instead. Repeat until no deadlock is left.
-        List<int> grounded = [];
+        List<int> nonMigratingGroups = [];
         while (true)
         {
-            var schedule = new ClusterSchedule(input, grounded, intents);
-            if (MigrationDeadlock.Find(input, schedule.Steps) is not { } stuck) return schedule;
-            Invariant.That(!grounded.Contains(stuck.Index));
-            grounded.Add(stuck.Index);
+            var schedule = new ClusterSchedule(input, nonMigratingGroups, dynamicScores);
+            if (MigrationDeadlock.FindDeadlockedGroup(input, schedule.Steps) is not { } deadlockedGroup) return schedule;
+            Invariant.That(!nonMigratingGroups.Contains(deadlockedGroup.Index));
+            nonMigratingGroups.Add(deadlockedGroup.Index);
         }
     }
 
     /// <summary>Where the resource is active after all steps.</summary>
-    public NodeSet ActiveOn(int resource) => NodesAfter(new ResourceRole(resource));
+    public NodeSet GetFinalActiveNodes(int resource) => GetFinalNodes(new ResourceRole(resource));
 
-    public NodeSet NodesAfter(ResourceRole role) => _nodesAfter[role.Index];
+    public NodeSet GetFinalNodes(ResourceRole role) => _finalNodes[role.Index];
 
-    public OwnPreference PreferenceOf(int resource) => _preferences[resource];
+    public OwnPreference GetOwnPreference(int resource) => _preferences[resource];
 
     /// <summary>What locations and commands add to the promotion score of the resource on that node.</summary>
-    public int PromotionPreferenceOn(int resource, NodeId node) => Instances[resource].Take(1)
+    public int GetPromotionPreference(int resource, NodeId node) => Instances[resource].Take(1)
         .SelectMany(each => each.PromotionPreferences)
-        .Where(each => Model.IdOf(each.Node) == node)
+        .Where(each => Model.GetNodeId(each.Node) == node)
         .Aggregate(0, (sum, each) => Score.Add(sum, each.Score));
 
     /// <summary>
     /// Returns the nodes on which a failure or a lost ticket freezes the resource, so that nothing may start after it.
     /// </summary>
-    public NodeSet BlockedOn(int resource) => Instances[resource]
+    public NodeSet GetBlockedNodes(int resource) => Instances[resource]
         .Where(each => each.IsBlocked || each.IsFrozen)
         .SelectMany(each => each.RunningOn)
-        .Aggregate(NodeSet.Empty, (nodes, node) => nodes + Model.IdOf(node));
+        .Aggregate(NodeSet.Empty, (nodes, node) => nodes + Model.GetNodeId(node));
 
-    public bool AreAlike(NodeId one, NodeId other, string attribute) =>
-        ColocationScores.AreAlike(_initial.NodeOf(one), _initial.NodeOf(other), attribute);
+    public bool HaveSameAttribute(NodeId first, NodeId second, string attribute) =>
+        ColocationScores.HaveSameAttribute(_initial.GetNode(first), _initial.GetNode(second), attribute);
 
     /// <summary>
     /// Returns the group's score on the node. For a clone, that is the highest score of any instance.
     /// </summary>
-    public int ScoreOn(ResourceGroup group, NodeId node) =>
-        Instances[group.Members[0].Index].Max(each => each.Scores[_initial.NodeOf(node).Index]);
+    public int GetScore(ResourceGroup group, NodeId node) =>
+        Instances[group.Members[0].Index].Max(each => each.Scores[_initial.GetNode(node).Index]);
 
     /// <summary>What keeps the group, or an enabled member of it, from the node; none if it could run there.</summary>
-    public Reason BanOn(ResourceGroup group, NodeId node) => OwnBanOn(group, node).Or(new(Input.Nodes[node.Index].Ban));
+    public Reason GetBanReason(ResourceGroup group, NodeId node) => GetBanReasonIfAvailable(group, node).OrHigherPrecedence(new(Input.Nodes[node.Index].Ban));
 
     /// <summary>Returns what would keep the group from the node even if the node were available.</summary>
-    public Reason OwnBanOn(ResourceGroup group, NodeId node)
+    public Reason GetBanReasonIfAvailable(ResourceGroup group, NodeId node)
     {
-        var found = default(Reason);
+        var banReason = default(Reason);
         foreach (var member in group.Members.Take(Math.Max(1, Input.Groups[group.Index].EnabledMembers)))
-        foreach (var instance in ActiveOn(member.Index).Contains(node) ? [] : Instances[member.Index])
+        foreach (var instance in GetFinalActiveNodes(member.Index).Contains(node) ? [] : Instances[member.Index])
         {
             // A ban caused by sibling members or instances is worth reporting only if the resource has no node at all.
-            var ban = instance.BanOn(_initial.NodeOf(node));
-            var isDown = ActiveOn(member.Index).IsEmpty;
-            if (ban.Kind != ReasonKind.Sibling || (isDown && Input.Groups[group.Index].Stop == ReasonKind.None))
-                found = found.Or(ban);
-            if (_transition.Steps.Of(instance).Start is { IsPossible: false, IsFixed: false, Node: { } at } start
-                && (isDown || Model.IdOf(at) == node))
+            var ban = instance.GetBanReason(_initial.GetNode(node));
+            var isDown = GetFinalActiveNodes(member.Index).IsEmpty;
+            if (ban.Kind != ReasonKind.Sibling || (isDown && Input.Groups[group.Index].StopReason == ReasonKind.None))
+                banReason = banReason.OrHigherPrecedence(ban);
+            if (_transition.Steps.GetSteps(instance).Start is { IsPossible: false, IsFixed: false, Node: { } startNode } start
+                && (isDown || Model.GetNodeId(startNode) == node))
             {
                 // The start is impossible, because a prerequisite cannot run or the orders form a cycle.
                 Reason obstacle =
-                    start.Cause is { } cause ? new(ReasonKind.Prerequisite, NameOf(cause)) : new(ReasonKind.Cycle);
-                found = found.Or(obstacle);
+                    start.Cause is { } cause ? new(ReasonKind.Prerequisite, GetResourceId(cause)) : new(ReasonKind.Cycle);
+                banReason = banReason.OrHigherPrecedence(obstacle);
             }
         }
 
         // A better placement bans every node that it does not use. The original has the reason, if there was one.
-        return found.Kind == ReasonKind.Reconsidered && Original?.OwnBanOn(group, node) is { Exists: true } earlier
-            ? earlier
-            : found;
+        return banReason.Kind == ReasonKind.Reconsidered && Original?.GetBanReasonIfAvailable(group, node) is { Exists: true } originalBan
+            ? originalBan
+            : banReason;
     }
 
     /// <summary>Whether a preference of that kind has drawn the group to the node.</summary>
-    public bool Attracts(ReasonKind why, ResourceGroup group, NodeId node) =>
-        DynamicScores[group.Index].Any(each => each.Reason.Kind == why && each.Nodes.Contains(node));
+    public bool HasPreference(ReasonKind kind, ResourceGroup group, NodeId node) =>
+        DynamicScores[group.Index].Any(each => each.Reason.Kind == kind && each.Nodes.Contains(node));
 
     /// <summary>Why a resource is stopped, demoted or migrated on that node.</summary>
-    public Reason ReasonToEnd(int resource, NodeId node)
+    public Reason GetStopReason(int resource, NodeId node)
     {
         var group = Model.GroupOf(resource);
-        var here = _initial.NodeOf(node);
-        var wanted = Input.Groups[group.Index];
+        var schedulerNode = _initial.GetNode(node);
+        var groupInput = Input.Groups[group.Index];
         foreach (var member in group.Members)
-            if (Input[member.Index, node].Fault is not ReasonKind.None and var fault)
+            if (Input[member.Index, node].StopReason is not ReasonKind.None and var fault)
                 return new(fault, member.Id);
-        if (wanted.Stop != ReasonKind.None) return new(wanted.Stop, "it");
-        if (group.Members.ElementAtOrDefault(wanted.EnabledMembers) is { } disabled && disabled.Index <= resource)
+        if (groupInput.StopReason != ReasonKind.None) return new(groupInput.StopReason, "it");
+        if (group.Members.ElementAtOrDefault(groupInput.EnabledMembers) is { } disabled && disabled.Index <= resource)
             return new(ReasonKind.Disabled, disabled.Id);
-        if (Instances[resource].FirstOrDefault(each => each.RunningOn.Contains(here)) is not { } instance)
+        if (Instances[resource].FirstOrDefault(each => each.RunningOn.Contains(schedulerNode)) is not { } instance)
             return new(ReasonKind.Leftover);
         if (instance is { RunningOn.Length: > 1, PartialMigration: null }) return new(ReasonKind.RunsTwice);
-        if (instance.Target != here)
-            return BanOn(group, node) is { Exists: true } ban ? ban : ReasonToPrefer(instance.Target, group, node);
+        if (instance.Target != schedulerNode)
+            return GetBanReason(group, node) is { Exists: true } ban ? ban : GetMoveReason(instance.Target, group, node);
 
         // The instance stays on this node, so it is restarted or demoted.
-        var steps = _transition.Steps.Of(instance);
-        var step = steps.StopOn(here) is { IsPlanned: true } stop ? stop : steps.Demotes.FirstOrDefault();
-        if (step?.Cause is { } cause) return new(ReasonKind.Dependency, NameOf(cause));
+        var steps = _transition.Steps.GetSteps(instance);
+        var step = steps.FindStopOn(schedulerNode) is { IsPlanned: true } stop ? stop : steps.Demotes.FirstOrDefault();
+        if (step?.Cause is { } cause) return new(ReasonKind.Dependency, GetResourceId(cause));
         if (step?.Action != AgentAction.Demote) return new(ReasonKind.Restart, instance.Definition.Id);
-        return GetDemotionReason(instance, here, group, node);
+        return GetDemotionReason(instance, schedulerNode, group, node);
     }
 
-    private Reason GetDemotionReason(Instance instance, Node here, ResourceGroup group, NodeId node)
+    private Reason GetDemotionReason(Instance instance, Node schedulerNode, ResourceGroup group, NodeId node)
     {
         foreach (var (preferenceNode, score, reason) in instance.PromotionPreferences)
-            if (preferenceNode == here && score <= Score.MinusInfinity)
+            if (preferenceNode == schedulerNode && score <= Score.MinusInfinity)
                 return reason;
-        var successor = instance.Top.Primitives.FirstOrDefault(
-            each => each.NextRole == Role.Promoted && each.Target != here && each.Role != Role.Promoted);
+        var successor = instance.Root.Primitives.FirstOrDefault(
+            each => each.NextRole == Role.Promoted && each.Target != schedulerNode && each.Role != Role.Promoted);
         if (successor is null) return new(ReasonKind.NotPromotable);
-        return ReasonToPrefer(successor.Target, group, node);
+        return GetMoveReason(successor.Target, group, node);
     }
 
     /// <summary>Explains why the group goes to <paramref name="target"/>, which is null if it goes nowhere.</summary>
-    private Reason ReasonToPrefer(Node? target, ResourceGroup group, NodeId previous)
+    private Reason GetMoveReason(Node? target, ResourceGroup group, NodeId previous)
     {
         if (target is null) return new(ReasonKind.Surplus);
-        if (Attracts(ReasonKind.Move, group, Model.IdOf(target))) return new(ReasonKind.Move, target.Name);
-        var leavesUnsteadyNode = Attracts(ReasonKind.Unsteady, group, Model.IdOf(target))
-            && !Attracts(ReasonKind.Unsteady, group, previous);
+        if (HasPreference(ReasonKind.Move, group, Model.GetNodeId(target))) return new(ReasonKind.Move, target.Name);
+        var leavesUnsteadyNode = HasPreference(ReasonKind.Unsteady, group, Model.GetNodeId(target))
+            && !HasPreference(ReasonKind.Unsteady, group, previous);
         if (leavesUnsteadyNode) return new(ReasonKind.Unsteady, Model.Cluster.NameOf(previous));
         return new(ReasonKind.BetterScore, target.Name);
     }
 
-    private static string NameOf(Instance resource) =>
+    private static string GetResourceId(Instance resource) =>
         (resource.Clone is null ? resource : resource.Children[0]).Definition.Id;
 }

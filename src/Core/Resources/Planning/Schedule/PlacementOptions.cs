@@ -8,32 +8,32 @@ namespace Ocf.Resources;
 /// The nodes that a resource's own locations, bans and stickiness allow, before colocations are applied.
 /// </summary>
 /// <param name="Allowed">The nodes on which it may start.</param>
-/// <param name="Insisted">The nodes with a score of INFINITY, as after an operator's move.</param>
-internal readonly record struct OwnPreference(NodeSet Allowed, NodeSet Insisted)
+/// <param name="Mandatory">The nodes with a score of INFINITY, as after an operator's move.</param>
+internal readonly record struct OwnPreference(NodeSet Allowed, NodeSet Mandatory)
 {
     /// <summary>
     /// Reads the preferences, indexed by resource. Call it before placement, which adds the scores of colocations.
     /// </summary>
-    public static OwnPreference[] Read(ClusterState state, SchedulerModel model)
+    public static OwnPreference[] ReadAll(ClusterState state, SchedulerModel model)
     {
-        var all = new OwnPreference[model.Related.Length];
-        if (state.Options.StopAll) return all;
+        var preferences = new OwnPreference[model.ComponentByResource.Length];
+        if (state.Options.StopAll) return preferences;
         foreach (var instance in state.Primitives)
         {
             if (instance.Settings.TargetRole == Role.Stopped || !Placement.IsManaged(instance)) continue;
-            var (allowed, insisted) = all[instance.Definition.Index];
+            var (allowed, mandatory) = preferences[instance.Definition.Index];
             foreach (var node in state.Nodes)
             {
                 var score = instance.Scores[node.Index];
                 if (!node.IsAvailable || score < 0 || instance.EnclosingClone?.Scores[node.Index] < 0) continue;
-                allowed += model.IdOf(node);
-                if (score >= Score.Infinity) insisted += model.IdOf(node);
+                allowed += model.GetNodeId(node);
+                if (score >= Score.Infinity) mandatory += model.GetNodeId(node);
             }
 
-            all[instance.Definition.Index] = new OwnPreference(allowed, insisted);
+            preferences[instance.Definition.Index] = new OwnPreference(allowed, mandatory);
         }
 
-        return all;
+        return preferences;
     }
 }
 
@@ -46,66 +46,66 @@ internal sealed class PlacementOptions
     private readonly SchedulerModel _model;
 
     // By the index of the role: the nodes on which the schedule stops or demotes it.
-    private readonly NodeSet[] _ending;
+    private readonly NodeSet[] _stoppingNodes;
 
     public PlacementOptions(ClusterSchedule schedule)
     {
         _schedule = schedule;
         _model = schedule.Input.Model;
-        _ending = new NodeSet[2 * _model.Related.Length];
-        foreach (var (role, node) in EndsIn(schedule)) _ending[role.Index] += node;
+        _stoppingNodes = new NodeSet[2 * _model.ComponentByResource.Length];
+        foreach (var (role, node) in GetStoppedRoles(schedule)) _stoppingNodes[role.Index] += node;
     }
 
     /// <summary>The roles that a schedule stops or demotes, also for a restart.</summary>
-    public static IEnumerable<(ResourceRole Role, NodeId Node)> EndsIn(ClusterSchedule schedule) =>
+    public static IEnumerable<(ResourceRole Role, NodeId Node)> GetStoppedRoles(ClusterSchedule schedule) =>
         from step in schedule.Steps
         where step is { Resource: >= 0, Action: AgentAction.Stop or AgentAction.Demote }
         select (new ResourceRole(step.Resource, step.Action == AgentAction.Demote), step.Node);
 
     /// <summary>Whether the role has fewer instances than it may have, and a node that would take another.</summary>
-    public static bool IsShort(ResourceRole role, ClusterSchedule schedule)
+    public static bool LacksInstances(ResourceRole role, ClusterSchedule schedule)
     {
-        var planned = schedule.NodesAfter(role);
-        return planned.Count < MaxInstances(role, schedule.Input.Model)
-            && !(Allowed(role, schedule) - planned).IsEmpty;
+        var planned = schedule.GetFinalNodes(role);
+        return planned.Count < GetMaxInstances(role, schedule.Input.Model)
+            && !(GetAllowedNodes(role, schedule) - planned).IsEmpty;
     }
 
-    public int MaxInstances(ResourceRole role) => MaxInstances(role, _model);
+    public int GetMaxInstances(ResourceRole role) => GetMaxInstances(role, _model);
 
-    public NodeSet Allowed(ResourceRole role) => Allowed(role, _schedule);
+    public NodeSet GetAllowedNodes(ResourceRole role) => GetAllowedNodes(role, _schedule);
 
-    public bool IsEnded(ResourceRole role, NodeId node) => _ending[role.Index].Contains(node);
+    public bool IsStoppedOn(ResourceRole role, NodeId node) => _stoppingNodes[role.Index].Contains(node);
 
     /// <inheritdoc cref="PlanningInput.RunningOn"/>
-    public NodeSet Running(ResourceRole role) => _schedule.Input.RunningOn(role);
+    public NodeSet GetRunningNodes(ResourceRole role) => _schedule.Input.RunningOn(role);
 
     /// <summary>Where the role runs now, and the schedule leaves it alone.</summary>
-    public NodeSet Undisturbed(ResourceRole role) => Running(role) - _ending[role.Index];
+    public NodeSet GetUndisturbedNodes(ResourceRole role) => GetRunningNodes(role) - _stoppingNodes[role.Index];
 
     /// <summary>Whether the role must keep that node, even if it does not run there yet.</summary>
     public bool IsPinned(ResourceRole role, NodeId node)
     {
-        var own = _schedule.PreferenceOf(role.Resource);
-        if (_model.GroupOf(role.Resource).Instance is not null || !own.Allowed.Contains(node)) return true;
+        var preference = _schedule.GetOwnPreference(role.Resource);
+        if (_model.GroupOf(role.Resource).Instance is not null || !preference.Allowed.Contains(node)) return true;
         return role.IsPromoted
-            ? _schedule.PromotionPreferenceOn(role.Resource, node) >= Score.Infinity
-            : own.Insisted.Contains(node) && _schedule.NodesAfter(role).Contains(node);
+            ? _schedule.GetPromotionPreference(role.Resource, node) >= Score.Infinity
+            : preference.Mandatory.Contains(node) && _schedule.GetFinalNodes(role).Contains(node);
     }
 
     /// <summary>Returns the nodes on which the role is blocked or frozen, so that nothing may start after it.</summary>
-    public NodeSet Unusable(ResourceRole role) => _schedule.BlockedOn(role.Resource);
+    public NodeSet GetBlockedNodes(ResourceRole role) => _schedule.GetBlockedNodes(role.Resource);
 
     /// <summary>
     /// The nodes that have the same value of the attribute as the node; all nodes if the attribute is null.
     /// </summary>
-    public NodeSet Alike(NodeId node, string? attribute) => attribute switch
+    public NodeSet GetNodesWithSameAttribute(NodeId node, string? attribute) => attribute switch
     {
         null => _model.Cluster.AllNodes,
         PlacementRule.SameNode => NodeSet.Of(node),
-        _ => _model.Cluster.AllNodes.Where(other => _schedule.AreAlike(node, other, attribute)),
+        _ => _model.Cluster.AllNodes.Where(other => _schedule.HaveSameAttribute(node, other, attribute)),
     };
 
-    private static int MaxInstances(ResourceRole role, SchedulerModel model) => role.IsPromoted
+    private static int GetMaxInstances(ResourceRole role, SchedulerModel model) => role.IsPromoted
         ? model.Cluster.Resources[role.Resource].MaxPromoted
         : model.Cluster.Resources[role.Resource].MaxActive;
 
@@ -113,32 +113,32 @@ internal sealed class PlacementOptions
     /// Returns the nodes that may get the role. Empty for the instances of a globally unique clone, which have limits
     /// of their own and stay as they are.
     /// </summary>
-    private static NodeSet Allowed(ResourceRole role, ClusterSchedule schedule)
+    private static NodeSet GetAllowedNodes(ResourceRole role, ClusterSchedule schedule)
     {
         var group = schedule.Input.Model.GroupOf(role.Resource);
         if (group.Instance is not null) return NodeSet.Empty;
-        var nodes = schedule.PreferenceOf(role.Resource).Allowed;
+        var nodes = schedule.GetOwnPreference(role.Resource).Allowed;
         if (!role.IsPromoted) return nodes;
-        return group.StaysUnpromoted ? NodeSet.Empty : Promotable(role, nodes, schedule);
+        return group.StaysUnpromoted ? NodeSet.Empty : GetPromotableNodes(role, nodes, schedule);
     }
 
     /// <summary>
     /// Returns the nodes whose instance may be promoted. The agent's scores say which instances have the best data, so
     /// only the best ones qualify, and those that are as good as one that the scheduler has chosen.
     /// </summary>
-    private static NodeSet Promotable(ResourceRole role, NodeSet nodes, ClusterSchedule schedule)
+    private static NodeSet GetPromotableNodes(ResourceRole role, NodeSet nodes, ClusterSchedule schedule)
     {
         var group = schedule.Input.Model.GroupOf(role.Resource);
         // A better placement may keep an instance that this schedule would stop.
-        var active = schedule.ActiveOn(role.Resource) | schedule.Input.RunningOn(role with { IsPromoted = false });
-        var candidates = (nodes & active).Where(node => AgentScore(node) is { } score
-            && Score.Add(score, schedule.PromotionPreferenceOn(role.Resource, node)) >= 0);
-        var best = candidates.Select(AgentScore).OrderDescending().Take(group.Members[0].MaxPromoted);
-        var lowest = best.Concat(schedule.NodesAfter(role).Select(AgentScore)).Min();
-        return candidates.Where(node => AgentScore(node) >= lowest);
+        var active = schedule.GetFinalActiveNodes(role.Resource) | schedule.Input.RunningOn(role with { IsPromoted = false });
+        var candidates = (nodes & active).Where(node => GetAgentScore(node) is { } score
+            && Score.Add(score, schedule.GetPromotionPreference(role.Resource, node)) >= 0);
+        var bestScores = candidates.Select(GetAgentScore).OrderDescending().Take(group.Members[0].MaxPromoted);
+        var minScore = bestScores.Concat(schedule.GetFinalNodes(role).Select(GetAgentScore)).Min();
+        return candidates.Where(node => GetAgentScore(node) >= minScore);
 
         // Sums the promotion scores of the group's members. Null if no agent has set one on that node.
-        int? AgentScore(NodeId node)
+        int? GetAgentScore(NodeId node)
         {
             int? sum = null;
             foreach (var member in group.Members)

@@ -3,10 +3,10 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The changes that let one more instance of the goal run. <paramref name="Movable"/> has the indexes of the roles that
+/// The changes that let one more instance of the goal run. <paramref name="MovableRoles"/> has the indexes of the roles that
 /// may be interrupted for that.
 /// </summary>
-internal sealed record PlacementSolution(ResourceRole Goal, PlacementChange[] Changes, SortedSet<int> Movable);
+internal sealed record PlacementSolution(ResourceRole Goal, PlacementChange[] Changes, SortedSet<int> MovableRoles);
 
 /// <summary>
 /// A bounded backtracking search for a placement in which one role, the goal, has one more instance. No other role may
@@ -23,12 +23,12 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     private readonly List<PlacementChange> _changes = [];
 
     /// <summary>The running instances that the schedule would have stopped, and that a solution has kept.</summary>
-    private readonly SortedSet<(int Role, int Node)> _kept = [];
+    private readonly SortedSet<(int Role, int Node)> _retainedInstances = [];
 
     // The remaining fields are the state of the current call of Solve.
 
     /// <summary>The indexes of the roles that may be interrupted.</summary>
-    private SortedSet<int> _movable = [];
+    private SortedSet<int> _movableRoles = [];
     private Predicate<PlacementChange[]> _isRejected = _ => false;
 
     /// <summary>The worst interruption that the current pass allows.</summary>
@@ -54,19 +54,19 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     /// <param name="isRejected">Whether the scheduler has refused these changes before.</param>
     public PlacementSolution? Solve(ResourceRole goal, int budget, Predicate<PlacementChange[]> isRejected)
     {
-        if (placement[goal].Count >= options.MaxInstances(goal)) return null;
+        if (placement[goal].Count >= options.GetMaxInstances(goal)) return null;
         _isRejected = isRejected;
-        _movable = [];
+        _movableRoles = [];
         for (_interruption = Interruption.None; _interruption <= Interruption.Demotion; _interruption++)
         {
             _budget = budget;
-            if (_interruption == Interruption.Move) _movable = FindMovable(goal);
-            if (_interruption != Interruption.None && _movable.Count == 0) return null;
-            if (!TryAny(Additions(goal, options.Allowed(goal)), next: 0)) continue;
+            if (_interruption == Interruption.Move) _movableRoles = FindMovableRoles(goal);
+            if (_interruption != Interruption.None && _movableRoles.Count == 0) return null;
+            if (!TryAlternatives(GetAdditions(goal, options.GetAllowedNodes(goal)), firstUnchecked: 0)) continue;
             foreach (var (role, node, isAdded) in _changes)
-                if (isAdded && options.Running(role).Contains(node))
-                    _kept.Add((role.Index, node.Index));
-            var solution = new PlacementSolution(goal, [.. _changes], _movable);
+                if (isAdded && options.GetRunningNodes(role).Contains(node))
+                    _retainedInstances.Add((role.Index, node.Index));
+            var solution = new PlacementSolution(goal, [.. _changes], _movableRoles);
             _changes.Clear();
             return solution;
         }
@@ -75,27 +75,27 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     }
 
     /// <summary>The roles with which the goal, or a prerequisite of it that is down too, must share a node.</summary>
-    private SortedSet<int> FindMovable(ResourceRole goal)
+    private SortedSet<int> FindMovableRoles(ResourceRole goal)
     {
         SortedSet<int> movable = [];
         SortedSet<int> visited = [goal.Index];
-        var open = new Queue<ResourceRole>([goal]);
-        while (open.TryDequeue(out var role) && _budget > 0)
-            foreach (var rule in rules.WithDependent(role).Where(each => !each.IsApart || each.Influences))
+        var pending = new Queue<ResourceRole>([goal]);
+        while (pending.TryDequeue(out var role) && _budget > 0)
+            foreach (var rule in rules.GetRulesForDependent(role).Where(each => !each.IsAntiColocation || each.Influences))
                 foreach (var primary in rule.Primaries)
                 {
                     _budget--;
                     if (rule.Influences) movable.Add(primary.Index);
                     if ((rule.Influences || placement[primary].IsEmpty) && visited.Add(primary.Index))
-                        open.Enqueue(primary);
+                        pending.Enqueue(primary);
                 }
 
         return movable;
     }
 
     /// <summary>Applies one alternative after the other, until one leads to a placement without a conflict.</summary>
-    /// <param name="next">The first change that may still have a conflict.</param>
-    private bool TryAny(IEnumerable<PlacementChange> alternatives, int next)
+    /// <param name="firstUnchecked">The first change that may still have a conflict.</param>
+    private bool TryAlternatives(IEnumerable<PlacementChange> alternatives, int firstUnchecked)
     {
         foreach (var change in alternatives)
         {
@@ -103,7 +103,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
             if (!IsPermitted(change)) continue;
             placement.Apply(change);
             _changes.Add(change);
-            if (TryRepair(next)) return true;
+            if (TryRepair(firstUnchecked)) return true;
             _changes.RemoveAt(_changes.Count - 1);
             placement.Undo(change);
         }
@@ -122,13 +122,13 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     /// Resolves the conflicts of the changes from index <c>next</c> on. Returns whether that gives a solution that has
     /// not been refused before.
     /// </summary>
-    private bool TryRepair(int next)
+    private bool TryRepair(int firstUnchecked)
     {
-        for (; next < _changes.Count; next++)
+        for (; firstUnchecked < _changes.Count; firstUnchecked++)
         {
-            var (role, node, isAdded) = _changes[next];
+            var (role, node, isAdded) = _changes[firstUnchecked];
             var alternatives = isAdded ? FindConflictOfAddition(role, node) : FindConflictOfRemoval(role);
-            if (alternatives is not null) return TryAny(alternatives, next);
+            if (alternatives is not null) return TryAlternatives(alternatives, firstUnchecked);
         }
 
         return !_isRejected([.. _changes]);
@@ -139,15 +139,15 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         var (role, node, isAdded) = change;
         // Change each instance at most once on a path, or the search would undo its own changes.
         if (_changes.Exists(each => each.Role == role && each.Node == node)) return false;
-        if (isAdded) return options.Allowed(role).Contains(node);
+        if (isAdded) return options.GetAllowedNodes(role).Contains(node);
         if (options.IsPinned(role, node)) return false;
         if (!IsHealthy(role, node)) return true;
         var required = role.IsPromoted ? Interruption.Demotion : Interruption.Move;
-        return _interruption >= required && _movable.Contains(role.Index) && !RestartsOtherService(role);
+        return _interruption >= required && _movableRoles.Contains(role.Index) && !RestartsOtherService(role);
     }
 
     private bool IsHealthy(ResourceRole role, NodeId node) =>
-        options.Undisturbed(role).Contains(node) || _kept.Contains((role.Index, node.Index));
+        options.GetUndisturbedNodes(role).Contains(node) || _retainedInstances.Contains((role.Index, node.Index));
 
     /// <summary>
     /// Whether moving a single resource would restart a healthy user that is ordered after it. Clones are left to the
@@ -155,13 +155,13 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     /// </summary>
     private bool RestartsOtherService(ResourceRole role)
     {
-        if (options.MaxInstances(role with { IsPromoted = false }) != 1) return false;
-        return rules.WithPrimary(role).Any(rule => !TrySpendBudget() || RestartsDependent(rule));
+        if (options.GetMaxInstances(role with { IsPromoted = false }) != 1) return false;
+        return rules.GetRulesForPrimary(role).Any(rule => !TrySpendBudget() || RestartsDependent(rule));
     }
 
     private bool RestartsDependent(PlacementRule rule) => rule is { IsOrder: true, Primaries: [_] }
-        && !_movable.Contains(rule.Dependent.Index)
-        && !options.Undisturbed(rule.Dependent).IsEmpty;
+        && !_movableRoles.Contains(rule.Dependent.Index)
+        && !options.GetUndisturbedNodes(rule.Dependent).IsEmpty;
 
     /// <summary>Checks an added instance against the instance limit, the rules and the node's capacity.</summary>
     /// <returns>
@@ -170,28 +170,28 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     /// </returns>
     private IEnumerable<PlacementChange>? FindConflictOfAddition(ResourceRole role, NodeId node)
     {
-        if (placement[role].Count > options.MaxInstances(role)) return Removals(role, placement[role]);
-        foreach (var rule in rules.WithDependent(role))
+        if (placement[role].Count > options.GetMaxInstances(role)) return GetRemovals(role, placement[role]);
+        foreach (var rule in rules.GetRulesForDependent(role))
             if (FindConflict(rule, node) is { } alternatives)
                 return alternatives;
-        foreach (var rule in rules.WithPrimary(role))
+        foreach (var rule in rules.GetRulesForPrimary(role))
         {
             if (!TrySpendBudget()) return [];
-            if (!rule.IsApart) continue;
-            var rivals = placement[rule.Dependent] & options.Alike(node, rule.Attribute);
-            if (!rivals.IsEmpty) return Removals(rule.Dependent, rivals);
+            if (!rule.IsAntiColocation) continue;
+            var rivals = placement[rule.Dependent] & options.GetNodesWithSameAttribute(node, rule.Attribute);
+            if (!rivals.IsEmpty) return GetRemovals(rule.Dependent, rivals);
         }
 
-        return placement.FindShortage(role, node) is { } capacity ? Evictions(node, capacity) : null;
+        return placement.FindShortage(role, node) is { } capacityName ? GetEvictions(node, capacityName) : null;
     }
 
     private IEnumerable<PlacementChange>? FindConflictOfRemoval(ResourceRole role)
     {
         // The goal must gain an instance, and other roles must not lose one.
-        var balance = _changes.Where(each => each.Role == role).Sum(each => each.IsAdded ? 1 : -1);
+        var netGain = _changes.Where(each => each.Role == role).Sum(each => each.IsAdded ? 1 : -1);
         var isGoal = role == _changes[0].Role;
-        if (balance < (isGoal ? 1 : 0) && !GivesWayToGoal(role)) return Additions(role, options.Allowed(role));
-        foreach (var rule in rules.WithPrimary(role).Where(each => !each.IsApart))
+        if (netGain < (isGoal ? 1 : 0) && !MayYieldToGoal(role)) return GetAdditions(role, options.GetAllowedNodes(role));
+        foreach (var rule in rules.GetRulesForPrimary(role).Where(each => !each.IsAntiColocation))
         {
             if (!TrySpendBudget()) return [];
             foreach (var node in placement[rule.Dependent])
@@ -206,60 +206,60 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     /// Whether a clone may do without an instance that has yet to start, because it must avoid a service that would
     /// otherwise be down. The schedule has given it that node only because the service had no place.
     /// </summary>
-    private bool GivesWayToGoal(ResourceRole role)
+    private bool MayYieldToGoal(ResourceRole role)
     {
-        var (goal, home, _) = _changes[0];
+        var (goal, goalNode, _) = _changes[0];
         if (role == goal || role.IsPromoted || placement[role].IsEmpty || placement[goal].Count > 1) return false;
-        return !options.Running(role).Contains(home)
-            && _changes.TrueForAll(each => each.Role != role || each.Node == home)
-            && rules.WithPrimary(goal).Any(rule => rule.IsApart && rule.Dependent == role);
+        return !options.GetRunningNodes(role).Contains(goalNode)
+            && _changes.TrueForAll(each => each.Role != role || each.Node == goalNode)
+            && rules.GetRulesForPrimary(goal).Any(rule => rule.IsAntiColocation && rule.Dependent == role);
     }
 
     /// <summary>Checks the rule for the instance of its dependent on that node.</summary>
     private IEnumerable<PlacementChange>? FindConflict(PlacementRule rule, NodeId node)
     {
         if (!TrySpendBudget()) return [];
-        if (rule.IsOnlyForStart && options.Running(rule.Dependent).Contains(node)) return null;
-        var scope = options.Alike(node, rule.Attribute);
-        var giveUp = new PlacementChange(rule.Dependent, node, IsAdded: false);
-        if (rule.IsApart)
+        if (rule.IsOnlyForStart && options.GetRunningNodes(rule.Dependent).Contains(node)) return null;
+        var scope = options.GetNodesWithSameAttribute(node, rule.Attribute);
+        var removeDependent = new PlacementChange(rule.Dependent, node, IsAdded: false);
+        if (rule.IsAntiColocation)
         {
             var rivals = placement[rule.Primaries[0]] & scope;
-            return rivals.IsEmpty ? null : Removals(rule.Primaries[0], rivals).Append(giveUp);
+            return rivals.IsEmpty ? null : GetRemovals(rule.Primaries[0], rivals).Append(removeDependent);
         }
 
-        var present = NodeSet.Empty;
-        foreach (var primary in rule.Primaries) present |= placement[primary] - options.Unusable(primary);
-        if (present.Overlaps(scope) && present.Count >= rule.MinInstances) return null;
+        var primaryNodes = NodeSet.Empty;
+        foreach (var primary in rule.Primaries) primaryNodes |= placement[primary] - options.GetBlockedNodes(primary);
+        if (primaryNodes.Overlaps(scope) && primaryNodes.Count >= rule.MinInstances) return null;
         // If a primary is within the scope already, only the count is too low, and any node will do.
-        var wanted = present.Overlaps(scope) ? options.Alike(node, attribute: null) : scope;
-        return rule.Primaries.SelectMany(primary => Additions(primary, wanted)).Append(giveUp);
+        var candidateNodes = primaryNodes.Overlaps(scope) ? options.GetNodesWithSameAttribute(node, attribute: null) : scope;
+        return rule.Primaries.SelectMany(primary => GetAdditions(primary, candidateNodes)).Append(removeDependent);
     }
 
     /// <summary>
     /// Returns the possible additions of the role. The nodes on which it runs now come first, so that a settled cluster
     /// stays as it is.
     /// </summary>
-    private IEnumerable<PlacementChange> Additions(ResourceRole role, NodeSet nodes)
+    private IEnumerable<PlacementChange> GetAdditions(ResourceRole role, NodeSet nodes)
     {
-        var free = (nodes & options.Allowed(role)) - placement[role];
-        var running = free & options.Running(role);
-        return running.Select(Addition).Concat((free - running).Select(Addition));
+        var candidates = (nodes & options.GetAllowedNodes(role)) - placement[role];
+        var running = candidates & options.GetRunningNodes(role);
+        return running.Select(CreateAddition).Concat((candidates - running).Select(CreateAddition));
 
-        PlacementChange Addition(NodeId node) => new(role, node, IsAdded: true);
+        PlacementChange CreateAddition(NodeId node) => new(role, node, IsAdded: true);
     }
 
-    private static PlacementChange[] Removals(ResourceRole role, NodeSet nodes) =>
+    private static PlacementChange[] GetRemovals(ResourceRole role, NodeSet nodes) =>
         nodes.Select(node => new PlacementChange(role, node, IsAdded: false));
 
     /// <summary>
     /// Yields the removals that would free the given capacity on a node. The enumeration is lazy: the search changes
     /// the placement, but has restored it whenever it reads the next element.
     /// </summary>
-    private IEnumerable<PlacementChange> Evictions(NodeId node, string capacity)
+    private IEnumerable<PlacementChange> GetEvictions(NodeId node, string capacityName)
     {
-        for (var from = 0; placement.NextConsumer(node, from) is { } resource && TrySpendBudget(); from = resource + 1)
-            if (placement.Uses(resource, capacity))
+        for (var startIndex = 0; placement.FindNextConsumer(node, startIndex) is { } resource && TrySpendBudget(); startIndex = resource + 1)
+            if (placement.UsesCapacity(resource, capacityName))
                 yield return new PlacementChange(new ResourceRole(resource), node, IsAdded: false);
     }
 }

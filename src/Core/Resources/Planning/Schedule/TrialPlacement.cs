@@ -12,37 +12,37 @@ internal sealed class TrialPlacement
     private readonly ClusterConfiguration _cluster;
     private readonly bool _countsCapacity;
     // Indexed by role. Each resource has two roles: started and promoted.
-    private readonly NodeSet[] _nodes;
+    private readonly NodeSet[] _nodesByRole;
 
     // By node: the capacity that is left, and the resources that use some.
-    private readonly SortedDictionary<string, long>[] _free;
+    private readonly SortedDictionary<string, long>[] _freeCapacity;
     private readonly SortedSet<int>[] _consumers;
 
     public TrialPlacement(ClusterSchedule schedule)
     {
         _cluster = schedule.Input.Model.Cluster;
         _countsCapacity = schedule.State.Options.CountsCapacity;
-        _nodes = new NodeSet[2 * _cluster.Resources.Count];
-        _free = [.. _cluster.Nodes.Select(_ => new SortedDictionary<string, long>(StringComparer.Ordinal))];
+        _nodesByRole = new NodeSet[2 * _cluster.Resources.Count];
+        _freeCapacity = [.. _cluster.Nodes.Select(_ => new SortedDictionary<string, long>(StringComparer.Ordinal))];
         _consumers = [.. _cluster.Nodes.Select(_ => new SortedSet<int>())];
         foreach (var node in _cluster.AllNodes)
             foreach (var (name, amount) in _cluster.Nodes[node.Index].Utilization)
-                _free[node.Index][name] = amount;
-        for (var index = 0; index < _nodes.Length; index++)
-            foreach (var node in schedule.NodesAfter(ResourceRole.At(index)))
-                Apply(new PlacementChange(ResourceRole.At(index), node, IsAdded: true));
+                _freeCapacity[node.Index][name] = amount;
+        for (var index = 0; index < _nodesByRole.Length; index++)
+            foreach (var node in schedule.GetFinalNodes(ResourceRole.FromIndex(index)))
+                Apply(new PlacementChange(ResourceRole.FromIndex(index), node, IsAdded: true));
     }
 
-    public NodeSet this[ResourceRole role] => _nodes[role.Index];
+    public NodeSet this[ResourceRole role] => _nodesByRole[role.Index];
 
     public void Apply(PlacementChange change)
     {
         var (role, node, isAdded) = change;
-        _nodes[role.Index] = isAdded ? this[role] + node : this[role] - node;
-        if (UtilizationOf(role) is not [_, ..] utilization) return;
+        _nodesByRole[role.Index] = isAdded ? this[role] + node : this[role] - node;
+        if (GetUtilization(role) is not [_, ..] utilization) return;
         if (isAdded) _consumers[node.Index].Add(role.Resource);
         else _consumers[node.Index].Remove(role.Resource);
-        var free = _free[node.Index];
+        var free = _freeCapacity[node.Index];
         foreach (var (name, amount) in utilization)
             free[name] = free.GetValueOrDefault(name) + (isAdded ? -amount : amount);
     }
@@ -52,22 +52,22 @@ internal sealed class TrialPlacement
     /// <summary>
     /// Returns the name of a capacity that the role uses and that is overcommitted on the node, or null if it fits.
     /// </summary>
-    public string? FindShortage(ResourceRole role, NodeId node) => UtilizationOf(role)
-        .FirstOrDefault(need => need.Value > 0 && _free[node.Index].GetValueOrDefault(need.Key) < 0).Key;
+    public string? FindShortage(ResourceRole role, NodeId node) => GetUtilization(role)
+        .FirstOrDefault(need => need.Value > 0 && _freeCapacity[node.Index].GetValueOrDefault(need.Key) < 0).Key;
 
     /// <summary>
-    /// Returns the lowest resource index, starting at <paramref name="from"/>, that uses capacity on the node; null if
+    /// Returns the lowest resource index, starting at <paramref name="startIndex"/>, that uses capacity on the node; null if
     /// there is none.
     /// </summary>
-    public int? NextConsumer(NodeId node, int from)
+    public int? FindNextConsumer(NodeId node, int startIndex)
     {
-        foreach (var resource in _consumers[node.Index].GetViewBetween(from, int.MaxValue)) return resource;
+        foreach (var resource in _consumers[node.Index].GetViewBetween(startIndex, int.MaxValue)) return resource;
         return null;
     }
 
-    public bool Uses(int resource, string capacity) =>
-        _cluster.Resources[resource].Utilization.Any(need => need.Key == capacity && need.Value > 0);
+    public bool UsesCapacity(int resource, string capacityName) =>
+        _cluster.Resources[resource].Utilization.Any(need => need.Key == capacityName && need.Value > 0);
 
-    private IReadOnlyList<KeyValuePair<string, int>> UtilizationOf(ResourceRole role) =>
+    private IReadOnlyList<KeyValuePair<string, int>> GetUtilization(ResourceRole role) =>
         _countsCapacity && !role.IsPromoted ? _cluster.Resources[role.Resource].Utilization : [];
 }

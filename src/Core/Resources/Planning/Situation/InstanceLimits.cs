@@ -17,37 +17,37 @@ internal static class InstanceLimits
 {
     /// <summary>
     /// Returns the members without room for the instance. If a node has too many, those with the lowest numbers stay.
-    /// <paramref name="admitted"/> has the starts that are about to be ordered, which the situation does not show yet.
+    /// <paramref name="admittedStarts"/> has the starts that are about to be ordered, which the situation does not show yet.
     /// </summary>
-    public static NodeSet FullFor(
-        ResourceGroup group, in Situation situation, List<(int Group, NodeId Node)>? admitted = null)
+    public static NodeSet GetFullNodes(
+        ResourceGroup group, in Situation situation, List<(int Group, NodeId Node)>? admittedStarts = null)
     {
         if (group.Instance is not { } instance) return NodeSet.Empty;
         var full = NodeSet.Empty;
         foreach (var node in situation.Members)
         {
-            var others = 0;
-            var isThere = IsOn(node, group, situation);
-            foreach (var other in group.SiblingsIn(situation.Configuration.Groups))
+            var competitorCount = 0;
+            var occupiesNode = OccupiesNode(node, group, situation);
+            foreach (var sibling in group.SiblingsIn(situation.Configuration.Groups))
             {
                 // An instance that is on the node already competes only with those that have lower numbers.
-                var competes = isThere ? other.Index < group.Index : other.Index != group.Index;
+                var competes = occupiesNode ? sibling.Index < group.Index : sibling.Index != group.Index;
                 if (!competes) continue;
-                if (IsOn(node, other, situation) || admitted?.Contains((other.Index, node)) == true) others++;
+                if (OccupiesNode(node, sibling, situation) || admittedStarts?.Contains((sibling.Index, node)) == true) competitorCount++;
             }
-            Invariant.That(others < instance.Owner.Max);
-            if (others >= instance.Owner.NodeMax) full += node;
+            Invariant.That(competitorCount < instance.Owner.Max);
+            if (competitorCount >= instance.Owner.NodeMax) full += node;
         }
 
         return full;
     }
 
     /// <summary>Whether the node has probed all instances. Until then it is unknown whether the node is full.</summary>
-    public static bool AreKnownOn(NodeId node, ResourceGroup group, in Situation situation)
+    public static bool AreAllProbedOn(NodeId node, ResourceGroup group, in Situation situation)
     {
         Invariant.That(situation.Reported.Contains(node));
-        foreach (var other in group.SiblingsIn(situation.Configuration.Groups))
-        foreach (var member in other.Members)
+        foreach (var sibling in group.SiblingsIn(situation.Configuration.Groups))
+        foreach (var member in sibling.Members)
             if (situation.Table[node, member.Index].State == ResourceState.Unknown)
                 return false;
         return true;
@@ -58,7 +58,7 @@ internal static class InstanceLimits
     /// instance never does. Otherwise it would keep pulling its primary away from each node that other instances have
     /// filled (scenario instances-do-not-chase-the-resource-that-they-run-with).
     /// </summary>
-    public static bool? InfluenceOf(ColocationConstraint colocation, ClusterConfiguration configuration) =>
+    public static bool? GetInfluence(ColocationConstraint colocation, ClusterConfiguration configuration) =>
         configuration.Groups[configuration.FindGroupWith(colocation.Dependent)] switch
         {
             { Instance: not null } => false,
@@ -69,14 +69,14 @@ internal static class InstanceLimits
     /// Returns the orders between the instances of <c>ordered</c> clones. They are optional, because no instance needs
     /// another.
     /// </summary>
-    public static IEnumerable<OrderConstraint> Orders(IReadOnlyList<ResourceGroup> groups) =>
+    public static IEnumerable<OrderConstraint> CreateInstanceOrders(IReadOnlyList<ResourceGroup> groups) =>
         from later in groups
         where later.Instance is { Owner.IsOrdered: true }
-        from first in later.SiblingsIn(groups)
-        where first.Index < later.Index
+        from earlier in later.SiblingsIn(groups)
+        where earlier.Index < later.Index
         select new OrderConstraint(
             Id: "",
-            first.Id,
+            earlier.Id,
             "start",
             later.Id,
             "start",
@@ -86,7 +86,7 @@ internal static class InstanceLimits
             Sets: []);
 
     /// <summary>Whether something of the instance is on the node, or has been ordered there.</summary>
-    private static bool IsOn(NodeId node, ResourceGroup group, in Situation situation)
+    private static bool OccupiesNode(NodeId node, ResourceGroup group, in Situation situation)
     {
         Invariant.That(group.Instance is not null);
         foreach (var member in group.Members)

@@ -106,51 +106,51 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
         Invariant.That(Resource >= 0 || Kind is not (ObstacleKind.Invalid or ObstacleKind.StopFailed
             or ObstacleKind.Blocked or ObstacleKind.KeptDown));
         Invariant.That(!Nodes.IsEmpty || !IsPassing || Kind == ObstacleKind.WaitsForFencingState);
-        var what = Resource >= 0 ? configuration.Resources[Resource].Id : "it";
-        var where = string.Join(", ", Nodes.Select(configuration.NameOf));
-        var cleanUp = $"run 'ocf resource cleanup {what}'";
+        var resourceName = Resource >= 0 ? configuration.Resources[Resource].Id : "it";
+        var nodeNames = string.Join(", ", Nodes.Select(configuration.NameOf));
+        var cleanupAdvice = $"run 'ocf resource cleanup {resourceName}'";
         return Kind switch
         {
             ObstacleKind.None => "",
             ObstacleKind.NotCoordinator => "another node decides: ask the coordinator",
             ObstacleKind.NoQuorum => "this partition has no quorum",
-            ObstacleKind.NoZoneQuorum => $"this partition lacks the quorum of the zone {Detail} without {where}",
+            ObstacleKind.NoZoneQuorum => $"this partition lacks the quorum of the zone {Detail} without {nodeNames}",
             ObstacleKind.WaitsForFencingState => "waiting to learn which nodes are known to be off",
-            ObstacleKind.WaitsForReports => $"waiting for {where} to report what runs there",
-            ObstacleKind.WaitsForProbe => $"finding out whether {what} runs on {where}",
-            ObstacleKind.WaitsForAction => $"{what} is changing state on {where}",
-            ObstacleKind.WaitsForFencing => $"waiting for {where} to be confirmed off: it may still run there",
-            ObstacleKind.WaitsForUnseen => $"waiting for {where} to join, because the resource may be running there",
-            ObstacleKind.WaitsForState => $"waiting for the replicated state, which says whether it may run on {where}",
-            ObstacleKind.Detached => $"it may run on {where}, which has detached: start Ocf there",
+            ObstacleKind.WaitsForReports => $"waiting for {nodeNames} to report what runs there",
+            ObstacleKind.WaitsForProbe => $"finding out whether {resourceName} runs on {nodeNames}",
+            ObstacleKind.WaitsForAction => $"{resourceName} is changing state on {nodeNames}",
+            ObstacleKind.WaitsForFencing => $"waiting for {nodeNames} to be confirmed off: it may still run there",
+            ObstacleKind.WaitsForUnseen => $"waiting for {nodeNames} to join, because the resource may be running there",
+            ObstacleKind.WaitsForState => $"waiting for the replicated state, which says whether it may run on {nodeNames}",
+            ObstacleKind.Detached => $"it may run on {nodeNames}, which has detached: start Ocf there",
             ObstacleKind.Disabled => "it is disabled",
             ObstacleKind.Blocked =>
-                $"{what} failed on {where} ({Detail}) and is left as it is: fix the cause, then {cleanUp}",
+                $"{resourceName} failed on {nodeNames} ({Detail}) and is left as it is: fix the cause, then {cleanupAdvice}",
             ObstacleKind.KeptDown =>
-                $"{what} failed on {where} ({Detail}) and stays stopped: fix the cause, then {cleanUp}",
+                $"{resourceName} failed on {nodeNames} ({Detail}) and stays stopped: fix the cause, then {cleanupAdvice}",
             ObstacleKind.NoTicket => $"this cluster does not hold the ticket {Detail}",
             ObstacleKind.AllStopped => "the cluster has the property stop-all-resources",
             ObstacleKind.RunsTwice =>
-                $"it runs on {where} at once, and 'multiple-active' forbids a recovery: stop all but one by hand, "
+                $"it runs on {nodeNames} at once, and 'multiple-active' forbids a recovery: stop all but one by hand, "
                 + "then refresh it",
-            ObstacleKind.RanTwice => $"it ran on several nodes: check its data, then {cleanUp}",
+            ObstacleKind.RanTwice => $"it ran on several nodes: check its data, then {cleanupAdvice}",
             ObstacleKind.ShutdownLock =>
-                $"it is locked to {where}, which has left: start that node, or run 'ocf resource refresh {what}'",
+                $"it is locked to {nodeNames}, which has left: start that node, or run 'ocf resource refresh {resourceName}'",
             ObstacleKind.Unmanaged => "it is unmanaged: nothing is started or stopped",
             ObstacleKind.Invalid =>
-                $"{what} cannot run anywhere, because its agent reports an invalid configuration ({Detail}): "
-                + $"correct its parameters, then {cleanUp}",
+                $"{resourceName} cannot run anywhere, because its agent reports an invalid configuration ({Detail}): "
+                + $"correct its parameters, then {cleanupAdvice}",
             ObstacleKind.HeldByOrder when Resource < 0 =>
-                $"an order constraint requires that the deleted {Detail} is stopped first on {where}",
+                $"an order constraint requires that the deleted {Detail} is stopped first on {nodeNames}",
             ObstacleKind.HeldByOrder =>
-                $"an order constraint requires that {what} is {Detail} first{(Nodes.IsEmpty ? "" : $" on {where}")}",
+                $"an order constraint requires that {resourceName} is {Detail} first{(Nodes.IsEmpty ? "" : $" on {nodeNames}")}",
             ObstacleKind.NoNodeMayRunIt => $"no node may run it{Detail}",
             // The remaining kind is StopFailed.
-            _ => $"{what} could not be stopped on {where} ({Detail}) and fencing {NoFencing(configuration)}: "
-                + $"stop it by hand, then {cleanUp}",
+            _ => $"{resourceName} could not be stopped on {nodeNames} ({Detail}) and fencing {DescribeWhyNoFencing(configuration)}: "
+                + $"stop it by hand, then {cleanupAdvice}",
         };
     }
 
-    private static string NoFencing(ClusterConfiguration configuration) =>
+    private static string DescribeWhyNoFencing(ClusterConfiguration configuration) =>
         configuration.Properties.FencingEnabled ? "there would cost the quorum" : "is disabled";
 }

@@ -30,7 +30,7 @@ internal sealed record Orphan(NodeId Node, OrphanStatus Status, bool IsOrdered =
     /// <summary>Whether an action is ordered or under way, or the state is not known yet.</summary>
     public bool IsBusy => IsOrdered || Status.State == ResourceState.Unknown || Status.State.IsChanging();
 
-    public Finding FindingIn(ClusterConfiguration configuration) => HasFailedToStop
+    public Finding ToFinding(ClusterConfiguration configuration) => HasFailedToStop
         ? StopFailed.About(Id, configuration.NameOf(Node), Status.Reason)
         : NotStopped.About(Id, configuration.NameOf(Node));
 }

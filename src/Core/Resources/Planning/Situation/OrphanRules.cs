@@ -11,50 +11,50 @@ internal static class OrphanRules
     /// <summary>
     /// Returns the configured roles that were ordered after an orphan. They stop first, and restart once it is gone.
     /// </summary>
-    public static IEnumerable<ResourceRole> UsersToEnd(in Situation situation, NodeSet toFence) =>
-        situation.Orphans.Count == 0 ? [] : UsersOf(FindEnding(situation, toFence), situation);
+    public static IEnumerable<ResourceRole> GetRolesToStopFirst(in Situation situation, NodeSet toFence) =>
+        situation.Orphans.Count == 0 ? [] : GetDependentRoles(FindStoppableOrphans(situation, toFence), situation);
 
     /// <summary>Returns the orphans that maintenance of the cluster or of their node does not protect.</summary>
-    public static IEnumerable<Orphan> Managed(Situation situation) => situation.Orphans.Where(
+    public static IEnumerable<Orphan> GetManagedOrphans(Situation situation) => situation.Orphans.Where(
         each => !situation.Configuration.Properties.MaintenanceMode && !situation.Maintenance.Contains(each.Node));
 
-    public static SortedSet<string> Names(IEnumerable<string> ids) => new(ids, StringComparer.Ordinal);
+    public static SortedSet<string> ToIdSet(IEnumerable<string> ids) => new(ids, StringComparer.Ordinal);
 
     /// <summary>
     /// Returns the ids of the resources that the given orphans were ordered after. If two resources were deleted one
     /// after the other, only the first one knows of their order, so both directions are searched.
     /// </summary>
-    public static SortedSet<string> NeededBy(Orphan[] users, Orphan[] all)
+    public static SortedSet<string> GetPrerequisiteIds(Orphan[] users, Orphan[] allOrphans)
     {
-        var userIds = Names(users.Select(each => each.Id));
-        var providers = all.Where(each => each.Status.Dependencies.Dependents.Any(userIds.Contains));
+        var userIds = ToIdSet(users.Select(each => each.Id));
+        var providers = allOrphans.Where(each => each.Status.Dependencies.Dependents.Any(userIds.Contains));
         var prerequisites = users.SelectMany(each => each.Status.Dependencies.Prerequisites);
-        return Names(prerequisites.Concat(providers.Select(each => each.Id)));
+        return ToIdSet(prerequisites.Concat(providers.Select(each => each.Id)));
     }
 
     /// <summary>Returns the orphans that a stop or fencing will end without help from an operator.</summary>
-    public static Orphan[] FindEnding(Situation situation, NodeSet toFence)
+    public static Orphan[] FindStoppableOrphans(Situation situation, NodeSet toFence)
     {
-        var all = Managed(situation).ToArray();
+        var allOrphans = GetManagedOrphans(situation).ToArray();
         // The prerequisites of an orphan that could not be stopped must keep running.
-        var held = NeededBy(Array.FindAll(all, each => each.HasFailedToStop), all);
-        return Array.FindAll(all, each => toFence.Contains(each.Node) || !IsBlocked(each));
+        var blockedIds = GetPrerequisiteIds(Array.FindAll(allOrphans, each => each.HasFailedToStop), allOrphans);
+        return Array.FindAll(allOrphans, each => toFence.Contains(each.Node) || !IsBlocked(each));
 
-        bool IsBlocked(Orphan orphan) => orphan.HasFailedToStop || held.Contains(orphan.Id)
-            || DependentsOf(orphan, situation).Any(each => !situation.Table.In(each, ResourceState.StopFailed).IsEmpty);
+        bool IsBlocked(Orphan orphan) => orphan.HasFailedToStop || blockedIds.Contains(orphan.Id)
+            || GetConfiguredDependents(orphan, situation).Any(each => !situation.Table.In(each, ResourceState.StopFailed).IsEmpty);
     }
 
     /// <summary>
     /// Returns the configured roles that use the orphans. An unprobed orphan may prove to be stopped, so its users keep
     /// running until that is known.
     /// </summary>
-    public static IEnumerable<ResourceRole> UsersOf(Orphan[] orphans, Situation situation) =>
+    public static IEnumerable<ResourceRole> GetDependentRoles(Orphan[] orphans, Situation situation) =>
         from orphan in orphans
         where orphan.Status.State is not (ResourceState.Unknown or ResourceState.Expected)
-        from user in orphan.Status.Dependencies.UsersIn(situation.Configuration)
+        from user in orphan.Status.Dependencies.FindUsers(situation.Configuration)
         select user;
 
     /// <summary>Returns the orphan's dependents that are still configured.</summary>
-    public static IEnumerable<int> DependentsOf(Orphan orphan, Situation situation) =>
+    public static IEnumerable<int> GetConfiguredDependents(Orphan orphan, Situation situation) =>
         orphan.Status.Dependencies.Dependents.Select(situation.Configuration.FindResource).Where(index => index >= 0);
 }

@@ -13,25 +13,25 @@ namespace Ocf.Resources;
 public sealed record PlacementLock(int Group, NodeId? Node)
 {
     /// <summary>Whether the lock keeps the group stopped. False once its node is back.</summary>
-    internal bool Forbids(in Situation situation) =>
+    internal bool KeepsStopped(in Situation situation) =>
         Node is not { } node || !(situation.Members - situation.Leaving).Contains(node);
 
-    private static bool MayConcern(ResourceGroup group, ClusterProperties properties) =>
+    private static bool MayApplyTo(ResourceGroup group, ClusterProperties properties) =>
         (properties.ShutdownLock || group.MultipleActive == MultipleActivePolicy.StopOnly)
         && group.CloneOptions is null;
 
     /// <summary>Returns the lock that the group needs and does not have yet, or null.</summary>
-    internal static PlacementLock? MissingFor(ResourceGroup group, in Situation situation)
+    internal static PlacementLock? FindMissingLock(ResourceGroup group, in Situation situation)
     {
         var properties = situation.Configuration.Properties;
         Invariant.That(situation.Members.Contains(situation.Leaving));
-        if (!MayConcern(group, properties) || !situation.IsManaged[group.Index]) return null;
-        var held = situation.LockOn(group);
+        if (!MayApplyTo(group, properties) || !situation.IsManaged[group.Index]) return null;
+        var existingLock = situation.LockOn(group);
         if (group.MultipleActive == MultipleActivePolicy.StopOnly && !situation.RunsTwiceOn(group).IsEmpty)
-            return held is { Node: null } ? null : new PlacementLock(group.Index, Node: null);
+            return existingLock is { Node: null } ? null : new PlacementLock(group.Index, Node: null);
         var running = situation.Table.RunningOn(group.Members[0].Index);
         var isOnLeavingNode = running.Count == 1 && situation.Leaving.Contains(running);
-        if (!properties.ShutdownLock || held is not null || !isOnLeavingNode) return null;
+        if (!properties.ShutdownLock || existingLock is not null || !isOnLeavingNode) return null;
         return FollowsPrimary(group, situation.Configuration) ? null : new PlacementLock(group.Index, running.Lowest);
     }
 
@@ -41,14 +41,14 @@ public sealed record PlacementLock(int Group, NodeId? Node)
     /// </summary>
     private static bool FollowsPrimary(ResourceGroup group, ClusterConfiguration cluster)
     {
-        var chain = new List<int> { group.Index };
-        for (var i = 0; i < chain.Count; i++)
-            foreach (var each in cluster.Colocations)
+        var reachedGroups = new List<int> { group.Index };
+        for (var i = 0; i < reachedGroups.Count; i++)
+            foreach (var colocation in cluster.Colocations)
             {
-                if (each.Score < Score.Infinity || !cluster.Groups[chain[i]].Has(each.Dependent)) continue;
-                if (each.PrimaryRole == Role.Promoted) return true;
-                var next = cluster.FindGroupWith(each.Primary);
-                if (next >= 0 && !chain.Contains(next)) chain.Add(next);
+                if (colocation.Score < Score.Infinity || !cluster.Groups[reachedGroups[i]].Has(colocation.Dependent)) continue;
+                if (colocation.PrimaryRole == Role.Promoted) return true;
+                var primaryGroup = cluster.FindGroupWith(colocation.Primary);
+                if (primaryGroup >= 0 && !reachedGroups.Contains(primaryGroup)) reachedGroups.Add(primaryGroup);
             }
 
         return false;
@@ -58,24 +58,24 @@ public sealed record PlacementLock(int Group, NodeId? Node)
     /// Whether the group has to wait until its lock is durable, or known. Otherwise, once the group is stopped, the
     /// next coordinator could not tell what has happened.
     /// </summary>
-    internal static bool Delays(ResourceGroup group, in Situation situation)
+    internal static bool MustWaitForLock(ResourceGroup group, in Situation situation)
     {
-        if (!MayConcern(group, situation.Configuration.Properties)) return false;
-        var isLockUnsettled = !situation.KnowsState || MissingFor(group, situation) is not null;
-        return isLockUnsettled && !HoldsUpLeave(group, situation);
+        if (!MayApplyTo(group, situation.Configuration.Properties)) return false;
+        var isLockUnsettled = !situation.KnowsState || FindMissingLock(group, situation) is not null;
+        return isLockUnsettled && !WouldBlockLeave(group, situation);
     }
 
     /// <summary>
     /// Whether waiting for a lock would block a leave. No lock can be written while the log has no leader, and a node
     /// must still be able to leave.
     /// </summary>
-    private static bool HoldsUpLeave(ResourceGroup group, in Situation situation) => situation.IsStale
+    private static bool WouldBlockLeave(ResourceGroup group, in Situation situation) => situation.IsStale
         && !situation.Table.In(group.Members[0].Index, ResourceState.Stopped).Contains(situation.Leaving);
 
     /// <summary>Returns the locks that will exist once the missing ones have been written.</summary>
-    internal static IReadOnlyList<PlacementLock> Foresee(Situation situation) =>
+    internal static IReadOnlyList<PlacementLock> PredictLocks(Situation situation) =>
     [
-        .. situation.Configuration.Groups.Select(group => MissingFor(group, situation) ?? situation.LockOn(group))
+        .. situation.Configuration.Groups.Select(group => FindMissingLock(group, situation) ?? situation.LockOn(group))
             .OfType<PlacementLock>(),
     ];
 }

@@ -9,8 +9,8 @@ namespace Ocf.Resources;
 /// </summary>
 public sealed class ResourceTable
 {
-    private const int States = (int)ResourceState.Departed + 1;
-    private const int Demands = (int)OnFail.Fence + 1;
+    private const int StateCount = (int)ResourceState.Departed + 1;
+    private const int OnFailCount = (int)OnFail.Fence + 1;
 
     private readonly IReadOnlyList<Resource> _resources;
 
@@ -24,24 +24,24 @@ public sealed class ResourceTable
     private readonly NodeSet[] _banned;
     private readonly NodeSet[] _invalid;
     private readonly NodeSet[] _demanding;
-    private readonly int[] _copiesIn = new int[States];
+    private readonly int[] _copyCountByState = new int[StateCount];
 
     public ResourceTable(ClusterConfiguration configuration)
     {
         _resources = configuration.Resources;
         _byNode = new ResourceStatus[]?[configuration.Nodes.Count];
-        _inState = new NodeSet[_resources.Count * States];
+        _inState = new NodeSet[_resources.Count * StateCount];
         _changing = new NodeSet[_resources.Count];
         _banned = new NodeSet[_resources.Count];
         _invalid = new NodeSet[_resources.Count];
-        _demanding = new NodeSet[_resources.Count * Demands];
+        _demanding = new NodeSet[_resources.Count * OnFailCount];
     }
 
     /// <summary>The nodes on which the resource is in that state.</summary>
-    public NodeSet In(int resource, ResourceState state) => _inState[resource * States + (int)state];
+    public NodeSet In(int resource, ResourceState state) => _inState[resource * StateCount + (int)state];
 
     /// <summary>Whether any node has reported a resource in that state.</summary>
-    internal bool HasAny(ResourceState state) => _copiesIn[(int)state] > 0;
+    internal bool HasAny(ResourceState state) => _copyCountByState[(int)state] > 0;
 
     /// <summary>
     /// The nodes on which the resource may not start, because of a ban or of reaching <c>migration-threshold</c>.
@@ -52,7 +52,7 @@ public sealed class ResourceTable
     public NodeSet InvalidSays(int resource) => _invalid[resource];
 
     /// <summary>The nodes on which failures of the resource demand the given <c>on-fail</c> response.</summary>
-    public NodeSet Demanding(int resource, OnFail demand) => _demanding[resource * Demands + (int)demand];
+    public NodeSet Demanding(int resource, OnFail demand) => _demanding[resource * OnFailCount + (int)demand];
 
     /// <summary>
     /// The nodes that are to be fenced because of the resource: its failure demands fencing, or its stop has failed and
@@ -77,27 +77,27 @@ public sealed class ResourceTable
     internal void FailFencedCopies(int resource, NodeSet suspected)
     {
         var running = RunningOn(resource);
-        var doubted = NodeSet.Empty;
+        var possiblyFenced = NodeSet.Empty;
         if (running.Count < 2 || _resources[resource].CloneOptions is not null) return;
         foreach (var node in running)
             if (this[node, resource] is { State: ResourceState.Started } copy
                 && (copy.MayBeFenced || suspected.Contains(node)))
-                doubted += node;
+                possiblyFenced += node;
 
         // If all copies are in doubt, none of them is known to be the successor.
-        if (doubted == running) return;
-        foreach (var node in doubted) Set(node, resource, this[node, resource] with { State = ResourceState.Failed });
+        if (possiblyFenced == running) return;
+        foreach (var node in possiblyFenced) Set(node, resource, this[node, resource] with { State = ResourceState.Failed });
     }
 
     /// <summary>The nodes on which the resource has a fail count above zero.</summary>
-    public NodeSet FailedOn(int resource) => FailedOn(resource, times: 1);
+    public NodeSet FailedOn(int resource) => FailedOn(resource, minFailCount: 1);
 
-    /// <summary>The nodes on which the resource's fail count is at least <paramref name="times"/>.</summary>
-    internal NodeSet FailedOn(int resource, int times)
+    /// <summary>The nodes on which the resource's fail count is at least <paramref name="minFailCount"/>.</summary>
+    internal NodeSet FailedOn(int resource, int minFailCount)
     {
         var nodes = NodeSet.Empty;
         for (var i = 0; i < _byNode.Length; i++)
-            if (_byNode[i] is { } statuses && statuses[resource].FailCount >= times)
+            if (_byNode[i] is { } statuses && statuses[resource].FailCount >= minFailCount)
                 nodes += new NodeId((byte)i);
         return nodes;
     }
@@ -112,7 +112,7 @@ public sealed class ResourceTable
             if (statuses is not null)
                 Array.Clear(statuses);
         Array.Clear(_inState);
-        Array.Clear(_copiesIn);
+        Array.Clear(_copyCountByState);
         Array.Clear(_changing);
         Array.Clear(_banned);
         Array.Clear(_invalid);
@@ -124,24 +124,24 @@ public sealed class ResourceTable
     {
         Invariant.That(status.FailCount >= 0);
         var statuses = _byNode[node.Index] ??= new ResourceStatus[_resources.Count];
-        var before = statuses[resource].State;
-        var demand = statuses[resource].Demands;
-        Invariant.That(before == ResourceState.Unknown || In(resource, before).Contains(node));
-        if (In(resource, before).Contains(node)) _copiesIn[(int)before]--;
-        _copiesIn[(int)status.State]++;
-        _inState[resource * States + (int)before] -= node;
-        _inState[resource * States + (int)status.State] += node;
-        _changing[resource] = With(_changing[resource], node, status.State.IsChanging());
-        _demanding[resource * Demands + (int)demand] -= node;
-        _demanding[resource * Demands + (int)status.Demands] += node;
+        var previousState = statuses[resource].State;
+        var previousDemand = statuses[resource].Demands;
+        Invariant.That(previousState == ResourceState.Unknown || In(resource, previousState).Contains(node));
+        if (In(resource, previousState).Contains(node)) _copyCountByState[(int)previousState]--;
+        _copyCountByState[(int)status.State]++;
+        _inState[resource * StateCount + (int)previousState] -= node;
+        _inState[resource * StateCount + (int)status.State] += node;
+        _changing[resource] = SetMembership(_changing[resource], node, status.State.IsChanging());
+        _demanding[resource * OnFailCount + (int)previousDemand] -= node;
+        _demanding[resource * OnFailCount + (int)status.Demands] += node;
         var threshold = _resources[resource].MigrationThreshold;
-        var isWornOut = threshold > 0 && status.FailCount >= threshold;
-        _banned[resource] = With(_banned[resource], node, isWornOut || status.Ban != ResourceBan.None);
-        _invalid[resource] = With(_invalid[resource], node, status.Ban == ResourceBan.Everywhere);
+        var hasReachedThreshold = threshold > 0 && status.FailCount >= threshold;
+        _banned[resource] = SetMembership(_banned[resource], node, hasReachedThreshold || status.Ban != ResourceBan.None);
+        _invalid[resource] = SetMembership(_invalid[resource], node, status.Ban == ResourceBan.Everywhere);
         Invariant.That(_banned[resource].Contains(_invalid[resource]));
         Invariant.That(status.Demands <= OnFail.Restart || status.FailCount > 0);
         statuses[resource] = status;
     }
 
-    private static NodeSet With(NodeSet set, NodeId node, bool contained) => contained ? set + node : set - node;
+    private static NodeSet SetMembership(NodeSet set, NodeId node, bool isMember) => isMember ? set + node : set - node;
 }

@@ -35,7 +35,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     internal DetachedNodes Detached { get; init; } = DetachedNodes.None;
 
     /// <summary>The detached nodes that are neither back nor off.</summary>
-    internal NodeSet Away => (Detached.Nodes & Configuration.AllNodes) - Members - KnownOff;
+    internal NodeSet AbsentDetached => (Detached.Nodes & Configuration.AllNodes) - Members - KnownOff;
 
     /// <summary>
     /// Nodes that have been in a view with some member since that member started, directly or as another node told it.
@@ -43,7 +43,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     public required NodeSet Seen { get; init; }
 
     /// <summary>Nodes that a member saw before it restarted. Each may run resources, or be slow to boot.</summary>
-    internal NodeSet Remembered { get; init; }
+    internal NodeSet SeenBeforeRestart { get; init; }
 
     /// <summary>The nodes that have been out of the view for longer than a transitional view would last.</summary>
     public required NodeSet Missed { get; init; }
@@ -91,7 +91,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>
     /// By group: how many members come before the first disabled one. If null, the configured numbers apply.
     /// </summary>
-    internal IReadOnlyList<int>? EnabledMembers { get; init; }
+    internal IReadOnlyList<int>? EnabledMemberCounts { get; init; }
 
     /// <summary>By group: whether it may be started and stopped.</summary>
     public required IReadOnlyList<bool> IsManaged { get; init; }
@@ -113,7 +113,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// </summary>
     public IReadOnlyList<NodeSet>? MayRun { get; init; }
 
-    /// <summary>See <see cref="Confinement"/>.</summary>
+    /// <summary>See <see cref="ConfinementTracker"/>.</summary>
     internal NodeSet Confined { get; init; }
 
     /// <summary>By resource and node: the promotion score, if the agent has reported one.</summary>
@@ -141,14 +141,14 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     public bool AreTicketsKnown { get; init; } = true;
 
     /// <summary>Whether scores, attributes, tickets, remembered failures and locks may be relied on.</summary>
-    internal StateCurrency Currency { get; init; }
+    internal StateFreshness StateFreshness { get; init; }
 
-    /// <inheritdoc cref="StateWait.CatchingUp"/>
+    /// <inheritdoc cref="StateCurrencyTracker.CatchingUp"/>
     internal NodeSet CatchingUp { get; init; }
 
-    internal bool IsStale => Currency is StateCurrency.Stale or StateCurrency.Disputed;
+    internal bool IsStale => StateFreshness is StateFreshness.Stale or StateFreshness.Disputed;
 
-    internal bool KnowsState => AreTicketsKnown && Currency == StateCurrency.Current;
+    internal bool KnowsState => AreTicketsKnown && StateFreshness == StateFreshness.Current;
 
     /// <summary>True at protocol level 1, which has no node attributes, so no move waits for them.</summary>
     public bool LacksAttributes { get; init; }
@@ -181,7 +181,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
         }
     }
 
-    internal int EnabledMembersOf(ResourceGroup group) => EnabledMembers?[group.Index] ?? group.StartedMembers;
+    internal int GetEnabledMemberCount(ResourceGroup group) => EnabledMemberCounts?[group.Index] ?? group.StartedMembers;
 
     /// <summary>Returns the group's placement lock, or null if it has none.</summary>
     public PlacementLock? LockOn(ResourceGroup group)
@@ -208,9 +208,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
         for (var i = 0; i < group.Members.Count; i++)
         {
             var member = group.Members[i].Index;
-            var idle = Table.In(member, ResourceState.Stopped) | Table.In(member, ResourceState.Starting)
+            var inactiveNodes = Table.In(member, ResourceState.Stopped) | Table.In(member, ResourceState.Starting)
                 | Table.In(member, ResourceState.Unknown);
-            if (!idle.Contains(Members)) return true;
+            if (!inactiveNodes.Contains(Members)) return true;
         }
 
         return false;
@@ -220,12 +220,12 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// Returns a ticket that the group needs and this cluster does not hold, or null. Tickets that only the promoted
     /// role needs count only if <paramref name="forPromotion"/> is set.
     /// </summary>
-    internal string? MissingTicket(ResourceGroup group, bool forPromotion = false)
+    internal string? FindMissingTicket(ResourceGroup group, bool forPromotion = false)
     {
-        foreach (var each in Configuration.Tickets)
+        foreach (var constraint in Configuration.Tickets)
         {
-            var applies = (forPromotion || each.Role != Role.Promoted) && group.Has(each.Resource);
-            if (applies && !Tickets.Any(held => held.Id == each.Ticket && !held.Standby)) return each.Ticket;
+            var applies = (forPromotion || constraint.Role != Role.Promoted) && group.Has(constraint.Resource);
+            if (applies && !Tickets.Any(held => held.Id == constraint.Ticket && !held.Standby)) return constraint.Ticket;
         }
         return null;
     }
@@ -260,7 +260,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
         ?? (IsPending(resource, node) ? Pending[resource * Configuration.Nodes.Count + node.Index]?.Action : null);
 
     /// <summary>The members that have yet to reload changed parameters, or to find that they cannot.</summary>
-    internal NodeSet Reloading(ResourceGroup group, int resource)
+    internal NodeSet GetReloadingNodes(ResourceGroup group, int resource)
     {
         var nodes = NodeSet.Empty;
         if (!IsManaged[group.Index] || Configuration.Properties.MaintenanceMode) return nodes;
@@ -279,7 +279,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
 }
 
 /// <summary>How far a plan may rely on this node's copy of the replicated state.</summary>
-internal enum StateCurrency
+internal enum StateFreshness
 {
     /// <summary>The copy is up to date.</summary>
     Current,
@@ -287,7 +287,7 @@ internal enum StateCurrency
     /// <summary>The copy may be outdated, and is expected to catch up: nothing is ordered.</summary>
     Awaited,
 
-    /// <summary>The copy has not caught up in time: see <see cref="StalePolicy"/>.</summary>
+    /// <summary>The copy has not caught up in time: see <see cref="StaleStatePolicy"/>.</summary>
     Stale,
 
     /// <summary>

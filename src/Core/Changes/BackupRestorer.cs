@@ -1,0 +1,79 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Builds a node's store from a backup. The new generation is derived from the backup alone, so that nodes restored at
+/// different times agree on it. The cluster's identity is dropped, because the original cluster may still be running,
+/// for example during a drill.
+/// </summary>
+/// <param name="date">The current time, in seconds since 1970.</param>
+/// <param name="afterEpoch">An epoch that the cluster is known to have reached since the backup; else zero.</param>
+internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long date, ulong afterEpoch = 0)
+{
+    private const long SecondsPerDay = 24 * 60 * 60;
+
+    private readonly BackupHead _head = backup[0].Head;
+
+    /// <summary>The revision of the restored cluster file.</summary>
+    public ulong Revision => _head.Revision + (FirstEpoch - _head.Epoch) / EpochGaps.EpochsPerChange;
+
+    /// <summary>
+    /// The epoch above which the restored cluster's views begin. It grows with the age of the backup, faster than a
+    /// cluster forms views, so the fencing tokens of a second restore from one backup exceed those of the first.
+    /// </summary>
+    public ulong Epoch => FirstEpoch + EpochGaps.MaxViewsWithin(date - _head.Date);
+
+    /// <summary>Why the backup cannot be restored; null if it can.</summary>
+    public string? RefusalReason
+    {
+        get
+        {
+            if (date < _head.Date - SecondsPerDay)
+                return "the clock of this machine is before the date of the backup; set the clock";
+            if (Epoch > EpochGaps.MaxEpoch)
+                return $"epoch {Epoch} is above the limit of {EpochGaps.MaxEpoch}; check the clock";
+            return null;
+        }
+    }
+
+    /// <summary>The epoch that gives the new generation its number. It does not depend on the current time.</summary>
+    private ulong FirstEpoch => Math.Max(_head.Epoch, afterEpoch) + EpochGaps.Restore;
+
+    private IEnumerable<LogEntry> Entries => backup.SelectMany(part => part.Entries);
+
+    /// <summary>Whether the backup's snapshot has audit records, or its log entries will create some.</summary>
+    public static bool HasAuditRecords(IReadOnlyList<BackupPart> backup) => backup.Any(part =>
+        part.Pieces.Any(chunk => !chunk.Audit.Bytes.IsEmpty)
+        || part.Entries.Any(entry => entry is { Level: >= FeatureLevel.AuditRecords, Command.Author: not null }));
+
+    /// <summary>
+    /// Returns the records of the node's new store. A node that is not a member in the file joins later, and gets no
+    /// replicated state.
+    /// </summary>
+    public IEnumerable<Record> CreateRecords(NodeId node, ClusterConfiguration cluster)
+    {
+        var generationNumber = new ViewId(FirstEpoch, Founder: default).Packed;
+        var role = cluster.MemberNodes.Contains(node) ? GenerationRole.Founder : GenerationRole.Joiner;
+        var incarnation = _head.Incarnations.ElementAtOrDefault(node.Index) + 1;
+        yield return StoreOwnership.CreateBootRecord(lastBoot: null, incarnation, FeatureLevel.Generations, node, cluster);
+        yield return new GenerationRecord(
+            new ClusterGeneration(generationNumber, Parent: 0, cluster.MemberNodes, NodeSet.Empty, role));
+        if (role == GenerationRole.Joiner) yield break;
+
+        yield return new PromiseRecord(Epoch, node, LastSeen: [], IsNew: true);
+        // At a lower level the next snapshot would be written without the records that its digest covers.
+        if (HasAuditRecords(backup))
+            yield return new LevelRecord(FeatureLevel.AuditRecords);
+        else if (_head.Snapshot.Cluster is not null || Entries.Any(entry => entry.Cluster is not null))
+            yield return new LevelRecord(FeatureLevel.Identity);
+        yield return new SnapshotRecord(Generation: 1, _head.Snapshot with { Cluster = null });
+        foreach (var (index, chunk) in backup.SelectMany(part => part.Pieces).Index())
+            yield return new SnapshotPieceRecord(Generation: 1, (ulong)index, chunk);
+        foreach (var entry in Entries) yield return new LogRecord(entry with { Cluster = null });
+    }
+}

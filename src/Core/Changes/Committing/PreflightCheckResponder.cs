@@ -1,0 +1,67 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Answers the <see cref="MemberPreflightCheck"/> of other nodes. It keeps one file per sender and has at most one check per
+/// sender in progress, so work cannot pile up on a machine that hangs.
+/// </summary>
+internal sealed class PreflightCheckResponder(ChangeContext context)
+{
+    private readonly List<Trial> _checks = [];
+
+    /// <summary>Stores a part of a file, and then asks for the next part or starts the check.</summary>
+    public void OnPart(NodeId from, TrialPart part, Effects effects)
+    {
+        if (part.View != context.View?.Id || context.Level < FeatureLevel.MemberTrials) return;
+        var check = _checks.Find(each => each.From == from);
+        var isBeingChecked = check is { CallId: not 0, Result: null };
+        if (isBeingChecked) return;
+        if (check is null || check.View != part.View || check.Id < part.Trial)
+        {
+            _checks.RemoveAll(each => each.From == from);
+            check = new Trial(from, part.View, part.Trial);
+            _checks.Add(check);
+        }
+
+        if (check.Id != part.Trial) return;
+        if (check.Result is { } result)
+        {
+            effects.Send(from, result);
+            return;
+        }
+
+        if (part.Index == check.Parts.Count) check.Parts.Add(part.Text);
+        if (check.Parts.Count < part.Count)
+        {
+            effects.Send(from, new TrialPartWanted(part.View, part.Trial, check.Parts.Count));
+            return;
+        }
+
+        check.CallId = context.NextId();
+        effects.Ask(new TryFile(check.CallId, string.Concat(check.Parts)));
+    }
+
+    /// <summary>Sends the result of this machine's check to the node that requested it.</summary>
+    public void OnFileChecked(FileTried reply, Effects effects)
+    {
+        if (_checks.Find(each => each.CallId == reply.Id) is not { } check) return;
+        check.Parts.Clear();
+        check.Result = new TrialResult(check.View, check.Id, reply.Error, reply.Doubt, reply.Key);
+        if (context.PresentNodes.Contains(check.From)) effects.Send(check.From, check.Result);
+    }
+
+    private sealed record Trial(NodeId From, ViewId View, long Id)
+    {
+        public List<string> Parts { get; } = [];
+
+        /// <summary>
+        /// The id of the call that checks the file on this machine, or zero until all parts have arrived.
+        /// </summary>
+        public long CallId { get; set; }
+
+        public TrialResult? Result { get; set; }
+    }
+}

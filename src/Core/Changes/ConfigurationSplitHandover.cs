@@ -1,0 +1,71 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Hands resources over cleanly when a member cannot apply a change of vital settings or addresses. Such a member
+/// splits the view, and the side without quorum would be fenced, so that side leaves instead
+/// (a-member-that-cannot-follow-a-change-hands-over). No coordinator plans for two configurations, so each leaving node
+/// stops its own resources.
+/// </summary>
+internal sealed class ConfigurationSplitHandover(ChangeContext context, RevisionFollower follower)
+{
+    /// <summary>How long to wait before leaving, because the lagging node may be about to catch up.</summary>
+    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(4);
+
+    /// <summary>
+    /// The time limit of a handover. Nothing is recovered during it, so a node whose stops fail or hang is excluded
+    /// after this time.
+    /// </summary>
+    private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(2);
+
+    // Since when members have run different settings, or null while they do not.
+    private Instant? _splitSince;
+    private bool _isLeaving;
+
+    public Connectivity? Connectivity { get; set; }
+
+    /// <summary>Makes this node leave if it is on the side of the split that would lose quorum.</summary>
+    public void LeaveIfOnLosingSide(Instant now, NodeSet lagging, Effects effects)
+    {
+        var cluster = context.Configuration;
+        var isSelfLagging = lagging.Contains(context.Self);
+        // The other nodes will use the previous addresses only for a moment longer.
+        var losesContact = isSelfLagging && follower.ChangesAddresses;
+        var otherSide = FindNodesWithOtherSettings(isSelfLagging ? context.PresentNodes - lagging : context.PresentNodes & lagging, losesContact);
+        var isSplit = !otherSide.IsEmpty && context is { IsQuorate: true, Level: >= FeatureLevel.MemberTrials };
+        if (isSplit) _splitSince ??= now;
+        else _splitSince = null;
+        if (_splitSince is not { } since || now - since > MaxDuration) return;
+        effects.Raise(new DifferencesExpected());
+        if (_isLeaving || (now - since < GracePeriod && !losesContact)) return;
+        // If either side could keep quorum, as in a pair, the side with the newer revision stays.
+        if (!WouldHaveQuorum(otherSide) || (!isSelfLagging && WouldHaveQuorum(context.PresentNodes - otherSide))) return;
+        _isLeaving = true;
+        effects.Raise(new RevisionProgress(
+            $"{(isSelfLagging ? "this node" : "a quorum")} cannot run change {follower.NewestRevision} of the configuration, so this "
+            + "node stops its resources and leaves", IsError: true));
+        // Do not restart a node that may start alone, because it would fence the others.
+        effects.Raise(new LeaveAloneRequired(Restarts: !Authority.MayStartAlone(cluster)));
+    }
+
+    /// <summary>
+    /// Returns those of the nodes whose heartbeats (<c>Connectivity.Said</c>) show other settings than this node's.
+    /// Only vital settings count, unless <paramref name="inAnySetting"/> is true.
+    /// </summary>
+    private NodeSet FindNodesWithOtherSettings(NodeSet nodes, bool inAnySetting)
+    {
+        if (Connectivity is not { } connectivity) return NodeSet.Empty;
+        var reachable = nodes & connectivity.Hears;
+        var ownConfiguration = context.Configuration;
+        return inAnySetting
+            ? reachable.Where(node => connectivity.Said[node.Index].Configuration != SettingList.Of(ownConfiguration).Hash)
+            : connectivity.FindDifferingPeers(reachable, ownConfiguration);
+    }
+
+    private bool WouldHaveQuorum(NodeSet nodes) => (nodes & context.Configuration.MemberNodes) is { IsEmpty: false } members
+        && new QuorumForecast(context.Quorum, MembersReachingWitness: null).WouldHaveQuorum(context.Configuration, members);
+}

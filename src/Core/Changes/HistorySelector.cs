@@ -1,0 +1,228 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Decides which history of the cluster this node follows. When a peer presents a descendant of this node's history,
+/// the node either joins it or stands down. When other nodes run the cluster with an unrelated history, the node stands
+/// down unless its own history is in service too. Each such decision is persisted, and takes effect in a new
+/// incarnation.
+/// </summary>
+internal sealed class HistorySelector(ChangeContext context)
+{
+    // Stores the evidence: the cluster id and generation number that this node belongs to.
+    private readonly EvidenceWriter _evidenceWriter = new(context);
+    private Started _started = new(Incarnation: 0, Records: []);
+
+    // Whether the node started with a stored history, or has had quorum as a member since.
+    private bool _hasHistory;
+
+    // Whether this node's own history is in service, according to the last quorum decision.
+    private bool _isServing;
+    private bool _hasDroppedRevision;
+
+    // The id of the timer after which the node yields to a rival history, or zero if none is pending.
+    private long _yieldTimerId;
+
+    // Why this incarnation must end, or null while no decision has been written.
+    private string? _restartReason;
+
+    /// <summary>Whether a decision has been written, so that this incarnation is only waiting to end.</summary>
+    public bool IsRestarting => _restartReason is not null;
+
+    /// <inheritdoc cref="EvidenceWriter.Failure"/>
+    public Finding? EvidenceWriteFailure => _evidenceWriter.Failure;
+
+    /// <summary>
+    /// Whether this node must stand down ("yield"): other nodes serve an unrelated (rival) history, and nobody is known
+    /// to serve this node's.
+    /// </summary>
+    private bool MustYieldToRival =>
+        context.Rivals is { Serving.IsEmpty: false, IsOwnServed: false } && !_isServing && !_started.HasStoodDown;
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case GenerationStored when input.From == context.Self && _restartReason is { } reason:
+                effects.Raise(new GenerationEnded(reason));
+                return;
+            case not null when IsRestarting:
+                return;
+            case Started started:
+                OnStarted(started, effects);
+                return;
+            case ClusterIdentified identified:
+                UpdateEvidence(identified.Cluster, effects);
+                return;
+            case PeerDiffers { Cluster: not 0 } peer when HasForeignRevision(peer.Cluster):
+                OnForeignRevision(peer, effects);
+                return;
+            case EvidenceKept kept:
+                _evidenceWriter.OnWriteCompleted(kept, effects);
+                return;
+            case QuorumDecided decided:
+                OnQuorumDecided(decided, effects);
+                return;
+            case RivalsChanged:
+                UpdateYieldTimer(effects);
+                return;
+            case NewerGenerationSeen { Generation: var next } when _started.Speaks.Contains(FeatureLevel.Generations):
+                if (ChooseRoleIn(next) is { } role) EnterGeneration(next, role, effects);
+                return;
+            case RivalsGone:
+                OnRivalsGone(effects);
+                return;
+            case ChangeTimer timer when timer.Id == _yieldTimerId:
+                YieldToRival(effects);
+                return;
+            case ChangeTimer timer:
+                _evidenceWriter.OnTimer(timer, effects);
+                return;
+            default:
+                return;
+        }
+    }
+
+    private void OnForeignRevision(PeerDiffers peer, Effects effects)
+    {
+        _hasDroppedRevision = true;
+        DropForeignRevision(peer, effects);
+    }
+
+    private void OnQuorumDecided(QuorumDecided decided, Effects effects)
+    {
+        _hasHistory |= decided.Quorate && !context.IsRemote;
+        _isServing = !decided.IsLost;
+        UpdateYieldTimer(effects);
+    }
+
+    private void OnRivalsGone(Effects effects)
+    {
+        effects.Delete(new RecordRange(YieldRecord.Wire.Tag, First: 0, Last: 0));
+        EndIncarnation("no longer stands down, because no unrelated history is served", effects);
+    }
+
+    private void OnStarted(Started started, Effects effects)
+    {
+        _started = started with { Records = [] };
+        _hasHistory = started.History is { IsNew: false };
+        if (started is { Cluster: { } storedCluster, HasStoodDown: false }) UpdateEvidence(storedCluster, effects);
+    }
+
+    private void DropForeignRevision(PeerDiffers peer, Effects effects)
+    {
+        effects.Raise(new RevisionProgress(
+            $"change {context.Revision} in the cluster file is of another history than that of "
+            + $"{context.LastNameOf(peer.Node)}, so this node drops it", IsError: true));
+        _evidenceWriter.StartWrite(new Evidence(peer.Cluster, context.GenerationNumber), dropsRevision: true, effects);
+    }
+
+    /// <summary>
+    /// Starts or cancels the wait before yielding. The node waits one token, because a booting node may hear from the
+    /// other history before it hears from its own peers. It gains no quorum meanwhile.
+    /// </summary>
+    private void UpdateYieldTimer(Effects effects)
+    {
+        if (!MustYieldToRival)
+        {
+            _yieldTimerId = 0;
+        }
+        else if (_yieldTimerId == 0)
+        {
+            _yieldTimerId = context.NextId();
+            effects.After(context.Configuration.Timing.Token, new ChangeTimer(_yieldTimerId));
+        }
+    }
+
+    /// <summary>
+    /// Whether the cluster file carries a revision number from another history. That number would keep the node from
+    /// applying the cluster's revision, which may be lower.
+    /// </summary>
+    private bool HasForeignRevision(ulong cluster) =>
+        !_hasDroppedRevision && context is { Cluster: null, Revision: > 0 }
+        && _started.HasLeftoverClusterFile && _started.IsEvidenceForeignTo(cluster);
+
+    /// <summary>
+    /// Writes the cluster id and generation beside the cluster file if they have changed. Logs an error if the node has
+    /// moved from another cluster into a newly founded one.
+    /// </summary>
+    private void UpdateEvidence(ClusterIdentity cluster, Effects effects)
+    {
+        var previousClusterId = _started.Evidence.Cluster;
+        var evidence = new Evidence(cluster.Id, context.GenerationNumber);
+        if (evidence == _started.Evidence) return;
+        _evidenceWriter.StartWrite(evidence, dropsRevision: false, effects);
+        if (cluster.IsOriginal && previousClusterId != 0 && previousClusterId != cluster.Id)
+            effects.Raise(new RevisionProgress(
+                $"this node was in cluster {ClusterIdentity.FormatId(previousClusterId)}, and is now in cluster "
+                + $"{ClusterIdentity.FormatId(cluster.Id)}, which was founded on empty data directories; 'ocf cluster "
+                + "restore' brings back a backup of the former", IsError: true));
+    }
+
+    /// <summary>
+    /// Returns this node's role in a newer generation, or null to ignore that generation. A restore does not affect a
+    /// node that has history or quorum, so that a mistaken restore on one node cannot stop a running cluster.
+    /// </summary>
+    private GenerationRole? ChooseRoleIn(ClusterGeneration next)
+    {
+        if (context.Generation?.Role == GenerationRole.StoodDown) return null;
+        // A restore loses no nodes, whereas a recovery names the nodes that it gives up.
+        var isRestore = next.Lost.IsEmpty;
+        if (isRestore && (_hasHistory || context.IsQuorate)) return null;
+        if (!_hasHistory) return GenerationRole.Joiner;
+        var isFounder = next.Founders.Contains(context.Self)
+            && (next.Parent == context.GenerationNumber || next.IsFromSameRecoveryAs(context.Generation));
+        return isFounder ? GenerationRole.Founder : GenerationRole.StoodDown;
+    }
+
+    /// <summary>Stores the generation with this node's role in it, and ends this incarnation.</summary>
+    private void EnterGeneration(ClusterGeneration next, GenerationRole role, Effects effects)
+    {
+        // Omit the fields of a protocol level that this node does not support.
+        if (!_started.Speaks.Contains(FeatureLevel.Ancestry)) next = next with { Ancestors = [], Date = 0 };
+        effects.Write(new GenerationRecord(next with { Role = role }));
+        EndIncarnation(
+            role == GenerationRole.StoodDown
+                ? "stands down, because the cluster was recovered without it"
+                : "joins a cluster that was recovered or restored",
+            effects);
+    }
+
+    /// <summary>
+    /// Gives way to the history that other nodes run. A joiner with an empty store has nothing to keep, so it joins
+    /// them; any other node stands down. A store below protocol level 4 is left unchanged, so that its release can
+    /// still read it.
+    /// </summary>
+    private void YieldToRival(Effects effects)
+    {
+        if (!_hasHistory && context.Cluster is null && context.Generation?.Role == GenerationRole.Joiner)
+        {
+            if (context.Rivals.Generation is { } servedGeneration)
+            {
+                EnterGeneration(servedGeneration, GenerationRole.Joiner, effects);
+                return;
+            }
+
+            effects.Delete(new RecordRange(GenerationRecord.Wire.Tag, First: 0, Last: 0));
+            EndIncarnation("joins the cluster that runs, instead of one that was restored", effects);
+        }
+        else if (Math.Max(_started.Level, context.Level) >= FeatureLevel.Identity && !context.IsRemote)
+        {
+            effects.Write(new YieldRecord(context.GenerationNumber, context.Rivals.Serving));
+            EndIncarnation("stands down, because other nodes run the cluster with an unrelated history", effects);
+        }
+    }
+
+    /// <summary>
+    /// Ends this incarnation once the decision is durable. The message to itself arrives only after the writes that
+    /// precede it are on disk.
+    /// </summary>
+    private void EndIncarnation(string reason, Effects effects)
+    {
+        _restartReason = reason;
+        effects.Send(context.Self, new GenerationStored());
+    }
+}

@@ -1,0 +1,130 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Tracks the nodes whose machines cannot apply a committed revision (paper 4.7). Each such node reports this to all
+/// others, even those outside its view, so that every node's status shows it. Resources prefer the other members.
+/// </summary>
+internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower follower)
+{
+    private static readonly FindingKind OwnLagFinding = new(
+        "change-not-applied", "cannot run change {revision} of the configuration: {why}; {remedy}",
+        "fix that, or see 'ocf config rollback'");
+
+    private static readonly FindingKind PeerLagFinding = new(
+        "peer-change-not-applied",
+        "knows that {peer} cannot run change {revision} of the configuration: {why}; {remedy}",
+        "fix that, or see 'ocf config rollback'") { Form = FindingForm.Shared };
+
+    /// <summary>
+    /// A file access counts as hung after this time plus one token. The sum is less than the time for which peers
+    /// tolerate a different configuration.
+    /// </summary>
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(4);
+
+    // One entry for each lagging node: its last report, when it began to lag, and when that report arrived.
+    private readonly List<(NodeId Node, RevisionFailed Report, Instant Since, Instant At)> _lags = [];
+
+    // The follower's current file access and when it began. The id is zero if there is none.
+    private (long Id, Instant Since) _fileCall;
+    private NodeSet _avoidedNodes;
+
+    // No node is avoided before this time, because all nodes lagged until shortly before.
+    private Instant _avoidanceSuspendedUntil;
+    private long _checkTimerId;
+
+    public Connectivity? Connectivity { get; set; }
+
+    public NodeSet Nodes => _lags.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node);
+
+    public IEnumerable<Finding> Findings =>
+        from lag in _lags
+        select lag.Node == context.Self
+            ? OwnLagFinding.Of($"{lag.Report.Revision}", lag.Report.Why)
+            : PeerLagFinding.About(context.LastNameOf(lag.Node), $"{lag.Report.Revision}", lag.Report.Why);
+
+    public void RecordReport(Instant now, NodeId node, RevisionFailed report)
+    {
+        var index = _lags.FindIndex(each => each.Node == node);
+        if (report.Why == "") _lags.RemoveAll(each => each.Node == node);
+        else if (index < 0) _lags.Add((node, report, now, now));
+        else _lags[index] = (node, report, _lags[index].Since, now);
+    }
+
+    /// <summary>
+    /// Starts the check timer if needed; called after each step. The timer runs only while this node applies a
+    /// revision, or some node lags.
+    /// </summary>
+    public void StartTimerIfNeeded(Instant now, Effects effects)
+    {
+        if (follower.PendingFileCallId != _fileCall.Id) _fileCall = (follower.PendingFileCallId, now);
+        if (_checkTimerId != 0) return;
+        var isIdle = _fileCall.Id == 0 && _lags.Count == 0 && _avoidedNodes.IsEmpty && follower.FailureReason is null;
+        if (isIdle) return;
+        _checkTimerId = context.NextId();
+        effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_checkTimerId));
+    }
+
+    /// <summary>
+    /// Handles the check timer: reports this node's own lag to the others, and updates the nodes to avoid.
+    /// </summary>
+    /// <returns>False if the timer does not belong to this class.</returns>
+    public bool TryHandleTimer(Instant now, ChangeTimer timer, Effects effects)
+    {
+        if (timer.Id != _checkTimerId) return false;
+        _checkTimerId = 0;
+        var cluster = context.Configuration;
+        var isFileCallHung = _fileCall.Id != 0 && now - _fileCall.Since > cluster.Timing.Token + CallTimeout;
+        var ownReport = new RevisionFailed(
+            follower.NewestRevision, isFileCallHung ? "the access to its cluster file or key hangs" : follower.FailureReason ?? "");
+        var peersSupportReports = context.Level >= FeatureLevel.MemberTrials;
+        if (peersSupportReports && (ownReport.Why != "" || Nodes.Contains(context.Self)))
+            effects.Send(cluster.AllNodes - context.Self, ownReport);
+        RecordReport(now, context.Self, ownReport);
+        // Forget the reports that are no longer repeated.
+        _lags.RemoveAll(each => now - each.At > cluster.Timing.Patience);
+        if (peersSupportReports) UpdateAvoidedNodes(now, effects);
+        return true;
+    }
+
+    /// <summary>
+    /// Reports which lagging nodes resources should avoid. When all nodes lag, they notice it and catch up at slightly
+    /// different times, and no resource should move because of that.
+    /// </summary>
+    private void UpdateAvoidedNodes(Instant now, Effects effects)
+    {
+        var token = context.Configuration.Timing.Token;
+        var avoided = NodeSet.Empty;
+        if (context.IsQuorate && Nodes.Contains(context.PresentNodes))
+            _avoidanceSuspendedUntil = now + RevisionFollower.RetryInterval + token + CallTimeout;
+        foreach (var lag in _lags)
+            if (now >= _avoidanceSuspendedUntil && now - lag.Since >= token && HasPeerAhead(lag.Node))
+                avoided += lag.Node;
+        if (avoided == _avoidedNodes) return;
+        _avoidedNodes = avoided;
+        effects.Raise(new LaggingNodesChanged(avoided));
+    }
+
+    /// <summary>
+    /// Whether some member has applied the revision that the lagging node cannot. A member that has reported no failure
+    /// may only be slower, so its heartbeat must show different settings
+    /// (a-node-hands-over-only-to-one-that-has-the-change).
+    /// </summary>
+    private bool HasPeerAhead(NodeId lagging)
+    {
+        if (Connectivity is not { } connectivity || !(connectivity.Hears + context.Self).Contains(lagging)) return true;
+        var others = (context.PresentNodes - Nodes) & (connectivity.Hears + context.Self);
+        var settingsHash = connectivity.Said[lagging.Index].Configuration;
+        return !others.Where(node => connectivity.Said[node.Index].Configuration != settingsHash).IsEmpty;
+    }
+}
+
+/// <summary>
+/// Reports that the sender cannot apply a committed revision. It is repeated at the heartbeat interval.
+/// </summary>
+/// <param name="Why">The reason; empty once the sender no longer lags.</param>
+[Wire(40, 20), Since(FeatureLevel.MemberTrials)]
+internal sealed partial record RevisionFailed(ulong Revision, [Max(600)] string Why) : Message;

@@ -1,0 +1,82 @@
+using Ocf.Kernel;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Serves the <see cref="CancelProcedure"/> requests of this node's clients. It only marks the procedure as cancelled.
+/// The driver ends it, because only the driver knows whether a revision is about to enter the log.
+/// </summary>
+internal sealed class CancellationRequestHandler(ChangeContext context, RevisionFollower follower, ProcedureDriver driver)
+{
+    private readonly List<Call> _calls = [];
+
+    public int Count => _calls.Count;
+
+    public void Step(in Input input, Effects effects)
+    {
+        if (input.Event is CancelProcedure request) OnRequest(request, effects);
+        if (input.Event is not ChangeTimer timer || _calls.Find(each => each.TimerId == timer.Id) is not { } call) return;
+        CompleteCall(call, CreateAnswer(ChangeOutcome.Unknown, $"timed out: '{call.Goal.Command}' has not ended yet"), effects);
+    }
+
+    public void Advance(Effects effects)
+    {
+        if (_calls.Count == 0) return;
+        foreach (var call in _calls.ToArray())
+            if (AdvanceCall(call, effects) is { } answer)
+                CompleteCall(call, answer, effects);
+    }
+
+    private void OnRequest(CancelProcedure request, Effects effects)
+    {
+        var answer = ChangeQueue.FindRefusal(context, request.Timeout, Count) ?? FindClusterRefusal();
+        if (answer is not null || driver.LatestProcedure is not { IsOpen: true } openProcedure)
+        {
+            effects.Answer(request.Call, answer ?? CreateAnswer(ChangeOutcome.Unchanged, "no procedure is under way"));
+            return;
+        }
+
+        _calls.Add(new Call(request, openProcedure.Goal, context.NextId()));
+        effects.After(request.Timeout, new ChangeTimer(_calls[^1].TimerId));
+    }
+
+    /// <summary>Returns the refusal if the cluster cannot cancel anything now; else null.</summary>
+    private ChangeDecided? FindClusterRefusal()
+    {
+        if (!context.IsQuorate) return CreateAnswer(ChangeOutcome.Unavailable, "this node has no quorum; see 'ocf status'");
+        if (context.Level < FeatureLevel.Cancellations)
+            return CreateAnswer(ChangeOutcome.Refused, $"that needs protocol level {FeatureLevel.Cancellations}");
+        return null;
+    }
+
+    /// <summary>Advances one cancellation. Returns its answer, or null while it must wait.</summary>
+    private ChangeDecided? AdvanceCall(Call call, Effects effects)
+    {
+        var command = call.Goal.Command;
+        if (driver.LatestProcedure is not { } procedure || procedure.Goal != call.Goal)
+            return CreateAnswer(ChangeOutcome.Unknown, $"another procedure has followed '{command}'; see 'ocf status'");
+        if (procedure.State == ProcedureState.Done) return CreateAnswer(ChangeOutcome.Refused, $"'{command}' has finished");
+        if (!procedure.IsOpen) return CreateAnswer(ChangeOutcome.Committed, $"'{command}' is cancelled{GetFollowUpAdvice(call.Goal)}");
+        if (follower.RunningFile is null || !follower.IsIdleOrAwaitingRemoval) return null;
+        if (!driver.CanCancel)
+            return CreateAnswer(ChangeOutcome.Refused, $"'{command}' has changed the configuration, and has to finish");
+        if (call.Request.IsDryRun) return CreateAnswer(ChangeOutcome.Acceptable, $"'{command}' would be cancelled");
+        if (!procedure.IsCancelled && !driver.IsStoring && context.IsStateCurrent)
+            driver.Store(procedure with { IsCancelled = true }, effects);
+        return null;
+    }
+
+    private static string GetFollowUpAdvice(ProcedureGoal goal) =>
+        goal.Kind == ProcedureKind.RemoveNode ? $"; start {goal.Name} again if it has left" : "";
+
+    private void CompleteCall(Call call, ChangeDecided answer, Effects effects)
+    {
+        _calls.Remove(call);
+        effects.Answer(call.Request.Call, answer);
+    }
+
+    private ChangeDecided CreateAnswer(ChangeOutcome outcome, string text) =>
+        new(outcome, context.Revision, [new Objection(text)], RestartsFor: [], Reloadable: []);
+
+    private sealed record Call(CancelProcedure Request, ProcedureGoal Goal, long TimerId);
+}

@@ -1,0 +1,144 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// A round of the procedure that rotates the cluster key: store the new key on all nodes, commit a revision with both
+/// keys, commit one with only the new key, and delete the old key. The cluster keeps working between any two of these
+/// steps.
+/// </summary>
+/// <param name="isArbiterWaitOver">The wait for arbiters is over, so a forced rotation continues without them.</param>
+internal sealed class KeyRotationRound(ProcedureDependencies dependencies, Procedure procedure, bool isCheck, bool isArbiterWaitOver)
+    : ProcedureRound(dependencies, procedure, isCheck)
+{
+    private readonly NodeId[] _nodes = [.. dependencies.Context.PresentNodes];
+
+    // For each action that has been sent: the result from each of the nodes, or null until that node answers.
+    private readonly SortedList<KeyAction, KeyResult?[]> _results = [];
+
+    // The id of the call that generates the new key, or zero before it is made; and its reply.
+    private long _keyGenerationCallId;
+    private KeyMade? _generatedKey;
+
+    /// <summary>
+    /// Returns the addresses of the cluster's arbiters, in the format of <see cref="KeyResult.Arbiters"/>.
+    /// </summary>
+    public static IEnumerable<string> GetArbiterAddresses(ClusterConfiguration cluster) =>
+        cluster.ArbitratedTickets.SelectMany(ticket => ticket.Arbiters).Append(cluster.Quorum.Device?.Arbiter)
+            .OfType<ArbiterAddress>().Select(each => $"{each.Host}:{each.Port}");
+
+    public override void Handle(Event @event)
+    {
+        base.Handle(@event);
+        if (@event is KeyMade reply && reply.Id == _keyGenerationCallId) _generatedKey = reply;
+    }
+
+    protected override RoundResult? Run(ParsedFile running, Effects effects)
+    {
+        if (running.KeyFiles is not [var key, ..]) return EndWithReason(RoundResult.Refused, "the cluster file names no key");
+        // The running keys show the step: the old key alone, both keys, or the new key alone. An empty NewKey means
+        // that the round generates the key.
+        var isFirstStep = key == Goal.OldKey && key != Goal.NewKey;
+        var hasBothKeys = running.KeyFiles.Count > 1;
+        var wantsAnotherKey = isFirstStep || (Goal.NewKey != "" && Goal.NewKey != key);
+        if (hasBothKeys && wantsAnotherKey)
+            return EndWithReason(
+                RoundResult.Refused, $"the rotation to {key} is unfinished; first run it again without --key");
+        // Once the first revision is committed the rotation must finish, so an obstacle then only delays it.
+        var resultOnObstacle = isFirstStep || IsCheck ? RoundResult.Blocked : RoundResult.Again;
+        if (RunOnAllNodes(KeyAction.Inspect, file: "", effects) is not { } reports) return null;
+        if (DescribeFailures(reports) is { } failure)
+            return EndWithReason(IsCheck && reports.Any(each => each.IsTransient) ? RoundResult.Again : resultOnObstacle, failure);
+        Remarks.Clear();
+        Remarks.AddRange(FindAbsentNodeObjections());
+        if (!IsCheck || isFirstStep) Remarks.AddRange(FindUnreachedArbiterObjections(reports, isFirstStep));
+        if (HasBlockingObjection) return resultOnObstacle;
+        // A check goes on only to validate the first revision, which it can do only if the new key exists already.
+        var canValidateFirstRevision = isFirstStep && Goal.NewKey != "";
+        if (IsCheck && !canValidateFirstRevision) return RoundResult.Acceptable;
+        if (isFirstStep) return IntroduceNewKey(running, reports, effects);
+        return hasBothKeys
+            ? EditAndSubmit(id => new EditKeys(id, running.Content, key, PreviousKey: ""), resultOnObstacle, effects)
+            : DeleteOldKey(effects);
+    }
+
+    /// <summary>Objects to each absent node, because it would miss the new key.</summary>
+    private IEnumerable<Objection> FindAbsentNodeObjections() => (Cluster.AllNodes - Context.PresentNodes).Select(node =>
+        ChangeRules.FindOldKeyObjection(Cluster, node) ?? new Objection(
+            $"{Cluster.NameOf(node)} is away and would miss the new key, and could return only by 'ocf cluster "
+            + "destroy' and 'ocf node add'; start all nodes", CanBeForced: true));
+
+    /// <summary>
+    /// Objects to each arbiter that no node reaches. An arbiter can learn the new key only through the old one, and
+    /// would otherwise refuse the cluster.
+    /// </summary>
+    private IEnumerable<Objection> FindUnreachedArbiterObjections(KeyResult[] reports, bool isFirstStep) =>
+        GetArbiterAddresses(Cluster).Except(reports.SelectMany(each => each.Arbiters))
+            .Select(arbiter => new Objection(
+                $"no node reaches the arbiter {arbiter}, which would miss the new key; start it, or afterwards run "
+                + "'ocf arbiter request', and 'admit' with --force there", CanBeForced: isFirstStep || isArbiterWaitOver));
+
+    /// <summary>
+    /// Generates the new key and stores it on all nodes, unless the goal names one. Then submits the revision with both
+    /// keys.
+    /// </summary>
+    private RoundResult? IntroduceNewKey(ParsedFile running, KeyResult[] reports, Effects effects)
+    {
+        if (Goal.NewKey == "")
+        {
+            if (_keyGenerationCallId == 0)
+            {
+                _keyGenerationCallId = Context.NextId();
+                effects.Ask(new MakeKey(
+                    _keyGenerationCallId, Goal.OldKey, Context.Revision, [.. reports.Select(each => each.PublicKey)]));
+            }
+            if (_generatedKey is null) return null;
+            if (_generatedKey.Error != "") return EndWithReason(RoundResult.Refused, _generatedKey.Error);
+            if (RunOnAllNodes(KeyAction.Store, _generatedKey.File, effects) is not { } stored) return null;
+            if (DescribeFailures(stored) is { } failure)
+                return EndWithReason(
+                    stored.Any(each => each.IsTransient) ? RoundResult.Blocked : RoundResult.Refused,
+                    $"the new key was not stored on {failure}; try again, or copy a key yourself and give --key");
+        }
+
+        return EditAndSubmit(
+            id => new EditKeys(id, running.Content, _generatedKey?.File ?? Goal.NewKey, Goal.OldKey), RoundResult.Refused,
+            effects);
+    }
+
+    private RoundResult? DeleteOldKey(Effects effects)
+    {
+        if (Dependencies.Tombstones.MustKeepOldKey)
+            return EndWithReason(RoundResult.Again, "the old key is being kept for a removed node");
+        if (RunOnAllNodes(KeyAction.Delete, Goal.OldKey, effects) is not { } deleted) return null;
+        if (DescribeFailures(deleted) is not { } failure) return RoundResult.Reached;
+        return deleted.Any(each => each.IsTransient)
+            ? EndWithReason(RoundResult.Again, failure)
+            : EndWithReason(RoundResult.Reached, $"delete the old key {Goal.OldKey} yourself on {failure}");
+    }
+
+    /// <summary>Returns the errors with the names of their nodes, or null if all nodes succeeded.</summary>
+    private string? DescribeFailures(KeyResult[] results) => results.All(each => each.Error == "")
+        ? null
+        : string.Join("; ", _nodes.Zip(results).Where(each => each.Second.Error != "")
+            .Select(each => $"{Cluster.NameOf(each.First)}: {each.Second.Error}"));
+
+    /// <summary>Sends the action to every node at the first call, and returns their results.</summary>
+    /// <returns>Null until every node has answered while running this revision or a later one.</returns>
+    private KeyResult[]? RunOnAllNodes(KeyAction action, string file, Effects effects)
+    {
+        if (!_results.TryGetValue(action, out var results))
+        {
+            results = new KeyResult?[_nodes.Length];
+            _results[action] = results;
+            foreach (var (i, node) in _nodes.Index())
+                Dependencies.KeyRelay.Send(
+                    node, new KeyStep(action, Context.Revision, file, _generatedKey?.Envelopes[i] ?? default), effects,
+                    (result, _) => results[i] = result);
+        }
+
+        return results.Contains(null) ? null : [.. results.OfType<KeyResult>()];
+    }
+}

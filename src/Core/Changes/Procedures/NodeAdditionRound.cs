@@ -1,0 +1,28 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// A round of the procedure that adds a node. It commits a single revision, once the <see cref="LearnerConnectivityCheck"/> has
+/// succeeded.
+/// </summary>
+internal sealed class NodeAdditionRound(ProcedureDependencies dependencies, Procedure procedure, bool isCheck)
+    : ProcedureRound(dependencies, procedure, isCheck)
+{
+    protected override RoundResult? Run(ParsedFile running, Effects effects)
+    {
+        if (Goal.Node is not { } node) return EndWithReason(RoundResult.Refused, "the request names no node");
+        if (Cluster.FindNode(node.Name) == node.Id)
+        {
+            // The node is configured already, so it only remains to wait until it is a voting member.
+            if (Context.PresentNodes.Contains(node.Id) && AreVotesInForce) return RoundResult.Reached;
+            return IsCheck
+                ? RoundResult.Acceptable
+                : EndWithReason(RoundResult.Again, $"{node.Name} is added but no member; see its log");
+        }
+        if (running.KeyFiles is [var key, ..] && key != Goal.OldKey)
+            return EndWithReason(RoundResult.Refused, $"the key has been replaced since {node.Name} was invited");
+        return EditAndSubmit(id => new EditInNode(id, running.Content, node, Goal.Zone), RoundResult.Refused, effects);
+    }
+}

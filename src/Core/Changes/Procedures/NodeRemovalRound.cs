@@ -1,0 +1,107 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// A round of the procedure that removes a node: drain the node, make it leave, and commit one revision without it. No
+/// command can start the node again once it has left. So the round first checks for anything that would block the
+/// change, cost the quorum or stop a service (a-refused-removal-stops-nothing), and checks again after the resources
+/// have moved (a-removal-is-given-up-if-a-resource-starts-nowhere-else).
+/// </summary>
+/// <param name="checkStack">This node's components if the round is only a check; else null.</param>
+internal sealed class NodeRemovalRound(ProcedureDependencies dependencies, Procedure procedure, Stack? checkStack)
+    : ProcedureRound(dependencies, procedure, isCheck: checkStack is not null)
+{
+    // The command that makes the node leave, and the event that reports its end.
+    private OperatorCommand? _leaveCommand;
+    private RemovalLeaveEnded? _leaveEnded;
+
+    // The result of validating or committing the file without the node; null while that is in progress.
+    private RoundResult? _changeResult;
+
+    // The request for the resource manager's forecast of the leave, and its answer.
+    private RemovalConsidered? _forecastRequest;
+    private RemovalForeseen? _forecast;
+
+    private string QuorumLossMessage => $"the others would have no quorum without {Goal.Name}; bring back what 'ocf quorum' "
+        + $"shows as missing, or first run: ocf node votes {Goal.Name} 0";
+
+    public override void Handle(Event @event)
+    {
+        base.Handle(@event);
+        if (@event is RemovalForeseen forecast && forecast.Question == _forecastRequest) _forecast ??= forecast;
+        if (@event is RemovalLeaveEnded ended && ReferenceEquals(ended.Leave, _leaveCommand)) _leaveEnded = ended;
+    }
+
+    protected override RoundResult? Run(ParsedFile running, Effects effects)
+    {
+        if (Cluster.FindNode(Goal.Name) is not { } node)
+            return AreVotesInForce ? RoundResult.Reached : EndWithReason(RoundResult.Again, "not all members run the change yet");
+        if (node == Context.Self && IsCheck)
+            return EndWithReason(RoundResult.Refused, $"this is {Goal.Name}; run the command on a node that stays");
+        var isPresent = Context.PresentNodes.Contains(node);
+        if (isPresent && !IsCheck) return MakeNodeLeave(node, effects);
+        _changeResult ??= EditAndSubmit(id => new EditOutNode(id, running.Content, Goal.Name), RoundResult.Blocked, effects);
+        // If the node is still present, this round is only a check. It goes on to check the leave, unless the change
+        // has an objection that cannot be forced.
+        var shouldCheckLeave = isPresent && _changeResult is RoundResult.Acceptable or RoundResult.Blocked
+            && Remarks.TrueForAll(each => each.CanBeForced);
+        return shouldCheckLeave ? CheckLeave(node, effects) : _changeResult;
+    }
+
+    /// <summary>
+    /// Asks the resource manager what would happen if the node left. Returns null until it has answered.
+    /// </summary>
+    private RoundResult? CheckLeave(NodeId node, Effects effects)
+    {
+        // Only the standard resource manager can make that forecast.
+        if (checkStack is not null && checkStack.Of<IManager>() is not ResourceManager)
+            return EndWithReason(RoundResult.Refused, ChangeRules.CreateStillMemberObjection(Goal.Name).Why);
+        if (_forecastRequest is null)
+        {
+            _forecastRequest = new RemovalConsidered(node, IsDraining: !IsCheck);
+            effects.Raise(_forecastRequest);
+        }
+        if (_forecast is not var (_, obstacle, unplaceableResources)) return null;
+        if (obstacle == LeaveObstacle.None)
+        {
+            foreach (var id in unplaceableResources)
+                Remarks.Add(new($"no other node would run '{id}'; see 'ocf why {id}'", CanBeForced: true));
+        }
+
+        return obstacle switch
+        {
+            LeaveObstacle.StillDraining => EndWithReason(RoundResult.Again, $"the resources of {Goal.Name} are still moving"),
+            LeaveObstacle.Unmanaged => EndWithReason(
+                RoundResult.Refused,
+                $"{Goal.Name} would leave resources running that are unmanaged or in maintenance; end that first"),
+            LeaveObstacle.Quorum => EndWithReason(IsCheck ? RoundResult.Refused : RoundResult.Blocked, QuorumLossMessage),
+            LeaveObstacle.FailedStop =>
+                EndWithReason(RoundResult.Refused, $"{Goal.Name} could not stop all its resources; see 'ocf status'"),
+            _ => HasBlockingObjection ? RoundResult.Refused : RoundResult.Acceptable,
+        };
+    }
+
+    /// <summary>
+    /// Makes the node leave, after checking the quorum again because another member may have gone since the first
+    /// check. The round ends with the view that lacks the node.
+    /// </summary>
+    private RoundResult? MakeNodeLeave(NodeId node, Effects effects)
+    {
+        if (_leaveEnded is { Outcome: var outcome, Why: var reason })
+            return EndWithReason(outcome == OperatorOutcome.Refused ? RoundResult.Refused : RoundResult.Again, reason);
+        if (_leaveCommand is not null) return null;
+        if (!Context.KeepsQuorumWithout(node)) return EndWithReason(RoundResult.Blocked, QuorumLossMessage);
+        var checkResult = CheckLeave(node, effects);
+        if (checkResult != RoundResult.Acceptable) return checkResult;
+        _leaveCommand = new OperatorCommand(OperatorAction.Leave, node, Resource: 0)
+        {
+            Patience = Procedure.Timeout, IsForced = Procedure.IsForced, IsForRemoval = true,
+        };
+        effects.Raise(new RemovalLeaveWanted(_leaveCommand));
+        return null;
+    }
+}

@@ -1,0 +1,182 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Serves the <see cref="RunProcedure"/> requests of this node's clients. A request waits for the running procedure and
+/// is checked only afterwards, because two removals that are each safe could together cost the quorum
+/// (two-removals-take-turns).
+/// </summary>
+internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDriver driver)
+{
+    private readonly List<Call> _calls = [];
+    private long _timerId;
+
+    public int Count => _calls.Count;
+
+    public void Step(in Input input, Effects effects)
+    {
+        if (input.Event is RunProcedure request) OnRequest(input.Now, request, effects);
+        foreach (var call in _calls) call.CheckRound?.Handle(input.Event);
+        if (input.Event is not ChangeTimer timer || timer.Id != _timerId) return;
+        // Discard the finished checks at each tick of the timer, so that waiting requests are checked again.
+        _timerId = 0;
+        foreach (var call in _calls.Where(each => each.CheckRound?.Result is not null)) call.CheckRound = null;
+    }
+
+    /// <summary>
+    /// Drops the request of a client that has gone, if it is still waiting for another procedure. No status shows such
+    /// a request, so it must not begin later.
+    /// </summary>
+    public void WithdrawCall(ClientCall ended)
+    {
+        if (_calls.Count > 0 && driver.LatestProcedure?.State == ProcedureState.Running)
+            _calls.RemoveAll(each => each.Request.Call == ended && !each.WasSubmitted && !each.IsFollowing);
+    }
+
+    public void Advance(Instant now, Effects effects)
+    {
+        foreach (var call in _calls.ToArray())
+        {
+            var answer = AdvanceCall(call, effects);
+            if (answer is null && now >= call.Deadline) answer = CreateTimeoutAnswer(call);
+            if (answer is null) continue;
+            effects.Answer(call.Request.Call, answer);
+            _calls.Remove(call);
+        }
+
+        if (_calls.Count == 0 || _timerId != 0) return;
+        _timerId = context.NextId();
+        effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timerId));
+    }
+
+    private void OnRequest(Instant now, RunProcedure request, Effects effects)
+    {
+        var refusal = ChangeQueue.FindRefusal(context, request.Timeout, _calls.Count);
+        if (refusal is null && !context.IsQuorate)
+            refusal = CreateAnswer(ChangeOutcome.Unavailable, [new("this node has no quorum; see 'ocf status'")]);
+        if (refusal is null) _calls.Add(new Call(request, now + request.Timeout));
+        else effects.Answer(request.Call, refusal);
+    }
+
+    /// <summary>
+    /// Whether the procedure is the one that the call requests, so that the call can wait for its result.
+    /// </summary>
+    private static bool IsRequestedBy(Call call, Procedure? procedure)
+    {
+        var request = call.Request;
+        if (procedure is null || procedure.Goal != request.Goal || request.IsDryRun) return false;
+        var wasCancelledBeforeCall = procedure.IsCancelled && !call.IsFollowing;
+        var lacksForce = request.IsForced && !procedure.IsForced;
+        return !wasCancelledBeforeCall && !lacksForce;
+    }
+
+    /// <summary>
+    /// Advances one call: it follows a running procedure with the same goal, or else waits for its turn, checks its own
+    /// procedure and stores it. Returns the answer, or null while the call must wait.
+    /// </summary>
+    private ChangeDecided? AdvanceCall(Call call, Effects effects)
+    {
+        var request = call.Request;
+        var last = driver.LatestProcedure;
+        var isRequestedProcedure = IsRequestedBy(call, last);
+        call.IsFollowing = isRequestedProcedure && (call.IsFollowing || last?.State == ProcedureState.Running);
+        call.MayHaveBegun |= call.IsFollowing;
+        if (call.IsFollowing && last is not null) return last.IsOpen ? null : CreateFinalAnswer(last);
+        if (last?.State == ProcedureState.Running || driver.IsStoring || !context.IsQuorate) return null;
+
+        // The procedure gets 7/8 of the timeout, so that the driver's reasons for giving up still reach the client.
+        var procedure = new Procedure(
+            request.Goal, new TimeSpan(request.Timeout.Ticks - request.Timeout.Ticks / 8), request.IsForced, request.By,
+            request.Author,
+            context.Self,
+            context.GenerationNumber,
+            context.Revision,
+            ProcedureState.Running,
+            Remarks: []);
+        if (call.CheckRound is null or { IsOutdated: true } || !ReferenceEquals(call.ProcedureAtCheck, last))
+        {
+            call.CheckRound = driver.CreateRound(procedure, request.Host.Stack);
+            call.ProcedureAtCheck = last;
+        }
+        if (call.CheckRound.Result is not null) return null;
+        call.CheckRound.Advance(effects);
+        if (call.CheckRound.Result is not { } end) return null;
+        call.Remarks = call.CheckRound.Remarks;
+        // Again means that the check is repeated later, and Reached that the goal holds already.
+        if (end == RoundResult.Again) return null;
+        if (end == RoundResult.Reached) return CreateAnswer(ChangeOutcome.Unchanged, objections: []);
+        if (end != RoundResult.Acceptable)
+            return CreateAnswer(call.MayHaveBegun ? ChangeOutcome.Unknown : ChangeOutcome.Refused, call.Remarks);
+        if (request.IsDryRun) return CreateAnswer(ChangeOutcome.Acceptable, call.Remarks);
+        driver.Store(procedure, effects);
+        call.WasSubmitted = true;
+        // A procedure that is kept only in memory is stored at once, so the call follows it from now on.
+        call.IsFollowing = !driver.IsStoring;
+        call.Remarks = [];
+        return null;
+    }
+
+    private static ChangeDecided CreateFinalAnswer(Procedure ended)
+    {
+        var outcome = ended.State switch
+        {
+            ProcedureState.Done => ChangeOutcome.Committed,
+            ProcedureState.Refused => ChangeOutcome.Refused,
+            _ => ChangeOutcome.Unknown,
+        };
+        var objections = ended.Remarks;
+        if (ended.State == ProcedureState.Abandoned)
+            objections =
+                [new($"the removal was given up; start {ended.Goal.Name} again if it has left"), .. ended.Remarks];
+        return new(outcome, ended.Revision, objections, RestartsFor: [], Reloadable: []);
+    }
+
+    private ChangeDecided CreateTimeoutAnswer(Call call)
+    {
+        string reason;
+        if (call.IsFollowing) reason = "the cluster goes on with it";
+        else if (driver.LatestProcedure is { State: ProcedureState.Running } other) reason = $"'{other.Goal.Command}' is under way";
+        else reason = "a quorum or a member has not answered";
+        return CreateAnswer(
+            call.WasSubmitted || call.MayHaveBegun ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable,
+            [new($"timed out: {reason}"), .. call.IsFollowing ? driver.LatestProcedure?.Remarks ?? [] : call.Remarks]);
+    }
+
+    private ChangeDecided CreateAnswer(ChangeOutcome outcome, IReadOnlyList<Objection> objections) => new(
+        outcome,
+        context.Revision,
+        [.. objections.OrderBy(each => each.CanBeForced).Take(ChangeDecided.MaxListed)],
+        RestartsFor: [],
+        Reloadable: []);
+
+    private sealed class Call(RunProcedure request, Instant deadline)
+    {
+        public RunProcedure Request => request;
+
+        public Instant Deadline => deadline;
+
+        /// <summary>The round that checks the requested procedure without changing anything.</summary>
+        public ProcedureRound? CheckRound { get; set; }
+
+        /// <summary>
+        /// The latest procedure when that check began. The check is repeated if another has followed.
+        /// </summary>
+        public Procedure? ProcedureAtCheck { get; set; }
+
+        /// <summary>The remarks of the last completed check.</summary>
+        public IReadOnlyList<Objection> Remarks { get; set; } = [];
+
+        /// <summary>Whether the procedure was submitted to the log, which may have dropped it.</summary>
+        public bool WasSubmitted { get; set; }
+
+        /// <summary>Whether the latest procedure is the one that this call requested.</summary>
+        public bool IsFollowing { get; set; }
+
+        /// <summary>
+        /// Whether the call has ever followed a procedure, so that it cannot report that nothing was done.
+        /// </summary>
+        public bool MayHaveBegun { get; set; }
+    }
+}

@@ -1,0 +1,57 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Keeps the nodes that a file adds as learners until each has completed a round trip with every member. Otherwise a
+/// node behind a firewall would raise the quorum threshold and be fenced (a-learner-behind-a-firewall-changes-nothing).
+/// </summary>
+internal sealed class LearnerConnectivityCheck(ChangeContext context, NodeStageTracker stages, ClusterConfiguration next)
+{
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(20);
+
+    private readonly NodeSet _learners = next.AllNodes - context.Configuration.AllNodes;
+    private readonly long _timerId = context.NextId();
+
+    // How many of the commands that write the learners' stage entries have completed.
+    private int _completedInvitations;
+    private bool _isOverdue;
+
+    public bool IsFinished => _isOverdue || _learners.Where(node => !GetUnreachedMembers(node).IsEmpty).IsEmpty;
+
+    /// <param name="timeout">The timeout of the request. At least half of it is left for the commit.</param>
+    public void Begin(TimeSpan timeout, Effects effects)
+    {
+        foreach (var node in _learners) effects.Raise(context.RestrictToCurrentView(stages.CreateInviteCommand(node, next), this));
+        effects.After(new TimeSpan(Math.Min(timeout.Ticks / 2, MaxWait.Ticks)), new ChangeTimer(_timerId));
+    }
+
+    public void Handle(Event @event)
+    {
+        if (@event is ComponentCommandDone done && done.Purpose == this) _completedInvitations++;
+        _isOverdue |= @event is ChangeTimer timer && timer.Id == _timerId;
+    }
+
+    /// <summary>Objects to each learner that has not had a round trip with every member.</summary>
+    public IEnumerable<Objection> FindObjections(bool canBeForced) =>
+        from node in _learners
+        let unreached = GetUnreachedMembers(node)
+        where !unreached.IsEmpty
+        select new Objection(
+            $"the new node '{next.NameOf(node)}' has not answered '{context.Configuration.NameOf(unreached.Lowest)}'; "
+            + "start it with this file and the present key, and open the cluster's UDP port in both directions",
+            canBeForced);
+
+    /// <summary>
+    /// Returns the members that have had no round trip with the learner. Answers are ignored until this trial's entries
+    /// are written, because they belong to an earlier attempt.
+    /// </summary>
+    private NodeSet GetUnreachedMembers(NodeId learner)
+    {
+        var members = context.PresentNodes & context.Configuration.MemberNodes;
+        var reached = _completedInvitations < _learners.Count ? NodeSet.Empty : stages.GetReachedMembers(learner);
+        return members - reached;
+    }
+}

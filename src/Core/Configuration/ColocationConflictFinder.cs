@@ -1,0 +1,113 @@
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Configuration;
+
+/// <summary>
+/// Finds resources that one constraint keeps apart while mandatory colocations or a resource group put them together.
+/// It builds a graph in which an edge from A to B means "where A runs, B runs too". A resource with paths to both of
+/// the separated resources can never run, which is a certain conflict. If all resources are to run, an edge to a
+/// resource with a single instance also holds in reverse, which reveals further, uncertain conflicts.
+/// </summary>
+/// <param name="groupsById">The resource groups, by their own ids and by those of their members.</param>
+internal sealed class ColocationConflictFinder(
+    ClusterConfiguration cluster, SortedDictionary<string, ResourceGroup> groupsById)
+{
+    /// <summary>The node attribute that holds the node's name. A colocation compares it by default.</summary>
+    private const string NodeNameAttribute = "#uname";
+
+    // The graphs that have been built, by certainty and node attribute.
+    private readonly SortedDictionary<string, ConstraintGraph> _graphs = new(StringComparer.Ordinal);
+
+    public IEnumerable<ConstraintConflict> Find()
+    {
+        foreach (var each in cluster.Colocations.Where(each => each.Score <= Score.MinusInfinity))
+            if (Find(CreateEdge(each), each.NodeAttribute ?? NodeNameAttribute) is { } conflict)
+                yield return conflict;
+        // A node has one instance and an instance has one role, so the promoted and unpromoted roles are always apart.
+        foreach (var each in cluster.Colocations.Where(each => ForcesTogether(each, NodeNameAttribute)))
+        {
+            foreach (var (id, role) in new[] { (each.Dependent, each.DependentRole), (each.Primary, each.PrimaryRole) })
+            {
+                if (role != Role.Unpromoted || groupsById.GetValueOrDefault(id) is not { Instance: null }) continue;
+                var separation = new ConstraintEdge(GetVertexName(id, role), GetVertexName(id, Role.Promoted), CreateEdge(each).Cause);
+                if (Find(separation, NodeNameAttribute) is { } roleConflict) yield return roleConflict;
+            }
+        }
+    }
+
+    /// <summary>
+    /// Whether the colocation forces both resources to share the attribute's value. Resources on one node share every
+    /// attribute.
+    /// </summary>
+    private static bool ForcesTogether(ColocationConstraint colocation, string attribute) => colocation.Score >= Score.Infinity
+        && (colocation.NodeAttribute is null or NodeNameAttribute || colocation.NodeAttribute == attribute);
+
+    /// <summary>
+    /// Returns the conflict for two resources that must be apart: a certain one if there is one, else an uncertain one,
+    /// else null. The uncertain graph includes the certain one, so it is searched first.
+    /// </summary>
+    private ConstraintConflict? Find(ConstraintEdge separation, string attribute)
+    {
+        if (Find(separation, attribute, isCertain: false) is not { } conflict) return null;
+        return Find(separation, attribute, isCertain: true) ?? conflict;
+    }
+
+    private ConstraintConflict? Find(ConstraintEdge separation, string attribute, bool isCertain)
+    {
+        var key = $"{isCertain} {attribute}";
+        if (!_graphs.TryGetValue(key, out var graph))
+        {
+            graph = new(BuildEdges(attribute, isCertain));
+            _graphs[key] = graph;
+        }
+        if (graph.FindCommonSource(separation.From, separation.To) is not { } source) return null;
+        var causes = separation.From == separation.To
+            ? [$"the group '{source}'"]
+            : graph.GetCausesOnPath(source, separation.From).Concat(graph.GetCausesOnPath(source, separation.To));
+        return new(separation.Cause, isCertain, () =>
+            $"{separation.Cause} contradicts {ConstraintConflict.FormatCauses(causes, separation.Cause)}: resources would have to run "
+            + $"both together and apart, so {(isCertain ? "one of them could never" : "they could not all")} run; "
+            + "remove one colocation, or give it a finite score");
+    }
+
+    private IEnumerable<ConstraintEdge> BuildEdges(string attribute, bool isCertain)
+    {
+        // An instance in either role is also an instance of the resource.
+        foreach (var group in cluster.Groups.Where(group => group is { IsPromotable: true, Instance: null }))
+        {
+            yield return new(GetVertexName(group.Id, Role.Promoted), group.Id);
+            yield return new(GetVertexName(group.Id, Role.Unpromoted), group.Id);
+        }
+
+        foreach (var each in cluster.Colocations.Where(each => ForcesTogether(each, attribute)))
+        {
+            var edge = CreateEdge(each);
+            yield return edge;
+            if (!isCertain && HasSingleInstance(each.Primary, each.PrimaryRole))
+                yield return new(edge.To, edge.From, edge.Cause);
+        }
+    }
+
+    private ConstraintEdge CreateEdge(ColocationConstraint colocation) => new(
+        GetVertexName(colocation.Dependent, colocation.DependentRole), GetVertexName(colocation.Primary, colocation.PrimaryRole),
+        ConstraintConflict.Describe(colocation));
+
+    /// <summary>
+    /// Returns the name of a resource's vertex. The members of a group share one vertex, because they run together.
+    /// Each role of a promotable resource has its own.
+    /// </summary>
+    private string GetVertexName(string id, Role role) =>
+        (role is Role.Promoted or Role.Unpromoted ? $"{role} " : "") + (groupsById.GetValueOrDefault(id)?.Id ?? id);
+
+    /// <summary>
+    /// Whether the resource has a single instance in that role. With a role, one instance of a globally unique clone
+    /// stands for all of them.
+    /// </summary>
+    private bool HasSingleInstance(string id, Role role) => groupsById.GetValueOrDefault(id) switch
+    {
+        { Instance: not null } => role is not (Role.Promoted or Role.Unpromoted),
+        { CloneOptions: { } clone } => (role == Role.Promoted ? clone.PromotedMax : clone.Max) == 1,
+        _ => true,
+    };
+}

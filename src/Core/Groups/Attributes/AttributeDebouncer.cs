@@ -1,0 +1,72 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// Debounces the changes of an attribute across all nodes (paper 4.4.5). Nodes notice a dead router one after another,
+/// and the resource manager must see that as one change (a-dead-router-moves-no-resource).
+/// </summary>
+internal sealed class AttributeDebouncer
+{
+    // A hold lasts at most this many quiet periods, so that one node's flapping value cannot hide those of the others.
+    private const int MaxQuietPeriods = 3;
+
+    // By the attribute's name alone, so that the changes of all nodes share one hold.
+    private readonly SortedDictionary<string, Hold> _holds = new(StringComparer.Ordinal);
+    private long _changeCount;
+
+    /// <summary>Holds back a change. Returns false if the change must be reported at once.</summary>
+    /// <param name="quietPeriod">
+    /// The quiet period that must pass without a change; null to only join a hold that has already begun.
+    /// </param>
+    public bool TryHold(Instant now, AttributeName name, TimeSpan? quietPeriod, Effects effects)
+    {
+        if (!_holds.TryGetValue(name.Name, out var hold))
+        {
+            if (quietPeriod is null) return false;
+            hold = new Hold(now, quietPeriod.Value, Names: []);
+            _holds.Add(name.Name, hold);
+        }
+
+        if (!hold.Names.Contains(name)) hold.Names.Add(name);
+        var mayExtend = (now - hold.StartedAt + hold.QuietPeriod).Ticks <= MaxQuietPeriods * hold.QuietPeriod.Ticks;
+        if (mayExtend)
+        {
+            _changeCount++;
+            hold.LastChange = _changeCount;
+            effects.After(hold.QuietPeriod, new AttributeRests(name.Name, hold.LastChange));
+        }
+        Invariant.That(hold.LastChange > 0); // A timer ends each hold.
+        return true;
+    }
+
+    /// <summary>Reports the held changes when their quiet period ends. A superseded timer is ignored.</summary>
+    public void OnQuietPeriodEnded(AttributeRests timer, Func<AttributeName, string?> valueOf, Effects effects)
+    {
+        if (!_holds.TryGetValue(timer.Name, out var hold) || hold.LastChange != timer.Change) return;
+        Invariant.That(hold.Names.Count > 0);
+        var values = hold.Names.ConvertAll(name => new AttributeValue(name, valueOf(name)));
+        effects.Raise(new AttributesChanged(values, IsWhole: false));
+        _holds.Remove(timer.Name);
+    }
+
+    /// <summary>
+    /// Reports all held changes. The previous coordinator may have acted on them, so a new view must know them.
+    /// </summary>
+    public void ReleaseAll(Func<AttributeName, string?> valueOf, Effects effects)
+    {
+        foreach (var (name, hold) in _holds.ToArray()) OnQuietPeriodEnded(new(name, hold.LastChange), valueOf, effects);
+    }
+
+    /// <summary>The held changes that share one attribute name. The names differ in their owner or scope.</summary>
+    private sealed record Hold(Instant StartedAt, TimeSpan QuietPeriod, List<AttributeName> Names)
+    {
+        /// <summary>The number of the change that last extended the hold. Only its timer ends the hold.</summary>
+        public long LastChange { get; set; }
+    }
+}
+
+/// <summary>
+/// The timer for the end of an attribute's quiet period. It is stale if there has been a later change.
+/// </summary>
+public sealed record AttributeRests(string Name, long Change) : Alarm;

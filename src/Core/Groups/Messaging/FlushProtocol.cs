@@ -1,0 +1,168 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// The flush protocol between two views (virtual synchrony). Members that come from the same view must have the same
+/// items of its order before the order of the new view begins. Each member reports to the coordinator how much it has.
+/// The coordinator plans where each previous order ends, and names a member that has all of it. Members fetch what they
+/// lack and confirm, and the coordinator then starts the new order.
+/// </summary>
+internal sealed class FlushProtocol(NodeId self, ClusterConfiguration configuration, View view, ItemStream previousStream)
+{
+    // The interval between resends doubles with each attempt, up to this many times.
+    private const int MaxBackoffExponent = 6;
+
+    // On the coordinator: each member's report by node index, and the members that have all planned items.
+    private readonly OrderEnds?[] _reports = new OrderEnds?[view.Nodes.IndexLimit];
+    private NodeSet _flushedMembers;
+    private bool _isStarted;
+
+    // The part of the coordinator's plan that concerns this node, or null until the plan arrives.
+    private PlannedEnd? _plan;
+
+    public View View => view;
+
+    /// <summary>The members that come from the same view as this node, and deliver the same items of it.</summary>
+    public NodeSet Together => _plan?.Members ?? NodeSet.Of(self);
+
+    /// <summary>Whether this node has all the items that the plan requires.</summary>
+    public bool IsFlushed => _plan?.Received == previousStream.Received;
+
+    /// <summary>Whether a message of this view is consistent with this member's state.</summary>
+    public bool IsConsistent(NodeId from, Message message) => message switch
+    {
+        EndsPlanned planned => _plan is not null || IsConsistent(planned.Ends.LastOrDefault(end => end.Members.Contains(self))),
+        ItemsWanted wanted => wanted.Last == previousStream.Id && previousStream.HasItemAt(wanted.From),
+        // This node has the whole order up to its own last item, so none of its own items can be missing.
+        ItemsAgain resent => _plan is { } plan && from == plan.Source && resent.First == previousStream.Received + 1
+            && (ulong)resent.Items.Count <= plan.Received - previousStream.Received
+            && resent.Items.All(item => item.From.Node != self),
+        OrderEnded => _reports[from.Index] is not null,
+        OrderBegins or ItemsOrdered => IsFlushed,
+        _ => true,
+    };
+
+    /// <summary>Starts the protocol, unless it has started. That happens only when some client uses groups.</summary>
+    public void Start(Effects effects)
+    {
+        if (_isStarted) return;
+        _isStarted = true;
+        SendReports(attempt: 0, effects);
+    }
+
+    /// <summary>
+    /// Resends the messages until a plan arrives, because the others may not have installed this view yet.
+    /// </summary>
+    public void OnResendDue(EndsDue due, Effects effects)
+    {
+        Invariant.That(due.View == view.Id);
+        if (_plan is null) SendReports(due.Attempt, effects);
+    }
+
+    public void OnReportRequested(Effects effects)
+    {
+        Invariant.That(view.Coordinator != self);
+        Start(effects);
+    }
+
+    /// <summary>
+    /// On the coordinator: records a member's report, and sends the plan once all members have reported.
+    /// </summary>
+    public void OnReport(NodeId from, OrderEnds report, Effects effects)
+    {
+        if (view.Coordinator != self || _reports[from.Index] is not null) return;
+        Invariant.That(view.Contains(from));
+        _reports[from.Index] = report;
+        Start(effects);
+        // Make one plan for each previous order. It ends at the furthest position that one of its members has received,
+        // and that member is the source for the others.
+        var plans = new SortedDictionary<(OrderId, int), PlannedEnd>();
+        foreach (var node in view.Nodes)
+        {
+            if (_reports[node.Index] is not { } memberReport) return; // A report is still missing.
+            // Nodes that have just started have no previous order in common, so each gets its own plan.
+            var key = (memberReport.Last, memberReport.Last == default ? node.Index : 0);
+            if (!plans.TryGetValue(key, out var plan))
+                plan = new PlannedEnd(memberReport.Last, NodeSet.Empty, Received: 0, node);
+            var isFurther = memberReport.Received > plan.Received;
+            plans[key] = new PlannedEnd(
+                memberReport.Last, plan.Members + node, isFurther ? memberReport.Received : plan.Received,
+                isFurther ? node : plan.Source);
+        }
+
+        effects.Send(view.Nodes, new EndsPlanned(view.Id, [.. plans.Values]));
+    }
+
+    public void OnPlan(EndsPlanned planned, Effects effects)
+    {
+        if (_plan is not null) return;
+        foreach (var end in planned.Ends)
+            if (end.Members.Contains(self))
+                _plan = end;
+        Invariant.That(_plan is { } plan && plan.Last == previousStream.Id && plan.Received >= previousStream.Received);
+        Invariant.That(Together.Contains(_plan.Value.Source));
+        FetchOrFinish(effects);
+    }
+
+    /// <summary>Sends another member the items that it lacks from their common previous view.</summary>
+    public void OnItemsRequested(NodeId from, ItemsWanted wanted, Effects effects)
+    {
+        Invariant.That(from != self && view.Contains(from));
+        // The plan may not be here yet.
+        Invariant.That(wanted.Last == previousStream.Id && wanted.From <= previousStream.Received);
+        effects.Send(from, new ItemsAgain(view.Id, wanted.From, previousStream.GetBatchFrom(wanted.From)));
+    }
+
+    public void OnItemsResent(ItemsAgain resent, Effects effects)
+    {
+        Invariant.That(_plan is not null);
+        previousStream.Append(resent.First, resent.Items);
+        FetchOrFinish(effects);
+    }
+
+    /// <summary>On the coordinator: records that a member has all planned items.</summary>
+    /// <returns>True if all members have them, so that the order of the new view can begin.</returns>
+    public bool RecordFlushed(NodeId from)
+    {
+        Invariant.That(view.Coordinator == self);
+        Invariant.That(_reports[from.Index] is not null); // Members end only after the plan, which needs all reports.
+        _flushedMembers += from;
+        return _flushedMembers == view.Nodes;
+    }
+
+    /// <summary>Whether the part of the plan that concerns this node is consistent with what it has received.</summary>
+    private bool IsConsistent(PlannedEnd end) =>
+        end.Members.Contains(end.Source)
+        && view.Nodes.Contains(end.Members)
+        && end.Last == previousStream.Id
+        && (end.Source == self ? end.Received == previousStream.Received : end.Received >= previousStream.Received);
+
+    /// <summary>Sends this node's report and, on the coordinator, asks for missing ones. Schedules a resend.</summary>
+    private void SendReports(int attempt, Effects effects)
+    {
+        Invariant.That(_isStarted && attempt <= MaxBackoffExponent);
+        if (view.Coordinator == self)
+        {
+            foreach (var node in view.Nodes - self)
+                if (_reports[node.Index] is null)
+                    effects.Send(node, new EndsWanted(view.Id));
+        }
+
+        if (_reports[self.Index] is null) effects.Send(view.Coordinator, new OrderEnds(view.Id, previousStream.Id, previousStream.Received));
+        var delay = configuration.Timing.Heartbeat * (1 << attempt);
+        effects.After(delay, new EndsDue(view.Id, Math.Min(attempt + 1, MaxBackoffExponent)));
+    }
+
+    private void FetchOrFinish(Effects effects)
+    {
+        Invariant.That(_plan is not null);
+        var plan = _plan.Value;
+        // Otherwise this node would deliver items that the others never receive.
+        Invariant.That(previousStream.Received <= plan.Received);
+        if (IsFlushed) effects.Send(view.Coordinator, new OrderEnded(view.Id));
+        else effects.Send(plan.Source, new ItemsWanted(view.Id, previousStream.Id, previousStream.Received + 1));
+    }
+}

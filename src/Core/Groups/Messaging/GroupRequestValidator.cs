@@ -1,0 +1,59 @@
+using System.Text.Unicode;
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>Validates a client's request before it enters the total order, where it would reach all nodes.</summary>
+internal static class GroupRequestValidator
+{
+    /// <summary>Returns the request with its node names resolved into its rules; null if it is invalid.</summary>
+    public static JoinGroup? ResolveJoin(JoinGroup join, ClusterConfiguration configuration)
+    {
+        if (ParseNodeNames(join.Voters, configuration) is not { } voters) return null;
+        var sets = new List<NodeSet>(join.Rules.Own?.Sets ?? []);
+        foreach (var names in join.Sets.Split(';', StringSplitOptions.RemoveEmptyEntries))
+        {
+            if (ParseNodeNames(names, configuration) is not { } set) return null;
+            sets.Add(set);
+        }
+        // Sets must be listed exactly if the rule uses them. Any two must overlap, so that only one side can have
+        // quorum.
+        var usesSets = join.Rules.Quorum == GroupQuorumRule.Sets;
+        var hasSets = sets.Count > 0;
+        if (sets.Count > QuorumSets.MaxSets || hasSets != usesSets) return null;
+        if (!sets.All(set => configuration.MemberNodes.Contains(set) && sets.All(set.Overlaps))) return null;
+        // Clients that list the same sets in another order name the same rules.
+        var quorumSets = sets.Count == 0 ? null : new QuorumSets([.. sets.Distinct().OrderBy(set => set.Bits)]);
+        var rules = join.Rules with { Voters = join.Rules.Voters | voters, Own = quorumSets };
+        // Rules that refer to quorum, and name no quorum rule of their own, use the cluster's quorum.
+        if (rules.Quorum == GroupQuorumRule.None && (rules.NeedsCluster || rules.IsPrimaryOnly))
+            rules = rules with { Quorum = GroupQuorumRule.Cluster };
+        return join.Group != "" && configuration.MemberNodes.Contains(rules.Voters)
+            ? join with { Rules = rules }
+            : null;
+    }
+
+    /// <summary>Whether a client may request this kind of action, and its fields suit that kind.</summary>
+    public static bool IsValid(ActInGroup act) => act.Kind switch
+    {
+        // A longer text would make the member list unreadable for every member.
+        GroupItemKind.Changed => act.Content.Bytes.Length <= GroupItem.MaxName && Utf8.IsValid(act.Content.Bytes.Span),
+        GroupItemKind.Replied => act is { IsPart: false, About: > 0 },
+        GroupItemKind.StateGiven => act.About > 0,
+        GroupItemKind.Expelled or GroupItemKind.Allowed or GroupItemKind.Refused => true,
+        _ => false,
+    };
+
+    /// <summary>Parses node names that are separated by commas. Returns null if a name is unknown.</summary>
+    private static NodeSet? ParseNodeNames(string names, ClusterConfiguration configuration)
+    {
+        var nodes = NodeSet.Empty;
+        foreach (var name in names.Split(',', StringSplitOptions.RemoveEmptyEntries))
+        {
+            if (configuration.FindNode(name) is not { } node) return null;
+            nodes += node;
+        }
+        return nodes;
+    }
+}

@@ -1,0 +1,182 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// A member's side of the total order protocol within one view (paper 4.3.3). The member asks the sequencer for a turn,
+/// waits until it has received all earlier turns, and then sends its items to the others, each with its position.
+/// </summary>
+/// <remarks>
+/// So a node always has the whole order up to its own last item, and each partition delivers its own items in the same
+/// view and at the same positions as any other partition that delivers them. A sequencer that assigned positions itself
+/// could be partitioned away with positions that their senders never learn
+/// (<c>groups-registers-and-events-survive-dense-faults</c>).
+/// </remarks>
+internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, OutgoingItemQueue ownItems)
+{
+    /// <summary>The most batches in one turn, which is as many messages as a link has in flight.</summary>
+    public const int MaxBatchesPerTurn = 32;
+
+    /// <summary>A member confirms after receiving this many batches, even if it has nothing to send.</summary>
+    private const int MaxUnconfirmedBatches = 16;
+
+    // Null unless this node is the coordinator of the view.
+    private readonly Sequencer? _sequencer = view.Coordinator == self ? new Sequencer(view) : null;
+
+    // Batches that have overtaken an earlier turn, by their first position.
+    private readonly SortedDictionary<ulong, ItemsOrdered> _earlyBatches = [];
+
+    // Turns are numbered from one. This is the turn whose batches come next.
+    private ulong _currentTurn = 1;
+
+    // The last turn that was granted to this member. It may send while that is the current turn.
+    private ulong _ownTurn;
+    private bool _hasRequestedTurn;
+    private int _unconfirmedBatches;
+    private int _batchesInTurn;
+
+    public View View => view;
+
+    /// <summary>Whether <see cref="Send"/> has a confirmation, a batch or a sequencer's message to send.</summary>
+    public bool HasMessagesToSend => MustConfirm || _ownTurn == _currentTurn || _sequencer is { ShouldAnnounceStable: true } or { CanGrantTurn: true };
+
+    private bool WantsTurn => ownItems.HasUnsent && !_hasRequestedTurn;
+
+    private bool MustConfirm => WantsTurn || _unconfirmedBatches >= MaxUnconfirmedBatches;
+
+    /// <summary>Whether a message of this view is consistent with this member's state.</summary>
+    public bool IsConsistent(NodeId from, Message message) => message switch
+    {
+        // Only the sequencer receives requests for a turn, and a member has at most one request outstanding.
+        OrderConfirmed { WantsTurn: true } => _sequencer?.IsWaiting(from) == false,
+        // A grant must answer a request, and must not be for a past turn. The stable position, which every member has
+        // confirmed, cannot be beyond what this member has received.
+        TurnGiven grant => _hasRequestedTurn && _ownTurn < _currentTurn && grant.Turn >= _currentTurn && grant.Stable <= stream.Received,
+        OrderStable stable => stable.Stable <= stream.Received,
+        _ => true,
+    };
+
+    public void OnConfirmed(NodeId from, OrderConfirmed confirmed)
+    {
+        Invariant.That(_sequencer is not null);
+        _sequencer.OnConfirmed(from, confirmed);
+    }
+
+    public void OnTurnGranted(TurnGiven grant)
+    {
+        Invariant.That(_hasRequestedTurn && _ownTurn < _currentTurn && grant.Turn >= _currentTurn);
+        _ownTurn = grant.Turn;
+        stream.AdvanceStable(grant.Stable);
+    }
+
+    /// <summary>
+    /// Appends a received batch, or buffers it if it is early. A gap left by a loss of contact is not repaired, because
+    /// a new view follows in that case.
+    /// </summary>
+    public void OnBatchReceived(ItemsOrdered batch, Effects effects)
+    {
+        var isDuplicate = batch.First <= stream.Received || _earlyBatches.ContainsKey(batch.First);
+        var isOwnTurn = _ownTurn == _currentTurn;
+        var isTooFarAhead = batch.First > stream.Received + 1 && _earlyBatches.Count == Sequencer.MaxBatchesAhead;
+        if (isDuplicate || isOwnTurn || isTooFarAhead)
+        {
+            DisputeBatch(batch, effects);
+            return;
+        }
+
+        if (batch.First > stream.Received + 1)
+        {
+            _earlyBatches.Add(batch.First, batch);
+            Invariant.That(_earlyBatches.Count <= Sequencer.MaxBatchesAhead);
+            return;
+        }
+
+        AppendIfInTurn(batch, effects);
+        while (_earlyBatches.Remove(stream.Received + 1, out var next)) AppendIfInTurn(next, effects);
+    }
+
+    public void Send(Effects effects)
+    {
+        if (MustConfirm) SendConfirmation(effects);
+        if (_sequencer is not null) RunSequencer(_sequencer, effects);
+        if (_ownTurn == _currentTurn) SendOwnTurn(effects);
+        Invariant.That(_ownTurn != _currentTurn); // Keeping a turn would block all members.
+    }
+
+    /// <summary>Reports the last received position to the sequencer, and requests a turn if one is needed.</summary>
+    private void SendConfirmation(Effects effects)
+    {
+        Invariant.That(MustConfirm);
+        var confirmed = new OrderConfirmed(view.Id, stream.Received, WantsTurn);
+        _hasRequestedTurn = _hasRequestedTurn || WantsTurn;
+        _unconfirmedBatches = 0;
+        if (_sequencer is null) effects.Send(view.Coordinator, confirmed);
+        else _sequencer.OnConfirmed(self, confirmed);
+    }
+
+    /// <summary>On the coordinator: grants the turns that are ready, and announces a new stable position.</summary>
+    private void RunSequencer(Sequencer sequencer, Effects effects)
+    {
+        Invariant.That(view.Coordinator == self);
+        while (sequencer.CanGrantTurn)
+        {
+            var (recipient, turn) = sequencer.GrantNextTurn();
+            if (recipient == self) OnTurnGranted(turn);
+            else effects.Send(recipient, turn);
+        }
+
+        if (!sequencer.ShouldAnnounceStable) return;
+        var update = sequencer.CreateStableNotice();
+        effects.Send(view.Nodes - self, update);
+        stream.AdvanceStable(update.Stable);
+    }
+
+    /// <summary>
+    /// Sends this node's items in its turn. It appends them to its own order in the same step, because the view may end
+    /// before the next step.
+    /// </summary>
+    private void SendOwnTurn(Effects effects)
+    {
+        Invariant.That(_hasRequestedTurn);
+        // No later turn can begin before this one ends, so any buffered batch was sent out of turn.
+        foreach (var early in _earlyBatches.Values) DisputeBatch(early, effects);
+        _earlyBatches.Clear();
+        _hasRequestedTurn = false;
+        for (var batchCount = 1; _ownTurn == _currentTurn; batchCount++)
+        {
+            var items = ownItems.DequeueBatch();
+            var isLast = batchCount == MaxBatchesPerTurn || !ownItems.HasUnsent;
+            var batch = new ItemsOrdered(view.Id, stream.Received + 1, stream.Stable, items, isLast);
+            effects.Send(view.Nodes - self, batch);
+            effects.Raise(new ItemsSent(items));
+            Append(batch);
+        }
+    }
+
+    /// <summary>Appends another member's batch, unless it is out of turn or makes that turn too long.</summary>
+    private void AppendIfInTurn(ItemsOrdered batch, Effects effects)
+    {
+        var isInTurn = _ownTurn != _currentTurn && _sequencer?.HasOpenTurn != false;
+        if (isInTurn && (batch.EndsTurn || _batchesInTurn + 1 < MaxBatchesPerTurn)) Append(batch);
+        else DisputeBatch(batch, effects);
+    }
+
+    /// <summary>
+    /// Reports that the batch contradicts this member's state, so that its sender or this node is at fault.
+    /// </summary>
+    private static void DisputeBatch(ItemsOrdered batch, Effects effects) =>
+        effects.ReportInconsistent(batch.Items[0].From.Node, batch);
+
+    private void Append(ItemsOrdered batch)
+    {
+        Invariant.That(batch.Items.Count > 0);
+        stream.Append(batch.First, batch.Items);
+        stream.AdvanceStable(batch.Stable);
+        if (batch.EndsTurn) _currentTurn++;
+        _batchesInTurn = batch.EndsTurn ? 0 : _batchesInTurn + 1;
+        // A safe item is confirmed at once, because its delivery waits for every member's confirmation.
+        if (_sequencer is not null) _sequencer.RecordBatch(batch);
+        else _unconfirmedBatches += batch.HasSafeItem() ? MaxUnconfirmedBatches : 1;
+    }
+}

@@ -1,0 +1,211 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// The base class of barriers, voting groups and queues: the sessions of the clients that have joined under one name.
+/// An instance lives for one command. It reads the name's entries from the replicated state, lets the subclass's rules
+/// change them, and writes the changes back.
+/// </summary>
+/// <remarks>
+/// This folder holds what barriers, voting groups and queues share inside the replicated state. <c>SessionProcedure</c>
+/// passes each call to the instance of this class for its name, which has a <c>Session</c> for each client.
+/// </remarks>
+/// <typeparam name="THead">The state stored for the name as a whole.</typeparam>
+/// <typeparam name="TMember">The state stored for each client.</typeparam>
+internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, string key)
+    where THead : class, IWirePart<THead>
+    where TMember : class, IWirePart<TMember>
+{
+    /// <summary>Whether the members may act for the name. Only a voting group has a rule for that.</summary>
+    public virtual bool HasQuorum => false;
+
+    protected StateEditor State => state;
+
+    /// <summary>The state of the name as a whole. All its fields are zero for a new name.</summary>
+    protected THead Head { get; set; } = (state.Find(key)?.Data ?? default).Unpack<THead>();
+
+    /// <summary>The sessions, in the order in which they joined.</summary>
+    protected List<Session<TMember>> Members { get; } = state.FindByPrefix(StateTopic.PrefixOf(key)).Select(ReadSession).ToList();
+
+    /// <summary>
+    /// The text stored in the name's own entry. While it is not empty, that entry stays after the last member has left.
+    /// </summary>
+    protected virtual string EntryText => "";
+
+    /// <summary>Applies one call of a client, and stores the resulting state.</summary>
+    /// <param name="isFull">The cluster has no room for another session.</param>
+    public void Apply(SessionCall call, bool isFull)
+    {
+        Invariant.That((call.Step == SessionStep.Open) == (call.Session == 0));
+        var openingCall = state.Caller with { Number = call.Session };
+        if (call.Step != SessionStep.Open)
+        {
+            // Ignore a call for a session that has ended. Its node has already answered all its requests.
+            if (Members.Find(each => each.Call == openingCall && each.IsOpen) is { } member) Apply(member, call);
+        }
+        else if (isFull)
+        {
+            Refuse(RefusalReason.Full, "the cluster has no room for more names and clients");
+        }
+        else if (Members.Count == SessionLimits.Programs)
+        {
+            Refuse(RefusalReason.Full, $"{SessionLimits.Programs} clients have joined under that name already");
+        }
+        else
+        {
+            OnJoin(call.Data);
+        }
+
+        Save();
+    }
+
+    /// <summary>Closes the sessions whose node was lost. Their entries are already removed from the state.</summary>
+    public void CloseLostSessions(IEnumerable<StateEntry> entries)
+    {
+        Session<TMember>[] lost = [.. entries.Select(ReadSession)];
+        Invariant.That(lost.Length > 0 && !Members.Exists(member => lost.Any(each => each.Id == member.Id)));
+        Invariant.That(lost.All(member => member.IsOpen)); // Only open sessions are lost with a node.
+        Members.AddRange(lost);
+        Members.Sort((left, right) => left.Id.CompareTo(right.Id));
+        foreach (var member in lost)
+        {
+            member.IsOpen = false;
+            // A frozen node can come back without ever having seen a view without quorum.
+            SendAnswer(member.Call, new ProgramRefused(RefusalReason.Lost, "the others have lost this node"), isLast: true);
+        }
+
+        OnMembersGone(lost, hasDied: true);
+        Save();
+    }
+
+    /// <summary>Handles a client's request to open a session.</summary>
+    protected abstract void OnJoin(Payload data);
+
+    /// <summary>Handles a request that a client makes in its open session.</summary>
+    protected abstract void OnRequest(Session<TMember> member, Payload data);
+
+    /// <summary>Handles the cancellation of the member's request with the given number.</summary>
+    protected virtual void OnCancel(Session<TMember> member, ulong requestNumber)
+    {
+    }
+
+    /// <summary>Handles the expiry of the member's timer.</summary>
+    /// <param name="areNodesOff">The timer has ended early, because the nodes that it waited for are off.</param>
+    protected virtual void OnTimer(Session<TMember> member, bool areNodesOff)
+    {
+    }
+
+    /// <summary>Called when nodes that a member watches (<see cref="SessionWatch"/>) have left the view.</summary>
+    protected virtual void OnNodesLost(NodeSet nodes)
+    {
+    }
+
+    /// <summary>
+    /// Called when members have left or died. They are closed, but stay in <see cref="Members"/> until they are
+    /// removed.
+    /// </summary>
+    protected virtual void OnMembersGone(IReadOnlyList<Session<TMember>> gone, bool hasDied)
+    {
+    }
+
+    /// <summary>Applies the rules to the changed state. Called after each command.</summary>
+    protected abstract void ApplyRules();
+
+    /// <summary>Adds a session for the client whose command is being applied.</summary>
+    protected Session<TMember> AddSession(TMember data)
+    {
+        Invariant.That(Members.Count < SessionLimits.Programs && Members.TrueForAll(each => each.Id < state.Revision));
+        Members.Add(new Session<TMember>(state.Revision, state.Caller, data));
+        return Members[^1];
+    }
+
+    /// <param name="finalAnswer">The answer with which the session ends; null if its client is gone.</param>
+    protected void RemoveSession(Session<TMember> member, ClientAnswer? finalAnswer = null)
+    {
+        Invariant.That(finalAnswer is not null || !member.IsOpen);
+        if (finalAnswer is not null && member.IsOpen) SendAnswer(member.Call, finalAnswer, isLast: true);
+        Members.Remove(member);
+        state.Remove(StateTopic.KeyOf(key, member.Id));
+    }
+
+    protected void SendAnswer(ProgramCall call, ClientAnswer answer, bool isLast = false) =>
+        state.Notices.Add(new SessionAnswer(call, answer, isLast));
+
+    /// <summary>Refuses the request that is being applied, which ends it.</summary>
+    protected void Refuse(RefusalReason reason, string message) =>
+        SendAnswer(state.Caller, new ProgramRefused(reason, message), isLast: true);
+
+    /// <summary>Replaces the member's timer, which the member's own node then runs.</summary>
+    /// <param name="delay">Null stops the timer.</param>
+    /// <param name="untilOff">If not empty, the timer ends early once all these nodes are known off.</param>
+    protected void SetTimer(Session<TMember> member, TimeSpan? delay, NodeSet untilOff = default)
+    {
+        Invariant.That(delay is not null || untilOff.IsEmpty);
+        member.Timer = delay is null ? 0 : state.Revision;
+        state.Notices.Add(new SessionTimer(member.Call, member.Timer, delay ?? default, untilOff));
+    }
+
+    private static Session<TMember> ReadSession(StateEntry entry)
+    {
+        var (call, timer, packed) = entry.Data.Unpack<SessionEntry>();
+        var data = packed.Unpack<TMember>();
+        var isOpen = entry.Holder is not null;
+        Invariant.That(!isOpen || entry.Holder == call);
+        return new Session<TMember>(StateTopic.NumberOf(entry.Key), call, data)
+        {
+            IsOpen = isOpen,
+            Timer = timer,
+            Stored = (data, isOpen, timer),
+        };
+    }
+
+    private void Apply(Session<TMember> member, SessionCall call)
+    {
+        Invariant.That(member.IsOpen && call.Step != SessionStep.Open);
+        switch (call.Step)
+        {
+            case SessionStep.Act:
+                OnRequest(member, call.Data);
+                break;
+            case SessionStep.Cancel:
+                OnCancel(member, call.About);
+                break;
+            case SessionStep.NodesLost:
+                OnNodesLost(new NodeSet(call.About));
+                break;
+            case SessionStep.Leave or SessionStep.Die:
+                member.IsOpen = false;
+                OnMembersGone([member], call.Step == SessionStep.Die);
+                break;
+            // An expiry names the revision that set its timer, so the expiry of a replaced timer is ignored.
+            case SessionStep.Overdue or SessionStep.NodesOff when member.Timer == call.About:
+                SetTimer(member, delay: null);
+                OnTimer(member, call.Step == SessionStep.NodesOff);
+                break;
+        }
+    }
+
+    /// <summary>Applies the rules, then writes the changed sessions and the head to the replicated state.</summary>
+    protected void Save()
+    {
+        ApplyRules();
+        // The rules must remove closed members with the last open one, because no later command would.
+        Invariant.That(Members.Count == 0 || Members.Exists(member => member.IsOpen));
+        foreach (var member in Members)
+        {
+            if (member.Stored.Equals((member.Data, member.IsOpen, member.Timer))) continue;
+            var entry = new SessionEntry(member.Call, member.Timer, member.Data.Pack());
+            state.Put(StateTopic.KeyOf(key, member.Id), "", entry.Pack(), member.IsOpen ? member.Call : null);
+        }
+
+        if (Members.Count == 0 && EntryText == "")
+        {
+            state.Remove(key);
+            return;
+        }
+
+        var head = Head.Pack();
+        if (head != state.Find(key)?.Data) state.Put(key, EntryText, head);
+    }
+}

@@ -1,0 +1,128 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>Announces that this node's state includes everything that was committed before <c>View</c>.</summary>
+/// <param name="HaveJoinersCaughtUp">
+/// Every member that has joined is current too, and what it wrote while it was away has been applied here.
+/// </param>
+internal sealed record StateCurrent(ViewId View, bool HaveJoinersCaughtUp) : Event
+{
+    /// <summary>The joiners whose attributes may still be those of an earlier boot.</summary>
+    public NodeSet CatchingUp { get; init; }
+}
+
+/// <summary>Determines in each view when this node's copy of the replicated state is current.</summary>
+/// <remarks>
+/// A joining member brings commands that could not be committed without quorum, such as the removal of the attributes
+/// of its last boot. Once it is current it sends an empty command as a marker. A node's commands are applied in order,
+/// so any node that has applied the marker has applied those commands too.
+/// </remarks>
+internal sealed class CatchUpTracker(NodeId self, ReplicatedLog log, StateMachine machine, PendingRequests requests)
+{
+    private View? _view;
+    private bool _isQuorate;
+
+    // The members whose marker has not been applied here yet.
+    private NodeSet _joiners;
+
+    // The joiners that were outside this node's view. The others have only lacked quorum, and may not know that.
+    private NodeSet _returnedJoiners;
+
+    // By node index: the first term whose marker counts.
+    private ulong[] _joinTerms = [];
+    private StateCurrent? _lastReport;
+
+    /// <summary>Whether the state has been current in some view of this incarnation.</summary>
+    public bool WasCurrent => _lastReport is not null;
+
+    /// <summary>Updates the set of joiners for the view whose quorum has been decided.</summary>
+    public void OnQuorumDecided(QuorumDecided decided)
+    {
+        var view = decided.View;
+        view.Nodes.MakeRoomIn(ref _joinTerms);
+        _joiners &= view.Nodes;
+        _returnedJoiners &= _joiners;
+        if (view.Id != _view?.Id && view.Level >= FeatureLevel.CatchUpMarkers)
+        {
+            foreach (var member in view.Members)
+            {
+                if (!IsJoiner(member, view)) continue;
+                _joiners += member.Node;
+                _joinTerms[member.Node.Index] = view.Id.Packed;
+                if (member.Born == view.Id.Epoch) _returnedJoiners += member.Node;
+            }
+        }
+
+        _view = view;
+        _isQuorate = decided.Quorate;
+    }
+
+    /// <summary>Stops waiting for a joiner if the applied entry is its marker, which is an empty command.</summary>
+    public void OnApplied(LogEntry entry)
+    {
+        if (entry is not { Caller.Node: var node, Command.Actions.Count: 0 }) return;
+        if (_joiners.Contains(node) && entry.At.Term >= _joinTerms[node.Index]) _joiners -= node;
+    }
+
+    /// <summary>
+    /// Stops waiting for the markers of other nodes, because a fetched snapshot does not show which markers it covers.
+    /// </summary>
+    public void OnStateReplaced() => _joiners &= NodeSet.Of(self);
+
+    /// <summary>
+    /// Raises <c>StateCurrent</c> when the state first becomes current in the view, and again whenever the joiners that
+    /// it reports change. The first time, a joiner also submits its own marker.
+    /// </summary>
+    public void ReportIfCurrent(ViewId view, Effects effects)
+    {
+        if (_lastReport?.View != view)
+        {
+            if (view == ViewId.None || !IsCurrentIn(view)) return;
+            if (!WasCurrent) StateNotifier.ReportAll(machine, isCurrent: true, effects);
+            if (_joiners.Contains(self)) requests.Submit(StateCommand.Nothing, call: null, effects);
+        }
+        else if (_lastReport.HaveJoinersCaughtUp == _joiners.IsEmpty && _lastReport.CatchingUp == (_returnedJoiners & _joiners))
+        {
+            return;
+        }
+
+        _lastReport = new StateCurrent(view, _joiners.IsEmpty) { CatchingUp = _returnedJoiners & _joiners };
+        effects.Raise(_lastReport);
+    }
+
+    /// <summary>
+    /// Whether a member counts as a joiner, whose marker is awaited. A member that cannot lead is the youngest of every
+    /// view even though it was never away. It cannot tell that from an absence, so it sends a marker, but the others do
+    /// not let a failover wait for its slow disk.
+    /// </summary>
+    private bool IsJoiner(Member member, View view)
+    {
+        // Born is the epoch in which the member joined.
+        var isNewInView = member.Born == view.Id.Epoch;
+
+        // An older member is a joiner only if it lacked quorum together with this node.
+        if (!isNewInView) return !_isQuorate && view.BornOf(self) < view.Id.Epoch;
+
+        // A peer that was in the previous quorate view with the same incarnation was never away.
+        return member.Node == self || !_isQuorate || _view?.IncarnationOf(member.Node) != member.Incarnation;
+    }
+
+    /// <summary>
+    /// Whether the applied state includes everything committed before the view. A log with an entry of this view has
+    /// all of that (Raft's leader completeness). Usually none of it is left to apply, and a failover then waits for no
+    /// commit.
+    /// </summary>
+    private bool IsCurrentIn(ViewId view)
+    {
+        if (log.Last.Term != view.Packed) return false;
+        for (var position = machine.LastApplied.Position + 1; position <= log.Last.Position; position++)
+        {
+            if (log[position].At.Term == view.Packed) break;
+            if (log[position].Command.Actions.Count > 0) return false;
+        }
+
+        return true;
+    }
+}

@@ -1,0 +1,51 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// Assigns the cluster its <see cref="ClusterIdentity"/> through the log. A store adopts an identity only once it is
+/// committed. Otherwise a partition during the first start could leave nodes with two identities, which never work
+/// together.
+/// </summary>
+internal sealed class ClusterIdentityAssigner
+{
+    // A random number from the host, which becomes the identity's ID.
+    private ulong _entropy;
+
+    // The date in seconds and the monotonic time at which this node started. The current date is derived from them.
+    private (long Date, Instant At) _start;
+
+    /// <summary>The cluster's identity; null until it is stored.</summary>
+    public ClusterIdentity? Cluster { get; private set; }
+
+    public void Restore(Instant now, Started started)
+    {
+        Cluster = started.Cluster;
+        _entropy = started.Entropy;
+        _start = (started.Date, now);
+    }
+
+    /// <summary>
+    /// Returns the identity that this node proposes in its first entry as the leader of a view; null if none is needed.
+    /// </summary>
+    /// <param name="isLogEmpty">Whether the log is empty. A restored log is not, although all members are new.</param>
+    public ClusterIdentity? CreateProposal(Instant now, View view, bool isLogEmpty)
+    {
+        if (Cluster is not null || view.Level < FeatureLevel.Identity) return null;
+        var id = Math.Max(_entropy, 1);
+        var date = _start.Date + (now - _start.At).Ticks / TimeSpan.TicksPerSecond;
+        var isNewCluster = isLogEmpty && view.Newcomers == view.Nodes;
+        return new ClusterIdentity(id, date, isNewCluster, view.Id.Epoch);
+    }
+
+    /// <summary>Persists and announces the committed identity, if there is one and it is new to this node.</summary>
+    public void AdoptCommitted(ClusterIdentity? committed, Effects effects)
+    {
+        if (committed is null || committed.Id == Cluster?.Id) return;
+        Cluster = committed;
+        effects.Write(new IdentityRecord(committed));
+        effects.Raise(new ClusterIdentified(committed));
+    }
+}

@@ -1,0 +1,98 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// Checks each message about the log before its handler runs. What gets into a log is applied by every member, and
+/// again after each restart, so the leader checks each command, and each follower checks it again.
+/// </summary>
+internal sealed class LogMessageValidator(
+    NodeId self, LogMember member, ReplicatedLog log, StateMachine machine, PendingRequests requests)
+{
+    /// <summary>Returns whether the message may be handled. Otherwise it is reported, and must be dropped.</summary>
+    public bool Validate(NodeId from, Message message, Effects effects)
+    {
+        // A message of another view needs no check, because its handler ignores it.
+        if (member.View is not { } view || GetViewId(message) != view.Id) return true;
+        if (!view.Contains(from) || !IsWellFormed(from, message, view))
+        {
+            effects.ReportInvalid(from, message);
+            return false;
+        }
+
+        if (IsConsistent(from, message)) return true;
+        effects.ReportInconsistent(from, message);
+        return false;
+    }
+
+    private static ViewId GetViewId(Message message) => message switch
+    {
+        EntriesGiven given => given.View,
+        EntriesKept kept => kept.View,
+        CommitAdvanced advanced => advanced.View,
+        CommandGiven given => given.View,
+        NewestWanted wanted => wanted.View,
+        NewestIs newest => newest.View,
+        LogReport report => report.View,
+        LogLed led => led.View,
+        SnapshotOffered offered => offered.View,
+        PieceWanted wanted => wanted.View,
+        PieceGiven given => given.View,
+        _ => ViewId.None,
+    };
+
+    /// <summary>Checks the properties of a message whose violation can only be the sender's fault.</summary>
+    private bool IsWellFormed(NodeId from, Message message, View view) => message switch
+    {
+        EntriesGiven given => given.Entries.All(entry => IsWellFormed(entry, view)),
+        EntriesKept kept => member.LocalLeader?.IsPlausibleAcknowledgement(kept) != false,
+        CommandGiven given => CommandValidator.IsValid(given.Command, hasCaller: true, machine),
+        LogLed led => from == view.Coordinator && view.Contains(led.Leader),
+        _ => true,
+    };
+
+    private bool IsWellFormed(LogEntry entry, View view)
+    {
+        if (!CommandValidator.IsValid(entry.Command, entry.Caller is not null, machine)) return false;
+        if (entry.At.Term != view.Id.Packed || entry.Caller is not { } caller) return true;
+
+        // A request of this view must come from the incarnation of its node that is in the view.
+        return caller.Life == view.IncarnationOf(caller.Node);
+    }
+
+    /// <summary>
+    /// Checks that a message is consistent with this node's log and leader. A mismatch need not be the sender's fault:
+    /// a faulty coordinator can name two leaders, or one whose log is too short.
+    /// </summary>
+    private bool IsConsistent(NodeId from, Message message) => message switch
+    {
+        EntriesGiven batch => CanBeLeader(from) && CanAppend(batch) && batch.Entries.All(entry => IsPlausibleCaller(entry.Caller)),
+        SnapshotOffered { Head: var head } => CanBeLeader(from) && head.Callers.All(caller => IsPlausibleCaller(caller))
+            && (head.At.Position <= machine.LastApplied.Position || head.At.Term >= machine.LastApplied.Term),
+        CommitAdvanced { At: var at } =>
+            from == member.Leader && (at.Position <= member.CommitIndex || log.Contains(at)),
+        PieceGiven => from == member.Leader,
+        NewestIs newest => from == member.Leader && requests.HasIssuedNumber(newest.Number),
+        _ => true,
+    };
+
+    /// <summary>Whether the sender is the known leader, or no leader is known yet.</summary>
+    private bool CanBeLeader(NodeId from) => from == (member.Leader ?? from);
+
+    /// <summary>Returns false if the entry claims a request of this incarnation that this node has not sent.</summary>
+    private bool IsPlausibleCaller(ProgramCall? caller) =>
+        caller is not { } call || call.Node != self || call.Life != requests.Incarnation
+            || requests.HasSent(call.Number);
+
+    /// <summary>Whether the entries start within this log and replace no committed entry.</summary>
+    private bool CanAppend(EntriesGiven batch)
+    {
+        var snapshotPosition = log.Snapshot.At.Position;
+        if (batch.Previous.Position >= snapshotPosition && !log.Contains(batch.Previous)) return false;
+        foreach (var entry in batch.Entries)
+            if (entry.At.Position >= snapshotPosition && entry.At.Position <= member.CommitIndex && !log.Contains(entry.At))
+                return false;
+        return true;
+    }
+}

@@ -1,0 +1,85 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>Decides whether a command can be carried out as a whole, before any part of it is.</summary>
+internal static class CommandEvaluator
+{
+    /// <summary>A UTF-16 character takes at most this many bytes in UTF-8.</summary>
+    private const int MaxBytesPerChar = 3;
+
+    /// <summary>Returns <c>Done</c> if the command can be carried out, and otherwise the reason to refuse it.</summary>
+    public static StateOutcome Evaluate(StateMachine machine, StateCommand command, StateEditor editor)
+    {
+        Invariant.That(machine.Changes.Count == 0, machine.Changes.Count);
+
+        // Each condition names the revision that last changed its key, or zero if the key must not exist.
+        foreach (var (key, revision) in command.Conditions)
+            if ((machine.Find(key)?.Changed ?? 0) != revision)
+                return StateOutcome.Conflict;
+        if (command.QuorumOf != "" && machine.FindOwner(command.QuorumOf)?.HasQuorum(editor, command.QuorumOf) != true)
+            return StateOutcome.NoGroupQuorum;
+
+        var addedBytes = 0;
+        for (var i = 0; i < command.Actions.Count; i++)
+        {
+            var action = command.Actions[i];
+            if (!action.CanGrowState) continue;
+            addedBytes += StateLimits.Overhead + (action.Key.Length + action.Value.Length) * MaxBytesPerChar
+                + action.Data.Bytes.Length;
+            if (machine.Find(action.Key) is not { } entry) continue;
+            if (action.Kind == StateActionKind.Add && StateValue.ComputeSum(entry, action) is null)
+                return StateOutcome.NoSum;
+            var canWait = action is { Kind: StateActionKind.Hold, IsExclusive: true } && entry.IsExclusive;
+
+            // A held entry can only be waited for, and a permanent entry cannot be held.
+            var isBlocked = entry.Holder is not null ? !canWait : action.Kind == StateActionKind.Hold;
+            if (isBlocked) return StateOutcome.Held;
+            var isFull = entry.Waiting.Count == StateLimits.Waiting || entry.CountBytes() + addedBytes > StateLimits.Command;
+            if (canWait && isFull) return StateOutcome.Full;
+        }
+
+        // Protocol level 2 uses only the estimate of the added bytes, so it refuses even to replace a value when the
+        // state is full.
+        var hasRoom = addedBytes == 0 || addedBytes <= editor.FreeBytes || command.IsOperatorCommand
+            || (machine.Level >= FeatureLevel.StateReserves && machine.Space.HasRoomFor(PredictChanges(machine, command)));
+        return hasRoom ? StateOutcome.Done : StateOutcome.Full;
+    }
+
+    /// <summary>
+    /// Predicts the effect of a command on space. For each key that the command names, returns the current entry and
+    /// the largest entry that the command can leave.
+    /// </summary>
+    public static List<(StateEntry? Before, StateEntry? After)> PredictChanges(
+        StateMachine machine, StateCommand command)
+    {
+        var changes = new List<(StateEntry?, StateEntry?)>();
+        // Only the last action on each key counts.
+        foreach (var action in Enumerable.Reverse(command.Actions).DistinctBy(action => action.Key))
+        {
+            var existing = machine.Find(action.Key);
+            var written = new StateEntry(
+                action.Key,
+                action.Value,
+                Created: 0,
+                Changed: 0,
+                Holder: null,
+                IsExclusive: false,
+                Waiting: [],
+                action.Data);
+            var after = action.Kind switch
+            {
+                StateActionKind.Set or StateActionKind.Renew => written,
+                StateActionKind.Add => written with { Value = StateValue.FormatInteger(StateValue.ComputeSum(existing, action) ?? 0) },
+                StateActionKind.Hold when existing is null =>
+                    written with { Holder = default(ProgramCall), IsExclusive = action.IsExclusive },
+                StateActionKind.Hold => existing with { Waiting = [.. existing.Waiting, new(Caller: default, action.Value)] },
+                StateActionKind.Remove when existing is { Waiting.Count: 0 } => null,
+                _ => existing,
+            };
+            changes.Add((existing, after));
+        }
+
+        return changes;
+    }
+}

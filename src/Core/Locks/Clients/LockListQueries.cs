@@ -1,0 +1,151 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Locks;
+
+/// <summary>
+/// Answers requests to list the locks of the whole cluster. Each member is asked for the locks of its own clients, so
+/// the answer needs neither a master nor quorum.
+/// </summary>
+internal sealed class LockListQueries
+{
+    /// <summary>
+    /// The size of the window: only this many of the oldest queries are sent to the members at a time, because a link
+    /// that overflows ends the view.
+    /// </summary>
+    private const int MaxQueriesInFlight = 16;
+
+    private readonly SortedDictionary<ulong, Query> _openQueries = [];
+    private View? _view;
+    private ulong _lastQueryNumber;
+
+    /// <summary>Opens a query for a client's request, and sends it to the members if the window has room.</summary>
+    public void Begin(ListLocks request, Effects effects)
+    {
+        _lastQueryNumber++;
+        var query = new Query(_lastQueryNumber, request);
+        _openQueries.Add(_lastQueryNumber, query);
+        if (_view is not null && _openQueries.Count <= MaxQueriesInFlight) query.SendToMembers(_view, effects);
+    }
+
+    /// <summary>Restarts the open queries in a new view, whose members and locks may differ.</summary>
+    public void Begin(View view, Effects effects)
+    {
+        Invariant.That(view.Id != _view?.Id);
+        _view = view;
+        if (_openQueries.Count == 0) return;
+        foreach (var query in _openQueries.Values.Take(MaxQueriesInFlight)) query.SendToMembers(view, effects);
+    }
+
+    /// <summary>
+    /// Answers the open queries with this node's locks alone, because the other members may have no lock manager.
+    /// </summary>
+    public void AnswerWithLocalLocks(LocalLockLister report, Instant now, Effects effects)
+    {
+        Invariant.That(_view is null);
+        foreach (var query in _openQueries.Values)
+        {
+            var locks = report.List(query.CreateMessage(ViewId.None), now);
+            var isMore = locks.Count == ListLocks.MaxLocks;
+            effects.Answer(query.Request.Call, new LocksListed(locks, isMore, AwaitedNodes: [], IsTooEarly: true));
+        }
+
+        _openQueries.Clear();
+    }
+
+    /// <summary>Drops the query of a call that has ended, or marks it as withdrawn if it was already sent.</summary>
+    public void OnCallEnded(ClientCall call)
+    {
+        foreach (var (number, query) in _openQueries)
+        {
+            if (query.Request.Call != call) continue;
+            if (query.IsInFlight) query.IsWithdrawn = true;
+            else _openQueries.Remove(number);
+            return;
+        }
+    }
+
+    /// <summary>Records one member's locks, and answers the client once all members have reported.</summary>
+    /// <param name="awaitedNodes">The nodes that must be known to be off before a lock is granted.</param>
+    public void OnAnswer(NodeId from, LockListTold response, IReadOnlyList<string> awaitedNodes, Effects effects)
+    {
+        Invariant.That(response.Number <= _lastQueryNumber);
+        if (!_openQueries.TryGetValue(response.Number, out var query)) return;
+        var isComplete = query.AddAnswer(from, response.Locks);
+        if (!isComplete) return;
+        Invariant.That(response.View == _view?.Id);
+        _openQueries.Remove(response.Number);
+
+        // Another query has moved into the window.
+        if (_view is not null) _openQueries.Values.ElementAtOrDefault(MaxQueriesInFlight - 1)?.SendToMembers(_view, effects);
+        if (query.IsWithdrawn) return;
+        var (locks, isMore) = query.BuildResult();
+        effects.Answer(query.Request.Call, new LocksListed(locks, isMore, awaitedNodes));
+    }
+
+    /// <summary>Whether a member's answer is plausible: its query is closed, or still waits for that member.</summary>
+    public bool IsExpectedAnswer(NodeId from, LockListTold response) =>
+        response.Number <= _lastQueryNumber && (!_openQueries.TryGetValue(response.Number, out var query) || query.IsWaitingFor(from));
+
+    private static bool SortsAfter(string name, string other) => string.CompareOrdinal(name, other) > 0;
+
+    /// <summary>One client's request to list locks, with the members' answers so far.</summary>
+    private sealed class Query(ulong number, ListLocks request)
+    {
+        private readonly List<LockSeen> _reportedLocks = [];
+        private NodeSet _pendingMembers;
+
+        // The last name up to which every member's answer is complete; null if no answer was truncated.
+        private string? _completeUpToKey;
+
+        public ListLocks Request => request;
+
+        public bool IsInFlight => !_pendingMembers.IsEmpty;
+
+        /// <summary>
+        /// Whether the client has stopped waiting. The query keeps its place in the window until the members answer.
+        /// </summary>
+        public bool IsWithdrawn { get; set; }
+
+        public void SendToMembers(View view, Effects effects)
+        {
+            _reportedLocks.Clear();
+            _pendingMembers = view.Nodes;
+            _completeUpToKey = null;
+            effects.Send(view.Nodes, CreateMessage(view.Id));
+        }
+
+        public LockListWanted CreateMessage(ViewId view) => new(view, number, request.After, request.Filter ?? new());
+
+        public bool IsWaitingFor(NodeId node) => _pendingMembers.Contains(node);
+
+        /// <summary>Records one member's answer.</summary>
+        /// <returns>True if all members have answered.</returns>
+        public bool AddAnswer(NodeId from, IReadOnlyList<LockSeen> locks)
+        {
+            Invariant.That(_pendingMembers.Contains(from));
+            _pendingMembers -= from;
+            _reportedLocks.AddRange(locks);
+            if (locks.Count == ListLocks.MaxLocks && (_completeUpToKey is null || SortsAfter(_completeUpToKey, locks[^1].Key)))
+                _completeUpToKey = locks[^1].Key;
+            return _pendingMembers.IsEmpty;
+        }
+
+        /// <summary>Returns as many names as fit in one answer, each with all its reported locks.</summary>
+        public (IReadOnlyList<LockSeen> Locks, bool IsMore) BuildResult()
+        {
+            Invariant.That(!IsInFlight && !IsWithdrawn);
+            var locks = new List<LockSeen>();
+            // Each group holds the locks of one name.
+            foreach (var group in _reportedLocks.GroupBy(each => each.Key).OrderBy(each => each.Key, StringComparer.Ordinal))
+            {
+                var mayBeIncomplete = _completeUpToKey is not null && SortsAfter(group.Key, _completeUpToKey);
+                if (locks.Count > 0 && (mayBeIncomplete || locks.Count + group.Count() > LocksListed.MaxLocks))
+                    return (locks, true);
+                locks.AddRange(group.Take(LocksListed.MaxLocks));
+            }
+
+            return (locks, _completeUpToKey is not null);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+using System.Text;
+using Ocf.Kernel;
+using static Ocf.Locks.LockFlags;
+
+namespace Ocf.Locks;
+
+/// <summary>
+/// Validates lock requests (paper 4.5). Each method returns the reason why a request is invalid, or null.
+/// </summary>
+internal static class LockRequestValidator
+{
+    public static string? Validate(string name, string key)
+    {
+        if (!LockKey.IsValidName(name, LockLimits.Name))
+            return $"the name of a lock has 1 to {LockLimits.Name} bytes, and none of them is 0, 1 or 2";
+        return Encoding.UTF8.GetByteCount(key) > LockLimits.Key
+            ? $"the names of a lock, its parents and its lockspace have at most {LockLimits.Key} bytes together"
+            : null;
+    }
+
+    public static string? Validate(TakeLock request, string key)
+    {
+        var flags = (LockFlags)request.Flags;
+        if (request.Range is { } range && range.First > range.Last) return "the range ends before it begins";
+        if (flags.HasAny(QueueConversion | DemoteOnDeadlock | InvalidateValue))
+            return "QueueConversion, DemoteOnDeadlock and InvalidateValue are for conversions";
+        if (flags.HasAny(Expedite) && (request.Mode != LockMode.Null || request.Patience == TimeSpan.Zero))
+            return "Expedite is for a request in mode Null that may wait";
+        return Validate(request.Name, key) ?? Validate(flags);
+    }
+
+    public static string? Validate(ConvertLock request, OwnLock ownLock, LockMode heldMode)
+    {
+        var flags = (LockFlags)request.Flags;
+        Invariant.That(ownLock.Mode == heldMode && ownLock.Pending is null);
+        var isDownConversion = request.Mode.IsNoStrongerThan(heldMode);
+        if (ownLock.IsLockspace) return "a lockspace has no mode";
+        if (flags.HasAny(Expedite | Adopt | Persistent | NotifyOfEach))
+            return "Expedite, Adopt, Persistent and NotifyOfEach are for new locks";
+        if (flags.HasAny(QueueConversion) && isDownConversion) return "QueueConversion is for a conversion to a stronger mode";
+        if (flags.HasAny(DemoteOnDeadlock) && request.Patience == TimeSpan.Zero)
+            return "DemoteOnDeadlock is for a conversion that may wait";
+        if (request.Value is null && !flags.HasAny(InvalidateValue)) return Validate(flags);
+
+        // The conversion changes the lock's value.
+        if (!heldMode.IsSoleWriter() || !isDownConversion || ownLock.AcquireRequest.Range is not null)
+            return "only the sole writer of a whole name changes its value, and with a mode that is no stronger";
+        return request.Value?.Bytes.Length > ownLock.Rules.ValueLength
+            ? $"a value has at most {ownLock.Rules.ValueLength} bytes in this lockspace"
+            : Validate(flags);
+    }
+
+    /// <summary>
+    /// Validates a request to open a lockspace. <paramref name="encodedRules"/> is null if the request has no rules, or if
+    /// they name an unknown node as a master.
+    /// </summary>
+    public static string? Validate(OpenLockspace request, EncodedLockspaceRules? encodedRules)
+    {
+        if (!LockKey.IsValidName(request.Name, LockLimits.Space))
+            return $"the name of a lockspace has 1 to {LockLimits.Space} bytes, and none of them is 0, 1 or 2";
+        if (request.Rules is not { } rules) return request.IsNew ? "a new lockspace needs rules" : null;
+        if (encodedRules is null) return "a master of the lockspace is no node of the cluster";
+        return rules.ValueLength % 8 == 0 ? null : "the length of values is a multiple of 8";
+    }
+
+    private static string? Validate(LockFlags flags) =>
+        flags.HasFlag(OrProtectedRead | OrConcurrentWrite) ? "a request has at most one alternative mode" : null;
+}

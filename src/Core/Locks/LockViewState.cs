@@ -1,0 +1,160 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Locks;
+
+/// <summary>
+/// This node's lock state for one view. It acts as the master of the names that hash to this node, hands this node's
+/// locks and values to the other masters, and, on the coordinator, searches for deadlocks.
+/// </summary>
+/// <param name="inheritedValues">The lock values that this node knows as the master of names in earlier views.</param>
+internal sealed class LockViewState(
+    View view, IReadOnlyList<BroughtValue> inheritedValues, LockOutbox outbox, DelegatedNames delegated, TimeSpan retryInterval)
+{
+    // Created on first use, because most views of most clusters never see a lock.
+    private LockMaster? _master;
+    private LockCollector? _collector;
+    private LockHandover? _handover;
+
+    // The members that have asked this master to open.
+    private NodeSet _requesters;
+
+    public View View => view;
+
+    /// <summary>How many names this node knows as their master.</summary>
+    public int NameCount => _master?.NameCount ?? 0;
+
+    public bool IsOpen => _master is { IsOpen: true };
+
+    /// <summary>
+    /// Whether this master has been asked to open and has collected the locks of all members, but is not open yet.
+    /// </summary>
+    public bool IsReadyToOpen => _collector is { HasStarted: true, AwaitedMembers.IsEmpty: true } && !IsOpen;
+
+    /// <summary>The lock values to pass on to the masters of the next view.</summary>
+    public IReadOnlyList<BroughtValue> ValuesForNextView =>
+        _master is null ? _handover?.UnfetchedValues ?? inheritedValues : [.. Handover.UnfetchedValues, .. _master.ValuesForNextView];
+
+    private LockMaster Master => _master ??= new LockMaster(view, outbox, delegated);
+
+    private LockCollector Collector => _collector ??= new LockCollector(view, retryInterval);
+
+    private LockHandover Handover => _handover ??= new LockHandover(view, inheritedValues);
+
+    private DeadlockDetector Deadlocks => field ??= new DeadlockDetector(view, PendingLockRequests.DeadlockSuspicionDelay);
+
+    /// <summary>
+    /// Discards the values from earlier views, because other masters may have granted these names since.
+    /// </summary>
+    public void ForgetInheritedValues() => inheritedValues = [];
+
+    /// <summary>Starts granting, once every possible holder of a lock is known.</summary>
+    public void Open(Effects effects)
+    {
+        Invariant.That(IsReadyToOpen);
+        var (stale, witnessed) = Master.Open(effects);
+        Invariant.That(!_requesters.IsEmpty && (_requesters - view.Nodes).IsEmpty);
+        effects.Send(_requesters, new MasterOpen(view.Id));
+        effects.Raise(new LockMasterOpened(view.Id, NameCount, stale, witnessed));
+    }
+
+    /// <summary>Handles a local client's request for a name that this node decides.</summary>
+    public void OnOrder(LockOrder order, Effects effects) => Master.OnOrder(outbox.Self, order, effects);
+
+    /// <summary>Handles another master's grant to this node, which may also delegate the name to it.</summary>
+    public void OnGranted(LockNews grant, OwnLockTable locks, Effects effects)
+    {
+        Invariant.That(grant.Outcome == LockOutcome.Granted);
+        Master.AdvanceTokenCounter(grant.Token);
+        if (grant.Delegated != "") Master.AcceptDelegation(grant, locks.Find(grant.Number), effects);
+    }
+
+    public void FlushOutbox(Effects effects) => outbox.Flush(view.Id, Master.LastToken, effects);
+
+    public void ReturnDelegatedName(string name, Effects effects) => Master.ReturnDelegatedName(name, effects);
+
+    public void OnTimer(IntakeDue timer, Effects effects) => Collector.OnRetryTimer(timer, effects);
+
+    public void OnTimer(MasterAlarm timer, Effects effects) => Master.OnTimer(timer, effects);
+
+    /// <summary>Whether a message is consistent with this master's state.</summary>
+    public bool IsConsistent(NodeId from, LockMessage message) => message switch
+    {
+        LocksBrought report => Collector.HasStarted && (!Collector.IsExpectedPart(from, report) || Master.CanRestore(from, report)),
+        LocksOrdered ordered => Master.IsValidToken(ordered.Last)
+            && (IsOpen || ordered.Orders.All(order => order.Kind != LockOrderKind.Ask)),
+        NameReturned returned => Master.HasDelegated(from, returned) && Master.IsValidToken(returned.Last),
+        _ => true,
+    };
+
+    /// <summary>Whether a grant has a token of this view, and delegates no name that this node already has.</summary>
+    public bool IsConsistent(LockNews grant) => Master.IsValidToken(grant.Token) && !delegated.Contains(grant.Delegated);
+
+    /// <summary>
+    /// Handles a member's message to this node as a master, or its request for this node's locks and waits.
+    /// </summary>
+    /// <param name="locks">The locks of clients on this node.</param>
+    public void OnMessage(Instant now, NodeId from, LockMessage message, OwnLockTable locks, Effects effects)
+    {
+        Invariant.That(message.View == view.Id && view.Contains(from));
+        switch (message)
+        {
+            case MasterWanted:
+                _requesters += from;
+                if (IsOpen) effects.Send(from, new MasterOpen(view.Id));
+                else Collector.Start(effects);
+                break;
+            case LocksWanted request:
+                effects.Send(from, Handover.CreatePart(from, request.From, locks));
+                break;
+            case LocksBrought report:
+                var isNewPart = Collector.TryAccept(from, report, effects);
+                if (isNewPart) Master.Restore(from, report, effects);
+                break;
+            case LocksOrdered ordered:
+                Master.AdvanceTokenCounter(ordered.Last);
+                foreach (var order in ordered.Orders) Master.OnOrder(from, order, effects);
+                break;
+            case NameReturned returned:
+                Master.OnReturned(from, returned, effects);
+                break;
+            case LockReceiptWanted request:
+                effects.Send(from, new LockReceipt(view.Id, request.Count));
+                break;
+            case LockReceipt receipt:
+                outbox.OnReceipt(from, receipt, effects);
+                break;
+            case DeadlockSuspected:
+                Invariant.That(view.Coordinator == outbox.Self);
+                Deadlocks.OnSuspected(now, effects);
+                break;
+            case WaitsWanted request:
+                effects.Send(from, new WaitsTold(view.Id, request.Round, DescribeForDeadlockSearch(locks.All, now), ListWaits()));
+                break;
+            case WaitsTold response:
+                Deadlocks.OnWaitsReported(now, from, response, effects);
+                break;
+        }
+    }
+
+    private IReadOnlyList<LockWait> ListWaits() => [.. Master.Waits.Take(WaitsTold.MaxWaits)];
+
+    /// <summary>
+    /// Describes this node's locks for the deadlock search. If not all fit, those that wait or block come first.
+    /// </summary>
+    private static IReadOnlyList<OwnedLock> DescribeForDeadlockSearch(IEnumerable<OwnLock> locks, Instant now) =>
+    [
+        .. locks.Where(ownLock => ownLock.Pending is not null || CanBlockInDeadlock(ownLock))
+            .OrderBy(ownLock => (ownLock.Pending is null, ownLock.BlockedMode is null))
+            .Take(WaitsTold.MaxWaits)
+            .Select(ownLock => new OwnedLock(
+                ownLock.Number,
+                ownLock.Pending is { WithdrawalReason: null } pending ? pending.RequestNumber : 0,
+                ownLock.AcquireRequest.Owner,
+                ownLock.AcquireRequest.Priority,
+                now - ownLock.RequestedAt)),
+    ];
+
+    private static bool CanBlockInDeadlock(OwnLock ownLock) =>
+        ownLock.AcquireRequest.Owner != "" && !ownLock.IsOrphan && !ownLock.Flags.HasAny(LockFlags.NoDeadlockBlock);
+}

@@ -1,0 +1,94 @@
+using Ocf.Kernel;
+
+namespace Ocf.Locks;
+
+/// <summary>
+/// Sends a master's notifications to the clients' nodes (paper 4.5): its decisions, and notices that a lock blocks
+/// others.
+/// </summary>
+internal sealed class LockNotifier(LockOutbox outbox)
+{
+    public void ReportOutcome(LockClaim claim, LockOutcome outcome, Effects effects, LockValue value = default)
+    {
+        Invariant.That(outcome is not (LockOutcome.Granted or LockOutcome.Wanted));
+        outbox.Add(claim.Id.Node, new LockNews(claim.Id.Number, outcome, LockMode.Null, claim.Token, value), effects);
+    }
+
+    /// <summary>
+    /// Reports a grant to the claim's node. The claim becomes a witness of the value if its mode allows that and the
+    /// name has had no recent writer. With <paramref name="isDelegated"/>, the grant also delegates the name.
+    /// </summary>
+    public void ReportGranted(MasteredName entry, LockClaim claim, Effects effects, bool isDelegated = false)
+    {
+        Invariant.That(claim is { Mode: not null, RequestedMode: null });
+        var isWitness = claim.CanBeWitness && entry.WriterActivity == WriterActivity.Calm;
+        Invariant.That(!isWitness || !entry.Queue.HasWriter);
+        // A witness that is being dismissed counts until it has resigned.
+        claim.IsWitness = isWitness || (claim.IsWitness && claim.CanBeWitness);
+        var decision = new LockNews(
+            claim.Id.Number, LockOutcome.Granted, claim.Mode.Value, claim.Token, entry.Value,
+            isDelegated ? entry.Name : "", isWitness);
+        outbox.Add(claim.Id.Node, decision, effects);
+    }
+
+    /// <summary>Notifies the holders that block a try-lock.</summary>
+    public void NotifyOfTryLock(LockQueue queue, LockClaim claim, LockMode requestedMode, Effects effects)
+    {
+        Invariant.That(claim.RequestedMode is null);
+        foreach (var holder in queue.Granted)
+        {
+            if (!holder.Blocks(claim, requestedMode)) continue;
+            var mustNotify = holder.IsNotifiedOfEachRequest || holder.TryMarkNotified(requestedMode);
+            if (mustNotify) NotifyHolder(holder, claim, requestedMode, effects);
+        }
+    }
+
+    /// <summary>Notifies the holders that block waiting requests, unless they have been notified already.</summary>
+    public void NotifyOfWaiters(LockQueue queue, Effects effects)
+    {
+        if (!queue.HasWaiter) return;
+        NotifyOncePerMode(queue, effects);
+        NotifyOfEachRequest(queue, effects);
+    }
+
+    /// <summary>
+    /// Notifies the ordinary holders, each only of modes that it has not been notified of since its grant.
+    /// </summary>
+    private void NotifyOncePerMode(LockQueue queue, Effects effects)
+    {
+        foreach (var waiter in queue.GetDistinctWaiters())
+        {
+            foreach (var holder in queue.Granted)
+            {
+                if (waiter.RequestedMode is not { } mode || holder.IsNotifiedOfEachRequest || !holder.Blocks(waiter, mode)) continue;
+                var isNewMode = holder.TryMarkNotified(mode);
+                if (isNewMode) NotifyHolder(holder, waiter, mode, effects);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Notifies the holders with the flag <c>NotifyOfEach</c> of every new request that they block, oldest first.
+    /// </summary>
+    private void NotifyOfEachRequest(LockQueue queue, Effects effects)
+    {
+        LockClaim[]? newestFirst = null;
+        foreach (var holder in queue.Granted)
+        {
+            if (!holder.IsNotifiedOfEachRequest) continue;
+            newestFirst ??= [.. queue.Waiters.OrderByDescending(each => each.RequestNumber)];
+            Invariant.That(newestFirst[^1].RequestNumber > 0);
+            foreach (var waiter in newestFirst.TakeWhile(each => each.RequestNumber > holder.LastNotifiedRequest).Reverse())
+                if (waiter.RequestedMode is { } mode && holder.Blocks(waiter, mode))
+                    NotifyHolder(holder, waiter, mode, effects);
+            holder.LastNotifiedRequest = Math.Max(holder.LastNotifiedRequest, newestFirst[0].RequestNumber);
+        }
+    }
+
+    private void NotifyHolder(LockClaim holder, LockClaim waiter, LockMode requestedMode, Effects effects)
+    {
+        Invariant.That(holder.Mode > LockMode.Null && requestedMode > LockMode.Null);
+        var notice = new LockNews(holder.Id.Number, LockOutcome.Wanted, requestedMode, holder.Token, LockValue.None);
+        outbox.Add(holder.Id.Node, notice with { Signal = waiter.Signal }, effects);
+    }
+}

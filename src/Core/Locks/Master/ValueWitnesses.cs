@@ -1,0 +1,100 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Locks;
+
+/// <summary>
+/// Keeps a lock's value valid across the loss of its master (paper 4.5). A holder whose mode allows a concurrent writer
+/// cannot know whether its copy of the value is the newest, unless the master has appointed it a <i>witness</i>
+/// (unrelated to quorum witnesses). The master admits no writer until it has dismissed all witnesses and their nodes
+/// have confirmed by resigning. That costs a round trip, so a name has witnesses only if it has had no writer recently.
+/// </summary>
+internal sealed class ValueWitnesses(ViewId view, LockNotifier notifier)
+{
+    /// <summary>How long a name must have had no writer before witnesses are appointed.</summary>
+    private static readonly TimeSpan QuietPeriod = TimeSpan.FromMilliseconds(250);
+
+    private ulong _lastTimerId;
+
+    /// <summary>
+    /// Dismisses the witnesses when a writer arrives, and queues requests in order until all have resigned.
+    /// </summary>
+    /// <returns>False if the order can be carried out now.</returns>
+    public bool TryDefer(MasteredName entry, NodeId from, LockOrder order, Effects effects)
+    {
+        // A released lock cannot resign, so a release bypasses the queue and drops that lock's queued requests.
+        if (order.Kind is LockOrderKind.Release or LockOrderKind.Abandon)
+            entry.DeferredOrders?.RemoveAll(each => each.From == from && each.Order.Number == order.Number);
+        if (order.Kind is not (LockOrderKind.Ask or LockOrderKind.Cancel)) return false;
+
+        // Unless a dismissal is already under way, only a request to write starts one.
+        if (entry.DeferredOrders is null)
+        {
+            if (order.Kind != LockOrderKind.Ask || !order.Mode.IsSoleWriter()) return false;
+            entry.WriterActivity = WriterActivity.Stirred;
+            if (!entry.HasWitness) return false;
+            foreach (var claim in entry.Queue.Granted.Where(each => each.IsWitness))
+                notifier.ReportOutcome(claim, LockOutcome.Dismissed, effects);
+            entry.DeferredOrders = [];
+        }
+
+        Invariant.That(entry.WriterActivity == WriterActivity.Stirred && entry.HasWitness);
+        entry.DeferredOrders.Add((from, order));
+        return true;
+    }
+
+    /// <summary>Sets a timer if the name has lost its last writer, or has locks that could be witnesses.</summary>
+    public void ScheduleAppointment(MasteredName entry, Effects effects)
+    {
+        if (entry.WitnessTimerId != 0 || entry.DeferredOrders is not null || entry.Queue.IsEmpty || entry.Queue.HasWriter) return;
+        if (entry.WriterActivity != WriterActivity.Stirred && !entry.LacksWitness) return;
+        if (entry.WriterActivity == WriterActivity.Stirred) entry.WriterActivity = WriterActivity.Settling;
+        Invariant.That(entry.Queue.Granted.Count > 0);
+        _lastTimerId++;
+        entry.WitnessTimerId = _lastTimerId;
+        effects.After(QuietPeriod, new WitnessesDue(view, entry.Name, _lastTimerId));
+    }
+
+    /// <summary>Appoints the witnesses, unless a writer has asked for the name since the timer was set.</summary>
+    public void OnTimer(MasteredName entry, Effects effects)
+    {
+        Invariant.That(entry.WitnessTimerId > 0 && entry.WitnessTimerId <= _lastTimerId);
+        entry.WitnessTimerId = 0;
+        if (entry.WriterActivity == WriterActivity.Stirred)
+        {
+            ScheduleAppointment(entry, effects);
+            return;
+        }
+
+        Invariant.That(entry.DeferredOrders is null && !entry.Queue.HasWriter);
+        entry.WriterActivity = WriterActivity.Calm;
+        foreach (var claim in entry.Queue.Granted.Where(each => each.CanBeWitness && !each.IsWitness))
+        {
+            claim.IsWitness = true;
+            notifier.ReportOutcome(claim, LockOutcome.Appointed, effects, entry.Value);
+        }
+    }
+}
+
+/// <summary>
+/// How recently a name has had a writer. A writer's request makes the name <c>Stirred</c>. Once no writer is left, a
+/// timer is set and the name is <c>Settling</c>. If no writer asks before the timer fires, it becomes <c>Calm</c>.
+/// </summary>
+internal enum WriterActivity
+{
+    /// <summary>The last writer was long ago, or there was none: a lock becomes a witness with its grant.</summary>
+    Calm,
+
+    /// <summary>A writer has asked since the last timer was set.</summary>
+    Stirred,
+
+    /// <summary>No writer has asked since the last timer was set.</summary>
+    Settling,
+}
+
+/// <summary>A timer of a master, which is ignored in any other view.</summary>
+internal abstract record MasterAlarm(ViewId View) : Alarm;
+
+/// <summary>The timer for checking whether a name has had no writer for long enough.</summary>
+/// <param name="Turn">Identifies the timer. It is ignored unless it is the one that was last set for the name.</param>
+internal sealed record WitnessesDue(ViewId View, string Name, ulong Turn) : MasterAlarm(View);

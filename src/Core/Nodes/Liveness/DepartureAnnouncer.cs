@@ -1,0 +1,65 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Announces that this node is leaving: repeats a goodbye message until no peer hears this node any more, for at most a
+/// token. It is repeated because a peer that missed the goodbye of a node without quorum would consider the node lost
+/// and have it fenced.
+/// </summary>
+internal sealed class DepartureAnnouncer(TimingOptions timing)
+{
+    // The peers that may not have received the goodbye yet.
+    private NodeSet _unawarePeers;
+    private Instant _deadline;
+    private bool _hasEnded;
+
+    public bool HasBegun { get; private set; }
+
+    /// <inheritdoc cref="PeersFenced"/>
+    public NodeSet Fenced { get; set; }
+
+    /// <inheritdoc cref="Departing.Detaches"/>
+    public bool Detaches { get; set; }
+
+    public void ApplyTiming(TimingOptions next) => timing = next;
+
+    public void Begin(Instant now, NodeSet others, Connectivity connectivity, ulong incarnation, Effects effects)
+    {
+        var peers = connectivity.Reachable - connectivity.Self;
+        Invariant.That(others.Contains(peers));
+        if (HasBegun) return;
+        HasBegun = true;
+        _unawarePeers = peers - Fenced;
+        _deadline = now + timing.Token;
+        effects.Send(others - Fenced, CreateGoodbye(incarnation));
+        FinishIfDone(now, effects);
+    }
+
+    /// <summary>Stops waiting for a peer that no longer hears this node, or has itself shut down.</summary>
+    public void StopWaitingFor(NodeId peer, Instant now, Effects effects)
+    {
+        Invariant.That(HasBegun);
+        _unawarePeers -= peer;
+        FinishIfDone(now, effects);
+    }
+
+    public void RepeatGoodbye(Instant now, ulong incarnation, Effects effects)
+    {
+        Invariant.That(HasBegun);
+        effects.Send(_unawarePeers, CreateGoodbye(incarnation));
+        effects.After(timing.Heartbeat, BeatDue.Instance);
+        FinishIfDone(now, effects);
+    }
+
+    private Message CreateGoodbye(ulong incarnation) =>
+        Detaches ? new DetachGoodbye(incarnation) : new Goodbye(incarnation);
+
+    private void FinishIfDone(Instant now, Effects effects)
+    {
+        if (_hasEnded || (!_unawarePeers.IsEmpty && now < _deadline)) return;
+        _hasEnded = true;
+        effects.Raise(new GoodbyeSaid());
+    }
+}

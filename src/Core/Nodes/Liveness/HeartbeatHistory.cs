@@ -1,0 +1,76 @@
+using System.Numerics;
+
+namespace Ocf.Nodes;
+
+/// <summary>A sliding window that records which of one peer's recent heartbeats arrived in time.</summary>
+internal struct HeartbeatHistory
+{
+    /// <summary>How many consecutive heartbeats share a round number.</summary>
+    public const int HeartbeatsPerRound = 5;
+
+    /// <summary>How many heartbeats the history covers.</summary>
+    public const int WindowLength = 20;
+
+    /// <summary>The bit pattern in which every two-bit counter is one.</summary>
+    private const ulong OneInEveryCounter = 0x5555555555555555;
+
+    /// <summary>
+    /// The low bit of each counter in the window. The lowest counter is left out, because its interval is still in
+    /// progress.
+    /// </summary>
+    private const ulong WindowLowBits = (OneInEveryCounter << 2) & ((1UL << (2 * (WindowLength + 1))) - 1);
+
+    // Two bits for each heartbeat interval of this node, the newest lowest, count the peer's heartbeats that arrived in
+    // that interval. If both nodes send at nearly the same time, the count alternates between zero and two.
+    private ulong _arrivalCounters;
+    private ulong _newestRound;
+
+    /// <summary>The history of a peer that has lost no heartbeat.</summary>
+    public static HeartbeatHistory AllReceived => new() { _arrivalCounters = OneInEveryCounter << 2 };
+
+    /// <summary>The history of a peer that has lost every heartbeat.</summary>
+    public static HeartbeatHistory AllLost => default;
+
+    /// <summary>How many of the peer's last twenty heartbeats were lost or late.</summary>
+    public readonly int MissedCount
+    {
+        get
+        {
+            // A counter's low bit stands for one heartbeat, and its high bit for two.
+            var lowBitsSet = BitOperations.PopCount(_arrivalCounters & WindowLowBits);
+            var highBitsSet = BitOperations.PopCount(_arrivalCounters & (WindowLowBits << 1));
+            return WindowLength - lowBitsSet - 2 * highBitsSet;
+        }
+    }
+
+    /// <summary>
+    /// Counts a heartbeat. Returns false if it is stale, because one of a later round has already arrived. The peer
+    /// numbers its rounds itself, so neither a pause at either end nor a wrong clock makes a heartbeat stale.
+    /// </summary>
+    /// <param name="round">The heartbeat's round, or zero from a release that does not number rounds.</param>
+    public bool TryRecord(ulong round)
+    {
+        if (round > 0 && round < _newestRound) return false;
+        _newestRound = round;
+        var countInThisInterval = _arrivalCounters & 0b11;
+        if (countInThisInterval < 2) _arrivalCounters++;
+        return true;
+    }
+
+    /// <summary>Starts the next interval. Called at each heartbeat of this node.</summary>
+    public void AdvanceInterval() => _arrivalCounters <<= 2;
+
+    public void ForgetLosses() => _arrivalCounters = AllReceived._arrivalCounters;
+
+    /// <summary>
+    /// Drops the most recent run of empty intervals, because a complete outage is not packet loss. Losses before the
+    /// outage still count.
+    /// </summary>
+    public void ForgetSilence()
+    {
+        // Shift the empty counters out, and fill the oldest intervals with one heartbeat each. Clearing the lowest bit
+        // of the shift rounds it down to whole counters.
+        var silentBits = Math.Min(BitOperations.TrailingZeroCount(_arrivalCounters) & ~1, 2 * (WindowLength + 1));
+        _arrivalCounters = (_arrivalCounters >> silentBits) | (OneInEveryCounter << (2 * (WindowLength + 1) - silentBits));
+    }
+}

@@ -1,0 +1,82 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Sends keep-alives between heartbeats when the token timeout is long. Otherwise silence would be measured from the
+/// last heartbeat before an outage to the first one after it, and 6 s without a link could get a node fenced despite a
+/// token of 10 s (scenario an-outage-of-nearly-a-token-stops-nothing).
+/// </summary>
+internal static class KeepAliveSender
+{
+    private const int MaxPacketsPerHeartbeat = 10;
+
+    /// <summary>
+    /// How many keep-alive requests are sent at once. Together with two missed heartbeats, four packets must then be
+    /// lost before a peer counts as dead, which is as many as for a full token timeout.
+    /// </summary>
+    private const int RequestCopies = 2;
+
+    /// <summary>
+    /// The target time between two packets. It is the heartbeat interval of the default token, so that a longer token
+    /// never causes more packets than the default.
+    /// </summary>
+    private static readonly TimeSpan TargetInterval = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>Schedules the keep-alives until the next heartbeat. Called at each regular heartbeat.</summary>
+    public static void Schedule(TimeSpan heartbeatInterval, Effects effects)
+    {
+        Invariant.That(heartbeatInterval > TimeSpan.Zero, heartbeatInterval);
+
+        // Divide the heartbeat interval by the target time, rounding up.
+        var packetCount = (int)Math.Min((heartbeatInterval.Ticks - 1) / TargetInterval.Ticks + 1, MaxPacketsPerHeartbeat);
+        var interval = new TimeSpan(heartbeatInterval.Ticks / packetCount);
+        if (packetCount > 1) effects.After(interval, new KeepAliveDue(interval, packetCount - 1));
+    }
+
+    /// <summary>
+    /// Sends a keep-alive to the peers, and schedules the next one. <paramref name="lastHeartbeats"/> has the last heartbeat of
+    /// each peer, by node index.
+    /// </summary>
+    public static void Send(KeepAliveDue timer, NodeSet peers, Heartbeat[] lastHeartbeats, ulong incarnation, Effects effects)
+    {
+        Invariant.That(timer.Left > 0, timer.Left);
+        effects.Send(FilterSupporting(peers, lastHeartbeats), new KeepAlive(incarnation));
+        if (timer.Left > 1) effects.After(timer.Interval, timer with { Left = timer.Left - 1 });
+    }
+
+    /// <summary>
+    /// Requests a keep-alive from peers that have missed a heartbeat. A link detector may declare a peer dead after two
+    /// missed heartbeats, and a link with 1 % loss soon drops two in a row
+    /// (scenario adaptive-liveness-keeps-a-pair-on-a-lossy-link).
+    /// </summary>
+    public static void RequestKeepAlives(NodeSet peers, Heartbeat[] lastHeartbeats, ulong incarnation, Effects effects)
+    {
+        peers = FilterSupporting(peers, lastHeartbeats);
+        for (var i = 0; i < RequestCopies && !peers.IsEmpty; i++)
+            effects.Send(peers, new KeepAlive(incarnation, WantsAnswer: true));
+    }
+
+    /// <summary>Returns the peers whose release supports keep-alives.</summary>
+    private static NodeSet FilterSupporting(NodeSet peers, Heartbeat[] lastHeartbeats)
+    {
+        foreach (var peer in peers)
+            if (lastHeartbeats[peer.Index].Newest < FeatureLevel.KeepAlives)
+                peers -= peer;
+        return peers;
+    }
+}
+
+/// <summary>
+/// Sent between two heartbeats when the token is long, so that the start and end of a silence are measured precisely.
+/// </summary>
+/// <param name="WantsAnswer">The sender has missed a heartbeat, and asks for a keep-alive at once.</param>
+[Wire(1, 32), Since(FeatureLevel.KeepAlives)]
+internal sealed partial record KeepAlive(ulong Incarnation, bool WantsAnswer = false) : Message
+{
+    internal override int PeerLevel => FeatureLevel.KeepAlives;
+}
+
+/// <summary>The timer for the next keep-alive.</summary>
+/// <param name="Left">How many keep-alives remain before the next heartbeat, including this one.</param>
+internal sealed record KeepAliveDue(TimeSpan Interval, int Left) : Alarm;

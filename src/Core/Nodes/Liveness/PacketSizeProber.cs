@@ -1,0 +1,248 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Detects narrow links, which carry heartbeats but lose large packets (paper 4.2.1), as a router with a small MTU
+/// does. When a delivery stalls, each end asks the other for a large and a small probe. If only small ones arrive, both
+/// ends test all their links, which shows which end is at fault. <see cref="RoutineProbeScheduler"/> can also start such a
+/// test.
+/// </summary>
+/// <remarks>
+/// A single large probe ends a test, and the next pair is requested only when the previous one has arrived. More probes
+/// would saturate a slow link and stall more deliveries (scenario probes-do-not-choke-a-slow-network).
+/// </remarks>
+internal sealed class PacketSizeProber(NodeId self)
+{
+    // Time is counted in heartbeats. A passed test is valid for one period of ten token timeouts.
+    private const int BeatsPerToken = 5;
+    private const int BeatsPerPeriod = 10 * BeatsPerToken;
+
+    // After this many missing large probes in a row, all links are tested, or the link counts as narrow.
+    private const int MissedToTestAll = 2;
+    private const int MissedToBecomeNarrow = 5;
+
+    private static readonly SizeProbe Small = new();
+    private static readonly SizeProbe Large = new(new Payload(new byte[SizeProbe.MaxPadding]));
+    private static readonly SizeProbe RoutineSmall = Small with { IsRoutine = true };
+    private static readonly SizeProbe RoutineLarge = Large with { IsRoutine = true };
+
+    private readonly RoutineProbeScheduler _routine = new(self);
+
+    // By node index: how many small probes in a row arrived without a large one.
+    private int[] _missedLargeProbes = [];
+
+    // The peers whose links are being tested.
+    private NodeSet _underTest;
+
+    // The peers whose requested pair of probes has not arrived yet.
+    private NodeSet _awaitingProbes;
+
+    // The peers from which a large probe has arrived in this period.
+    private NodeSet _passed;
+
+    // The peers whose large probes are currently being lost.
+    private NodeSet _losingLargeProbes;
+
+    // The peers with which a delivery has stalled.
+    private NodeSet _stalled;
+
+    // The heartbeats since the period began, and those since the set of losing peers last changed. The second count
+    // stops at one token timeout.
+    private int _beatsInPeriod;
+    private int _beatsSinceChange;
+
+    /// <summary>The peers from which small probes arrive but large ones do not, or did not until a token ago.</summary>
+    public NodeSet NarrowPeers { get; private set; }
+
+    /// <summary>
+    /// Equal to <c>Narrow</c>, but empty for a token after each change. Otherwise, when all links break or heal at
+    /// once, the first nodes to notice the fault, or the last to notice its end, would be blamed.
+    /// </summary>
+    public NodeSet StableNarrowPeers => _beatsSinceChange == BeatsPerToken ? NarrowPeers : NodeSet.Empty;
+
+    /// <summary>
+    /// Whether a delivery has stalled on one of the settled narrow links. Until then, these links do no harm.
+    /// </summary>
+    public bool HasStalled => StableNarrowPeers.Overlaps(_stalled);
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case DeliveryStalled stalled:
+                OnStalled(stalled.Peers);
+                break;
+            case ProbesAsked { IsForAll: true }:
+                TestAllLinks();
+                break;
+            case ProbesAsked asked:
+                OnProbesRequested(input.From, asked, effects);
+                break;
+            case SizeProbe { IsRoutine: true } probe:
+                _routine.Receive(input.From, probe);
+                break;
+            case SizeProbe probe:
+                Receive(input.From, probe, effects);
+                break;
+        }
+
+        Invariant.That(!_underTest.Overlaps(_passed));
+    }
+
+    /// <summary>
+    /// Sends the probes and probe requests that are due at a heartbeat. A narrow link is tested until it has healed.
+    /// </summary>
+    /// <remarks><paramref name="lastHeartbeats"/> has the last heartbeat of each node, by node index.</remarks>
+    public void OnHeartbeatTimer(NodeSet peers, Heartbeat[] lastHeartbeats, RoundTripTracker roundTrips, TimeSpan heartbeatInterval, Effects effects)
+    {
+        AdvanceCounters();
+
+        // A routine pair that arrived without its large probe starts a test of that link.
+        foreach (var peer in _routine.DrainIncompletePairs())
+        {
+            MissedCountOf(peer) = Math.Max(1, MissedCountOf(peer));
+            _underTest += peer;
+            _passed -= peer;
+        }
+
+        _underTest = FilterTestable((_underTest | _losingLargeProbes) & peers, lastHeartbeats);
+        foreach (var peer in _underTest - _awaitingProbes)
+            effects.Send(peer, new ProbesAsked(IsForAll: false, _stalled.Contains(peer)));
+        _awaitingProbes |= _underTest;
+        Invariant.That(NarrowPeers.Contains(_losingLargeProbes));
+        SendRoutineProbes(peers, lastHeartbeats, roundTrips, heartbeatInterval, effects);
+    }
+
+    /// <summary>Counts one heartbeat, and expires whatever is valid only for a token timeout or a period.</summary>
+    private void AdvanceCounters()
+    {
+        _beatsSinceChange = Math.Min(_beatsSinceChange + 1, BeatsPerToken);
+        NarrowPeers = _beatsSinceChange == BeatsPerToken ? _losingLargeProbes : NarrowPeers | _losingLargeProbes;
+        _beatsInPeriod = (_beatsInPeriod + 1) % BeatsPerPeriod;
+        if (_beatsInPeriod == 0)
+        {
+            _passed = NodeSet.Empty;
+            _stalled &= _underTest | NarrowPeers;
+        }
+        if (_beatsInPeriod % BeatsPerToken == 0) _awaitingProbes = NodeSet.Empty; // The request or reply may have been lost.
+    }
+
+    private void SendRoutineProbes(
+        NodeSet peers, Heartbeat[] lastHeartbeats, RoundTripTracker roundTrips, TimeSpan heartbeatInterval, Effects effects)
+    {
+        peers &= lastHeartbeats[self.Index].Hears;
+        var targets = _routine.SelectPeersNearNewBreaks(peers, lastHeartbeats);
+        if (targets.IsEmpty && _beatsInPeriod > 0) return;
+
+        // A large probe would hold up the heartbeats of a slow link (scenario a-slow-link-gets-no-routine-probes).
+        var maxRoundTrip = new TimeSpan(heartbeatInterval.Ticks / 4);
+        var fastPeers = FilterTestable(roundTrips.FindPeersFasterThan(maxRoundTrip, peers), lastHeartbeats);
+        targets &= fastPeers;
+        if (_beatsInPeriod == 0) targets |= _routine.BeginPeriod(fastPeers);
+        effects.Send(targets, RoutineLarge);
+        effects.Send(targets, RoutineSmall);
+    }
+
+    /// <summary>
+    /// Forgets that a peer's link is narrow. This is for an incarnation on a new disk, which answers no probe before it
+    /// has joined. Any other incarnation must pass a test.
+    /// </summary>
+    public void Forget(NodeId peer)
+    {
+        Invariant.That(!_losingLargeProbes.Contains(peer) || peer.Index < _missedLargeProbes.Length);
+        MissedCountOf(peer) = 0;
+        _losingLargeProbes -= peer;
+        NarrowPeers -= peer;
+    }
+
+    private ref int MissedCountOf(NodeId peer)
+    {
+        Invariant.That(peer != self);
+        NodeSet.Of(peer).MakeRoomIn(ref _missedLargeProbes);
+        return ref _missedLargeProbes[peer.Index];
+    }
+
+    /// <summary>
+    /// Returns the peers that can take part in a test: their processor is not slow, and both ends use a protocol level
+    /// that has size probes.
+    /// </summary>
+    private NodeSet FilterTestable(NodeSet peers, Heartbeat[] lastHeartbeats)
+    {
+        Invariant.That(!peers.Contains(self));
+        foreach (var peer in peers)
+            if (lastHeartbeats[peer.Index] is { HasSlowProcessor: true } or { Level: < FeatureLevel.SizeProbes })
+                peers -= peer;
+        return lastHeartbeats[self.Index].Level < FeatureLevel.SizeProbes ? NodeSet.Empty : peers;
+    }
+
+    private void OnProbesRequested(NodeId from, ProbesAsked request, Effects effects)
+    {
+        if (request.HasStalled) OnStalled(NodeSet.Of(from));
+        _underTest |= NodeSet.Of(from) - _passed;
+        effects.Send(from, Large);
+        effects.Send(from, Small);
+    }
+
+    /// <summary>
+    /// Starts a test of the stalled links. The first stall retests even a link that has passed, because the test
+    /// informs the other end, which may be the only one that misses large packets.
+    /// </summary>
+    private void OnStalled(NodeSet peers)
+    {
+        _passed -= peers - _stalled;
+        _underTest |= peers - _passed;
+        _stalled |= peers;
+    }
+
+    private void Receive(NodeId from, SizeProbe probe, Effects effects)
+    {
+        ref var missed = ref MissedCountOf(from);
+        if (probe.Padding.Bytes.IsEmpty)
+        {
+            missed = Math.Min(missed + 1, MissedToBecomeNarrow);
+            _awaitingProbes -= from;
+        }
+        else
+        {
+            missed = -1; // The small probe of this pair follows, and brings the count to zero.
+            _underTest -= from;
+            _passed += from;
+        }
+        var losing = missed == MissedToBecomeNarrow ? _losingLargeProbes + from : _losingLargeProbes - from;
+        if (losing != _losingLargeProbes)
+        {
+            _losingLargeProbes = losing;
+            _beatsSinceChange = 0;
+        }
+        Invariant.That(missed >= 0 || !_losingLargeProbes.Contains(from));
+        if (missed == MissedToBecomeNarrow) _passed -= from;
+
+        // Once several large probes are missing, and until the link counts as narrow, both ends test all their links.
+        if (missed is < MissedToTestAll or MissedToBecomeNarrow) return;
+        TestAllLinks();
+        effects.Send(from, new ProbesAsked(IsForAll: true));
+    }
+
+    private void TestAllLinks()
+    {
+        _underTest = NodeSet.FirstNodes(NodeSet.Capacity);
+        _passed = NodeSet.Empty;
+    }
+}
+
+/// <summary>Asks for a large and a small <see cref="SizeProbe"/>.</summary>
+/// <param name="IsForAll">True if the receiver's large probes were lost, so that it must test all its links.</param>
+/// <param name="HasStalled">True if a message between the two nodes was retransmitted without success.</param>
+[Wire(1, 5), Since(FeatureLevel.SizeProbes)]
+public sealed partial record ProbesAsked(bool IsForAll, bool HasStalled = false) : Message;
+
+/// <summary>A packet that tests whether its size gets through a link.</summary>
+/// <param name="Padding">Empty, or enough to fill the largest packet that a node sends.</param>
+/// <param name="IsRoutine">The receiver has not asked for this probe.</param>
+[Wire(1, 6), Since(FeatureLevel.SizeProbes)]
+public sealed partial record SizeProbe([Max(SizeProbe.MaxPadding)] Payload Padding = default, bool IsRoutine = false)
+    : Message
+{
+    public const int MaxPadding = 1232;
+}

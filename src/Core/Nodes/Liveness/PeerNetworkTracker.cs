@@ -1,0 +1,116 @@
+using System.Numerics;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Tracks, for <see cref="NetworkMonitor"/>, on which networks the <see cref="NetworkBeat"/> messages of one peer arrive
+/// (paper 4.2.1). Only beats that arrived on at least one network count, so a dead peer or a partition is not mistaken
+/// for a network's fault.
+/// </summary>
+internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
+{
+    // Masks for the bits of missed beats: the window of the last twenty beats, and the last five beats.
+    private const uint WindowMask = (1 << HeartbeatHistory.WindowLength) - 1;
+    private const uint LastFiveMask = 0b11111;
+    private const int MissedToBecomeLossy = 5;
+    private const int MissedToRecover = 1;
+
+    private readonly Link[] _links = new Link[networkCount];
+
+    // The newest beat that has arrived on any network, and when it first arrived.
+    private (ulong Incarnation, ulong Number) _newest;
+    private Instant _newestAt;
+
+    /// <summary>Whether the network is lossy or down for the packets of the peer.</summary>
+    public bool IsImpairedHere(int network) => _links[network].Condition != NetworkCondition.Up;
+
+    /// <summary>Whether the network is lossy or down in either direction.</summary>
+    public bool IsImpaired(int network) => IsImpairedHere(network) || _links[network].IsImpairedThere;
+
+    /// <summary>Records a beat. One that arrives after its successor is late, and counts as lost.</summary>
+    /// <returns>True if the condition of a network has changed, at either end.</returns>
+    public bool Receive(Instant now, NetworkBeat beat, TimeSpan heartbeatInterval)
+    {
+        var order = (beat.Incarnation, beat.Number).CompareTo(_newest);
+        // Ignore stale and invalid beats. Incarnations start at one, and the peer may have added a network before us.
+        if (order < 0 || beat.Incarnation == 0 || beat.Network >= networkCount) return false;
+        var hasChanged = false;
+        if (order > 0) hasChanged = BeginBeat(now, beat, heartbeatInterval);
+        Invariant.That(_newestAt <= now);
+        ref var link = ref _links[beat.Network];
+        if (!link.HasNewestBeat)
+        {
+            link.HasNewestBeat = true;
+            link.LastHeard = now;
+            link.Lag = now - _newestAt;
+        }
+        return hasChanged;
+    }
+
+    public NetworkEvidence GetEvidence(int network, string name, Instant now)
+    {
+        var link = _links[network];
+        Invariant.That(link.MissedBits <= WindowMask);
+        return new NetworkEvidence(
+            name, link.Condition, now - link.LastHeard, BitOperations.PopCount(link.MissedBits), link.Lag,
+            link.IsImpairedThere);
+    }
+
+    /// <summary>
+    /// Returns a network's next condition. A network that comes back counts as lossy at first, because it may flap.
+    /// </summary>
+    private static NetworkCondition NextCondition(NetworkCondition current, uint missedBits)
+    {
+        Invariant.That(missedBits <= WindowMask);
+        var missedCount = BitOperations.PopCount(missedBits);
+        var hasLastBeatArrived = (missedBits & 1) == 0;
+        return current switch
+        {
+            NetworkCondition.Up when (missedBits & LastFiveMask) == LastFiveMask => NetworkCondition.Down,
+            NetworkCondition.Up or NetworkCondition.Down when hasLastBeatArrived && missedCount >= MissedToBecomeLossy =>
+                NetworkCondition.Lossy,
+            _ when missedBits == WindowMask => NetworkCondition.Down,
+            _ => missedCount <= MissedToRecover ? NetworkCondition.Up : current,
+        };
+    }
+
+    /// <summary>
+    /// Finishes counting the previous beat and starts a new one. Returns true if a network's condition has changed at
+    /// either end. A network's history survives a reboot of the peer.
+    /// </summary>
+    private bool BeginBeat(Instant now, NetworkBeat beat, TimeSpan heartbeatInterval)
+    {
+        Invariant.That(beat.Incarnation >= _newest.Incarnation);
+        // Count no losses in a burst, where beats are at most a quarter of an interval apart. After a stall, a node
+        // reads all beats of one network before those of the next.
+        var isOutsideBurst = _newest != default && 4 * (now - _newestAt).Ticks > heartbeatInterval.Ticks;
+        var hasChanged = false;
+        for (var network = 0; network < networkCount; network++)
+        {
+            ref var link = ref _links[network];
+            var before = (link.Condition, link.IsImpairedThere);
+            if (isOutsideBurst)
+            {
+                var missedBit = link.HasNewestBeat ? 0U : 1U;
+                link.MissedBits = (link.MissedBits << 1 | missedBit) & WindowMask;
+            }
+
+            link.HasNewestBeat = false;
+            link.Condition = NextCondition(link.Condition, link.MissedBits);
+            link.IsImpairedThere = network < beat.Impaired.Count && beat.Impaired[network].Contains(self);
+            hasChanged |= before != (link.Condition, link.IsImpairedThere);
+        }
+
+        _newest = (beat.Incarnation, beat.Number);
+        _newestAt = now;
+        return hasChanged;
+    }
+
+    /// <summary>The state of one network between the peer and this node.</summary>
+    /// <param name="MissedBits">One bit per beat, set if it was lost or late. The lowest bit is the newest.</param>
+    /// <param name="HasNewestBeat">Whether the peer's newest beat has arrived on this network.</param>
+    private record struct Link(
+        NetworkCondition Condition, uint MissedBits, bool HasNewestBeat, Instant? LastHeard, TimeSpan Lag,
+        bool IsImpairedThere);
+}

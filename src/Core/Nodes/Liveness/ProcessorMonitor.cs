@@ -1,0 +1,34 @@
+using System.Numerics;
+using Ocf.Configuration;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Detects that this node's processor is too slow: at least a quarter of the last twenty heartbeat timers fired late. A
+/// single pause is not enough. The processor counts as healthy again once none of the last twenty was late.
+/// </summary>
+internal sealed class ProcessorMonitor(TimingOptions timing)
+{
+    private const uint WindowMask = (1u << HeartbeatHistory.WindowLength) - 1;
+
+    // One bit per heartbeat timer, set if it fired late. The lowest bit is the newest.
+    private uint _lateBits;
+
+    public bool IsSlow { get; private set; }
+
+    /// <summary>Whether any of the last twenty timers was late.</summary>
+    public bool WasRecentlyLate => _lateBits != 0;
+
+    public TimeSpan HeartbeatInterval { get; set; } = timing.Heartbeat;
+
+    /// <summary>A timer that fires more than this late shows that the node was not running.</summary>
+    public TimeSpan Tolerance => new(HeartbeatInterval.Ticks / 4);
+
+    public void OnTimer(TimeSpan delay)
+    {
+        var lateBit = delay > Tolerance ? 1u : 0u;
+        _lateBits = (_lateBits << 1 | lateBit) & WindowMask;
+        if (IsSlow) IsSlow = WasRecentlyLate;
+        else IsSlow = 4 * BitOperations.PopCount(_lateBits) >= HeartbeatHistory.WindowLength;
+    }
+}

@@ -1,0 +1,75 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Chooses, for <see cref="PacketSizeProber"/>, which links get a routine test with one small and one large
+/// <see cref="SizeProbe"/> even though no delivery has stalled (paper 4.2.1). Probing all links all the time would cost
+/// as much as the heartbeats.
+/// </summary>
+internal sealed class RoutineProbeScheduler(NodeId self)
+{
+    // The nodes at the ends of links that were broken at the previous heartbeat, and those of them already probed.
+    private NodeSet _lastBrokenEnds;
+    private NodeSet _probedEnds;
+
+    // The peers from which a small probe has arrived, and those from which a large one has.
+    private NodeSet _smallReceivedFrom;
+    private NodeSet _largeReceivedFrom;
+
+    public void Receive(NodeId from, SizeProbe probe)
+    {
+        Invariant.That(probe.IsRoutine && from != self);
+        if (probe.Padding.Bytes.IsEmpty) _smallReceivedFrom += from;
+        else _largeReceivedFrom += from;
+    }
+
+    /// <summary>Returns and forgets the peers from which only the small probe has arrived.</summary>
+    public NodeSet DrainIncompletePairs()
+    {
+        var incomplete = _smallReceivedFrom - _largeReceivedFrom;
+
+        // A large probe that arrived without its small one is kept, because a heartbeat may fall between the two.
+        _largeReceivedFrom -= _smallReceivedFrom;
+        _smallReceivedFrom = NodeSet.Empty;
+        return incomplete;
+    }
+
+    /// <summary>
+    /// Starts a probing period, and returns the peer to probe: the next one by node number, wrapping around. Together
+    /// the probes of all nodes form a ring that enters and leaves every node and every site, so their faults are found
+    /// in time (scenario lost-large-packets-are-found-before-a-failover).
+    /// </summary>
+    public NodeSet BeginPeriod(NodeSet peers)
+    {
+        Invariant.That(!peers.Contains(self));
+        _probedEnds &= _lastBrokenEnds;
+        var higherPeers = peers - NodeSet.FirstNodes(self.Index);
+        if (peers.IsEmpty) return peers;
+        var successor = higherPeers.IsEmpty ? peers.Lowest : higherPeers.Lowest;
+        return NodeSet.Of(successor);
+    }
+
+    /// <summary>
+    /// Returns the peers to probe because they or this node are at one end of a link that has been broken for two
+    /// heartbeats. The other links of the two ends may show which end is at fault
+    /// (scenario the-end-of-a-cut-that-loses-large-packets-is-left-out). <paramref name="lastHeartbeats"/> has the last
+    /// heartbeat of each node, by node index.
+    /// </summary>
+    public NodeSet SelectPeersNearNewBreaks(NodeSet peers, Heartbeat[] lastHeartbeats)
+    {
+        Invariant.That(lastHeartbeats[self.Index].Hears.Contains(peers));
+        var alive = peers + self;
+        var brokenEnds = NodeSet.Empty;
+        foreach (var peer in peers) alive |= lastHeartbeats[peer.Index].Hears;
+        foreach (var node in peers + self)
+        {
+            var unheard = alive - lastHeartbeats[node.Index].Hears - node;
+            if (!unheard.IsEmpty) brokenEnds |= unheard + node;
+        }
+        var unprobedEnds = (brokenEnds & _lastBrokenEnds) - _probedEnds;
+        _lastBrokenEnds = brokenEnds;
+        _probedEnds |= unprobedEnds;
+        return unprobedEnds.Contains(self) ? peers : unprobedEnds & peers;
+    }
+}

@@ -1,0 +1,75 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Detects, with periodic test writes, that this node's disk is too slow for agreeing on a view, which requires each
+/// member to persist a promise. One slow write proves nothing, so it is followed by another at once. A slow disk must
+/// complete several writes quickly before it counts as healthy again.
+/// </summary>
+internal sealed class SlowDiskDetector(TimingOptions timing)
+{
+    private const int TokensBetweenWrites = 5;
+    private const int SlowWritesThreshold = 2;
+    private const int FastWritesThreshold = 3;
+
+    private Instant? _nextWriteAt;
+    private Instant? _writeStartedAt;
+    private int _consecutiveSlowWrites;
+    private int _consecutiveFastWrites;
+
+    public bool IsSlow { get; private set; }
+
+    public void ApplyTiming(TimingOptions next) => timing = next;
+
+    /// <summary>
+    /// Returns true if a test write is due. Called at each heartbeat, so that it also notices a write that never
+    /// completes.
+    /// </summary>
+    public bool TryStartTestWrite(Instant now)
+    {
+        Invariant.That(_writeStartedAt is not { } pendingSince || pendingSince <= now);
+        if (_writeStartedAt is { } startedAt)
+        {
+            // The last write is still pending. If it hangs for too long, the disk is slow without waiting for its end.
+            IsSlow |= now - startedAt > SlowWritesThreshold * timing.Token;
+            return false;
+        }
+
+        // Delay the first test write, because a booting node already has enough to write.
+        _nextWriteAt ??= now + TokensBetweenWrites * timing.Token;
+        if (now < _nextWriteAt) return false;
+        _writeStartedAt = now;
+        return true;
+    }
+
+    public void OnWriteCompleted(Instant now)
+    {
+        Invariant.That(_writeStartedAt is not null);
+        var duration = now - (_writeStartedAt ?? now);
+        _writeStartedAt = null;
+
+        // A write is slow above two heartbeat intervals, and fast within one. In between it resets both counts.
+        _consecutiveSlowWrites = duration > 2 * timing.Heartbeat ? _consecutiveSlowWrites + 1 : 0;
+        _consecutiveFastWrites = duration <= timing.Heartbeat ? _consecutiveFastWrites + 1 : 0;
+        if (_consecutiveSlowWrites >= SlowWritesThreshold) IsSlow = true;
+        if (_consecutiveFastWrites >= FastWritesThreshold) IsSlow = false;
+
+        // Each test write delays the next promise, so test a disk that is known to be slow less often. A first slow
+        // write is checked again at once.
+        var periods = 1;
+        if (IsSlow) periods = 2;
+        else if (_consecutiveSlowWrites > 0) periods = 0;
+        _nextWriteAt = now + periods * TokensBetweenWrites * timing.Token;
+    }
+
+    /// <summary>
+    /// Discounts a time for which this node itself was stalled, so that the disk is not blamed for it.
+    /// </summary>
+    public void DiscountStall(TimeSpan stallDuration)
+    {
+        Invariant.That(stallDuration > TimeSpan.Zero);
+        _writeStartedAt += stallDuration;
+    }
+}

@@ -1,0 +1,431 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// The protocol by which nodes agree on a view (paper 4.2.3). The proposer, also called the founder, sends
+/// <c>Propose</c> with a new epoch. Each member persists a promise to join no older epoch, and replies with
+/// <c>Accept</c>. When all have accepted, the founder sends <c>Install</c>. This class implements both roles. A handler
+/// returns true if the node must reconsider which view it wants.
+/// </summary>
+internal sealed class AgreementProtocol(MembershipState state, AcceptorState promise)
+{
+    // The members of the proposal that this node promised last, and all nodes that it names, including remote nodes.
+    private NodeSet _promisedMembers;
+    private NodeSet _promisedNodesWithRemotes;
+    private Instant _promisedAt;
+
+    // The last moment at which no peer was known to have installed the promised view. It counts as late from then on.
+    private Instant _viewLateSince;
+
+    // How long after its promise this node waits for the founder's Install.
+    private TimeSpan _installTimeout;
+
+    // The earliest time at which this node may propose again after a failed proposal.
+    private Instant _nextProposalAt;
+
+    // How many of this node's proposals were rejected since it last installed a view.
+    private int _rejectionCount;
+
+    // The last epoch whose acceptance this node's disk has delayed.
+    private ulong _lastDelayedEpoch;
+
+    /// <summary>The view that this node has proposed and not yet installed or given up.</summary>
+    public Proposal? Proposal { get; private set; }
+
+    /// <summary>
+    /// Whether this node would install the promised view. False once any node of that view has been dismissed.
+    /// </summary>
+    public bool CanInstall => state.EligibleNodes.Contains(_promisedNodesWithRemotes);
+
+    /// <inheritdoc cref="JoinersPromised"/>
+    public NodeSet Joiners => state is { Phase: MembershipPhase.Promised, View: { } view }
+        ? _promisedNodesWithRemotes - view.Nodes - view.Remotes
+        : NodeSet.Empty;
+
+    public bool MayProposeAt(Instant now) => now >= _nextProposalAt;
+
+    /// <summary>
+    /// Abandons this node's proposal, and notifies its members so that they do not wait for the view.
+    /// </summary>
+    public void WithdrawProposal(Effects effects)
+    {
+        Invariant.That(Proposal is null || Proposal.Epoch == promise.Epoch, Proposal?.Epoch, promise.Epoch);
+        if (Proposal is { } proposal)
+            effects.Send(proposal.Propose.Members - state.Self, new Withdraw(proposal.Epoch));
+        Proposal = null;
+    }
+
+    /// <summary>Proposes a view of these members in a new epoch, and accepts that proposal on this node.</summary>
+    public void BeginProposal(NodeSet members, Effects effects)
+    {
+        Invariant.That(members.Contains(state.Self), members, state.Self);
+        Invariant.That(Proposal is null && !state.IsListeningOrDeparted, Proposal?.Epoch, state.Phase);
+        var level = Math.Max(promise.HighestSeenLevel, state.GetCommonLevel(members));
+        var votes = level < FeatureLevel.VoteChanges ? 0 : state.Votes.GetHashToPropose(members - state.Self, state.Connectivity);
+        Proposal = new Proposal(new Propose(promise.NextEpoch, members, state.GetProposalIncarnations(members), level, votes));
+        _promisedMembers = members;
+        GivePromise(Proposal.Propose, state.Self, effects);
+        state.PublishBeacon(promise.Level, effects);
+        SendAccept(NodeSet.Of(state.Self), effects);
+        effects.Send(members - state.Self, Proposal.Propose);
+        effects.After(state.Timing.Repetition, new RepeatDue(promise.Epoch));
+    }
+
+    /// <summary>
+    /// Retransmits the proposal or the acceptance, which may have been lost. Any node that has installed the promised
+    /// view can answer, not only its founder.
+    /// </summary>
+    public void OnRetransmitTimer(Instant now, RepeatDue timer, Effects effects)
+    {
+        Invariant.That(timer.Epoch <= promise.Epoch, timer.Epoch, promise.Epoch);
+        if (timer.Epoch != promise.Epoch || state.View?.Id == promise.PromisedView || state.IsListeningOrDeparted) return;
+        Invariant.That(state.Phase != MembershipPhase.Promised || Proposal is null, state.Phase, Proposal?.Epoch);
+        var awaited = Proposal is null ? state.FindPeersInView(promise.PromisedView) : Proposal.AwaitedMembers - state.Self;
+        if (Proposal is not null)
+        {
+            effects.Send(awaited, Proposal.Propose);
+        }
+        else
+        {
+            var recipients = state.Phase == MembershipPhase.Promised ? awaited + promise.Founder : awaited;
+            SendAccept(recipients, effects);
+        }
+
+        // The view is not late until some peer has it. Reporting a stall too early would be harmful, because it can get
+        // a member fenced whose links lose large packets.
+        if (awaited.IsEmpty) _viewLateSince = now;
+        else if (now - (Proposal?.SentAt ?? _viewLateSince) >= state.Timing.Heartbeat)
+            effects.Raise(new DeliveryStalled(awaited));
+            effects.Raise(new DeliveryStalled(awaited));
+        effects.After(state.Timing.Repetition, timer);
+    }
+
+    /// <summary>
+    /// Returns whether an overdue proposal must be repeated without dropping anyone. That is so if only members with
+    /// stalled disks have not answered, and the proposal only adds nodes that cannot replace their votes. Continuing
+    /// without them would trade a view with quorum for one without
+    /// (scenario a-first-start-beside-a-stalled-disk-keeps-quorum).
+    /// </summary>
+    public bool MustProposeAgain(Instant now)
+    {
+        if (Proposal is not { Propose.Members: var members } proposal) return false;
+        if (state is not { View.Nodes: var currentMembers, HasLostMessages: false }) return false;
+        var onlyAddsNodes = members != currentMembers && members.Contains(currentMembers);
+        if (!onlyAddsNodes || now - proposal.SentAt < state.GetAgreementTimeout(members)) return false;
+        var onlySlowDisksAreMissing = (currentMembers & state.Contacts.SlowDisks).Contains(proposal.AwaitedMembers);
+        if (!onlySlowDisksAreMissing || !state.Contacts.HasOutrightQuorum(currentMembers)) return false;
+        var voters = proposal.FindVoters();
+        if (state.Electorates.Quorum is { } quorum) return quorum.Decide(voters).IsLost;
+        return !state.Contacts.HasOutrightQuorum(voters);
+    }
+
+    /// <summary>
+    /// Returns the nodes that are overdue in the current agreement: those that have not answered our proposal, or the
+    /// founder whose view has not arrived.
+    /// </summary>
+    public NodeSet FindOverdueNodes(Instant now)
+    {
+        if (Proposal is { } proposal)
+        {
+            Invariant.That(!proposal.AwaitedMembers.IsEmpty, proposal.Epoch);
+            var elapsed = now - proposal.SentAt;
+            if (elapsed >= state.GetAgreementTimeout(proposal.Propose.Members)) return proposal.AwaitedMembers - state.Self;
+            var members = state.View?.Nodes ?? NodeSet.Empty;
+            var newcomers = proposal.AwaitedMembers - members - state.Self;
+            // A newcomer with a slow disk gets more time, unless another newcomer has accepted or appeared since, and
+            // would be fenced while it waits (scenario a-newcomer-does-not-wait-for-another-with-a-stalled-disk).
+            if (newcomers.Overlaps(state.Contacts.SlowDisks)
+                && members.Contains((proposal.Propose.Members | state.Contacts.FindOwnGroup(out _)) - proposal.AwaitedMembers))
+                newcomers -= state.Contacts.SlowDisks;
+            return elapsed >= state.Timing.Consensus ? newcomers : NodeSet.Empty;
+        }
+
+        if (state.Phase != MembershipPhase.Promised || promise.Founder == state.Self) return NodeSet.Empty;
+        // Wait longer than the founder, which gives up first and proposes again. Its deadline grows when a lost member
+        // is back (scenario a-proposer-that-waits-longer-is-not-refused).
+        var timeout = state.GetAgreementTimeout(_promisedMembers) + state.Timing.Heartbeat;
+        if (timeout > _installTimeout) _installTimeout = timeout;
+        return now - _promisedAt >= _installTimeout ? NodeSet.Of(promise.Founder) : NodeSet.Empty;
+    }
+
+    /// <summary>Ignores or rejects another node's proposal, or persists a promise and accepts it.</summary>
+    public void OnPropose(Instant now, NodeId from, Propose propose, Effects effects)
+    {
+        if (state.IsListeningOrDeparted) return;
+        if (!propose.Members.Contains(state.Self) || !propose.Members.Contains(from)) return;
+        if (!state.EligibleMembers.Contains(propose.Members) || !state.SupportedLevels.Contains(propose.Level)) return;
+        // One of the two nodes is about to apply a configuration change. The proposer will retry soon.
+        if (!state.Votes.CanAccept(propose) || !state.EligibleNodes.Contains(propose.GetNodesWithRemotes())) return;
+        Invariant.That(from != state.Self, from, state.Self);
+        promise.ObserveEpoch(propose.Epoch);
+        if (promise.IsPromisedTo(propose, from) && state.Phase == MembershipPhase.Promised)
+        {
+            SendAccept(NodeSet.Of(from), effects);
+            return;
+        }
+
+        // Ignore the proposal if this node sees a better partition, because it would not stay for long.
+        var group = state.ComputeGroup(now, effects, out var isOutsideBestGroup);
+        if (!group.Contains(from) && !isOutsideBestGroup) return;
+
+        // The promised view may be on its way, and a node that it leaves out must not draw its members away.
+        var hasJustPromised = state.Phase == MembershipPhase.Promised && now - _promisedAt < state.Timing.Heartbeat;
+        if (hasJustPromised && !_promisedMembers.Contains(from) && state.Contacts.HasOutrightQuorum(_promisedMembers)) return;
+        // Links drop messages between nodes that are not yet in contact, so wait. The proposer will retry soon.
+        var newcomers = propose.Members - (state.View?.Nodes ?? NodeSet.Empty) - state.Self;
+        if (state.Connectivity?.Reachable.Contains(newcomers) == false) return;
+        if (propose.Epoch <= promise.Epoch)
+        {
+            effects.Send(from, new Reject(propose.Epoch, promise.Epoch));
+            return;
+        }
+
+        // The proposer is responding after all. Refusing it would break up the view that this node is about to join.
+        state.Refusals.EndRefusal(from);
+        Proposal = null;
+        GivePromise(propose, from, effects);
+        // Otherwise a retransmission of this proposal would be rejected.
+        Invariant.That(promise.IsPromisedTo(propose, from), propose.Epoch, from, promise.Epoch, promise.Founder);
+        state.PublishBeacon(promise.Level, effects);
+        state.Phase = MembershipPhase.Promised;
+        _promisedMembers = propose.Members;
+        _promisedAt = now;
+        _viewLateSince = now;
+        _installTimeout = state.GetAgreementTimeout(propose.Members) + state.Timing.Heartbeat;
+        SendAccept(NodeSet.Of(from), effects);
+        effects.After(state.Timing.Repetition, new RepeatDue(promise.Epoch));
+        effects.After(_installTimeout, LookDue.Instance);
+    }
+
+    /// <summary>
+    /// Records a member's acceptance of this node's proposal, and completes the agreement once all have accepted.
+    /// Returns true if the proposal had to be abandoned.
+    /// </summary>
+    public bool OnAccept(Instant now, NodeId from, Accept accept, Effects effects)
+    {
+        if (state.View is { } installed && installed.Id.Epoch == accept.Epoch
+            && installed.IncarnationOf(from) == accept.Incarnation)
+        {
+            effects.Send(from, new Install(installed)); // The first Install was lost.
+            return false;
+        }
+
+        if (Proposal is not { } proposal || accept.Epoch != proposal.Epoch)
+        {
+            var isInstalling = state.Phase == MembershipPhase.Promised && accept.Epoch == promise.Epoch;
+            if (!isInstalling) effects.Send(from, new Withdraw(accept.Epoch));
+            return false;
+        }
+
+        if (!proposal.AwaitedMembers.Contains(from)) return false;
+        if (proposal.Propose.LifeOf(from) != accept.Incarnation)
+        {
+            WithdrawProposal(effects); // The node has restarted since we proposed.
+            return true;
+        }
+
+        // This answers an earlier incarnation of this node, which proposed the same epoch from another disk.
+        if (accept.Level < proposal.Propose.Level) return false;
+        if (accept.Level > proposal.Propose.Level)
+        {
+            // The node promised a higher level to a proposer that is gone. All members must promise the view's level.
+            if (state.SupportedLevels.Contains(accept.Level)) promise.ObserveLevel(accept.Level);
+            WithdrawProposal(effects);
+            return true;
+        }
+
+        if (accept.IsNew && state.Contacts.RecordNewDisk(from))
+        {
+            WithdrawProposal(effects);
+            return true;
+        }
+
+        proposal.AddAcceptance(from, accept);
+        if (from == state.Self)
+        {
+            // Our own Accept waited for our disk, as the proposal did. Start the timeouts only now that it is sent.
+            Invariant.That(now < proposal.SentAt, now, proposal.SentAt); // The timeouts start only once.
+            proposal.SentAt = now;
+            effects.After(state.Timing.Consensus, LookDue.Instance);
+            effects.After(state.GetAgreementTimeout(proposal.Propose.Members), LookDue.Instance);
+        }
+
+        if (!proposal.AwaitedMembers.IsEmpty) return false;
+        var isComplete = TryComplete(now, proposal, effects);
+        return !isComplete;
+    }
+
+    /// <summary>
+    /// Resends an acceptance that this node's slow disk has delayed, which also delayed the view for all others.
+    /// <paramref name="to"/> has the founder and each other node that has installed the promised view. The layers above
+    /// are notified, because a delay for which they blame a node outside the view may be this disk's fault.
+    /// </summary>
+    public void OnAcceptDelayed(Accept accept, NodeSet to, Effects effects)
+    {
+        Invariant.That(accept.Epoch <= promise.Epoch, accept.Epoch, promise.Epoch);
+        if (accept.Epoch != promise.Epoch || accept.Epoch == _lastDelayedEpoch) return; // Handle only one per epoch.
+        _lastDelayedEpoch = accept.Epoch;
+        if (state.Phase == MembershipPhase.Promised || Proposal is not null) effects.Send(to, CreateAccept());
+        effects.Raise(new AgreementHeldUp());
+    }
+
+    /// <summary>
+    /// Abandons the proposal, because another proposer was first. The first retry is immediate, and later ones wait for
+    /// a heartbeat, which reports whom the others hear. Each attempt is a disk write, and two proposers would otherwise
+    /// outbid each other as fast as their packets travel.
+    /// </summary>
+    public bool OnReject(Instant now, NodeId from, Reject reject, Effects effects)
+    {
+        if (Proposal is not { } proposal || reject.Epoch != proposal.Epoch) return false;
+        if (!proposal.Propose.Members.Contains(from)) return false;
+        Invariant.That(state.Phase == MembershipPhase.Stable, state.Phase);
+        promise.ObserveEpoch(reject.Promised);
+        WithdrawProposal(effects);
+        var isFirstRejection = _rejectionCount == 0;
+        _rejectionCount++;
+        if (isFirstRejection) return true;
+        _nextProposalAt = now + state.Timing.Heartbeat;
+        effects.After(state.Timing.Heartbeat, LookDue.Instance);
+        return false;
+    }
+
+    public bool OnWithdraw(NodeId from, Withdraw withdraw)
+    {
+        if (state.Phase != MembershipPhase.Promised || withdraw.Epoch != promise.Epoch || from != promise.Founder)
+            return false;
+        Invariant.That(Proposal is null, Proposal?.Epoch);
+        state.Phase = MembershipPhase.Stable;
+        return true;
+    }
+
+    /// <summary>Whether a view has the id of the promised view but differs from what was proposed.</summary>
+    public bool ContradictsPromise(View view)
+    {
+        var isPendingView = view.Id == promise.PromisedView && view.Id != state.View?.Id;
+        if (!isPendingView || view.IncarnationOf(state.Self) != state.Incarnation) return false;
+        var proposedRemotes = _promisedNodesWithRemotes - _promisedMembers;
+        return view.Nodes != _promisedMembers || view.Level != promise.Level || !proposedRemotes.Contains(view.Remotes);
+    }
+
+    /// <summary>
+    /// Installs a view if it results from the proposal that this node promised last. Any other view is late or not
+    /// meant for this node.
+    /// </summary>
+    public bool OnInstall(View view, Effects effects)
+    {
+        if (state.IsListeningOrDeparted || view.Id == state.View?.Id) return false;
+        if (view.Id != promise.PromisedView) return false;
+        if (view.IncarnationOf(state.Self) != state.Incarnation) return false;
+        if (!state.EligibleMembers.Contains(view.Nodes) || !state.EligibleNodes.Contains(view.Remotes)) return false;
+        state.InstallView(view);
+        promise.MergeFrom(view, state.Self, effects);
+        state.Pair.OnInstalled(view, effects);
+        ReportIncarnations(view.LastSeen, effects);
+        Invariant.That(Proposal is null, Proposal?.Epoch);
+        _rejectionCount = 0;
+        if (state.Votes.InstallPromised() is { } votes)
+        {
+            state.Contacts.UseVotes(votes);
+            effects.Raise(new VotesChanged(votes));
+        }
+
+        state.PublishBeacon(promise.Level, effects);
+        effects.Raise(new ViewInstalled(view));
+        return true;
+    }
+
+    /// <summary>
+    /// Sends <c>Install</c> once all have accepted. Returns false if the view must be proposed again. Only the answers
+    /// show which nodes were never part of the cluster, so a view that could use a newer protocol level is proposed
+    /// again (scenario a-new-cluster-that-lacks-a-node-gets-a-primary).
+    /// </summary>
+    private bool TryComplete(Instant now, Proposal proposal, Effects effects)
+    {
+        Invariant.That(
+            proposal.Epoch == promise.Epoch && promise.Founder == state.Self,
+            proposal.Epoch, promise.Epoch, promise.Founder, state.Self);
+        var contacts = state.Contacts;
+
+        // These members would be poor coordinators, so the view lists them as its youngest.
+        var demoted = contacts.UnfitToLead | (contacts.MembersWithPendingBreaks - state.Self) | state.DemotedNodes;
+        demoted |= state.Complaints.DemotedNodes;
+        var quorateView = state.Electorates.HasWonQuorum ? state.View : null;
+        var view = proposal.BuildView(state.Self, demoted, state.Electorates.PromisedConfiguration, quorateView);
+
+        // Liveness rejects an incarnation below a remembered one, but we may only now have learned of the higher one.
+        if (view.Members.Any(member => member.Incarnation < view.LastLifeOf(member.Node)))
+        {
+            promise.MergeFrom(view.LastSeen);
+            ReportIncarnations(view.LastSeen, effects);
+            WithdrawProposal(effects);
+            _nextProposalAt = now + state.Timing.Heartbeat;
+            effects.After(state.Timing.Heartbeat, LookDue.Instance);
+            return false;
+        }
+
+        var speaksNewerLevel = view.Level < state.SupportedLevels.Newest;
+        var level = speaksNewerLevel ? state.GetCommonLevel(view.Nodes, FindNeverJoinedNodes(view)) : view.Level;
+        if (speaksNewerLevel && level > view.Level)
+        {
+            promise.ObserveLevel(level);
+            WithdrawProposal(effects);
+            return false;
+        }
+
+        // The level in force must be persisted, so that it survives each member's crash.
+        Invariant.That(view.Level == promise.Level, view.Level, promise.Level);
+        Proposal = null;
+        state.Phase = MembershipPhase.Promised;
+        // Send to this node too. A founder that is alone has sent nothing that waited for its promise to be durable, so
+        // after a crash it could give the same id to another view.
+        effects.Send(view.Nodes, new Install(view));
+        return true;
+    }
+
+    private void ReportIncarnations(IReadOnlyList<ulong> lastSeen, Effects effects)
+    {
+        var hasNewerIncarnation = lastSeen.Index()
+            .Any(each => each.Item > state.IncarnationOf(new NodeId((byte)each.Index)));
+        if (hasNewerIncarnation) effects.Raise(new IncarnationsKnown(lastSeen));
+    }
+
+    /// <summary>
+    /// Returns the nodes that were never part of the cluster: all nodes missing from a founding majority or, later,
+    /// those that a majority has never seen.
+    /// </summary>
+    private NodeSet FindNeverJoinedNodes(View view)
+    {
+        var membersWithData = view.Nodes - view.Newcomers;
+        var voters = membersWithData.IsEmpty ? view.Nodes : membersWithData;
+        if (!state.Contacts.CanFoundCluster(voters)) return NodeSet.Empty;
+        var absent = state.AllNodes - view.Nodes - view.Remotes;
+        return absent.Where(node => membersWithData.IsEmpty || view.LastLifeOf(node) == 0);
+    }
+
+    private void GivePromise(Propose propose, NodeId founder, Effects effects)
+    {
+        _promisedNodesWithRemotes = propose.GetNodesWithRemotes();
+        promise.RecordPromise(propose, founder, effects);
+        var votes = state.Votes.RecordPromise(propose);
+        state.Pair.OnPromised(votes, promise.Level, effects);
+        state.Electorates.OnPromised(promise.PromisedView, propose.Members, votes, promise.Level);
+    }
+
+    private void SendAccept(NodeSet to, Effects effects)
+    {
+        Invariant.That(promise.Epoch > 0 && state.EligibleMembers.Contains(to), promise.Epoch, state.EligibleMembers, to);
+        if (!to.IsEmpty) effects.Send(to, CreateAccept(), state.Timing.Heartbeat);
+    }
+
+    private Accept CreateAccept()
+    {
+        var joinedEpoch = state.View?.BornOf(state.Self) ?? 0;
+        Invariant.That(joinedEpoch <= promise.Epoch, joinedEpoch, promise.Epoch);
+        return new Accept(
+            promise.Epoch, state.Incarnation, joinedEpoch, state.Beacon, promise.LastSeen, promise.HasNewStore, promise.Level,
+            promise.PreviousPromisedView.Packed, state.Pair.RequiredNodes, state.Electorates.Report, promise.Memory,
+            promise.MustNotFoundCluster && promise.Level >= FeatureLevel.Identity, state.Pair.LastPairView,
+            state.Pair.PairEndedAfterView);
+    }
+}

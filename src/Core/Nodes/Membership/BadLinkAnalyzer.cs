@@ -1,0 +1,158 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Decides, for <see cref="ContactGraph"/>, which end of a bad link is at fault (paper 4.2.3). A bad link is one that loses
+/// many heartbeats, unlike a broken link, which carries none.
+/// </summary>
+/// <param name="heardNodes">This node, and the nodes that it or its contacts hear.</param>
+internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet heardNodes, VoteCounter votes)
+{
+    /// <summary>The ends of all bad links. Usually empty, in which case no pair of nodes needs to be checked.</summary>
+    public NodeSet AffectedNodes { get; } = FindAffectedNodes(connectivity);
+
+    /// <summary>
+    /// Returns the nodes that have bad links to more than one peer, if the remaining nodes have a majority. This also
+    /// applies in a view without quorum (scenario a-lossy-node-with-many-votes-displaces-no-well-node).
+    /// </summary>
+    /// <param name="members">The peers to consider. If empty, all heard nodes are considered.</param>
+    public NodeSet FindLossyNodes(NodeSet members)
+    {
+        Invariant.That(heardNodes.Contains(members), heardNodes, members);
+        var peers = members.IsEmpty ? heardNodes : members;
+        var lossy = NodeSet.Empty;
+        foreach (var node in heardNodes & AffectedNodes)
+            if (connectivity.BadLinksOf(node, peers, peers & connectivity.Reachable).Count > 1)
+                lossy += node;
+        return lossy.IsEmpty || MayLeaveOut(lossy) ? lossy : NodeSet.Empty;
+    }
+
+    /// <summary>Whether the heard nodes still have quorum without the given ones.</summary>
+    public bool MayLeaveOut(NodeSet nodes) => votes.HasOutrightQuorum(heardNodes - nodes);
+
+    /// <summary>Whether these are two nodes with the same votes.</summary>
+    public bool AreEqualPair(NodeSet nodes) =>
+        nodes.Count == 2 && 2 * votes.CountVotes(nodes - nodes.Lowest) == votes.CountVotes(nodes);
+
+    /// <summary>
+    /// Returns the nodes to exclude because their links to most members lose many heartbeats, in either direction. Such
+    /// nodes would leave and rejoin with every burst of losses, and delay each agreement. A member stays as long as no
+    /// contact is lost and no delivery stalls. If the other members lack a majority, only
+    /// <see cref="FindFaultyUsingJoiners"/> can exclude a node.
+    /// </summary>
+    /// <param name="hasLostContact">True if contact with a member was lost since the view was installed.</param>
+    public NodeSet FindNodesToExclude(View view, bool hasLostContact)
+    {
+        Invariant.That(view.Contains(connectivity.Self), view, connectivity.Self);
+        var members = view.Nodes;
+        if (AffectedNodes.IsEmpty || !votes.HasOutrightQuorum(members)) return NodeSet.Empty;
+        // Disregard restarted members, because a new incarnation does not hear the others yet
+        // (scenario a-restarted-member-is-no-witness-against-a-well-node).
+        var notRestarted = view.InSameLifeAs(connectivity);
+        var faulty = NodeSet.Empty;
+        foreach (var node in connectivity.Reachable | members)
+            if (IsAtFault(node, members, notRestarted))
+                faulty += node;
+        var healthy = (notRestarted & heardNodes) - faulty;
+        if (!votes.HasOutrightQuorum(healthy)) return FindFaultyUsingJoiners(faulty & members, members);
+        foreach (var node in faulty)
+        {
+            var isTolerable = (members.Contains(node) && !hasLostContact) || LosesOnlyLargePackets(node, healthy);
+            if (isTolerable && IsInContactWithAll(node, healthy)) faulty -= node;
+        }
+        return faulty;
+    }
+
+    /// <summary>
+    /// Returns the end of a broken link that hears fewer nodes outside the view than the other end, or none. Only a
+    /// node that hears both ends can compare them
+    /// (scenario a-node-outside-the-view-tells-which-end-of-a-cut-is-at-fault).
+    /// </summary>
+    public NodeSet FindWorseEnd(NodeSet ends, NodeSet members)
+    {
+        Invariant.That(heardNodes.Contains(ends), heardNodes, ends);
+        var audibleMembers = members & (connectivity.Hears + connectivity.Self);
+        if (ends.Count != 2 || !audibleMembers.Contains(ends)) return NodeSet.Empty;
+        var first = ends.Lowest;
+        var second = (ends - ends.Lowest).Lowest;
+        var outsidersHeardByFirst = (connectivity.Said[first.Index].Hears - members).Count;
+        var outsidersHeardBySecond = (connectivity.Said[second.Index].Hears - members).Count;
+        if (outsidersHeardByFirst == outsidersHeardBySecond) return NodeSet.Empty;
+        return NodeSet.Of(outsidersHeardByFirst > outsidersHeardBySecond ? second : first);
+    }
+
+    /// <summary>
+    /// Returns the members to exclude when the members alone cannot tell which end of their bad links is at fault,
+    /// using the links to nodes that want to join
+    /// (scenario a-degraded-coordinator-spares-a-node-that-has-just-booted). A member
+    /// is excluded if it has bad links to several nodes, and the rest have a majority and no bad link.
+    /// </summary>
+    private NodeSet FindFaultyUsingJoiners(NodeSet suspects, NodeSet members)
+    {
+        var blamed = FindLossyNodes(NodeSet.Empty);
+        if (!suspects.Contains(blamed) || suspects == blamed) return NodeSet.Empty;
+        var rest = connectivity.Reachable - blamed;
+        foreach (var node in rest)
+            if (!connectivity.BadLinksOf(node, rest, rest).IsEmpty)
+                return NodeSet.Empty;
+        return rest.Overlaps(members) && votes.HasOutrightQuorum(rest) ? blamed : NodeSet.Empty;
+    }
+
+    private static NodeSet FindAffectedNodes(Connectivity connectivity)
+    {
+        Invariant.That(connectivity.Said.Length <= NodeSet.Capacity, connectivity.Said.Length);
+        var ends = NodeSet.Empty;
+        foreach (var node in NodeSet.FirstNodes(connectivity.Said.Length))
+            if (connectivity.Said[node.Index].Doubts is { IsEmpty: false } lossyPeers)
+                ends |= lossyPeers + node;
+        return ends;
+    }
+
+    /// <summary>Whether a node has bad links to at least half of the members, and is the end at fault.</summary>
+    private bool IsAtFault(NodeId node, NodeSet members, NodeSet notRestarted)
+    {
+        Invariant.That(members.Contains(notRestarted), members, notRestarted);
+        var badPeers = connectivity.BadLinksOf(node, members, members & connectivity.Reachable);
+        if (badPeers.IsEmpty) return false;
+        // Silence alone may be brief, but once a member reports losses, count those that hear nothing too.
+        badPeers |= connectivity.DeafTo(NodeSet.Of(node), notRestarted & (connectivity.Reachable - node));
+        if (2 * badPeers.Count < members.Count) return false;
+
+        // If the node has good links to a majority, the other ends are at fault
+        // (scenario good-links-to-most-votes-keep-a-member).
+        var withGoodLinks = (members & heardNodes) - badPeers + node;
+        if (!votes.HasOutrightQuorum(withGoodLinks)) return true;
+
+        // A node that wants to join delays the agreement, so two bad links are enough to keep it out. One is not
+        // (scenario one-bad-link-keeps-no-node-out).
+        return !members.Contains(node) && badPeers.Count > 1;
+    }
+
+    /// <summary>
+    /// Whether a node's bad links lose only large packets. All messages may still fit through such links
+    /// (scenario a-narrow-tunnel-costs-no-member-in-a-restart).
+    /// </summary>
+    private bool LosesOnlyLargePackets(NodeId node, NodeSet peers) =>
+        connectivity.NarrowLinksOf(node, peers) is { IsEmpty: false } narrow
+        && narrow.Contains(connectivity.BadLinksOf(node, peers, peers & connectivity.Reachable));
+
+    private bool IsInContactWithAll(NodeId node, NodeSet others)
+    {
+        Invariant.That(!others.Contains(node), others, node);
+        if (!GetFullyHeardPeers(node).Contains(others)) return false;
+        foreach (var other in others)
+            if (!GetFullyHeardPeers(other).Contains(node))
+                return false;
+        return true;
+    }
+
+    /// <summary>
+    /// Returns the nodes that a node hears. Once a delivery has stalled, those behind narrow links do not count.
+    /// </summary>
+    private NodeSet GetFullyHeardPeers(NodeId node)
+    {
+        var heartbeat = connectivity.Said[node.Index];
+        return heartbeat.HasStalled ? heartbeat.Hears - heartbeat.Narrow : heartbeat.Hears;
+    }
+}

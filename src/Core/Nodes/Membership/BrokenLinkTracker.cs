@@ -1,0 +1,145 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Tracks broken links: pairs of members that do not hear each other although others hear both (paper 4.2.3). Each link
+/// gets a grace period to heal, because a view without one of its ends would get a healthy node fenced for a brief
+/// disturbance. The period is also used to gather evidence of which end is at fault.
+/// </summary>
+internal sealed class BrokenLinkTracker
+{
+    // The broken links of this update and of the previous one. The two lists are swapped to avoid allocations.
+    private List<BrokenLink> _breaks = [];
+    private List<BrokenLink> _previousBreaks = [];
+
+    // By node index: the other ends of that node's links that have been bad or broken.
+    private NodeSet[] _troubledPeers = [];
+
+    // Two heartbeats after the first link was given up; null while none is.
+    private Instant? _overdueAt;
+
+    /// <summary>The ends of the links that are given up, because their grace period has expired.</summary>
+    public NodeSet ExpiredEnds { get; private set; }
+
+    /// <summary>Whether a link was given up at least two heartbeats ago, and both its ends are still members.</summary>
+    public bool IsOverdue { get; private set; }
+
+    /// <summary>The ends of the links that are still in their grace period, and may yet heal.</summary>
+    public NodeSet EndsInGracePeriod { get; private set; }
+
+    /// <summary>
+    /// The one member that is an end of every broken link, and has had several bad or broken links since the first one
+    /// broke (a-lossy-coordinator-displaces-no-well-member). Empty if there is none. Evidence is accumulated because a
+    /// lossy link looks good now and then (scenario a-link-that-heals-still-tells-which-node-is-lossy).
+    /// </summary>
+    public NodeSet FaultyNode { get; private set; }
+
+    /// <summary>Updates the broken links from a connectivity snapshot.</summary>
+    /// <param name="contacts">
+    /// Each node's contacts, by node index. Updated so that the ends of a link that may still heal count as in contact.
+    /// </param>
+    public void Update(
+        Instant now,
+        Connectivity connectivity,
+        NodeSet members,
+        NodeSet[] contacts,
+        TimingOptions timing,
+        Effects effects)
+    {
+        RecordBreaks(now, members, contacts, timing, effects);
+        if (_breaks.Count == 0) Array.Clear(_troubledPeers);
+        FaultyNode = _breaks.Count == 0 ? NodeSet.Empty : FindFaultyNode(connectivity, members, contacts);
+        ExpiredEnds = FindExpiredEnds(now, timing);
+        var twoBeats = timing.Heartbeat + timing.Heartbeat;
+        if (ExpiredEnds.IsEmpty)
+        {
+            _overdueAt = null;
+        }
+        else if (_overdueAt is null)
+        {
+            effects.After(twoBeats, LookDue.Instance);
+            _overdueAt = now + twoBeats;
+        }
+
+        IsOverdue = _overdueAt <= now;
+        EndsInGracePeriod = NodeSet.Empty;
+        foreach (var (first, second, _) in _breaks)
+        {
+            // Once one of a node's links is given up, its other broken links get no more time.
+            if (ExpiredEnds.Contains(first) || ExpiredEnds.Contains(second)) continue;
+            EndsInGracePeriod = EndsInGracePeriod + first + second;
+            contacts[first.Index] += second;
+            contacts[second.Index] += first;
+        }
+
+        Invariant.That(members.Contains(EndsInGracePeriod | ExpiredEnds) && !EndsInGracePeriod.Overlaps(ExpiredEnds), members, EndsInGracePeriod, ExpiredEnds);
+    }
+
+    /// <summary>Rebuilds the list of broken links, and starts the grace period of each new one.</summary>
+    private void RecordBreaks(Instant now, NodeSet members, NodeSet[] contacts, TimingOptions timing, Effects effects)
+    {
+        (_breaks, _previousBreaks) = (_previousBreaks, _breaks);
+        _breaks.Clear();
+        foreach (var first in members)
+        {
+            foreach (var second in members - contacts[first.Index] - first)
+            {
+                if (second.Index < first.Index) continue;
+                var since = FindBreakTime(first, second) ?? now;
+                // The timing's Patience is the length of the grace period.
+                if (since == now) effects.After(timing.Patience, LookDue.Instance);
+                _breaks.Add(new BrokenLink(first, second, since));
+            }
+        }
+    }
+
+    private NodeSet FindFaultyNode(Connectivity connectivity, NodeSet members, NodeSet[] contacts)
+    {
+        Invariant.That(members.Count > 1, members);
+        members.MakeRoomIn(ref _troubledPeers);
+        var suspects = NodeSet.Empty;
+        foreach (var node in members)
+        {
+            var brokenPeers = members - contacts[node.Index] - node;
+            var lossyPeers = connectivity.BadLinksOf(node, members, members & connectivity.Reachable);
+            _troubledPeers[node.Index] |= brokenPeers | lossyPeers;
+            if ((_troubledPeers[node.Index] & members).Count > 1) suspects += node;
+        }
+
+        // Suspect only a node on every broken link, because otherwise the others would still have broken links
+        // (scenario several-cuts-leave-the-group-with-most-votes).
+        foreach (var link in _breaks) suspects &= NodeSet.Of(link.First) + link.Second;
+        return suspects.Count == 1 ? suspects : NodeSet.Empty;
+    }
+
+    /// <summary>
+    /// Returns the ends of the links whose grace period has expired. Links that broke at the same time, but were
+    /// noticed up to two heartbeats apart, are given up together.
+    /// </summary>
+    private NodeSet FindExpiredEnds(Instant now, TimingOptions timing)
+    {
+        var timeout = timing.Patience;
+        foreach (var link in _breaks)
+            if (now - link.Since >= timing.Patience)
+                timeout = timing.Patience - timing.Heartbeat - timing.Heartbeat;
+        var ends = NodeSet.Empty;
+        foreach (var link in _breaks)
+            if (now - link.Since >= timeout)
+                ends = ends + link.First + link.Second;
+        Invariant.That(ends.Count != 1, ends);
+        return ends;
+    }
+
+    private Instant? FindBreakTime(NodeId first, NodeId second)
+    {
+        Invariant.That(first.Index < second.Index, first, second);
+        foreach (var link in _previousBreaks)
+            if (link.First == first && link.Second == second)
+                return link.Since;
+        return null;
+    }
+
+    private readonly record struct BrokenLink(NodeId First, NodeId Second, Instant Since);
+}

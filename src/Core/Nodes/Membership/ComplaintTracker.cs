@@ -1,0 +1,185 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>Reports that the sender has dropped an invalid message from the given incarnation of a node.</summary>
+[Wire(3, 20), Since(FeatureLevel.Complaints)]
+internal sealed partial record PeerAccused(NodeId Node, ulong Incarnation) : Message;
+
+/// <summary>
+/// Handles invalid messages that were dropped (<see cref="PeerMisbehaved"/>). The layers above may be waiting for such
+/// a message, so a new view is requested in which they start over. The peer is excluded only if two nodes have found it
+/// at fault: healthy peers look faulty to a faulty node, and its accusation alone must not get them fenced.
+/// </summary>
+internal sealed class ComplaintTracker(MembershipState state)
+{
+    private const int MaxDoublings = 5;
+
+    private static readonly FindingKind InvalidMessage = new(
+        "invalid-message", "has dropped an invalid {message} message of {peer}: {remedy}",
+        "if this recurs, run 'ocf report', then restart the node that the warnings have in common; if it goes on, "
+        + "stop that node, move its data directory away and start it again");
+
+    /// <summary>How long after the last dropped message a complaint is forgotten.</summary>
+    private static readonly TimeSpan RetentionTime = TimeSpan.FromMinutes(10);
+
+    /// <summary>How long an incarnation is refused. Fencing usually ends it sooner.</summary>
+    private static readonly TimeSpan ExclusionTime = TimeSpan.FromMinutes(1);
+
+    private readonly List<Complaint> _complaints = [];
+
+    // A renewal is a request for a new view. These fields hold the earliest time of the next one, the number so far,
+    // and whether one is pending.
+    private Instant _nextRenewalAt;
+    private int _renewalCount;
+    private bool _isRenewalPending;
+
+    public IEnumerable<Finding> Findings =>
+        _complaints.Select(each => each.LastInvalidMessage).OfType<PeerMisbehaved>().Select(last => CreateFinding(last, state.Configuration));
+
+    /// <summary>
+    /// This node, if it should hand over coordination; otherwise empty. Some messages go only to the coordinator, so if
+    /// a new view has not helped, the next member takes over and can become the second accuser.
+    /// </summary>
+    public NodeSet DemotedNodes
+    {
+        get
+        {
+            var canHandOver = state.View is { Level: >= FeatureLevel.Complaints, Members.Count: > 2 };
+            if (_renewalCount <= 1 || !canHandOver) return NodeSet.Empty;
+            var isOnlyAccuser = _complaints.Exists(each => each.Accusers == NodeSet.Of(state.Self));
+            return isOnlyAccuser ? NodeSet.Of(state.Self) : NodeSet.Empty;
+        }
+    }
+
+    /// <summary>
+    /// The nodes excluded for invalid messages. Empty while the others need their votes, because a faulty member does
+    /// less harm than the loss of quorum.
+    /// </summary>
+    public NodeSet ExcludedNodes
+    {
+        get
+        {
+            if (_complaints.Count == 0 || state is not { View: { } view, Connectivity: { } connectivity })
+                return NodeSet.Empty;
+            var nodes = NodeSet.Empty;
+            foreach (var complaint in _complaints)
+                if (complaint.ExcludedUntil is not null && complaint.Incarnation == state.IncarnationOf(complaint.Node))
+                    nodes += complaint.Node;
+            return state.Contacts.HasOutrightQuorum((view.Nodes & connectivity.Reachable) - nodes) ? nodes : NodeSet.Empty;
+        }
+    }
+
+    public static Finding CreateFinding(PeerMisbehaved misbehavior, ClusterConfiguration configuration)
+    {
+        var peer = configuration.NameOf(misbehavior.Node);
+        return InvalidMessage.Of(misbehavior.Message.GetType().Name, peer) with { Subject = peer };
+    }
+
+    /// <summary>
+    /// Records an invalid message that this node has dropped. If its sender is provably at fault, accuses the sender
+    /// before the other members, at most once per heartbeat.
+    /// </summary>
+    public void Handle(Instant now, PeerMisbehaved misbehavior, Effects effects)
+    {
+        var complaint = GetOrAddComplaint(now, misbehavior.Node, effects);
+        complaint.LastInvalidMessage = misbehavior;
+        _isRenewalPending = true;
+        if (!misbehavior.IsSenderAtFault || now < complaint.NextAccusationAt) return;
+        complaint.NextAccusationAt = now + state.Timing.Heartbeat;
+        if (state.View is { Level: >= FeatureLevel.Complaints } view)
+            effects.Send(view.Nodes - state.Self - misbehavior.Node, new PeerAccused(misbehavior.Node, complaint.Incarnation));
+        AddAccuser(now, complaint, state.Self, effects);
+    }
+
+    /// <summary>Counts another member's accusation, if it concerns the current incarnation of a third node.</summary>
+    public void Handle(Instant now, NodeId from, PeerAccused accusation, Effects effects)
+    {
+        if (state.View?.Contains(from) != true || accusation.Node == from || accusation.Node == state.Self) return;
+        if (accusation.Incarnation > 0 && accusation.Incarnation == state.IncarnationOf(accusation.Node))
+            AddAccuser(now, GetOrAddComplaint(now, accusation.Node, effects), from, effects);
+    }
+
+    /// <summary>
+    /// Expires old complaints, and requests a new view if one is needed. Requests back off exponentially, so that a
+    /// peer that keeps misbehaving cannot stop the others from working.
+    /// </summary>
+    public void CheckTimeouts(Instant now, Effects effects)
+    {
+        if (_complaints.Count == 0) return;
+        if (_isRenewalPending && now >= _nextRenewalAt && state.Phase == MembershipPhase.Stable)
+        {
+            var backoff = new TimeSpan(state.Timing.Consensus.Ticks << Math.Min(_renewalCount, MaxDoublings));
+            _renewalCount++;
+            _isRenewalPending = false;
+            _nextRenewalAt = now + backoff;
+            state.MarkViewOutdated();
+            effects.After(backoff, LookDue.Instance);
+        }
+
+        for (var i = _complaints.Count - 1; i >= 0; i--)
+        {
+            var complaint = _complaints[i];
+            if (now >= complaint.ExcludedUntil) complaint.ExcludedUntil = null;
+            var hasRestarted = complaint.Incarnation != state.IncarnationOf(complaint.Node);
+            if (now >= complaint.ExpiresAt || (hasRestarted && !_isRenewalPending)) _complaints.RemoveAt(i);
+            else if (now >= complaint.ExpiryTimerAt) ScheduleExpiry(now, complaint, effects);
+        }
+
+        if (_complaints.Count == 0) _renewalCount = 0;
+    }
+
+    /// <summary>Finds or creates the complaint about a node's current incarnation, and postpones its expiry.</summary>
+    private Complaint GetOrAddComplaint(Instant now, NodeId node, Effects effects)
+    {
+        _complaints.RemoveAll(each => each.Node == node && each.Incarnation != state.IncarnationOf(node));
+        var complaint = _complaints.Find(each => each.Node == node);
+        if (complaint is null)
+        {
+            complaint = new Complaint(node, state.IncarnationOf(node));
+            _complaints.Add(complaint);
+        }
+        complaint.ExpiresAt = now + RetentionTime;
+        if (now >= complaint.ExpiryTimerAt) ScheduleExpiry(now, complaint, effects);
+        return complaint;
+    }
+
+    private static void ScheduleExpiry(Instant now, Complaint complaint, Effects effects)
+    {
+        complaint.ExpiryTimerAt = complaint.ExpiresAt;
+        effects.After(complaint.ExpiresAt - now, LookDue.Instance);
+    }
+
+    private static void AddAccuser(Instant now, Complaint complaint, NodeId accuser, Effects effects)
+    {
+        complaint.Accusers += accuser;
+        if (complaint.Accusers.Count < 2 || complaint.ExcludedUntil is not null) return;
+        complaint.ExcludedUntil = now + ExclusionTime;
+        effects.After(ExclusionTime, LookDue.Instance);
+    }
+
+    private sealed class Complaint(NodeId node, ulong incarnation)
+    {
+        public NodeId Node => node;
+
+        public ulong Incarnation => incarnation;
+
+        /// <summary>
+        /// The last invalid message that this node dropped, or null if only other nodes have complained.
+        /// </summary>
+        public PeerMisbehaved? LastInvalidMessage { get; set; }
+
+        /// <summary>The nodes that have found the accused node at fault.</summary>
+        public NodeSet Accusers { get; set; }
+
+        /// <summary>Null while the node is not excluded.</summary>
+        public Instant? ExcludedUntil { get; set; }
+
+        public Instant NextAccusationAt { get; set; }
+
+        public Instant ExpiresAt { get; set; }
+
+        public Instant ExpiryTimerAt { get; set; }
+    }
+}

@@ -1,0 +1,428 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Decides which nodes can form a view together, and which of them proposes it (paper 4.2.3). Two nodes are in contact
+/// when each hears the other and neither refuses the other. Nodes are split greedily into groups that are all in
+/// contact, after excluding those with bad links or that others refuse. Nodes with the same connectivity snapshot
+/// compute the same groups. <see cref="MembershipState"/> calls <see cref="Update"/> and then reads the results.
+/// </summary>
+internal sealed class ContactGraph(NodeId self, ClusterConfiguration configuration)
+{
+    // By node index: the nodes with which that node is in contact.
+    private NodeSet[] _contactsOf = new NodeSet[configuration.AllNodes.IndexLimit];
+    private readonly LeaderRanking _precedence = new(configuration.AllNodes);
+    private VoteCounter _votes = new(new Votes(configuration.Nodes), ZoneTree.GetZoneNodeSets(configuration.Nodes));
+    private readonly BrokenLinkTracker _brokenLinks = new();
+    private NodeSet _candidates = NodeSet.Of(self);
+
+    // This node, and every node that it or one of its contacts hears.
+    private NodeSet _heardNodes;
+
+    // The nodes with slow disks that are left out, so that recovery from a lost member need not wait for them.
+    private NodeSet _omittedSlowNodes;
+
+    // The lossy members that lose large packets, if another member can coordinate.
+    private NodeSet _losingLargePackets;
+
+    // The nodes found to have a new disk since the view was installed. Their votes do not count yet.
+    private NodeSet _newDisks;
+
+    // The nodes that only others hear, and the ends of bad links. Both are empty if there may be a quorum.
+    private NodeSet _heardIndirectly;
+    private NodeSet _withBadLinks;
+
+    // The installed view and when it was first seen, whether some node runs a release that predates the handling of
+    // bad links, and whether this node is excluded from the groups.
+    private (ViewId View, Instant Since) _currentView;
+    private bool _hasEarlierRelease;
+    private bool _isExcluded;
+
+    // Since when a majority has been in a newer view without this node.
+    private Instant? _replacedAt;
+
+    // The nodes that are left out first if one of their links is broken.
+    private NodeSet _lossy;
+
+    /// <summary>The members of the view with quorum, as far as they are heard and known to have it.</summary>
+    public NodeSet QuorateMembers { get; private set; }
+
+    /// <summary>All nodes that may be members of some view now.</summary>
+    public NodeSet Candidates => _candidates;
+
+    /// <summary>Members that have lost contact with another one, and may find it again.</summary>
+    public NodeSet MembersWithPendingBreaks => _brokenLinks.EndsInGracePeriod;
+
+    /// <summary>Whether a member of the view is gone, or has been out of contact with another for too long.</summary>
+    public bool HasLostMember { get; private set; }
+
+    /// <summary>Whether a member of the view is heard by no other, which implies <see cref="HasLostMember"/>.</summary>
+    public bool HasSilentMember { get; private set; }
+
+    /// <summary>Nodes that say that their own disk is slow.</summary>
+    public NodeSet SlowDisks { get; private set; }
+
+    /// <summary>The nodes with slow disks, if the others have a majority without them; otherwise empty.</summary>
+    public NodeSet DispensableSlowNodes => HasOutrightQuorum(_heardNodes - SlowDisks) ? SlowDisks : NodeSet.Empty;
+
+    /// <summary>
+    /// Members that the next failover may leave out, for a slow disk or lost large packets. They must not coordinate
+    /// then, because a new coordinator does not know what they run.
+    /// </summary>
+    public NodeSet UnfitToLead => DispensableSlowNodes | _losingLargePackets;
+
+    /// <summary>
+    /// Whether the best connected group has a majority, whether or not it includes this node. False if this node is
+    /// excluded.
+    /// </summary>
+    public bool HasMajority => HasOutrightQuorum(FindBestGroup(_candidates));
+
+    /// <inheritdoc cref="VotesInForce.GetPendingVotes"/>
+    public Votes? PendingVotes { get; set; }
+
+    private LossyNodeSelector LossySelector => field ??= new(_brokenLinks);
+
+    /// <summary>
+    /// Recomputes the contacts from a connectivity snapshot. Also called with the same snapshot as time passes.
+    /// </summary>
+    /// <param name="refused">The nodes that this node refuses.</param>
+    /// <param name="hasLostContact">True if contact with a member was lost since the view was installed.</param>
+    public void Update(
+        Instant now, Connectivity connectivity, View? view, NodeSet refused, bool hasLostContact, Effects effects)
+    {
+        _candidates = connectivity.HeardBy(connectivity.Reachable) + self;
+        _heardNodes = _candidates;
+        _candidates.MakeRoomIn(ref _contactsOf);
+        SlowDisks = view?.Level >= FeatureLevel.BadLinks ? connectivity.SlowDisks : NodeSet.Empty;
+        var isViewRecent = TrackViewAge(now, view, effects);
+        _precedence.Update(_candidates, connectivity, view, isViewRecent, SlowDisks, GetRankingVotes(view));
+        var ownViewMembers = _precedence.GetNodesInSameView(self);
+        QuorateMembers = _votes.Quorum is not null && HasOutrightQuorum(ownViewMembers) ? ownViewMembers : _precedence.MajorityMembers;
+        var mayHaveQuorum = !QuorateMembers.IsEmpty || HasOutrightQuorum(view?.Nodes ?? NodeSet.Empty);
+        _heardIndirectly = mayHaveQuorum ? NodeSet.Empty : _candidates - connectivity.Hears - self;
+        _hasEarlierRelease = false;
+        foreach (var node in _candidates)
+            _hasEarlierRelease |= connectivity.Said[node.Index].Newest is > 0 and < FeatureLevel.BadLinks;
+        var links = new BadLinkAnalyzer(connectivity, _heardNodes, _votes);
+        _withBadLinks = mayHaveQuorum ? NodeSet.Empty : links.AffectedNodes;
+
+        // If a majority is in a view without this node, our view is obsolete and the members of that view decide.
+        var excluded = NodeSet.Empty;
+        if (view is { Level: >= FeatureLevel.BadLinks } && (QuorateMembers.IsEmpty || QuorateMembers.Contains(self)))
+            excluded = links.FindNodesToExclude(view, hasLostContact);
+
+        // Ignore the refusals of a non-member with a stalled disk, because it cannot withdraw them
+        // (scenario a-deposed-coordinator-keeps-no-node-out).
+        var slowOutsiders = SlowDisks - QuorateMembers - self;
+        excluded |= FindRefusedNodes(connectivity, refused, connectivity.Reachable - excluded - slowOutsiders);
+        if (HasBeenReplaced(now, view, effects)) excluded += self;
+        _isExcluded = excluded.Contains(self);
+
+        // Ignore what excluded nodes report to hear, because that may be long out of date.
+        var others = connectivity.HeardBy(connectivity.Reachable - excluded) - excluded;
+        _candidates = (_isExcluded ? NodeSet.Empty : others) + self;
+        FindMutualContacts(connectivity);
+        if (view is not null) UpdateBrokenLinks(now, connectivity, view, effects);
+        _lossy = view?.Level >= FeatureLevel.BadLinks
+            ? LossySelector.SelectNodesToDrop(now, links, QuorateMembers, view.InSameLifeAs(connectivity), configuration.Timing.Token)
+            : NodeSet.Empty;
+        var hasSuccessor = MembersWithPendingBreaks.IsEmpty && !(QuorateMembers - _lossy - SlowDisks).IsEmpty;
+        _losingLargePackets = hasSuccessor && !_lossy.IsEmpty ? _lossy & connectivity.NarrowAmong(QuorateMembers) : NodeSet.Empty;
+        LeaveOutSlowDisks();
+        Invariant.That(_candidates.Contains(self) && _heardNodes.Contains(_candidates), _candidates, self, _heardNodes);
+    }
+
+    /// <summary>Computes each node's contacts: the nodes that it hears and that hear it.</summary>
+    private void FindMutualContacts(Connectivity connectivity)
+    {
+        // A node that only others hear is first assumed to hear everyone. The last loop removes the one-way contacts.
+        foreach (var node in _candidates)
+        {
+            var heardByNode = connectivity.Hears.Contains(node) ? connectivity.Said[node.Index].Hears : _candidates - node;
+            _contactsOf[node.Index] = _candidates & heardByNode;
+        }
+
+        _contactsOf[self.Index] = connectivity.Hears & _candidates;
+        foreach (var node in _candidates)
+            foreach (var other in _contactsOf[node.Index])
+                if (!_contactsOf[other.Index].Contains(node))
+                    _contactsOf[node.Index] -= other;
+    }
+
+    /// <summary>
+    /// Leaves out the nodes with slow disks when a member is lost, so that recovery does not wait for their promises.
+    /// </summary>
+    private void LeaveOutSlowDisks()
+    {
+        _omittedSlowNodes = HasLostMember && !DispensableSlowNodes.Contains(self) ? DispensableSlowNodes & _candidates : NodeSet.Empty;
+        _candidates -= _omittedSlowNodes;
+        if (_omittedSlowNodes.IsEmpty) return;
+
+        // Take them back if the rest lack a majority, because a node that is heard may not be ready to join
+        // (scenario a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
+        var group = FindOwnGroup(out var isOutsideBestGroup);
+        if (HasOutrightQuorum(group - _newDisks) || isOutsideBestGroup) return;
+        _candidates |= _omittedSlowNodes;
+        _omittedSlowNodes = NodeSet.Empty;
+    }
+
+    /// <summary>
+    /// Returns the group that contains this node. A group is built from the best connected member, then each member
+    /// that is in contact with all those already chosen, then non-members in the same way. A node that sees both sides
+    /// of a broken link thus stays with the better connected side, instead of pulling two halves into views that cannot
+    /// last.
+    /// </summary>
+    /// <param name="isOutsideBestGroup">True if better connected nodes form a group without this node, or exclude it.</param>
+    public NodeSet FindOwnGroup(out bool isOutsideBestGroup)
+    {
+        isOutsideBestGroup = _isExcluded;
+        var rest = _candidates;
+        while (true)
+        {
+            var group = FindBestGroup(rest);
+            if (group.Contains(self)) return group;
+            rest -= group;
+            isOutsideBestGroup = true;
+        }
+    }
+
+    /// <summary>
+    /// Returns the node that proposes a view of this group: the oldest member of the largest earlier view that is in
+    /// contact with all of them. While some node runs an earlier release, returns the lowest node, because that release
+    /// waits for it.
+    /// </summary>
+    public NodeId ChooseLeader(NodeSet group)
+    {
+        Invariant.That(_candidates.Contains(group), _candidates, group);
+        if (_hasEarlierRelease) return group.Lowest;
+        var oldest = FindHighestRanked(group);
+        var connected = group & (_precedence.GetNodesInSameView(oldest) - MembersWithPendingBreaks);
+
+        // If the older end of a broken link is the lossy one, the other end may not have seen the evidence, and would
+        // never propose. So pass over both ends (scenario the-end-of-a-cut-that-stays-need-not-know-why). If this node
+        // is an end itself, it has seen the evidence, and the others may be waiting for it to lead
+        // (scenario the-end-of-a-cut-that-knows-why-leads).
+        if (_brokenLinks.IsOverdue && _lossy.Contains(FindHighestRanked(_brokenLinks.ExpiredEnds))) connected -= _brokenLinks.ExpiredEnds - self;
+        return connected.IsEmpty ? oldest : FindHighestRanked(connected);
+    }
+
+    /// <summary>
+    /// Returns the votes by which nodes are ranked. Peers may already have a view under the new votes. If only the old
+    /// votes make that view a majority, a node that ranked by them would wait for that view to lead, while its members
+    /// wait for this node.
+    /// </summary>
+    private VoteCounter GetRankingVotes(View? view) =>
+        PendingVotes is { } pending && !_votes.WithoutElectorates.HasOutrightQuorum(view?.Nodes ?? NodeSet.Empty)
+            ? new VoteCounter(pending, _votes.Zones)
+            : _votes.WithoutElectorates;
+
+    private NodeId FindHighestRanked(NodeSet group)
+    {
+        var leader = group.Lowest;
+        foreach (var node in group)
+            if (_precedence.RanksBefore(node, leader))
+                leader = node;
+        return leader;
+    }
+
+    /// <summary>
+    /// Records when the view was first seen, and returns whether that was less than the consensus timeout ago.
+    /// </summary>
+    private bool TrackViewAge(Instant now, View? view, Effects effects)
+    {
+        if (view is null) return false;
+        if (view.Id != _currentView.View)
+        {
+            _currentView = (view.Id, now);
+            _newDisks = NodeSet.Empty;
+            effects.After(configuration.Timing.Consensus, LookDue.Instance);
+        }
+
+        return now - _currentView.Since < configuration.Timing.Consensus;
+    }
+
+    /// <summary>
+    /// Returns whether a majority has been in a newer view for a token without admitting this node. This node's own
+    /// view would otherwise keep claiming quorum (scenario a-node-that-is-kept-out-gives-up-its-quorum).
+    /// </summary>
+    private bool HasBeenReplaced(Instant now, View? view, Effects effects)
+    {
+        Invariant.That(_heardNodes.Contains(QuorateMembers), _heardNodes, QuorateMembers);
+        var isSuperseded = view is { Level: >= FeatureLevel.BadLinks } && !QuorateMembers.IsEmpty && HasOutrightQuorum(view.Nodes)
+            && _precedence.ViewOf(QuorateMembers.Lowest).CompareTo(view.Id) > 0;
+        if (!isSuperseded)
+        {
+            _replacedAt = null;
+            return false;
+        }
+
+        if (_replacedAt is null) effects.After(configuration.Timing.Token, LookDue.Instance);
+        _replacedAt ??= now;
+        return now - _replacedAt.Value >= configuration.Timing.Token;
+    }
+
+    /// <summary>
+    /// Records that a node has a new disk, so that its vote does not count yet. Returns true if this is new information
+    /// and a node with a slow disk is being left out, because the view may need that node after all
+    /// (scenario a-slow-disk-is-kept-beside-a-new-disk).
+    /// </summary>
+    public bool RecordNewDisk(NodeId node)
+    {
+        Invariant.That(!_omittedSlowNodes.Overlaps(_candidates), _omittedSlowNodes, _candidates);
+        var isNew = !_newDisks.Contains(node);
+        _newDisks += node;
+        return isNew && !_omittedSlowNodes.IsEmpty;
+    }
+
+    public void ApplyConfiguration(ClusterConfiguration next)
+    {
+        configuration = next;
+        _votes = _votes with { Zones = ZoneTree.GetZoneNodeSets(next.Nodes) };
+    }
+
+    /// <summary>Weighs nodes by the votes of the given configuration from now on.</summary>
+    public void UseVotes(ClusterConfiguration votes) => _votes = _votes with { Votes = new Votes(votes.Nodes) };
+
+    /// <summary>Weighs nodes by the view's electorates from now on. Returns true if that is a change.</summary>
+    /// <param name="winners">See <see cref="VoteCounter.QuorateMembers"/>.</param>
+    public bool UseVotes(ViewQuorum? quorum, NodeSet? winners)
+    {
+        var before = (_votes.Quorum, _votes.QuorateMembers);
+        _votes = _votes with { Quorum = quorum?.Ruling.IsLost == false ? quorum : null, QuorateMembers = winners };
+        return before != (_votes.Quorum, _votes.QuorateMembers);
+    }
+
+    /// <inheritdoc cref="VoteCounter.HasOutrightQuorum"/>
+    public bool HasOutrightQuorum(NodeSet nodes) => _votes.HasOutrightQuorum(nodes);
+
+    /// <summary>
+    /// Whether these nodes have enough votes to found a cluster. Zones count only once they are established
+    /// (scenario one-large-site-founds-a-cluster-that-commits).
+    /// </summary>
+    public bool CanFoundCluster(NodeSet nodes) => _votes.Votes.IsMajority(nodes);
+
+    private NodeSet FindBestGroup(NodeSet nodes)
+    {
+        var group = NodeSet.Empty;
+        ExtendGroup(nodes & QuorateMembers, ref group);
+        ExtendGroup(nodes - QuorateMembers, ref group);
+        Invariant.That(!group.IsEmpty);
+        return group;
+    }
+
+    /// <summary>
+    /// Adds nodes to the group, the best connected first, as long as all of the group stay in contact.
+    /// </summary>
+    private void ExtendGroup(NodeSet pool, ref NodeSet group)
+    {
+        var candidates = pool;
+        foreach (var chosen in group) candidates &= _contactsOf[chosen.Index];
+        while (!AreAllInContact(candidates))
+        {
+            var best = candidates.Lowest;
+            var bestScore = -1L;
+            var nonLossy = candidates - _lossy;
+            foreach (var node in nonLossy.IsEmpty ? candidates : nonLossy)
+            {
+                // The score compares the chance of quorum first, then the votes, then the number of nodes.
+                var contacts = (_contactsOf[node.Index] & pool) + node;
+                long score = _votes.CountVotes(contacts) * (pool.Count + 1) + contacts.Count;
+                score += (long)_votes.RankQuorumChance(contacts | group) * int.MaxValue;
+                if (score > bestScore || (score == bestScore && IsPreferred(node, best)))
+                {
+                    best = node;
+                    bestScore = score;
+                }
+            }
+
+            group += best;
+            candidates &= _contactsOf[best.Index];
+        }
+
+        group |= candidates;
+    }
+
+    /// <summary>Breaks a tie between two equally well connected nodes. Returns true if the first one wins.</summary>
+    /// <remarks>
+    /// A node that is heard directly comes first. For a node that only others hear, the known view dates from before
+    /// the link broke. If it were ranked by that view, each end of the link could wait for the other, or for a node
+    /// that has chosen the other, and no view would ever have quorum
+    /// (scenario a-node-between-the-ends-of-a-cut-link-restores-quorum).
+    /// <para>
+    /// So both ends propose, and the nodes that hear both decide. These prefer the end without a bad link. A quorum
+    /// with the other end would break at the next burst of losses, and each change of sides gets a node fenced
+    /// (scenario a-node-without-quorum-prefers-the-peer-with-good-links).
+    /// </para>
+    /// </remarks>
+    private bool IsPreferred(NodeId node, NodeId other)
+    {
+        if (_heardIndirectly.Contains(node) != _heardIndirectly.Contains(other)) return _heardIndirectly.Contains(other);
+        if (_withBadLinks.Contains(node) != _withBadLinks.Contains(other)) return _withBadLinks.Contains(other);
+        return _precedence.RanksBefore(node, other);
+    }
+
+    private bool AreAllInContact(NodeSet nodes)
+    {
+        foreach (var node in nodes)
+            if (!(_contactsOf[node.Index] + node).Contains(nodes))
+                return false;
+        return true;
+    }
+
+    /// <summary>
+    /// Treats the ends of a link that may still heal as in contact. A member that is completely silent, or is in
+    /// another view by now, gets no such grace period.
+    /// </summary>
+    private void UpdateBrokenLinks(Instant now, Connectivity connectivity, View view, Effects effects)
+    {
+        var members = NodeSet.Empty;
+        foreach (var node in _candidates & view.Nodes)
+            if (_precedence.ViewOf(node) == view.Id)
+                members += node;
+        _brokenLinks.Update(now, connectivity, members, _contactsOf, configuration.Timing, effects);
+        HasSilentMember = !_heardNodes.Contains(view.Nodes);
+        HasLostMember = members != view.Nodes || !_brokenLinks.ExpiredEnds.IsEmpty;
+        Invariant.That(HasLostMember || !HasSilentMember, QuorateMembers, _candidates, _heardNodes);
+    }
+
+    /// <summary>
+    /// Returns the nodes that others refuse as unresponsive. Only members can refuse a member. One refusal is enough
+    /// against a node of lower precedence. Against a node of higher precedence, half of the others must agree, or a
+    /// single node with outdated information could depose a leader.
+    /// </summary>
+    private NodeSet FindRefusedNodes(Connectivity connectivity, NodeSet ownRefusals, NodeSet refusers)
+    {
+        var refusedByAny = ownRefusals;
+        var refused = NodeSet.Empty;
+        foreach (var refuser in refusers) refusedByAny |= connectivity.Said[refuser.Index].Refuses;
+        foreach (var node in _candidates & refusedByAny)
+        {
+            var refusalWeight = 0;
+            var peers = (QuorateMembers.Contains(node) ? refusers & QuorateMembers : refusers) - node;
+            foreach (var peer in peers)
+            {
+                var refusals = peer == self ? ownRefusals : connectivity.Said[peer.Index].Refuses;
+                if (!refusals.Contains(node)) continue;
+                if (peer != self && IsRefusalObsolete(connectivity, peer, node)) continue;
+
+                // The refusal of a peer with higher precedence weighs as much as that of all peers.
+                refusalWeight += _precedence.RanksBefore(peer, node) ? peers.Count : 1;
+            }
+
+            if (refusalWeight > 0 && 2 * refusalWeight >= peers.Count) refused += node;
+        }
+
+        return refused;
+    }
+
+    /// <summary>
+    /// Returns whether a peer's refusal of a node is obsolete: its last heartbeat predates the view that both share,
+    /// and that view ends its refusals. Otherwise a newcomer would depose the leader for which it has waited
+    /// (scenario a-healed-node-does-not-depose-the-leader).
+    /// </summary>
+    private bool IsRefusalObsolete(Connectivity connectivity, NodeId peer, NodeId node) =>
+        _precedence.GetNodesInSameView(peer).Contains(node)
+        && ViewId.FromPacked(connectivity.Said[peer.Index].Beacon) != _precedence.ViewOf(peer);
+}

@@ -1,0 +1,202 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Holds a member's persisted electorates (the voters and quorum rules), and plays its part in the two-phase protocol
+/// that replaces them (paper 4.2.4). Once all members have caught up with the log, the coordinator's
+/// <see cref="ElectorateProposer"/> proposes an electorate, called an attempt, and each member stores it. Once all have
+/// stored it, it is established.
+/// </summary>
+internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration configuration)
+{
+    private ElectorateRecord? _stored;
+    private ulong _generation;
+
+    // The view that this node promised last, with its members and protocol level.
+    private ViewId _promisedView;
+    private NodeSet _promisedMembers;
+    private int _promisedLevel;
+    private View? _view;
+    private ElectorateProposer? _proposer;
+
+    // The last report sent to the coordinator in this view; null until the log has caught up.
+    private VoterReady? _lastReady;
+    private WitnessSeen _witness = new(0);
+
+    /// <summary>
+    /// The report that is sent with the acceptance of the promised proposal. Null if the protocol level has no
+    /// electorates, or if this node has neither stored nor configured any.
+    /// </summary>
+    public ElectorateReport? Report
+    {
+        get
+        {
+            if (_promisedLevel < FeatureLevel.Electorates) return null;
+            if (_stored is null && !Electorate.IsNeededBy(PromisedConfiguration)) return null;
+            return new ElectorateReport(History, CaughtUpView.Packed, Electorate.FromConfiguration(PromisedConfiguration, _promisedMembers));
+        }
+    }
+
+    /// <summary>The current electorates of the installed view; null if it has none.</summary>
+    public ViewQuorum? Quorum { get; private set; }
+
+    /// <summary>Whether the installed view has electorates, and is known to have quorum under them.</summary>
+    public bool HasWonQuorum { get; private set; }
+
+    /// <summary>Whether the change in progress can continue only in a new view.</summary>
+    public bool NeedsNewView { get; private set; }
+
+    /// <summary>The configuration with the votes of the promised view.</summary>
+    public ClusterConfiguration PromisedConfiguration => configuration;
+
+    private ElectorateHistory History => _stored?.History ?? ElectorateHistory.Initial;
+
+    private ViewId CaughtUpView => _stored?.Known ?? ViewId.None;
+
+    public void Restore(Started started)
+    {
+        _generation = started.Generation?.Number ?? 0;
+        _stored = started.Records.OfType<ElectorateRecord>().SingleOrDefault(each => each.Generation == _generation);
+    }
+
+    public void OnPromised(ViewId view, NodeSet members, ClusterConfiguration votes, int level)
+    {
+        _promisedView = view;
+        _promisedMembers = members;
+        configuration = votes;
+        _promisedLevel = level;
+    }
+
+    /// <summary>
+    /// Whether the given configuration has the promised votes but different quorum rules. Different votes cause a new
+    /// view anyway.
+    /// </summary>
+    public bool IsOutdatedBy(ClusterConfiguration latest)
+    {
+        if (ReferenceEquals(latest, configuration) || VoteChange.IsBetween(latest, configuration)) return false;
+        if (!Electorate.IsNeededBy(latest) && !Electorate.IsNeededBy(configuration)) return false;
+        return Electorate.FromConfiguration(latest, _promisedMembers) != Electorate.FromConfiguration(configuration, _promisedMembers);
+    }
+
+    public void OnInstalled(View view)
+    {
+        _view = view;
+        Quorum = ViewQuorum.ForView(view, configuration);
+        _lastReady = null;
+        NeedsNewView = false;
+        _proposer = Quorum is not null && view.Coordinator == self ? new ElectorateProposer(view) : null;
+        HasWonQuorum = view.Electorates?.Inherits == true && Quorum?.Ruling.IsLost == false;
+    }
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case WitnessSeen seen:
+                OnWitnessSeen(seen, effects);
+                break;
+            case VoteGranted vote when vote.View == _view?.Id:
+                HasWonQuorum |= Quorum?.VoteRequest?.Identities is [var only] && only == vote.Identity;
+                break;
+            case ElectorateMessage message when IsFromWrongSender(input.From, message):
+                effects.ReportInvalid(input.From, message);
+                break;
+            case VoterReady ready when ready.View == _view?.Id:
+                _proposer?.OnReady(input.From, ready, effects);
+                break;
+            case HandoverWanted wanted when wanted.View == _view?.Id:
+                _proposer?.OnHandoverWanted(wanted.Heirs);
+                break;
+            case HandoverStored stored when stored.View == _view?.Id:
+                _proposer?.OnHandoverStored(input.From, stored, effects);
+                break;
+            case ShrinkDue due when due.View == _view?.Id:
+                _proposer?.OnShrinkDue();
+                break;
+            case ElectorateProposed proposed when proposed.View == _lastReady?.View:
+                OnProposed(proposed, effects);
+                break;
+            case ElectorateCommitted done when done.View == _view?.Id && done.Attempt == _lastReady?.Attempt:
+                OnCommitted(_view, done, effects);
+                break;
+        }
+
+        _proposer?.ReportWitnessReachability(History.Newest.Identity, effects);
+        if (Quorum is not null) _proposer?.ProposeNextIfNeeded(Quorum, History, configuration, effects);
+    }
+
+    private void OnWitnessSeen(WitnessSeen seen, Effects effects)
+    {
+        _witness = seen;
+        if (_lastReady is not null) SendReady(_lastReady.Attempt, effects);
+    }
+
+    /// <summary>
+    /// Stores the view's electorates before a new disk gets its vote, so that the vote cannot support an outdated
+    /// electorate.
+    /// </summary>
+    public void OnQuorumConfirmed(Effects effects)
+    {
+        if (_view?.Electorates is { } electorates && _lastReady is null) Store(electorates.History, CaughtUpView, effects);
+    }
+
+    /// <summary>
+    /// Called when this node's log has caught up in the view, which proves that the view has quorum. Stores the view's
+    /// electorates, and tells the coordinator that this node is ready for an attempt.
+    /// </summary>
+    public void OnCaughtUp(Effects effects)
+    {
+        Invariant.That(_view?.Electorates is not null && _lastReady is null, _view, _lastReady is null);
+        HasWonQuorum = true;
+        Store(_view.Electorates.History, _view.Id, effects);
+        if (Quorum is null) return;
+        SendReady(attempt: 0, effects);
+        if (_proposer is not null && configuration.Quorum.LastManStanding is { } options)
+            effects.After(options.Window, new ShrinkDue(_view.Id));
+    }
+
+    /// <summary>Whether a message of this view comes from a node that may not send it, such as a non-member.</summary>
+    private bool IsFromWrongSender(NodeId from, ElectorateMessage message) => _view is { } view && message switch
+    {
+        VoterReady ready => ready.View == view.Id && !view.Contains(from),
+        ElectorateProposed proposed => proposed.View == view.Id && from != view.Coordinator,
+        ElectorateCommitted done => done.View == view.Id && from != view.Coordinator,
+        _ => false,
+    };
+
+    private void OnCommitted(View view, ElectorateCommitted committed, Effects effects)
+    {
+        Store(History.MarkEstablished(view.Nodes), CaughtUpView, effects);
+        Quorum = Quorum?.WithEstablished(History.Newest);
+        _proposer?.OnEstablished();
+        effects.Raise(new ElectorateEstablished(committed.View, History.Newest));
+        if (History.Newest.HandedOverIn == committed.View.Packed)
+            effects.Send(view.Coordinator, new HandoverStored(committed.View, committed.Attempt));
+    }
+
+    private void OnProposed(ElectorateProposed proposed, Effects effects)
+    {
+        // If this node has promised a later view, that view is built on its earlier report and would not know this
+        // attempt. If an earlier attempt is still not established here, messages were lost.
+        var hasPromisedLaterView = _promisedView != proposed.View;
+        NeedsNewView |= hasPromisedLaterView || (proposed.Attempt > 1 && History.Attempts.Count > 1);
+        if (NeedsNewView) return;
+        Store(History.WithAttempt(new(proposed.View.Packed, proposed.Attempt, proposed.Electorate)), CaughtUpView, effects);
+        SendReady(proposed.Attempt, effects);
+    }
+
+    private void SendReady(uint attempt, Effects effects)
+    {
+        Invariant.That(_view is not null);
+        _lastReady = new VoterReady(_view.Id, attempt, _witness.Identity, _witness.IsDegraded, _witness.Address);
+        effects.Send(_view.Coordinator, _lastReady);
+    }
+
+    private void Store(ElectorateHistory history, ViewId caughtUpView, Effects effects)
+    {
+        _stored = new ElectorateRecord(_generation, history, caughtUpView);
+        effects.Write(_stored);
+    }
+}

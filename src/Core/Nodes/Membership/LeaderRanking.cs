@@ -1,0 +1,90 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Orders nodes by their right to lead (paper 4.2.3). Members of a view with a majority come first, then those of the
+/// larger view. Within a view, older members come first and members with slow disks last. In a view that this node is
+/// not in, only the founder is known to be the oldest.
+/// </summary>
+internal sealed class LeaderRanking(NodeSet configured)
+{
+    private Place[] _ranks = new Place[configured.IndexLimit];
+
+    /// <summary>The heard members of a view that has a majority of the votes; empty if there is no such view.</summary>
+    public NodeSet MajorityMembers { get; private set; }
+
+    /// <summary>Recomputes the order from a connectivity snapshot.</summary>
+    /// <param name="isViewRecent">True if the view is so recent that members that have not installed it are about to.</param>
+    public void Update(NodeSet nodes, Connectivity connectivity, View? view, bool isViewRecent, NodeSet slowDisks, VoteCounter votes)
+    {
+        Invariant.That(nodes.Contains(connectivity.Self), nodes, connectivity.Self);
+        nodes.MakeRoomIn(ref _ranks);
+        MajorityMembers = NodeSet.Empty;
+        foreach (var node in nodes)
+        {
+            var nodeView = InferViewOf(node, connectivity, view, isViewRecent);
+            int olderMemberCount;
+            if (nodeView == view?.Id) olderMemberCount = view.PlaceOf(node);
+            else olderMemberCount = nodeView.Founder == node ? 0 : 1;
+            _ranks[node.Index] = new Place(nodeView, NodeSet.Empty, slowDisks.Contains(node), olderMemberCount);
+        }
+
+        // Group the nodes by view, visiting each view once.
+        foreach (var node in nodes)
+        {
+            var nodeView = ViewOf(node);
+            if (nodeView == ViewId.None || !GetNodesInSameView(node).IsEmpty) continue;
+            var members = NodeSet.Empty;
+            foreach (var other in nodes)
+                if (ViewOf(other) == nodeView)
+                    members += other;
+            foreach (var member in members) _ranks[member.Index].Members = members;
+            if (votes.HasOutrightQuorum(members)) MajorityMembers = members;
+        }
+    }
+
+    /// <summary>The last view that a node is known to be in.</summary>
+    public ViewId ViewOf(NodeId node) => _ranks[node.Index].View;
+
+    /// <summary>The nodes known to be in the same view, itself included; none if it is in no view.</summary>
+    public NodeSet GetNodesInSameView(NodeId node) => _ranks[node.Index].Members;
+
+    /// <summary>Whether the first node has a better right to lead than the second.</summary>
+    public bool RanksBefore(NodeId node, NodeId other)
+    {
+        ref readonly var nodeRank = ref _ranks[node.Index];
+        ref readonly var otherRank = ref _ranks[other.Index];
+        if (nodeRank.View == otherRank.View)
+        {
+            if (nodeRank.IsSlow != otherRank.IsSlow) return otherRank.IsSlow;
+            return nodeRank.OlderMemberCount != otherRank.OlderMemberCount ? nodeRank.OlderMemberCount < otherRank.OlderMemberCount : node.Index < other.Index;
+        }
+        if (MajorityMembers.Contains(node) != MajorityMembers.Contains(other)) return MajorityMembers.Contains(node);
+        if (nodeRank.Members.Count != otherRank.Members.Count) return nodeRank.Members.Count > otherRank.Members.Count;
+        return nodeRank.View.Founder == otherRank.View.Founder
+            ? nodeRank.View.Epoch < otherRank.View.Epoch
+            : nodeRank.View.Founder.Index < otherRank.View.Founder.Index;
+    }
+
+    /// <summary>Returns the view that a node is assumed to be in.</summary>
+    /// <remarks>
+    /// Normally that is the view in its last heartbeat. A member of this node's view that reports an older one is
+    /// assumed to be in this view in two cases: the view is recent, so the member is about to install it; or the member
+    /// is no longer heard, so its heartbeat is out of date. Otherwise it has promised another view since. The others
+    /// then do not count it as a member, so this node must not wait for it to lead.
+    /// </remarks>
+    private static ViewId InferViewOf(NodeId node, Connectivity connectivity, View? view, bool isViewRecent)
+    {
+        var heartbeat = connectivity.Said[node.Index];
+        var nodeView = ViewId.FromPacked(heartbeat.Beacon);
+        if (view is null || nodeView.CompareTo(view.Id) > 0) return nodeView;
+        if (node == connectivity.Self) return view.Id;
+        var mayHaveInstalled = isViewRecent || !connectivity.Hears.Contains(node);
+        return mayHaveInstalled && view.IncarnationOf(node) == heartbeat.Incarnation ? view.Id : nodeView;
+    }
+
+    /// <summary>The facts by which one node is ranked.</summary>
+    /// <param name="OlderMemberCount">How many members of its view are older, as far as known.</param>
+    private record struct Place(ViewId View, NodeSet Members, bool IsSlow, int OlderMemberCount);
+}

@@ -1,0 +1,62 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Decides, for <see cref="ContactGraph"/>, which end of a broken link is left out of the next view (paper 4.2.3). It
+/// prefers to drop a node whose other links lose heartbeats, and uses the newest evidence that tells the two ends
+/// apart: first the current bad links, then those since the link broke, then those shortly before.
+/// </summary>
+internal sealed class LossyNodeSelector(BrokenLinkTracker brokenLinks)
+{
+    // How many token timeouts a suspect must be without a bad link to be cleared. A longer memory would blame a node
+    // that is healthy again (scenario losses-that-are-over-decide-no-cut).
+    private const int TokensToClear = 12;
+
+    // Nodes that have had several bad links at once.
+    private NodeSet _suspects;
+
+    // The members that had not restarted at the last call, and so have seen the same evidence as this node.
+    private NodeSet _observers;
+
+    // By node index: when a suspect is cleared; null while it has a bad link.
+    private Instant?[] _clearedAt = [];
+
+    /// <summary>Returns the nodes to leave out first.</summary>
+    /// <param name="members">The members of a view with a majority; empty if there is no such view.</param>
+    /// <param name="observers">The members of this node's view that have not restarted.</param>
+    public NodeSet SelectNodesToDrop(Instant now, BadLinkAnalyzer links, NodeSet members, NodeSet observers, TimeSpan token)
+    {
+        Invariant.That(brokenLinks.FaultyNode.Count <= 1, brokenLinks.FaultyNode);
+        var lossy = links.FindLossyNodes(members);
+
+        // Forget the suspects when a member joins, because it has not seen the past and would choose the other end.
+        if (!_observers.Contains(observers)) _suspects = NodeSet.Empty;
+        _observers = observers;
+        UpdateSuspects(now, lossy, links.AffectedNodes, token);
+        if (lossy.Overlaps(brokenLinks.ExpiredEnds)) return lossy;
+
+        var blamed = brokenLinks.FaultyNode.IsEmpty ? links.FindWorseEnd(brokenLinks.ExpiredEnds, members) : brokenLinks.FaultyNode;
+
+        // Fall back on earlier evidence if it blames only one end, because the lossy links of a node may seem good
+        // throughout a break (scenario earlier-losses-tell-which-end-is-lossy).
+        if (blamed.IsEmpty && links.AreEqualPair(brokenLinks.ExpiredEnds) && !_suspects.Contains(brokenLinks.ExpiredEnds))
+            blamed = _suspects & brokenLinks.ExpiredEnds;
+        return !blamed.IsEmpty && links.MayLeaveOut(lossy | blamed) ? lossy | blamed : lossy;
+    }
+
+    private void UpdateSuspects(Instant now, NodeSet lossy, NodeSet withBadLinks, TimeSpan token)
+    {
+        Invariant.That(withBadLinks.Contains(lossy), withBadLinks, lossy);
+        lossy.MakeRoomIn(ref _clearedAt);
+        foreach (var node in _suspects | lossy)
+        {
+            ref var clearedAt = ref _clearedAt[node.Index];
+            if (clearedAt <= now) _suspects -= node;
+            if (withBadLinks.Contains(node)) clearedAt = null;
+            else clearedAt ??= now + TokensToClear * token;
+        }
+
+        _suspects |= lossy;
+    }
+}

@@ -1,0 +1,43 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Limits how long <see cref="QuorumDecided.IsPending"/> lasts (paper 4.2.4). The wait for the witness's vote begins
+/// when quorum ends, and further views do not extend it. Safety does not depend on the timeout, because the winner
+/// still fences this node.
+/// </summary>
+internal sealed class WitnessVoteWait
+{
+    // The view in which the wait began; null while there is no wait.
+    private ViewId? _startedInView;
+
+    /// <summary>Starts or ends the wait as needed, and returns whether it is in progress.</summary>
+    /// <param name="hadQuorum">True if the previous decision was quorate.</param>
+    /// <param name="lacksOnlyVote">True if the view lacks only the witness's vote for quorum.</param>
+    public bool Update(ViewId view, bool hadQuorum, bool lacksOnlyVote, WitnessOptions? witness, Effects effects)
+    {
+        if (!lacksOnlyVote || witness is null)
+        {
+            _startedInView = null;
+        }
+        else if (hadQuorum)
+        {
+            _startedInView = view;
+            effects.After(witness.Timeout, new VoteOverdue(view));
+        }
+
+        return _startedInView is not null;
+    }
+
+    /// <summary>Ends the wait if it has timed out, or if the vote for the current view was missed.</summary>
+    public void Handle(Event @event, ViewId? currentView)
+    {
+        if (@event is VoteOverdue overdue && overdue.Since == _startedInView) _startedInView = null;
+        if (@event is VoteMissed missed && missed.View == currentView) _startedInView = null;
+    }
+}
+
+/// <summary>The timer that ends the wait for the witness's vote that began in the given view.</summary>
+internal sealed record VoteOverdue(ViewId Since) : Alarm;

@@ -1,0 +1,81 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Decides whether another member would be a better coordinator for the remote nodes (paper 4.2.3). A remote node that
+/// is in contact with a majority of the members is healthy, and must not be fenced because of the coordinator's bad
+/// link (scenario a-coordinator-that-loses-a-remote-node-hands-over).
+/// </summary>
+internal sealed class RemoteHandoverPolicy(ClusterConfiguration configuration)
+{
+    /// <summary>
+    /// The minimum time between two handovers by one node, in tokens. A node cannot know whom a remote node hears if it
+    /// does not hear that node, so members could hand over to each other in a cycle
+    /// (scenario hand-overs-for-deaf-remote-nodes-come-to-an-end).
+    /// </summary>
+    private const int TokensBetweenHandovers = 60;
+
+    // Since when a better coordinator has existed (null while none does), and when the next handover may begin.
+    private Instant? _betterMemberSince;
+    private Instant _nextHandoverAt;
+
+    public void ApplyConfiguration(ClusterConfiguration next) => configuration = next;
+
+    /// <summary>
+    /// Returns the members that must become the youngest in the next view, including the coordinator, or none if it
+    /// should stay. The coordinator first waits for a token, because the members notice a remote node's death at
+    /// different times.
+    /// </summary>
+    /// <param name="coordinatedView">The view that this node coordinates; null if there is none.</param>
+    public NodeSet FindMembersToDemote(Instant now, Connectivity connectivity, View? coordinatedView, Effects effects)
+    {
+        Invariant.That(coordinatedView is null || coordinatedView.Coordinator == connectivity.Self);
+        var better = coordinatedView is null ? NodeSet.Empty : FindBetterCoordinators(connectivity, coordinatedView);
+        if (coordinatedView is null || better.IsEmpty)
+        {
+            _betterMemberSince = null;
+            return NodeSet.Empty;
+        }
+
+        var isTooSoon = _betterMemberSince is null && now < _nextHandoverAt;
+        if (isTooSoon) return NodeSet.Empty;
+        if (_betterMemberSince is null) effects.After(configuration.Timing.Token, LookDue.Instance);
+        _betterMemberSince ??= now;
+        if (now - _betterMemberSince.Value < configuration.Timing.Token) return NodeSet.Empty;
+        _nextHandoverAt = now + new TimeSpan(TokensBetweenHandovers * configuration.Timing.Token.Ticks);
+
+        // If this node were among the better members, it would lead again.
+        Invariant.That(coordinatedView.Nodes.Contains(better) && !better.Contains(connectivity.Self));
+        return coordinatedView.Nodes - better;
+    }
+
+    /// <summary>
+    /// Returns the members that are fit to coordinate and in contact with all healthy remote nodes. Returns none if
+    /// this node is in contact with them all.
+    /// </summary>
+    private NodeSet FindBetterCoordinators(Connectivity connectivity, View coordinatedView)
+    {
+        var members = coordinatedView.Nodes & connectivity.Reachable;
+        Invariant.That(members.Contains(connectivity.Self));
+        if (connectivity.Reachable.Contains(configuration.RemoteNodes)) return NodeSet.Empty;
+        var candidates = members;
+        var votes = new Votes(configuration.Nodes);
+        var quorum = ViewQuorum.ForView(coordinatedView, configuration);
+        foreach (var remote in configuration.RemoteNodes)
+        {
+            // If this node does not hear the remote node, assume that it hears all members.
+            var contacts = connectivity.Hears.Contains(remote)
+                ? members & connectivity.Said[remote.Index].Hears
+                : members;
+            contacts -= contacts.Where(member => !connectivity.Said[member.Index].Hears.Contains(remote));
+            var isHealthy = votes.IsMajority(contacts) || quorum?.Decide(contacts).IsLost == false;
+            if (isHealthy) candidates &= contacts;
+        }
+
+        return candidates.Contains(connectivity.Self)
+            ? NodeSet.Empty
+            : candidates - connectivity.SlowDisks - connectivity.NarrowAmong(members);
+    }
+}

@@ -1,0 +1,97 @@
+using System.Numerics;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Tracks whether one router answers this node's pings (paper 4.2.1). It counts pings instead of measuring time, so a
+/// pause of this node costs the router at most one ping.
+/// </summary>
+internal sealed class RouterState(string address, Instant lastReplyAt)
+{
+    public const int MinMissesUntilDead = 3;
+
+    private const int RepliesUntilAlive = 3;
+
+    // One bit per ping, set if it was missed. The lowest bit is the newest.
+    private uint _missedBits;
+    private int _missedInRow;
+
+    // The last ping, until its reply arrives.
+    private (long Id, Instant At)? _pendingPing;
+    private TimeSpan? _roundTrip;
+
+    public string Address => address;
+
+    public PeerCondition Condition { get; private set; }
+
+    public bool IsReachable => Condition is PeerCondition.Alive or PeerCondition.Suspect;
+
+    /// <inheritdoc cref="PingReply.Fault"/>
+    public string Fault { get; private set; } = "";
+
+    /// <summary>How many pings in a row the router must miss to count as dead.</summary>
+    public int MissesUntilDead { get; set; } = MinMissesUntilDead;
+
+    private int MissedInRow => Math.Min(_missedInRow, MissesUntilDead);
+
+    /// <summary>Records a new ping. The previous one counts as missed if it is still unanswered.</summary>
+    public void OnPingSent(Instant now, long id)
+    {
+        Invariant.That(!(_pendingPing?.Id >= id));
+        if (_pendingPing is not null) RecordResult(isAnswered: false);
+        _pendingPing = (id, now);
+    }
+
+    public void OnReply(Instant now, PingReply reply)
+    {
+        if (_pendingPing is not { } ping || ping.Id != reply.Id) return;
+        Invariant.That(!reply.IsAnswered || reply.Fault == "");
+        _pendingPing = null;
+        Fault = reply.Fault;
+        if (reply.IsAnswered)
+        {
+            lastReplyAt = now;
+            _roundTrip = now - ping.At;
+        }
+        RecordResult(reply.IsAnswered);
+    }
+
+    /// <summary>Describes the router in the same form as a peer. Fields that apply only to nodes are empty.</summary>
+    public PeerEvidence GetEvidence(Instant now) => new(
+        address,
+        Condition,
+        Silence: now - lastReplyAt,
+        Suspicion: 100 * MissedInRow / MissesUntilDead,
+        Missed: BitOperations.PopCount(_missedBits << (32 - HeartbeatHistory.WindowLength)), // Shifts the older pings out.
+        IsPortClosed: false,
+        IsLossy: false,
+        IsLossyThere: false,
+        IsOneWay: false,
+        HasSlowDisk: false,
+        HasSlowProcessor: false,
+        RoundTrip: IsReachable ? _roundTrip : null,
+        LacksCarrier: false,
+        Networks: [],
+        IsRouter: true);
+
+    private void RecordResult(bool isAnswered)
+    {
+        _missedBits = _missedBits << 1 | (isAnswered ? 0u : 1u);
+        _missedInRow = isAnswered ? 0 : MissedInRow + 1;
+        var answeredInRow = BitOperations.TrailingZeroCount(_missedBits);
+        Condition = Condition switch
+        {
+            _ when MissedInRow == MissesUntilDead => PeerCondition.Dead,
+            PeerCondition.Unknown when MissedInRow == MinMissesUntilDead => PeerCondition.Dead,
+            PeerCondition.Dead when !isAnswered => PeerCondition.Dead,
+            PeerCondition.Dead or PeerCondition.Returning when answeredInRow < RepliesUntilAlive =>
+                PeerCondition.Returning,
+            _ when isAnswered => PeerCondition.Alive,
+            PeerCondition.Alive when MissedInRow > 1 => PeerCondition.Suspect,
+            _ => Condition,
+        };
+        Invariant.That(!IsReachable || _roundTrip is not null);
+    }
+}

@@ -1,0 +1,152 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Notifies local clients of the steps in which other members leave, and replies on behalf of all these clients (paper
+/// 4.2.3). Both ends resend their whole state in each view, so a message lost in a view change does not matter.
+/// </summary>
+internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
+{
+    // A client's reply is reported to the peer only once fewer than this many replies are outstanding.
+    private const int ReportThreshold = 10;
+
+    // The names of the clients.
+    private readonly SortedDictionary<ClientCall, string> _clients = [];
+
+    // The leave step that each peer is currently in.
+    private readonly SortedDictionary<NodeId, OpenStep> _openSteps = [];
+    private ulong _lastStepNumber;
+
+    /// <summary>The other members; none if the view's protocol level does not support leave watches.</summary>
+    private NodeSet Peers => view is { Level: >= FeatureLevel.LeaveWatches } && view.Contains(node.Self)
+        ? view.Nodes - node.Self
+        : NodeSet.Empty;
+
+    public void AddClient(WatchLeave watch, Effects effects)
+    {
+        Invariant.That(watch.OfAllMembers);
+        _clients.Add(watch.Call, watch.Program);
+        foreach (var step in _openSteps.Values)
+        {
+            step.PendingClients.Add(watch.Call);
+            effects.Answer(watch.Call, step.Notification, isLast: false);
+        }
+
+        if (_clients.Count == 1) ReportToPeers(Peers, effects);
+    }
+
+    public void RemoveClient(ClientCall call, Effects effects)
+    {
+        if (!_clients.Remove(call)) return;
+        if (_clients.Count == 0)
+        {
+            _openSteps.Clear();
+            ReportToPeers(Peers, effects);
+        }
+
+        foreach (var (peer, step) in _openSteps) MarkFinished(peer, step, call, effects);
+        Invariant.That(_openSteps.Values.All(step => step.PendingClients.Count <= _clients.Count));
+    }
+
+    /// <summary>Handles a local client's reply to a peer's step. The first veto is passed on at once.</summary>
+    public void OnFinished(ClientCall watch, FinishLeaveStep finish, Effects effects)
+    {
+        Invariant.That(finish.Node != "");
+        foreach (var (peer, step) in _openSteps)
+        {
+            if (step.Notification.Number != finish.Number || !step.PendingClients.Contains(watch)) continue;
+            if (finish.Veto != "" && step is { Notification.Step: LeaveStep.Validate, Veto: null })
+            {
+                step.Veto = (_clients[watch], finish.Veto);
+                ReportToPeers(NodeSet.Of(peer), effects);
+            }
+
+            MarkFinished(peer, step, watch, effects);
+        }
+    }
+
+    /// <summary>
+    /// Handles a peer's new step. Unless that is <c>Start</c>, the clients first learn that the peer's previous step
+    /// was aborted.
+    /// </summary>
+    public void OnProgress(NodeId from, LeaveProgress progress, Effects effects)
+    {
+        Invariant.That(progress.View == view?.Id);
+        var last = _openSteps.GetValueOrDefault(from);
+        if (_clients.Count == 0 || last?.NumberAtPeer >= progress.Number) return;
+        _openSteps.Remove(from);
+        if (last is not null && progress.Step != LeaveStep.Start)
+            NotifyClients(LeaveStep.Aborted, last.Notification.Node, effects);
+        if (progress.Step is not (LeaveStep.Validate or LeaveStep.Start)) return;
+        var response = NotifyClients(progress.Step, node.Configuration.NameOf(from), effects);
+        _openSteps.Add(from, new OpenStep(response, progress.Number, [.. _clients.Keys]));
+        ReportToPeers(NodeSet.Of(from), effects);
+    }
+
+    /// <summary>
+    /// Ends the steps of departed peers. A leave counts as completed only if it had reached <c>Start</c>.
+    /// </summary>
+    /// <param name="departed">The members of the last view whose incarnations are not in the next.</param>
+    public void OnView(View next, NodeSet departed, Effects effects)
+    {
+        view = next;
+        foreach (var peer in departed)
+        {
+            if (!_openSteps.Remove(peer, out var step)) continue;
+            var last = step.Notification;
+            NotifyClients(last.Step == LeaveStep.Start ? LeaveStep.Completed : LeaveStep.Aborted, last.Node, effects);
+        }
+        Invariant.That(_openSteps.Keys.All(next.Contains));
+        ReportToPeers(Peers, effects);
+    }
+
+    /// <summary>
+    /// Records that a client has finished a step. Only the last few replies are reported to the peer, because many
+    /// clients would flood the link.
+    /// </summary>
+    private void MarkFinished(NodeId peer, OpenStep step, ClientCall watch, Effects effects)
+    {
+        Invariant.That(_clients.Count > 0);
+        if (step.PendingClients.Remove(watch) && step.PendingClients.Count < ReportThreshold) ReportToPeers(NodeSet.Of(peer), effects);
+    }
+
+    private LeaveStepTold NotifyClients(LeaveStep step, string peer, Effects effects)
+    {
+        Invariant.That(peer != "" && step != LeaveStep.Staying);
+        _lastStepNumber++;
+        var response = new LeaveStepTold(step, _lastStepNumber, peer);
+        foreach (var call in _clients.Keys) effects.Answer(call, response, isLast: false);
+        return response;
+    }
+
+    /// <summary>
+    /// Sends each peer the clients' combined reply: a veto, that all have finished, or the name of a pending client.
+    /// </summary>
+    private void ReportToPeers(NodeSet peers, Effects effects)
+    {
+        foreach (var peer in peers)
+        {
+            Invariant.That(view is not null);
+            var watched = new LeaveWatched(view.Id, _clients.Count > 0, _clients.Values.FirstOrDefault(""));
+            effects.Send(peer, _openSteps.GetValueOrDefault(peer) switch
+            {
+                null => watched,
+                { Veto: var (client, reason) } step =>
+                    watched with { Program = client, Finished = step.NumberAtPeer, Veto = reason },
+                { PendingClients.Count: 0 } step => watched with { Finished = step.NumberAtPeer },
+                var step => watched with { Program = _clients[step.PendingClients.Min] },
+            });
+        }
+    }
+
+    /// <summary>A peer's current leave step, with the local clients that have yet to finish it.</summary>
+    /// <param name="Notification">What the local clients were sent. It has this node's own step number.</param>
+    /// <param name="NumberAtPeer">The peer's number for the same step.</param>
+    /// <param name="PendingClients">The clients that have not replied yet.</param>
+    private sealed record OpenStep(LeaveStepTold Notification, ulong NumberAtPeer, SortedSet<ClientCall> PendingClients)
+    {
+        public (string Program, string Why)? Veto { get; set; }
+    }
+}

@@ -1,0 +1,121 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>Explains the last decision on quorum, and forecasts the next one by the same rules (paper 4.2.4).</summary>
+/// <param name="decided">Null before the first view.</param>
+internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
+{
+    private readonly ClusterConfiguration _cluster = stack.Context.Configuration;
+
+    // Null if a plug-in replaces the quorum component.
+    private readonly NodeQuorum? _builtInQuorum = stack.Components.OfType<NodeQuorum>().FirstOrDefault();
+    private readonly NodeSet _members = decided?.View.Nodes ?? NodeSet.Empty;
+
+    private bool IsQuorate => decided?.Quorate == true;
+
+    /// <summary>
+    /// Whether the quorum rules are still changing: the members' configurations differ, or an electorate other than
+    /// the reachable target is in force.
+    /// </summary>
+    private bool IsChanging => IsQuorate && _builtInQuorum?.Quorum is { } quorum
+        && (quorum.Target is null || (quorum.ReachableTarget is { } next && quorum.InForce.Any(each => each != next)));
+
+    /// <summary>
+    /// The electorate used in the explanation. Several are in force during a change, and the one that is worst for the
+    /// members explains most.
+    /// </summary>
+    private Electorate DecidingElectorate => field ??=
+        _builtInQuorum?.Quorum?.InForce.MinBy(each => each.Decide(_members, _cluster).Outcome)
+        ?? Electorate.CreateMajorityOnly(_cluster);
+
+    /// <summary>The name of the rule or plug-in that made the last decision.</summary>
+    private string DecidingRuleName => _builtInQuorum switch
+    {
+        null => stack.Kinds.First(kind => kind.Role == NodeQuorum.Majority.Role).Name,
+        { IsWaiting: true } => "wait-for-all",
+        { Quorum: null } => PairRules.HalfHasQuorum(_cluster) && _members.Count == 1 ? "two-node" : "majority",
+        _ => DecidingElectorate.Decide(_members, _cluster).Rule switch
+        {
+            DecidingRule.PlugIn => DecidingElectorate.PlugIn,
+            DecidingRule.AutoTieBreaker => "auto-tie-breaker",
+            DecidingRule.Witness => _cluster.Quorum.Disk is null ? "device" : "disk",
+            _ when DecidingElectorate.Zones.Count > 0 => "zones",
+            _ when DecidingElectorate.Shrinks && DecidingElectorate.Voters != Electorate.CreateMajorityOnly(_cluster).Voters => "last-man-standing",
+            _ => "majority",
+        },
+    };
+
+    public QuorumReport Build()
+    {
+        var zones = ZoneQuorum.GetOrCreate(_cluster);
+        var witness = BuildWitnessReport();
+        return new QuorumReport(
+            _cluster.NameOf(stack.Context.Self), IsQuorate, IsChanging, DecidingRuleName,
+            _cluster.MemberNodes.Select(node => new VoterReport(
+                _cluster.NameOf(node), DecidingElectorate.CountVotes(NodeSet.Of(node)), _members.Contains(node),
+                DecidingElectorate.TieBreaker.Contains(node), PredictLossEffect(NodeSet.Of(node), witness))),
+            [.. ZoneTree.GetZonePaths(_cluster.Nodes).Select(zone => new ZoneReport(
+                zone, zones.IsQuorate(zone, _members, IsQuorate), PredictLossEffect(zones.NodesIn(zone), witness)))],
+            witness,
+            [.. CollectWarnings().Take(QuorumReport.MaxWarnings).Select(Truncate)]);
+    }
+
+    /// <summary>
+    /// Truncates a text to fit the report's byte limit. A UTF-16 unit takes at most three bytes in UTF-8.
+    /// </summary>
+    private static string Truncate(string text) => text[..Math.Min(text.Length, QuorumReport.MaxTextBytes / 3)];
+
+    /// <summary>Describes the arbiter or quorum disk; null if none is configured.</summary>
+    private WitnessReport? BuildWitnessReport()
+    {
+        if (stack.Components.OfType<WitnessClient>().FirstOrDefault()?.Link is not { } link) return null;
+        var device = _cluster.Quorum.Device;
+        var disk = _cluster.Quorum.Disk;
+        var isEnrolled = _builtInQuorum?.Quorum?.InForce.All(each => link.CanVoteAs(each.Identity)) == true;
+        var name = Truncate(device?.Arbiter.Host ?? string.Join(", ", disk?.Devices ?? []));
+        var fault = Truncate(string.Join("; ", link.Findings.Select(each => each.Text)));
+        return new WitnessReport(IsDisk: disk is not null, name, link.IsReached, isEnrolled, fault);
+    }
+
+    /// <summary>Predicts whether the remaining members would keep quorum if the given nodes were lost.</summary>
+    private LossEffect PredictLossEffect(NodeSet lost, WitnessReport? witness)
+    {
+        var remaining = _members - lost;
+        if (_builtInQuorum is null || !IsQuorate || remaining == _members) return LossEffect.Unknown;
+        if (PairRules.HalfHasQuorum(_cluster) && _builtInQuorum.Quorum is null && !remaining.IsEmpty)
+            return _cluster.Properties.FencingEnabled ? LossEffect.NeedsFencing : LossEffect.KeepsQuorum;
+        return (_builtInQuorum.Quorum?.PredictNextRuling(remaining) ?? DecidingElectorate.Decide(remaining, _cluster)).Outcome switch
+        {
+            QuorumOutcome.Won => LossEffect.KeepsQuorum,
+            // Another member may reach a witness that this node does not.
+            QuorumOutcome.NeedsWitness when witness is { IsEnrolled: true } or { IsReached: false } =>
+                LossEffect.NeedsWitness,
+            _ => LossEffect.LosesQuorum,
+        };
+    }
+
+    /// <summary>
+    /// Returns the warnings of the quorum component and of the witness. A missing quorum always gets an explanation.
+    /// </summary>
+    private IEnumerable<string> CollectWarnings()
+    {
+        var quorumWarnings = stack.StatusOf(NodeQuorum.Majority.Role)?.Warnings ?? [];
+        if (!IsQuorate && quorumWarnings.Count == 0) quorumWarnings = [ExplainMissingQuorum()];
+        return quorumWarnings.Concat(stack.StatusOf(WitnessClient.Kind.Role)?.Warnings ?? []);
+    }
+
+    private string ExplainMissingQuorum()
+    {
+        if (decided is null) return "has just started, and is in no view yet";
+        if (_builtInQuorum is null) return $"gets no quorum from the plug-in '{DecidingRuleName}'";
+        if (_builtInQuorum.Ruling?.Rule == DecidingRule.Witness)
+            return $"lacks the vote of the {(_cluster.Quorum.Disk is null ? "arbiter" : "quorum disk")}";
+        var unit = DecidingElectorate.Zones.Count > 0 ? "zones" : "votes";
+        var isTie = DecidingElectorate.CompareToHalf(_members) == 0;
+        var reason = isTie ? $"has half of the {unit}, and no tie-breaker" : $"lacks a majority of the {unit}";
+        return reason + "; start or reconnect the absent nodes, or go on without them by 'ocf cluster recover'";
+    }
+}

@@ -1,0 +1,126 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>Who is using a quorum disk, as one node sees it.</summary>
+internal enum Tenant
+{
+    /// <summary>Another process wrote this node's sector, and has not yet been silent for long enough.</summary>
+    Unsure,
+
+    /// <summary>This node's sector is unused or was written by this process, so the node may write it.</summary>
+    Own,
+
+    /// <summary>Another process, the original, still writes this node's sector, so this process is a clone.</summary>
+    Original,
+
+    /// <summary>Another cluster or generation has written the disk.</summary>
+    Foreign,
+}
+
+/// <summary>
+/// Decides from the sectors of one quorum disk whether this node may write to it. A restored backup, a clone and a
+/// reinstalled cluster have the same node numbers, and would overwrite the votes. A cluster with quorum erases a
+/// foreign disk that has fallen silent. That is as safe as any loss of the disk, because the previous tenant must enrol
+/// it again.
+/// </summary>
+internal sealed class DiskTenantTracker(NodeId self)
+{
+    // The sectors of the previous read, by node index; null before the first.
+    private QuorumSector?[]? _previousSectors;
+
+    // When this node's sector last changed, when any sector did, and when a foreign tenant was last active.
+    private Instant _ownChangedAt;
+    private Instant _anyChangedAt;
+    private Instant _foreignUsedAt;
+
+    public Tenant Tenant { get; private set; }
+
+    /// <summary>The foreign tenant has long had neither quorum nor a claim, and is taken to be gone.</summary>
+    public bool IsAbandoned { get; private set; }
+
+    /// <summary>Updates the tenant from a new read. A sector has changed if its beat (write counter) has.</summary>
+    public void OnRead(Instant now, QuorumSector?[] sectors, VotePoll poll)
+    {
+        if (_previousSectors is null)
+        {
+            _previousSectors = sectors;
+            _ownChangedAt = now;
+            _anyChangedAt = now;
+        }
+        var changed = sectors.Where((each, i) => each?.Beat != _previousSectors.ElementAtOrDefault(i)?.Beat)
+            .OfType<QuorumSector>().ToArray();
+        var ownSector = sectors.ElementAtOrDefault(self.Index);
+        var isOwnChanged = ownSector?.Beat != _previousSectors.ElementAtOrDefault(self.Index)?.Beat;
+        _previousSectors = sectors;
+        if (changed.Length > 0) _anyChangedAt = now;
+        if (isOwnChanged) _ownChangedAt = now;
+
+        var foreign = FindForeignSectors([.. sectors.OfType<QuorumSector>()], poll.Report);
+        IsAbandoned = foreign.Length > 0 && IsForeignTenantInactive(now, foreign, changed, poll);
+        Tenant = foreign.Length > 0 ? Tenant.Foreign : ClassifyOwnSector(now, ownSector, isOwnChanged, changed, poll);
+    }
+
+    /// <summary>Decides who uses this node's sector, on a disk that no other cluster has written.</summary>
+    private Tenant ClassifyOwnSector(
+        Instant now, QuorumSector? ownSector, bool isOwnChanged, QuorumSector[] changed, VotePoll poll)
+    {
+        if (ownSector is null || ownSector.Report.Provenance?.Process == poll.Report.Provenance?.Process) return Tenant.Own;
+
+        // Another process wrote the sector last: an earlier incarnation, or the original of which this is a clone.
+        if (isOwnChanged || (Tenant == Tenant.Original && IsStillClone(now, changed, poll))) return Tenant.Original;
+        return now - _ownChangedAt >= TimeSpan.FromMilliseconds(poll.Terms.LeaseMs) ? Tenant.Own : Tenant.Unsure;
+    }
+
+    /// <summary>
+    /// Returns the sectors that belong to another cluster or generation. A node that is still waiting for its cluster
+    /// identity writes only to a disk that its cluster has enrolled, so only its generation is compared. Sectors that
+    /// lost nodes left behind in a recovery by release 0.2.0 are not foreign.
+    /// </summary>
+    private static QuorumSector[] FindForeignSectors(QuorumSector[] sectors, PartitionReport ownReport)
+    {
+        var hasOwnSector = sectors.Any(IsOwn);
+        return
+        [
+            .. sectors.Where(each =>
+                each.Register.Ledger.Generation > ownReport.Generation || !(IsOwn(each) || IsLeftByOldRecovery(each))),
+        ];
+
+        bool IsLeftByOldRecovery(QuorumSector sector) =>
+            hasOwnSector && sector.Report.Cluster == 0 && sector.Report.Generation < ownReport.Generation;
+
+        bool IsOwn(QuorumSector sector) =>
+            ownReport.Provenance is { IsAwaited: true } || sector.Report.Provenance is { IsAwaited: true }
+                ? sector.Report.Generation == ownReport.Generation
+                : sector.Report.BelongsToHistory(ownReport.Generation, ownReport.Cluster, ownReport.Provenance is { IsOriginal: true });
+    }
+
+    /// <summary>
+    /// Whether the foreign tenant has been inactive for long enough to be erased. Vote requests of nodes that a
+    /// recovery has declared lost do not count as activity, because those nodes must get no vote.
+    /// </summary>
+    private bool IsForeignTenantInactive(Instant now, QuorumSector[] foreign, QuorumSector[] changed, VotePoll poll)
+    {
+        var ownReport = poll.Report;
+
+        // Whether all foreign sectors belong to the generation from which this cluster was recovered.
+        var isParentGeneration = ownReport.Provenance is { Parent: { } parent } provenance
+            && foreign.All(each => each.Report.BelongsToHistory(parent, provenance.Cluster, provenance.IsOriginal));
+        var isUsed = changed.Any(each => foreign.Contains(each)
+            && (each.Report.State != PartitionState.Inquorate || (each.Report.Claim is not null && !isParentGeneration)));
+        if (isUsed || Tenant != Tenant.Foreign) _foreignUsedAt = now;
+
+        // Wait two leases, and one more for each member with a lower index, so that only one member erases the disk.
+        var leases = 2L + (ownReport.Members & NodeSet.FirstNodes(self.Index)).Count;
+        var waitMs = leases * poll.Terms.LeaseMs + (isParentGeneration ? 0 : poll.Terms.TimeoutMs);
+        return now - _foreignUsedAt >= TimeSpan.FromMilliseconds(waitMs);
+    }
+
+    /// <summary>
+    /// Whether this process still counts as a clone, by the same rule as in <see cref="CloneDetector"/>.
+    /// </summary>
+    private bool IsStillClone(Instant now, QuorumSector[] changed, VotePoll poll) =>
+        now - _anyChangedAt < CloneDetector.SuccessionDelay
+        && (now - _ownChangedAt < TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs)
+            || !changed.Any(each => each.Report.HasQuorumWith(poll.Report)));
+}

@@ -1,0 +1,138 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// One device of <see cref="QuorumDiskLink"/>. Each I/O call reads all sectors, after writing this node's sector if that
+/// is allowed. At most one call is in progress.
+/// </summary>
+internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> nextCallId)
+{
+    // A call that is this many times slower than the previous one counts as a hang, and not as a round trip.
+    private const int HangFactor = 16;
+
+    private readonly WireWriter _writer = new();
+    private DiskTenantTracker _tenancy = new(self);
+    private ulong _identity;
+
+    // The call in progress; zero if there is none.
+    private long _pendingCallId;
+    private bool _isWriting;
+    private Instant _callStartedAt;
+    private Instant _lastReadAt;
+
+    // The cluster identity that this node had at the last read.
+    private ulong _clusterAtLastRead;
+    private TimeSpan? _lastCallDuration;
+
+    public string Path => path;
+
+    /// <summary>
+    /// Distinguishes this device from others, and from itself before it was reinitialised. Zero if it has not been
+    /// read, or has another tenant.
+    /// </summary>
+    public ulong Tag => _tenancy.Tenant is Tenant.Unsure or Tenant.Own ? DiskTags.ComputeTag(_identity) : 0;
+
+    /// <summary>Whether the same device is in use under another path, so that this instance only reads.</summary>
+    public bool IsDuplicatePath { get; set; }
+
+    /// <summary>Whether this node's sector may still be in use by another process.</summary>
+    public bool IsOwnershipUncertain => _tenancy.Tenant == Tenant.Unsure;
+
+    /// <summary>Why the last call has failed, or the disk is not used; otherwise empty.</summary>
+    public string Fault { get; private set; } = "";
+
+    public bool IsReached => _identity != 0 && Fault == "";
+
+    /// <summary>
+    /// How long a call takes: as long as the last successful one, unless that was far slower than the one before. A
+    /// disk that has hung once is not slow, and a claim would wait for its rivals for twice the time of the hang.
+    /// </summary>
+    public TimeSpan RoundTrip { get; private set; }
+
+    /// <summary>The sectors as last read, by node index.</summary>
+    public IReadOnlyList<QuorumSector?> Sectors { get; private set; } = [];
+
+    /// <summary>The register of this node, as it was last read.</summary>
+    public VoteRegister StoredRegister => Sectors.ElementAtOrDefault(self.Index)?.Register ?? VoteRegister.Empty;
+
+    /// <summary>What the next call writes.</summary>
+    public VoteRegister RegisterToWrite { get; set; } = VoteRegister.Empty;
+
+    /// <summary>Whether a call must be made as soon as none is in progress.</summary>
+    public bool NeedsCall { get; set; }
+
+    /// <summary>Decodes a sector. Returns null if the bytes are not a valid one.</summary>
+    public static QuorumSector? DecodeSector(Payload bytes)
+    {
+        var reader = new WireReader(bytes.Bytes.Span);
+        if (reader.IsAtEnd || reader.UInt() != (ulong)QuorumSector.Wire.Tag) return null;
+        var sector = QuorumSector.Wire.Decode(ref reader) as QuorumSector;
+        return reader.IsComplete ? sector : null;
+    }
+
+    /// <summary>Starts a call if one is due and none is in progress.</summary>
+    public void StartCallIfNeeded(Instant now, ulong beat, VotePoll poll, Effects effects)
+    {
+        if (!NeedsCall || _pendingCallId != 0) return;
+        _pendingCallId = nextCallId();
+        NeedsCall = false;
+        _callStartedAt = now;
+        _writer.Clear();
+        Codec.Encode(new QuorumSector(beat, poll.Report, RegisterToWrite), _writer);
+        Invariant.That(_writer.Length <= QuorumDiskCall.MaxSectorBytes, _writer.Length);
+
+        // Write only after a recent read, because another tenant may have appeared. A node without an identity mistakes
+        // any disk for its own, so it rereads once it has one. See the scenario
+        // a-cluster-that-is-founded-late-inherits-no-vote.
+        var isReadRecent = now - _lastReadAt <= TimeSpan.FromMilliseconds(2L * poll.Terms.LeaseMs);
+        var mayWrite = isReadRecent && _clusterAtLastRead == poll.Report.Cluster && !poll.Report.IsAnonymous && !IsDuplicatePath;
+        var shouldErase = mayWrite && _tenancy.IsAbandoned && poll.Report.State == PartitionState.Quorate;
+        _isWriting = mayWrite && IsReached && _tenancy.Tenant == Tenant.Own;
+        var identity = _isWriting || shouldErase ? _identity : 0; // Zero makes the call read only.
+        var sector = new Payload(_writer.Written.ToArray());
+        var timeout = TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs);
+        effects.Ask(new QuorumDiskCall(_pendingCallId, path, identity, sector, timeout) { Erases = shouldErase });
+    }
+
+    /// <summary>Handles the result of a call. Returns false if the reply is for another device.</summary>
+    public bool OnReply(Instant now, QuorumDiskReply reply, VotePoll poll)
+    {
+        if (reply.Id != _pendingCallId) return false;
+        _pendingCallId = 0;
+        Fault = reply.Fault;
+        var sectors = reply.Sectors.Take(NodeSet.Capacity).Select(DecodeSector).ToArray();
+        for (var i = 0; i < sectors.Length; i++)
+            if (sectors[i] is null && !reply.Sectors[i].Bytes.IsEmpty)
+                Fault = $"sector {i} is unreadable; initialise the disk again with 'ocf quorum disk init --force'";
+        if (Fault != "") return true;
+
+        if (reply.Identity != _identity)
+        {
+            _identity = reply.Identity;
+            _tenancy = new(self);
+            _isWriting = false;
+        }
+        _tenancy.OnRead(now, sectors, poll);
+        _clusterAtLastRead = poll.Report.Cluster;
+        var duration = now - _callStartedAt;
+        RoundTrip = _lastCallDuration is { } last && duration.Ticks > HangFactor * last.Ticks ? last : duration;
+        Sectors = Tag == 0 ? [] : sectors;
+        _lastCallDuration = duration;
+        _lastReadAt = now;
+        Fault = _tenancy.Tenant switch
+        {
+            Tenant.Foreign => "another cluster of this name, or another generation, has written it; this cluster takes "
+                + "it over when it has quorum and the other is stopped, but a restore drill needs a disk of its own",
+            Tenant.Original => "another machine writes to it as this node; one of the two is a clone, so stop it",
+            _ => "",
+        };
+        if (_isWriting) return true;
+
+        // The call only read. Continue from the stored register, to keep what earlier incarnations have accepted.
+        RegisterToWrite = StoredRegister;
+        NeedsCall |= _tenancy.Tenant == Tenant.Own && !poll.Report.IsAnonymous && !IsDuplicatePath;
+        return true;
+    }
+}

@@ -1,0 +1,227 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// A witness on up to three shared disks (paper 4.2.4). The node that claims the vote checks its own claim as an
+/// arbiter would, and then updates the ledger of grants using the two phases of Disk Paxos. In each phase it writes its
+/// own sector and then reads all others, on a majority of the devices, so at least one of two competing nodes sees the
+/// other.
+/// </summary>
+internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyList<string> paths, Func<long> nextCallId)
+    : IWitnessLink
+{
+    private static readonly FindingKind Unusable = new(
+        "quorum-disk-unusable", "cannot use the quorum disk {disk}: {why}",
+        "fix the disk, or the path of that node to it");
+
+    private static readonly FindingKind NamedTwice = new(
+        "quorum-disk-named-twice", "finds the same quorum disk under two paths; {remedy}", "name each disk once");
+
+    // The configured devices, and then the former ones whose vote the view needs.
+    private readonly List<QuorumDiskDevice> _devices = [.. paths.Select(path => new QuorumDiskDevice(self, path, nextCallId))];
+    private readonly VoteContest _contest = new();
+
+    // For each node: the highest beat (write counter) read so far, and until when its beats are no sign of life.
+    private readonly (ulong Beat, Instant IgnoredUntil)[] _peers = new (ulong, Instant)[NodeSet.Capacity];
+
+    // Starts above the beats of earlier incarnations, even on a disk that has lost them.
+    private ulong _beat = incarnation << 24;
+    private VotePoll? _lastPoll;
+
+    // The ballot in progress, and the earliest time at which this node may start another.
+    private Attempt? _attempt;
+    private Instant _nextBallotAt;
+
+    public string Name => "the quorum disk";
+
+    /// <summary>The combined tags of the working devices; zero until each device has answered or failed.</summary>
+    public ulong Identity => IsReached && !HasDuplicatePaths && ConfiguredDevices.All(each => each.IsReached || each.Fault != "")
+        ? DiskTags.Pack(ConfiguredDevices.Where(each => each.IsReached).Select(each => each.Tag))
+        : 0;
+
+    public bool IsReached => 2 * ConfiguredDevices.Count(device => device.IsReached) > paths.Count;
+
+    public bool IsDegraded => IsReached && (HasDuplicatePaths || !ConfiguredDevices.All(device => device.IsReached));
+
+    public IEnumerable<Finding> Findings => _devices.Where(device => device.Fault != "")
+        .Select(device => Unusable.About(device.Path, device.Fault)).Concat(HasDuplicatePaths ? [NamedTwice.Of()] : []);
+
+    private IEnumerable<QuorumDiskDevice> ConfiguredDevices => _devices.Take(paths.Count);
+
+    private bool HasDuplicatePaths => ConfiguredDevices.Any(device => device.Tag != 0 && ConfiguredDevices.Count(each => each.Tag == device.Tag) > 1);
+
+    public bool CanVoteAs(ulong identity) => AreMajority(ConfiguredDevices.Where(each => each.IsReached), identity);
+
+    /// <summary>
+    /// Also uses the given former devices. They may overlap with the configured ones, and each is added only once
+    /// because a sector must have one writer.
+    /// </summary>
+    public void IncludePreviousDevices(IReadOnlyList<string> previous)
+    {
+        _devices.RemoveAll(device => !paths.Contains(device.Path) && !previous.Contains(device.Path));
+        foreach (var path in previous.Where(path => !_devices.Exists(device => device.Path == path)))
+            _devices.Add(new QuorumDiskDevice(self, path, nextCallId));
+    }
+
+    public void Poll(Instant now, VotePoll poll, Effects effects)
+    {
+        if (poll.Report.View != _lastPoll?.Report.View || poll.Report.Claim != _lastPoll.Report.Claim)
+        {
+            // Members of one view would outbid each other, so they take turns.
+            var precedingMembers = poll.Report.Members & _contest.GetLiveNodes(now) & NodeSet.FirstNodes(self.Index);
+            _attempt = null;
+            _nextBallotAt = now + TimeSpan.FromMilliseconds((long)precedingMembers.Count * poll.Terms.LeaseMs);
+        }
+
+        _lastPoll = poll;
+        foreach (var device in _devices) device.NeedsCall = true;
+        StartNeededCalls(now, poll, effects);
+    }
+
+    public VoteVerdict? OnReply(Instant now, Reply reply, Effects effects)
+    {
+        if (reply is not QuorumDiskReply diskReply || _lastPoll is not { } poll) return null;
+        VoteVerdict? verdict = null;
+        foreach (var device in _devices)
+        {
+            var isForDevice = device.OnReply(now, diskReply, poll);
+            if (!isForDevice || !device.IsReached) continue;
+            device.IsDuplicatePath = _devices.Exists(other => other != device && !other.IsDuplicatePath && other.Tag == device.Tag);
+            if (poll.Report.IsAnonymous) continue;
+            RecordReports(now, device, poll);
+            verdict = AdvanceClaim(now, poll);
+        }
+
+        StartNeededCalls(now, poll, effects);
+        return verdict;
+    }
+
+    /// <summary>
+    /// Records that a node's daemon has ended, and ignores its beats until the given time. Its last beat may be read
+    /// only later, and does not show that it is alive.
+    /// </summary>
+    public void OnDaemonEnded(NodeId node, Instant until)
+    {
+        _contest.OnDisconnected(node);
+        _peers[node.Index].IgnoredUntil = until;
+    }
+
+    /// <summary>Whether these devices are a majority of the set of devices that the identity names.</summary>
+    private static bool AreMajority(IEnumerable<QuorumDiskDevice> devices, ulong identity) =>
+        DiskTags.AreMajority(devices.Select(device => device.Tag), identity);
+
+    private static IEnumerable<VoteRegister> GetRegisters(QuorumDiskDevice[] devices) =>
+        devices.SelectMany(device => device.Sectors).OfType<QuorumSector>().Select(sector => sector.Register);
+
+    private void StartNeededCalls(Instant now, VotePoll poll, Effects effects)
+    {
+        _beat++;
+        foreach (var device in _devices) device.StartCallIfNeeded(now, _beat, poll, effects);
+    }
+
+    /// <summary>
+    /// Passes the reports in newly written sectors, and this node's own, to the contest. Their leases are extended by
+    /// two round trips of the device.
+    /// </summary>
+    private void RecordReports(Instant now, QuorumDiskDevice device, VotePoll poll)
+    {
+        var slackMs = (int)(2 * device.RoundTrip.Ticks / TimeSpan.TicksPerMillisecond);
+        var terms = poll.Terms with { LeaseMs = poll.Terms.LeaseMs + slackMs };
+        foreach (var (index, sector) in device.Sectors.Index())
+        {
+            if (sector is null || sector.Beat <= _peers[index].Beat) continue;
+            _peers[index].Beat = sector.Beat;
+            var report = sector.Report;
+            if (index == self.Index) _beat = Math.Max(_beat, sector.Beat);
+            else if (now >= _peers[index].IgnoredUntil) _contest.OnReport(now, new NodeId((byte)index), report, terms);
+        }
+
+        _contest.OnReport(now, self, poll.Report, terms);
+    }
+
+    /// <summary>Returns the ledger that was accepted in the highest ballot for this set of devices.</summary>
+    private GrantLedger FindLatestLedger(QuorumDiskDevice[] devices, ulong identity) =>
+        GetRegisters(devices).Where(each => each.Identity == identity).MaxBy(each => each.Accepted)?.Ledger
+            ?? GrantLedger.Empty;
+
+    /// <summary>
+    /// Takes the next step of the claim after a read. Returns the verdict, or null while there is none yet.
+    /// </summary>
+    private VoteVerdict? AdvanceClaim(Instant now, VotePoll poll)
+    {
+        var report = poll.Report;
+        var identity = report.Claim?.Identity ?? Identity;
+        if (report.Claim is not { } claim) return FindLatestLedger([.. _devices], identity).CheckClaim(report, identity);
+
+        var devices = _devices.Where(each => !each.IsDuplicatePath && DiskTags.Unpack(identity).Contains(each.Tag)).ToArray();
+        if (!AreMajority(devices, identity))
+            return _devices.TrueForAll(each => each.IsReached)
+                ? new VoteVerdict(report.View, Identity, VoteOutcome.NotEnrolled)
+                : null;
+
+        var highestBallot = GetRegisters(devices).Select(each => each.Promised).DefaultIfEmpty().Max();
+        if (highestBallot > _attempt?.Ballot)
+        {
+            // Back off long enough for both phases of the higher ballot, and by a different time on each outbid node.
+            var roundTrip = devices.Max(device => device.RoundTrip.Ticks);
+            _attempt = null;
+            _nextBallotAt = now + new TimeSpan(roundTrip * (3 + self.Index % 8));
+        }
+
+        // Phase two: the vote is granted once a majority of the devices has stored the proposal.
+        if (_attempt is { Proposal: not null } proposed)
+        {
+            proposed.QueueWrites(devices, identity);
+            return AreMajority(devices.Where(device => device.StoredRegister == device.RegisterToWrite), identity)
+                ? new VoteVerdict(report.View, identity, VoteOutcome.Granted, Newest: report.View)
+                : null;
+        }
+
+        // A newer grant than the claim knows was overwritten for another set of devices, so the claim cannot be judged.
+        if (GetRegisters(devices).Any(each => each.Floor.Packed > claim.Known.Packed && each.Floor != report.View))
+            return new VoteVerdict(report.View, identity, VoteOutcome.Behind);
+        var ledger = FindLatestLedger(devices, identity);
+        var verdict = _contest.JudgeClaim(now, self, ledger, identity, poll.Terms);
+        if (verdict.Outcome != VoteOutcome.Granted)
+        {
+            _attempt = null;
+            return verdict;
+        }
+
+        if (now < _nextBallotAt || !AreMajority(devices.Where(device => !device.IsOwnershipUncertain), identity))
+            return verdict with { Outcome = VoteOutcome.Deferred };
+
+        // Phase one: once a majority of the devices has stored the ballot, propose the ledger with this claim.
+        _attempt ??= new Attempt(NextBallotAbove(Math.Max(highestBallot, devices.Max(each => each.RegisterToWrite.Promised))));
+        var isPromised = AreMajority(devices.Where(device => device.StoredRegister.Promised == _attempt.Ballot), identity);
+        if (isPromised) _attempt = _attempt with { Proposal = ledger.WithGrant(report) };
+        _attempt.QueueWrites(devices, identity);
+        return null;
+    }
+
+    /// <summary>
+    /// Returns a higher ballot. Its low part is this node's index, so no two nodes use the same ballot.
+    /// </summary>
+    private ulong NextBallotAbove(ulong ballot) => (ballot / NodeSet.Capacity + 1) * NodeSet.Capacity + self.Index;
+
+    /// <summary>One Disk Paxos ballot of this node.</summary>
+    /// <param name="Proposal">Null in the first phase.</param>
+    private sealed record Attempt(ulong Ballot, GrantLedger? Proposal = null)
+    {
+        public void QueueWrites(QuorumDiskDevice[] devices, ulong identity)
+        {
+            foreach (var device in devices)
+            {
+                var next = device.RegisterToWrite with { Promised = Ballot };
+                if (Proposal is not null) next = next.Accept(identity, Proposal);
+                if (next != device.RegisterToWrite)
+                {
+                    device.RegisterToWrite = next;
+                    device.NeedsCall = true;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,97 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources.Scheduling;
+
+/// <summary>
+/// Plans the deletion of obsolete status records: those of removed resources, and of expired failures.
+/// </summary>
+internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, StepTable table)
+{
+    private readonly ParameterChangeDetector _changes = new(state);
+
+    /// <summary>Adds the actions that delete records and clear fail counts to the graph.</summary>
+    public void AddActions()
+    {
+        foreach (var (id, node) in state.ObsoleteRecords)
+            if (!state.Options.Maintenance && state.Find(id)?.Meta.GetBoolean("maintenance") != true)
+                PlanDeletion(id, node, steps: null);
+        if (state.Options is { ShutdownLock: true, ShutdownLockLimit: > 0 }) DeleteExpiredLocks();
+        foreach (var instance in state.Primitives)
+        {
+            foreach (var node in state.Nodes)
+                if (node.FailureAttributes.Count > 0 || ParameterChangeDetector.HasFailureRecord(instance, node))
+                    ClearFailures(instance, node);
+
+            // Delete the records of an orphan, which is a resource that is no longer configured.
+            if (!instance.IsOrphan || instance.EnclosingClone?.Clone?.IsUnique == false || !instance.IsManaged)
+                continue;
+            foreach (var node in state.Nodes)
+                if (instance.Records[node.Index] is { } record)
+                    PlanDeletion(record.Id, node, table.GetSteps(instance));
+        }
+    }
+
+    private void DeleteExpiredLocks()
+    {
+        foreach (var node in state.Nodes)
+        foreach (var record in node.Record?.Resources ?? [])
+        {
+            var hasExpired =
+                record.ShutdownLock > 0 && state.Input.Now > record.ShutdownLock + state.Options.ShutdownLockLimit;
+            if (!hasExpired) continue;
+            var delete =
+                graph.Add("lrm_delete", instance: null, node, isRequired: true, "the shutdown lock has expired");
+            delete.RecordId = record.Id;
+        }
+    }
+
+    /// <summary>
+    /// Whether records can be deleted on a node. A remote node's records disappear with its connection.
+    /// </summary>
+    private static bool IsReachable(Node node)
+    {
+        Invariant.That(!node.IsRemote || node.Connection is not null || !node.IsOnline);
+        return node is { IsOnline: true, IsUnclean: false, IsPending: false }
+            && (!node.IsRemote || node.Connection?.Target is not null);
+    }
+
+    private void PlanDeletion(string id, Node node, ResourceSteps? steps)
+    {
+        if (!IsReachable(node) || node.IsStandby || node.IsShuttingDown || state.Find(id) is { IsFailed: true }) return;
+        var delete = graph.Add("delete", steps?.Instance, node, isRequired: true, "no longer configured");
+        delete.RecordId = id;
+        foreach (var stop in steps?.Stops ?? [])
+            if (stop.Node == node)
+                ClusterAction.Connect(stop, delete, Link.NeedsFirst);
+    }
+
+    /// <summary>
+    /// Plans to clear a fail count if the failures have expired, a monitor has changed, or the resource was deleted.
+    /// </summary>
+    private void ClearFailures(Instance instance, Node node)
+    {
+        Invariant.That(instance.IsPrimitive);
+        if (!IsReachable(node) || instance.IsBlocked || state.Options.Maintenance) return;
+        if (node.Connection?.Container is { } container && table.GetSteps(container).Start is { IsPossible: false }) return;
+        if (instance is { IsOrphan: true, IsManaged: false }) return;
+        var failures = new FailCount(state, instance, node);
+        var isOutdated = _changes.HasOutdatedFailure(instance, node);
+        var areFailuresObsolete = failures.HasExpired || IsDeletedResource(instance);
+        if (node.IsAvailable && !instance.IsContainer && instance.RunningOn.Contains(node))
+            areFailuresObsolete |= HasChangedMonitor(instance, node);
+        var mustClear = isOutdated || (failures.Count > 0 && areFailuresObsolete);
+        if (!mustClear) return;
+        var clear = graph.Add("clear_failcount", instance, node, isRequired: true, "the failure has expired");
+        clear.RecordId = instance.EnclosingClone is { Clone.IsUnique: false } ? instance.Definition.Id : instance.Id;
+    }
+
+    /// <summary>Whether a top-level resource is no longer configured, and a reachable node has its record.</summary>
+    private bool IsDeletedResource(Instance instance) => instance.IsOrphan && instance.Parent is null
+        && state.Nodes.Exists(each => instance.Records[each.Index] is not null && IsReachable(each));
+
+    /// <summary>Whether a recurring operation is still configured, but has changed since the node ran it.</summary>
+    private bool HasChangedMonitor(Instance instance, Node node) =>
+        (instance.Records[node.Index]?.Operations ?? []).Any(each => each.IntervalMs > 0
+            && Operations.Find(instance, each.Task, each.IntervalMs) is not null
+            && _changes.HasChanged(instance, node, each));
+}

@@ -1,0 +1,116 @@
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The status section of an exported CIB. That format has no states, so each is written as the shortest history of
+/// operations that leads to it. Only tools read this; no plan of a cluster does.
+/// </summary>
+internal static class StatusExporter
+{
+    // OCF exit codes.
+    private const int Success = 0;
+    private const int GenericError = 1;
+    private const int NotRunning = 7;
+    private const int RunningPromoted = 8;
+
+    // The call numbers only put the operations of a history in order.
+    private static readonly OperationRecord Start = CreateFinishedOperation("start", call: 2);
+    private static readonly OperationRecord Promote = CreateFinishedOperation("promote", call: 3);
+    private static readonly OperationRecord FailedMonitor =
+        CreateFinishedOperation("monitor", call: 4, GenericError) with { IntervalMs = 10_000 };
+
+    /// <summary>Builds one node's status record. A lost node stays a member, so that it appears as unclean.</summary>
+    public static NodeRecord BuildNodeRecord(PlanningInput input, ResourceTable table, NodeId node, bool isLost)
+    {
+        var cluster = input.Model.Cluster;
+        var nodeState = input.Nodes[node.Index];
+        var name = cluster.NameOf(node);
+        var joinState = nodeState.IsPresent || isLost ? "member" : "down";
+        var attributes = new List<(string, string)>();
+        var records = new List<ResourceRecord>();
+        if (nodeState.MustBeEvacuated) attributes.Add(("standby", "on"));
+        foreach (var resource in nodeState.IsPresent ? cluster.Resources : [])
+        {
+            if (BuildHistory(input, resource.Index, node) is not [_, ..] history) continue;
+            var status = table[node, resource.Index];
+            var agent = SchedulerModel.SplitAgentName(resource.Agent);
+            if (status.FailCount > 0)
+                attributes.Add(($"fail-count-{resource.Id}", SchedulerModel.FormatNumber(status.FailCount)));
+            if (resource.Monitor > TimeSpan.Zero) history = WithMonitor(history, resource, status.State);
+            records.Add(
+                new ResourceRecord(resource.Id, agent.Class, agent.Provider, agent.Type, Container: null, history));
+        }
+
+        return new NodeRecord(
+            name,
+            name,
+            nodeState.IsPresent,
+            nodeState.IsPresent,
+            joinState,
+            joinState,
+            IsRemote: false,
+            Fenced: false,
+            nodeState.IsUnderMaintenance,
+            [SchedulerModel.CreateAttributeBlock(attributes), input.GetAttributes(node, withScores: true)], records);
+    }
+
+    /// <summary>Returns the shortest history of operations that leads to the resource's state on the node.</summary>
+    private static OperationRecord[] BuildHistory(PlanningInput input, int resource, NodeId node)
+    {
+        var cluster = input.Model.Cluster;
+        var copy = input[resource, node];
+        return copy.State switch
+        {
+            CopyState.Unknown => [],
+            CopyState.Stopped => [CreateFinishedOperation("monitor", call: 1, NotRunning) with { Expected = NotRunning }],
+            CopyState.Started => [Start, .. IncomingMigrations()],
+            CopyState.Promoted => [Start, .. IncomingMigrations(), Promote],
+            CopyState.Broken => [Start, FailedMonitor],
+            CopyState.BrokenPrimary => [Start, Promote, FailedMonitor],
+            CopyState.BrokenRole => [Start, Promote, FailedMonitor with { OnFail = "demote" }],
+            CopyState.Blocked => [Start, FailedMonitor with { OnFail = "block" }],
+            CopyState.StopFailed => [Start, CreateFinishedOperation("stop", call: 3, GenericError)],
+            _ => [Start, CreateFinishedOperation("migrate_to", call: 3) with { MigrateTarget = cluster.NameOf(copy.Peer) }],
+        };
+
+        // A CIB can express a leftover copy only as the source of a finished migration.
+        IEnumerable<OperationRecord> IncomingMigrations() =>
+            from other in cluster.AllNodes.Select(each => each)
+            where input[resource, other] is { State: CopyState.Leftover } leftover && leftover.Peer == node
+            select CreateFinishedOperation("migrate_from", call: 3) with { MigrateSource = cluster.NameOf(other) };
+    }
+
+    /// <summary>
+    /// Gives a final failed monitor the configured interval, or appends a successful monitor to the history of a
+    /// running resource.
+    /// </summary>
+    private static OperationRecord[] WithMonitor(OperationRecord[] history, Resource resource, ResourceState state)
+    {
+        var last = history[^1];
+        var isPromoted = state == ResourceState.Promoted;
+        var interval = ClusterDescription.GetMonitorIntervalMs(resource, isPromoted);
+        var code = isPromoted ? RunningPromoted : Success;
+        var monitor = last with { Task = "monitor", IntervalMs = interval };
+        if (last.IntervalMs > 0) return [.. history[..^1], monitor];
+        if (!state.IsRunning()) return history;
+        return [.. history, monitor with { ExitCode = code, Expected = code, Call = last.Call + 1 }];
+    }
+
+    private static OperationRecord CreateFinishedOperation(string task, int call, int code = 0) =>
+        new(
+            task,
+            task,
+            IntervalMs: 0,
+            code,
+            Expected: 0,
+            OperationStatus.Done,
+            call,
+            ChangedAt: 0,
+            Digest: null,
+            RestartDigest: null,
+            RestartParameters: null,
+            MigrateSource: null,
+            MigrateTarget: null);
+}

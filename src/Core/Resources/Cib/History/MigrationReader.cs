@@ -1,0 +1,73 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources.Scheduling;
+
+/// <summary>
+/// Derives the state of live migrations, each of which is recorded on two nodes. If the second half is missing or has
+/// failed, the resource may be active on either node.
+/// </summary>
+internal sealed class MigrationReader(ClusterState state)
+{
+    /// <summary>
+    /// Matches each departure (the source's <c>migrate_to</c>) with its arrival (the target's <c>migrate_from</c>).
+    /// </summary>
+    public void Read(List<(Instance Instance, Node Source, OperationRecord Departure)> departures)
+    {
+        foreach (var (instance, source, departure) in departures)
+            if (departure.MigrateTarget is { } name && state.FindNodeByName(name) is { } target && target != source)
+                Read(instance, source, departure, target);
+    }
+
+    private static void Read(Instance instance, Node source, OperationRecord departure, Node target)
+    {
+        Invariant.That(source != target);
+        var arrival = instance.Records[target.Index] is { } targetRecord
+            ? OperationReplay.SortByCall(targetRecord).LastOrDefault(
+                operation => operation.Task == "migrate_from" && operation.MigrateSource == source.Name)
+            : null;
+        var isActiveOnTarget = instance.RunningOn.Contains(target);
+        if (OperationReplay.HasFailed(departure))
+        {
+            // It is not known how far the migration got, so assume that the resource is active on the target too.
+            if (!isActiveOnTarget && target.IsOnline && !HasStoppedSince(instance, target, departure))
+                instance.RunningOn = [target, .. instance.RunningOn];
+            return;
+        }
+
+        if (arrival is not null && !OperationReplay.HasFailed(arrival) && arrival.Status != OperationStatus.Pending)
+        {
+            // The resource has arrived, and what is left on the source only needs to be stopped.
+            var sourceIndex = Array.IndexOf(instance.RunningOn, source);
+            if (!isActiveOnTarget || sourceIndex < 0) return;
+            instance.RunningOn = [.. instance.RunningOn[..sourceIndex], .. instance.RunningOn[(sourceIndex + 1)..]];
+            instance.LeftoverNodes = [.. instance.LeftoverNodes, source];
+            return;
+        }
+
+        if (arrival is not null && arrival.Status != OperationStatus.Pending)
+        {
+            // The second half has failed on the target.
+            instance.IsFailed |= instance.IsActive;
+            Array.Reverse(instance.RunningOn); // At equal scores it is recovered on the node that has reported last.
+            return;
+        }
+
+        if (!target.IsOnline)
+        {
+            instance.IsFailed |= instance.RunningOn.Contains(source);
+            return;
+        }
+
+        // The second half has not finished, so the resource may already be active on the target.
+        if (isActiveOnTarget || instance.Records[target.Index] is null || HasStoppedSince(instance, target, departure))
+            return;
+        instance.RunningOn = [target, .. instance.RunningOn];
+        if (instance.Role < Role.Started) instance.Role = Role.Started;
+        if (instance.RunningOn.Contains(source)) instance.PartialMigration = (source, target);
+        else instance.IsOnlyInferred = true;
+    }
+
+    private static bool HasStoppedSince(Instance instance, Node node, OperationRecord departure) =>
+        instance.Records[node.Index] is { } record && record.Operations.Any(
+            operation => operation.Task == "stop" && operation.ChangedAt > departure.ChangedAt);
+}

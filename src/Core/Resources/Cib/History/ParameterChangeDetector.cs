@@ -1,0 +1,141 @@
+using System.Globalization;
+using Ocf.Kernel;
+
+namespace Ocf.Resources.Scheduling;
+
+/// <summary>
+/// Compares the parameters of an operation with those with which it last ran. Nodes record only a checksum of them.
+/// </summary>
+internal sealed class ParameterChangeDetector(ClusterState state)
+{
+    private const long DefaultTimeoutMs = 20_000;
+
+    /// <summary>
+    /// Returns whether a running resource needs a reload or a restart because its configured parameters have changed.
+    /// </summary>
+    public Change GetRequiredChange(Instance instance, Node node)
+    {
+        Invariant.That(instance.IsPrimitive);
+        if (state.Input.Digest is null || instance.IsOrphan || instance.Definition.IsImplied) return Change.None;
+        var last = (instance.Records[node.Index]?.Operations ?? [])
+            .Where(IsBaselineOperation)
+            .MaxBy(operation => operation.Call);
+        if (last is not { Digest: not null }) return Change.None;
+        var isComparable = last.Status == OperationStatus.Done || last.Task == "start";
+        return isComparable ? CompareWithOperation(last, instance, node) : Change.None;
+    }
+
+    /// <summary>Whether an operation's record shows the parameters with which the resource runs.</summary>
+    private static bool IsBaselineOperation(OperationRecord operation) =>
+        operation.IntervalMs == 0 && (operation.Task == "monitor" || !OperationReplay.HasFailed(operation))
+        && operation.Task is "start" or "migrate_from" or "promote" or "demote" or "monitor";
+
+    /// <summary>
+    /// Compares the current parameters with those of the given operation. A reload suffices if the parameters that
+    /// require a restart are unchanged.
+    /// </summary>
+    private Change CompareWithOperation(OperationRecord last, Instance instance, Node node)
+    {
+        Invariant.That(last.Digest is not null);
+        var parameters = EvaluateParameters(instance, node, last);
+        if (MatchesDigest(parameters, last.Digest) || MatchesSecureDigest(parameters, last)) return Change.None;
+        if (Operations.Find(instance, last.Task, intervalMs: 0) is { Parameters.Count: > 0 }) return Change.Restart;
+        if (last.RestartDigest is null) return Change.Restart;
+        var restartParameterNames = last.RestartParameters?.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        return MatchesDigest(parameters.Where(pair => restartParameterNames?.Contains(pair.Key) != false), last.RestartDigest)
+            ? Change.Reload : Change.Restart;
+    }
+
+    /// <summary>Whether an operation ran with different parameters than it would have now.</summary>
+    public bool HasChanged(Instance instance, Node node, OperationRecord operation)
+    {
+        Invariant.That(instance.IsPrimitive);
+        if (state.Input.Digest is null || operation.Digest is null) return false;
+        if (instance.IsOrphan || instance.Definition.IsImplied) return false;
+        var parameters = EvaluateParameters(instance, node, operation);
+        if (MatchesSecureDigest(parameters, operation)) return false;
+        if (operation.IntervalMs == 0) return !MatchesDigest(parameters, operation.Digest);
+
+        // The checksum of a recurring operation includes its timeout.
+        var timeout = GetTimeoutMs(instance, operation).ToString(CultureInfo.InvariantCulture);
+        return !MatchesDigest(parameters.Append(KeyValuePair.Create("CRM_meta_timeout", timeout)), operation.Digest);
+    }
+
+    /// <summary>
+    /// Whether the recorded failure is obsolete, because the resource's parameters have changed since.
+    /// </summary>
+    public bool HasOutdatedFailure(Instance instance, Node node)
+    {
+        Invariant.That(instance.IsPrimitive);
+        if (state.Input.Digest is null || instance.Definition.IsImplied) return false;
+        if (FindLastFailure(instance, node) is not { } failure) return false;
+        var usesFailureDigest = instance.IsOrphan ? instance.Parent is null : failure.Task == "start";
+        if (failure.Digest is { } digest && usesFailureDigest)
+            return !MatchesDigest(EvaluateParameters(instance, node, failure), digest);
+        return GetRequiredChange(instance, node) != Change.None;
+    }
+
+    /// <summary>Whether the node has a record of the resource's last failure.</summary>
+    public static bool HasFailureRecord(Instance instance, Node node) => FindLastFailure(instance, node) is not null;
+
+    /// <summary>Whether a parameter's value was replaced by asterisks to hide a secret.</summary>
+    public static bool IsMasked(KeyValuePair<string, string> parameter) =>
+        parameter.Value.Length > 0 && parameter.Value.All(letter => letter == '*');
+
+    private static OperationRecord? FindLastFailure(Instance instance, Node node)
+    {
+        if (instance.Records[node.Index] is not { } record) return null;
+        for (var index = 0; index < record.Operations.Count; index++)
+            if (record.Operations[index] is { Task: "start" or "monitor" or "asyncmon" } operation
+                && operation.ExitCode != operation.Expected
+                && operation.Id.Contains("_last_failure_", StringComparison.Ordinal))
+                return operation;
+        return null;
+    }
+
+    private bool MatchesDigest(IEnumerable<KeyValuePair<string, string>> parameters, string digest) =>
+        state.Input.Digest is { } compute && compute([.. parameters]) == digest;
+
+    /// <summary>
+    /// Compares only the parameters that are not secret. This applies if secrets are masked, as they are when a
+    /// cluster's state is shared.
+    /// </summary>
+    private bool MatchesSecureDigest(List<KeyValuePair<string, string>> parameters, OperationRecord operation)
+    {
+        Invariant.That(operation.Digest is not null);
+        if (operation.SecureDigest is not { } digest) return false;
+        if (!parameters.Exists(IsMasked)) return false;
+        var secretNames = (operation.SecureParameters ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        return MatchesDigest(parameters.Where(
+            pair => !secretNames.Contains(pair.Key) && !pair.Key.StartsWith("pcmk_", StringComparison.Ordinal)), digest);
+    }
+
+    private long GetTimeoutMs(Instance instance, OperationRecord operation)
+    {
+        Invariant.That(operation.IntervalMs > 0);
+        var definition = Operations.Find(instance, operation.Task, operation.IntervalMs);
+        var text = definition?.Timeout
+            ?? Operations.EvaluateMetaAttributes(state, instance, definition, operation.Task, operation.IntervalMs)["timeout"];
+        return text is null ? DefaultTimeoutMs : Written.Milliseconds(text);
+    }
+
+    /// <summary>
+    /// Evaluates the current parameters for an operation: those of the resource, of its parents, and of the operation.
+    /// </summary>
+    private List<KeyValuePair<string, string>> EvaluateParameters(Instance instance, Node node, OperationRecord operation)
+    {
+        Invariant.That(instance.IsPrimitive);
+        var rules = state.Rules with
+        {
+            NodeAttributes = node.Attributes,
+            Resource = instance.Definition,
+            Meta = instance.Meta,
+        };
+        var values = rules.MergeBlocks(instance.Definition.Parameters);
+        for (var outer = instance.Parent; outer is not null; outer = outer.Parent)
+            values = rules.MergeBlocks(outer.Definition.Parameters, values);
+        if (Operations.Find(instance, operation.Task, operation.IntervalMs) is { } definition)
+            values = rules.MergeBlocks(definition.Parameters, values);
+        return values.All.ToList();
+    }
+}

@@ -1,0 +1,83 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Detects that a candidate's election has stalled (paper 4.4.5). It measures progress instead of age, because an
+/// election takes several cluster commits in a row, and slow disks can stretch each to many seconds.
+/// </summary>
+internal sealed class ElectionStallDetector
+{
+    /// <summary>
+    /// An election counts as stalled after this long without progress, or after the time of three commits if that is
+    /// longer.
+    /// </summary>
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
+
+    private const int CommitsPerStep = 3;
+
+    private Milestone _lastMilestone;
+
+    // The age of the attempt when the last milestone was reached.
+    private TimeSpan _reachedAt;
+
+    // How long the last opening commit took.
+    private TimeSpan _commitTime;
+
+    // This node's latest attempt and the one before it, while their opening commits have not been seen, with the time
+    // that each has waited for its commit. An attempt of zero means none.
+    private (ulong Attempt, TimeSpan Waited) _currentAttempt, _previousAttempt;
+
+    /// <summary>
+    /// Records the progress that the input shows, and returns it with <see cref="CopyInput.IsElectionStalled"/> set.
+    /// </summary>
+    public CopyInput Observe(CopyInput input)
+    {
+        var milestone = GetMilestone(input);
+        if (milestone.Attempt != _lastMilestone.Attempt && milestone.Attempt != 0)
+        {
+            if (_currentAttempt.Attempt != 0) _previousAttempt = _currentAttempt;
+            _currentAttempt = (milestone.Attempt, input.Age);
+        }
+
+        if (milestone != _lastMilestone) _reachedAt = input.Age;
+        _lastMilestone = milestone;
+        MeasureCommit(input);
+        var timeWithoutProgress = input.Age - _reachedAt;
+        return input with { IsElectionStalled = timeWithoutProgress >= Timeout && timeWithoutProgress >= CommitsPerStep * _commitTime };
+    }
+
+    private static Milestone GetMilestone(CopyInput input)
+    {
+        if (input.State is not { } state) return new Milestone(input.Attempt);
+        var isOwnElection = state.Record.Attempt == input.Attempt;
+        return isOwnElection
+            ? new Milestone(input.Attempt, state.Revision, input.Nodes.Where(state.HasAnswered), input.Local.Position)
+            : new Milestone(input.Attempt);
+    }
+
+    /// <summary>
+    /// Measures how long the commit that opens an election takes. An attempt's commit may complete only during the next
+    /// attempt, which then shows how slow commits are.
+    /// </summary>
+    private void MeasureCommit(CopyInput input)
+    {
+        if (input.Attempt == 0 || input.State is not { Record.Attempt: var committedAttempt }) return;
+        if (_currentAttempt.Attempt == input.Attempt) _currentAttempt.Waited = input.Age;
+        if (committedAttempt == 0) return;
+        if (committedAttempt == _previousAttempt.Attempt)
+        {
+            _commitTime = _previousAttempt.Waited + input.Age;
+            _previousAttempt = default;
+        }
+
+        if (committedAttempt != _currentAttempt.Attempt) return;
+        _commitTime = _currentAttempt.Waited;
+        _previousAttempt = default;
+        _currentAttempt = default;
+    }
+
+    /// <summary>A candidate makes progress when its commit lands, a copy answers, or WAL arrives.</summary>
+    private readonly record struct Milestone(
+        ulong Attempt, ulong Revision = 0, NodeSet Answered = default, WalPosition Position = default);
+}

@@ -1,0 +1,53 @@
+using System.Globalization;
+using Ocf.Configuration;
+using Ocf.Events;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Turns the result of a fencing attempt into an event of the fencing history, which is a topic (paper 4.4.3).
+/// </summary>
+internal static class FenceHistoryWriter
+{
+    /// <summary>
+    /// Sends the entry to the <see cref="FenceBacklog"/> of the node that will add it to the history.
+    /// </summary>
+    public static void SendToBacklog(FenceEntry entry, View view, NodeId self, Effects effects)
+    {
+        Invariant.That(view.Contains(self));
+        // Protocol level 1 cannot carry the id, so clear it: all members must later submit identical entries.
+        if (view.Level < FeatureLevel.ReplicatedState) effects.Send(view.Nodes, new FenceReport(entry with { Id = 0 }));
+        else effects.Send(view.Remotes.Contains(self) ? view.Coordinator : self, new FenceReport(entry));
+    }
+
+    /// <summary>Returns the history event for an entry. <see cref="FenceHistory"/> parses its text.</summary>
+    public static LastingEvent CreateEvent(FenceEntry entry, ClusterConfiguration configuration)
+    {
+        Invariant.That(entry.Attempt >= 0);
+        var target = NameOf(entry.Target, configuration);
+        // The event's id identifies the attempt. At protocol level 1 an entry has no id, so only the duration
+        // distinguishes two attempts with the same number.
+        var id = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{entry.Coordinator.Index}.{entry.Target.Index}.{entry.Attempt}."
+            + $"{(entry.Id > 0 ? entry.Id : (Int128)entry.Took.Ticks)}");
+        var text = string.Create(
+            CultureInfo.InvariantCulture,
+            $"at={entry.At} target={target} outcome={entry.Outcome.ToString().ToLowerInvariant()} "
+            + $"by={NameOf(entry.Executor, configuration)} device={entry.Device} attempt={entry.Attempt} "
+            + $"ms={(long)entry.Took.TotalMilliseconds} coordinator={NameOf(entry.Coordinator, configuration)} "
+            + $"text={StateTopic.Quote(entry.Text, FenceEntry.MaxText)} "
+            + $"why={StateTopic.Quote(entry.Why, FenceEntry.MaxText)}");
+        Invariant.That(id.Length <= Topics.MaxName);
+        return new LastingEvent(Topics.Fencing, "attempt", id, text);
+    }
+
+    /// <summary>
+    /// Returns the node's name, or "?" if the node was removed from the configuration while the entry waited on disk.
+    /// </summary>
+    private static string NameOf(NodeId node, ClusterConfiguration configuration) =>
+        configuration.AllNodes.Contains(node) ? configuration.NameOf(node) : "?";
+}

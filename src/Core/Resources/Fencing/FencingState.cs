@@ -1,0 +1,289 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The state that all classes of the fencing component share: the current view and quorum, and which incarnations of
+/// other nodes are known to have ended (paper 4.4.3). It persists these facts, and exchanges them with the other
+/// members in an <c>OffNotice</c> in each view and after each change.
+/// </summary>
+internal sealed class FencingState(NodeId self, ClusterConfiguration configuration)
+{
+    private readonly FenceLedger _ledger = new(configuration.AllNodes);
+    private readonly PairTakeover _takeover = new();
+
+    // By sender: the view of its last notice, and a notice that arrived before its view was installed.
+    private ViewId[] _lastNoticeViews = new ViewId[configuration.Nodes.Count];
+    private OffNotice?[] _earlyNotices = new OffNotice?[configuration.Nodes.Count];
+
+    // By node: the newest incarnation that this node had seen before it started.
+    private IReadOnlyList<ulong> _seenBeforeStart = [];
+    private bool _hasNoticeWaitExpired;
+    private string _boot = "";
+
+    // The nodes with which this incarnation has installed a view.
+    private NodeSet _nodesSeenInViews;
+
+    public NodeId Self => self;
+
+    public ClusterConfiguration Configuration => configuration;
+
+    public Detachments Detachments => field ??= new Detachments(this);
+
+    public ArmedWatchdogs Watchdogs => field ??= new ArmedWatchdogs(this);
+
+    public PeerOffVerifier PeerVerifier => field ??= new PeerOffVerifier(this);
+
+    /// <summary>Null until the first view of this incarnation.</summary>
+    public View? View { get; private set; }
+
+    public bool IsQuorate { get; private set; }
+
+    /// <summary>
+    /// This node is leaving. In a two-node cluster, facts that it learns from now on are not persisted, and so hold for
+    /// this incarnation only.
+    /// </summary>
+    public bool IsLeaving { get; set; }
+
+    /// <summary>Whether this node is the coordinator of a quorate view, and so sends the fence requests.</summary>
+    public bool IsQuorateCoordinator => IsQuorate && View?.Coordinator == self;
+
+    public IReadOnlyList<OffFact> OffFacts => _ledger.Facts;
+
+    public NodeSet KnownOff => View is null ? NodeSet.Empty : _ledger.KnownOff(View) - _takeover.HeldPeer;
+
+    /// <summary>The known-off nodes that were fenced, as opposed to having left cleanly.</summary>
+    public NodeSet Fenced => View is null ? NodeSet.Empty : _ledger.Fenced(View) - _takeover.HeldPeer;
+
+    /// <summary>The state of the nodes outside the view, as reported to all other components.</summary>
+    public Standings Standings => new(View?.Id ?? ViewId.None, KnownOff, Fenced, Detachments.EndedDaemons);
+
+    public FencedMembers FencedMembers => View is null ? default : FencedMembers.FromFacts(View, OffFacts, configuration);
+
+    /// <summary>
+    /// Whether all other members have reported which nodes they know to be off, or the wait has timed out. Waiting
+    /// avoids fencing a node that one of them knows to be off. Safety does not depend on it, so the wait is bounded.
+    /// </summary>
+    public bool IsNoticeWaitOver => _hasNoticeWaitExpired || HasAllNotices;
+
+    /// <summary>Whether every other member has sent its notice for this view.</summary>
+    public bool HasAllNotices
+    {
+        get
+        {
+            Invariant.That(View is not null);
+            foreach (var member in View.Nodes - self)
+                if (_lastNoticeViews[member.Index] != View.Id)
+                    return false;
+            return true;
+        }
+    }
+
+    public void ApplyConfiguration(ClusterConfiguration next, Effects effects)
+    {
+        Invariant.That(View is null || next.AllNodes.Contains(View.Nodes));
+        var wasPair = PairRules.MayPeerHaveRunAlone(configuration);
+        configuration = next;
+        // If the cluster becomes a pair, delete the records that a pair would never have stored, so it cannot start
+        // from them.
+        foreach (var (node, _, _) in OffFacts)
+            if (!wasPair && !MayPersistFactAbout(node))
+                effects.Delete(new RecordRange(OffRecord.Wire.Tag, node.Index, node.Index));
+        _ledger.Take(next.AllNodes);
+        next.AllNodes.MakeRoomIn(ref _lastNoticeViews);
+        next.AllNodes.MakeRoomIn(ref _earlyNotices);
+        Watchdogs.OnReconfigured(effects);
+    }
+
+    /// <summary>Loads the persisted facts at startup.</summary>
+    public void Restore(Started started, Effects effects)
+    {
+        Invariant.That(View is null);
+        foreach (var detach in started.Records.OfType<DetachRecord>()) Detachments.Restore(detach);
+        Watchdogs.OnStarted(started, effects);
+        _takeover.OnStarted(started);
+        _boot = started.Boot;
+        _seenBeforeStart = started.History?.LastSeen ?? [];
+        if (started.GetPendingRecovery() is not { } generation)
+        {
+            foreach (var record in started.Records)
+            {
+                if (record is not OffRecord offRecord) continue;
+                var isDoubted = PeerVerifier.TryStartVerification(offRecord, started, effects);
+                if (!isDoubted) _ledger.Restore(offRecord.Fact);
+            }
+            return;
+        }
+
+        // This start follows 'ocf cluster recover'. The lost nodes may have known later incarnations of the others, so
+        // only the operator's declaration counts.
+        effects.Delete(new RecordRange(OffRecord.Wire.Tag, First: 0, NodeSet.Capacity));
+        foreach (var node in generation.Lost)
+        {
+            var fact = new OffFact(node, _seenBeforeStart.ElementAtOrDefault(node.Index), OffReason.Fenced);
+            if (_ledger.Learn(fact)) PersistFact(fact, effects);
+        }
+    }
+
+    /// <summary>
+    /// Handles a peer whose configuration differs. One node of a pair may start with a record that its peer is off,
+    /// although the peer has taken over since. Because of the different configuration the peer is not in the first
+    /// view, and this node would start its resources a second time. So a peer that reports that it is serving no longer
+    /// counts as off (a-survivor-that-hears-its-peer-serve-does-not-start-alone).
+    /// </summary>
+    public void OnPeerDiffers(PeerDiffers peer, Effects effects)
+    {
+        Watchdogs.OnPeerDiffers(peer, effects);
+        if (peer.IsServing) PeerVerifier.Refute();
+        if (View is not null || !peer.IsKeptOut || !peer.IsServing) return;
+        if (!PairRules.MayPeerHaveRunAlone(configuration)) return;
+        var lastSeenIncarnation = _seenBeforeStart.ElementAtOrDefault(peer.Node.Index);
+        var isWronglyOff =
+            OffFacts.Any(fact => fact.Node == peer.Node && lastSeenIncarnation <= fact.Life && fact.Life < peer.Incarnation);
+        if (!isWronglyOff) return;
+        _ledger.Forget(peer.Node);
+        effects.Delete(new RecordRange(OffRecord.Wire.Tag, peer.Node.Index, peer.Node.Index));
+    }
+
+    /// <summary>
+    /// Handles a device's reply to the check whether the peer in a pair is still off, and accepts the stored fact again
+    /// once it is verified.
+    /// </summary>
+    public void OnPeerCheckReply(PowerReply reply, Effects effects)
+    {
+        if (PeerVerifier.OnReply(reply, effects) is not { } fact) return;
+        var isNew = _ledger.Learn(fact);
+        if (!isNew) return;
+        PersistFact(fact, effects);
+        SendNotice(effects);
+    }
+
+    /// <summary>Whether every incarnation of the node that the view knows of has ended.</summary>
+    public bool HasEnded(NodeId node) => View is not null && _ledger.IsOver(node, View);
+
+    /// <summary>
+    /// Applies a quorum decision. For a new view, it applies the notices that arrived early and sends this node's facts
+    /// to the members.
+    /// </summary>
+    public void OnQuorumDecided(QuorumDecided decided, Effects effects)
+    {
+        var isNew = View?.Id != decided.View.Id;
+        Invariant.That(decided.View.Contains(self));
+        Invariant.That(View is null || decided.View.Id.CompareTo(View.Id) >= 0);
+        View = decided.View;
+        IsQuorate = Authority.MayFence(decided);
+        if (!isNew) return;
+        _hasNoticeWaitExpired = false;
+        _nodesSeenInViews |= View.Nodes;
+        if (PeerVerifier.OnView(View) is { } doubtedFact) _ledger.Learn(doubtedFact);
+        if (_takeover.OnView(View, effects) is { } releasedFact) PersistFact(releasedFact, effects);
+        foreach (var notice in _earlyNotices)
+            if (notice?.View == View.Id)
+                MergeNotice(notice, effects);
+        Watchdogs.OnView(View, effects);
+        SendNotice(effects);
+        effects.After(configuration.Timing.Token, new NoticesDue(View.Id));
+    }
+
+    /// <summary>
+    /// Applies a peer's notice, or holds it if it arrived before its view was installed. Applying it early would be
+    /// unsafe: if it says that an old incarnation has ended and the current view does not know the newer one, the node
+    /// would count as off.
+    /// </summary>
+    /// <returns>True if the notice was applied.</returns>
+    public bool OnOffNotice(NodeId from, OffNotice notice, Effects effects)
+    {
+        Invariant.That(from != self);
+        _lastNoticeViews[from.Index] = notice.View;
+        var credibleFacts = notice.Facts.Where(fact => PairRules.MayReportOn(configuration, from, fact.Node));
+        notice = notice with { Facts = [.. credibleFacts] };
+        if (View is null || notice.View.CompareTo(View.Id) > 0)
+        {
+            _earlyNotices[from.Index] = notice;
+            return false;
+        }
+
+        // Ignore a peer that this node has not shared a view with: it missed that view, so its log does not know that
+        // it is behind. Learning that the peer left would let it commit alone
+        // (a-quick-rolling-restart-of-a-pair-forks-no-commit).
+        if (PairRules.MayPeerHaveRunAlone(configuration) && !_nodesSeenInViews.Contains(from)) return false;
+        var unawareBefore = FencedMembers.Unaware;
+        MergeNotice(notice, effects);
+        // A notice from an older view may not have reached a fenced member, and all plans wait for its restart. So pass
+        // it on.
+        if (notice.View != View.Id && FencedMembers.Unaware != unawareBefore) SendNotice(effects);
+        Detachments.OnNotice(from, effects);
+        return true;
+    }
+
+    /// <summary>
+    /// Ends the wait for the other members' notices. Returns false if the timer belongs to another view.
+    /// </summary>
+    public bool OnNoticesDue(NoticesDue due)
+    {
+        if (due.View != View?.Id) return false;
+        Invariant.That(!_hasNoticeWaitExpired);
+        _hasNoticeWaitExpired = true;
+        return true;
+    }
+
+    /// <summary>On the coordinator, records a member as off once it has stopped everything in order to leave.</summary>
+    public void OnNodeDeparted(NodeDeparted departed, Effects effects)
+    {
+        Invariant.That(departed.Node != self || IsLeaving);
+        if (View is null || !IsQuorateCoordinator) return;
+        RecordFact(new OffFact(departed.Node, View.IncarnationOf(departed.Node), OffReason.Left), effects);
+    }
+
+    /// <summary>
+    /// Records a member as off that has left without the coordinator's supervision. A node outside the view is ignored,
+    /// because otherwise both nodes of a two-node cluster could consider each other off.
+    /// </summary>
+    public void OnPeerLeft(PeerLeft left, Effects effects)
+    {
+        Invariant.That(left.Node != self);
+        Invariant.That(left.Life > 0); // Zero would fit every node outside the view.
+        if (View?.IncarnationOf(left.Node) == left.Life)
+            RecordFact(new OffFact(left.Node, left.Life, OffReason.Left), effects);
+    }
+
+    /// <summary>Records a fact if it is new, and sends it to the members of the view.</summary>
+    public void RecordFact(OffFact fact, Effects effects)
+    {
+        Invariant.That(View is not null);
+        if (!_ledger.Learn(fact)) return;
+        // A renewed fact starts no takeover, because a node that keeps restarting must not use up the epochs.
+        var isRenewed = PeerVerifier.DoubtedFact is { } doubtedFact && doubtedFact.Node == fact.Node && doubtedFact.Life >= fact.Life;
+        var isHeld = !isRenewed && _takeover.TryHold(fact, View, configuration, effects);
+        if (!isHeld) PersistFact(fact, effects);
+        SendNotice(effects);
+    }
+
+    private void MergeNotice(OffNotice notice, Effects effects)
+    {
+        // A notice of a later view waits for that view.
+        Invariant.That(View is not null && notice.View.CompareTo(View.Id) <= 0);
+        for (var i = 0; i < notice.Facts.Count; i++)
+            if (_ledger.Learn(notice.Facts[i]))
+                PersistFact(notice.Facts[i], effects);
+        Detachments.MergeFacts(notice.Detachments, effects);
+    }
+
+    /// <summary>Whether a fact about the node may be persisted. Only a pair restricts this.</summary>
+    private bool MayPersistFactAbout(NodeId node) => PairRules.MayPersistKnownOff(configuration, node, IsLeaving);
+
+    private void PersistFact(OffFact fact, Effects effects)
+    {
+        if (MayPersistFactAbout(fact.Node)) effects.Write(new OffRecord(fact, _boot));
+    }
+
+    public void SendNotice(Effects effects) => SendNotice(View?.Nodes ?? NodeSet.Empty, effects);
+
+    public void SendNotice(NodeSet nodes, Effects effects)
+    {
+        if (View is { } view) effects.Send(nodes - self, new OffNotice(view.Id, _ledger.Facts, Detachments.Facts));
+    }
+}

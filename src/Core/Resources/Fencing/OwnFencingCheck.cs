@@ -1,0 +1,75 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Prevents a fenced node of a pair from taking over. A node that is fenced without losing power also keeps its quorum,
+/// while its peer commits alone. So before a node treats its peer as fenced, it asks such devices whether it is fenced
+/// itself. Each node checks after it has fenced the other, so at most one finds itself unfenced. It also checks
+/// beforehand, to avoid fencing a working peer.
+/// </summary>
+/// <remarks>
+/// A device that does not answer does not block the fencing, because a further level and <c>fence confirm</c> exist for
+/// that case.
+/// </remarks>
+internal sealed class OwnFencingCheck(NodeId self)
+{
+    private const int MaxPendingCalls = 64;
+
+    private static readonly TimeSpan MaxTimeout = TimeSpan.FromSeconds(5);
+
+    // One entry for each device that has yet to answer for a held item.
+    private readonly List<(long Call, string Device, object Held)> _pendingCalls = [];
+
+    // Call ids count down, so that they differ from those of FenceExecution, which count up in the same component.
+    private long _lastCallId = long.MaxValue;
+
+    /// <summary>The device that has fenced this incarnation. Unfencing counts only for the next one.</summary>
+    public string? FencedBy { get; set; }
+
+    public bool IsFull => _pendingCalls.Count >= MaxPendingCalls;
+
+    /// <summary>
+    /// Holds a fence request, or its confirmation, until the devices have reported this node's own state.
+    /// </summary>
+    /// <returns>False if there is nothing to ask.</returns>
+    public bool TryHold(object heldItem, NodeId target, ClusterConfiguration cluster, Effects effects)
+    {
+        if (!PairRules.FencedNodeKeepsQuorum(cluster) || !cluster.MemberNodes.Contains(target)) return false;
+        var countBefore = _pendingCalls.Count;
+        foreach (var device in cluster.Fencing)
+        {
+            if (!device.LeavesPower || !device.Targets.Contains(self)) continue;
+            _lastCallId--;
+            _pendingCalls.Add((_lastCallId, device.Id, heldItem));
+            var timeout = device.Timeout < MaxTimeout ? device.Timeout : MaxTimeout;
+            effects.Ask(new PowerCall(_lastCallId, device, self, PowerAction.Check, timeout));
+        }
+
+        return _pendingCalls.Count > countBefore;
+    }
+
+    /// <summary>Handles a device's reply.</summary>
+    /// <returns>
+    /// The held item that the reply releases, with the reason if it must not be used; null if nothing is released.
+    /// </returns>
+    public (object Held, string? Objection)? OnReply(PowerReply reply)
+    {
+        var index = _pendingCalls.FindIndex(each => each.Call == reply.Id);
+        if (index < 0) return null;
+        var (_, device, heldItem) = _pendingCalls[index];
+        _pendingCalls.RemoveAt(index);
+        var isFenced = reply.Outcome == PowerOutcome.Off || FencedBy is not null;
+        if (!isFenced)
+        {
+            var awaitsOtherDevice = _pendingCalls.Exists(each => each.Held == heldItem);
+            return awaitsOtherDevice ? null : (heldItem, null);
+        }
+        _pendingCalls.RemoveAll(each => each.Held == heldItem);
+        device = FencedBy ?? device;
+        return (heldItem, $"this node is itself fenced by {device} and may lack changes; bring the other node back");
+    }
+}

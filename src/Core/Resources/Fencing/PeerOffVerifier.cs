@@ -1,0 +1,140 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// In a pair, re-verifies a stored record that the peer is off (paper 4.4.3). While this node was down the peer may
+/// have taken over, and no third node would know. So the record is not trusted after a reboot
+/// (a-rebooted-node-of-a-pair-does-not-trust-an-old-fencing), until all devices of one level report the peer off again.
+/// </summary>
+/// <remarks>
+/// An agent that rejects its arguments may exit with 2, which also means "off". So a bare exit code counts only if the
+/// device then reports this node as on, which shows that the agent works.
+/// </remarks>
+internal sealed class PeerOffVerifier(FencingState state)
+{
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
+
+    private readonly List<PowerCall> _pendingCalls = [];
+
+    // The ids of the devices that have reported the peer off in this round, and of those that ever reported it on.
+    private readonly List<string> _devicesReportingOff = [];
+    private readonly List<string> _devicesReportingOn = [];
+
+    // The ids start far from those of FenceExecution and OwnFencingCheck, which make calls in the same component.
+    private long _lastCallId = long.MaxValue / 2;
+
+    // The peer has been on since the record was stored, so it may have commits that this node lacks. Only an operator
+    // may discard those.
+    private bool _isRefuted;
+
+    /// <summary>The stored fact that is in doubt; null if there is none.</summary>
+    public OffFact? DoubtedFact { get; private set; }
+
+    private ClusterConfiguration Cluster => state.Configuration;
+
+    /// <summary>Puts a stored record in doubt at startup, and schedules its verification.</summary>
+    /// <returns>False if the record needs no verification.</returns>
+    public bool TryStartVerification(OffRecord stored, Started started, Effects effects)
+    {
+        var (node, incarnation, _) = stored.Fact;
+        if (!PairRules.IsPairMember(Cluster, node) || node == state.Self) return false;
+        var isOutdated = incarnation < started.History?.LastSeen.ElementAtOrDefault(node.Index);
+        if (isOutdated) return false;
+
+        // Without wait-for-all the peer may even have taken over during a restart, so it is fenced again.
+        _isRefuted = PairRules.MayStartAlone(Cluster.Quorum, started.Level) && Cluster.Properties.FencingEnabled;
+        if (!_isRefuted && WasStoredInThisBoot(stored, started, effects)) return false;
+        DoubtedFact = stored.Fact;
+        effects.After(TimeSpan.Zero, new PeerCheckDue());
+        return true;
+    }
+
+    /// <summary>Records that the peer has been on, so that no device can verify the stored fact any more.</summary>
+    public void Refute() => _isRefuted = true;
+
+    /// <summary>Ends the doubt when the peer joins the view.</summary>
+    /// <returns>
+    /// The fact, which is still true of the old incarnation, if the peer is now a member; otherwise null.
+    /// </returns>
+    public OffFact? OnView(View view)
+    {
+        if (DoubtedFact is not { } fact || !view.Contains(fact.Node)) return null;
+        DoubtedFact = null;
+        return fact;
+    }
+
+    /// <summary>Starts a round of checks: asks each usable device whether the peer is off.</summary>
+    public void OnCheckDue(Effects effects)
+    {
+        if (_isRefuted || DoubtedFact is not { Node: var peer } || state.HasEnded(peer)) return;
+        _devicesReportingOff.Clear();
+        foreach (var device in GetVerifyingLevels(peer).SelectMany(level => level.Switches).DistinctBy(each => each.Id))
+            QueryDevice(device, peer, effects);
+    }
+
+    public bool IsAwaitedReply(PowerReply reply) => _pendingCalls.Exists(each => each.Id == reply.Id);
+
+    /// <summary>Handles a device's reply, and schedules another round if this one ends without a result.</summary>
+    /// <returns>The fact, if all switches of one level have now verified it; otherwise null.</returns>
+    public OffFact? OnReply(PowerReply reply, Effects effects)
+    {
+        var call = _pendingCalls.Single(each => each.Id == reply.Id);
+        _pendingCalls.Remove(call);
+        if (_isRefuted || DoubtedFact is not { } fact) return null;
+        var device = call.Device;
+        var isAboutPeer = call.Target != state.Self;
+        switch (reply)
+        {
+            case { Outcome: PowerOutcome.On } when isAboutPeer:
+                _devicesReportingOn.Add(device.Id);
+                break;
+            case { Outcome: PowerOutcome.Off, IsBareExitCode: true } when isAboutPeer:
+                if (device.Targets.Contains(state.Self)) QueryDevice(device, state.Self, effects);
+                break;
+            // The peer is off, or this node is on, which validates the bare exit code for the peer.
+            case { Outcome: PowerOutcome.Off, IsStateless: false } when isAboutPeer:
+            case { Outcome: PowerOutcome.On, IsStateless: false }:
+                _devicesReportingOff.Add(device.Id);
+                break;
+        }
+
+        var isVerified = GetVerifyingLevels(fact.Node).Any(level => level.Switches.All(each => _devicesReportingOff.Contains(each.Id)));
+        if (isVerified) return fact;
+        if (_pendingCalls.Count == 0) effects.After(RetryInterval, new PeerCheckDue());
+        return null;
+    }
+
+    private void QueryDevice(FencingDevice device, NodeId target, Effects effects)
+    {
+        _lastCallId++;
+        var call = new PowerCall(_lastCallId, device, target, PowerAction.Check, device.Timeout);
+        _pendingCalls.Add(call);
+        effects.Ask(call);
+    }
+
+    /// <summary>
+    /// Whether the record was stored during this boot. A record from an earlier protocol level names no boot, and is
+    /// trusted only if boot notes show that just the daemon restarted. The first incarnation of a boot has no such
+    /// notes, and deletes the record.
+    /// </summary>
+    private static bool WasStoredInThisBoot(OffRecord stored, Started started, Effects effects)
+    {
+        if (stored.Boot == started.Boot || (stored.Boot == "" && started.BootNotes.Count > 0)) return true;
+        if (stored.Boot == "") effects.Delete(new RecordRange(stored.Tag, stored.Key, stored.Key));
+        return false;
+    }
+
+    /// <summary>Returns the levels whose devices can all show the peer's state, and have not reported it on.</summary>
+    private IEnumerable<FencingLevel> GetVerifyingLevels(NodeId peer) =>
+        from level in Cluster.MemberNodes.Contains(peer) ? Cluster.LevelsOf(peer) : []
+        where AgentScopes.ExplainInsufficientLevel(Cluster, level) is null && level.Switches.All(device =>
+            device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false } && !_devicesReportingOn.Contains(device.Id))
+        select level;
+}
+
+/// <summary>The timer for asking the devices whether the peer is still off.</summary>
+internal sealed record PeerCheckDue : Alarm;

@@ -1,0 +1,219 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Measures how long each lost node has been unable to feed its watchdog (paper 4.4.3), across changes of view and
+/// coordinator. Each member counts how long the node has been outside its own views, and therefore without its leases,
+/// and reports the count in each view. The node has certainly been reset when the members that have not yet counted the
+/// whole timeout form no majority, and its poison pill, if it has one, is also older than the timeout
+/// (restarts-of-another-node-do-not-hold-up-a-watchdog).
+/// </summary>
+/// <remarks>
+/// A member counts only for itself, because the others may have been in a view with the node meanwhile. Time is counted
+/// in periods, so that a briefly wrong clock does not shorten the wait. With electorates, a quorum need not overlap
+/// every earlier one, so a long absence from these members proves nothing. In that case the count begins once all
+/// members of a quorate view have installed it, which ends all older leases. That count is valid for the whole cluster,
+/// and continues as long as quorate views follow each other directly
+/// (a-long-absence-does-not-shorten-the-wait-for-a-watchdog).
+/// </remarks>
+internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configuration)
+{
+    private readonly List<Absence> _absences = [];
+
+    // Reports that arrived before their view was installed: the latest from each member about each node.
+    private readonly List<(NodeId From, AbsenceReport Report)> _earlyReports = [];
+    private View? _view;
+
+    // With electorates: the last view that was quorate.
+    private ViewId _lastQuorateView;
+    private long _lastTimerId;
+
+    public void ApplyConfiguration(ClusterConfiguration next) => configuration = next;
+
+    /// <summary>
+    /// Starts a count for each newly lost node that has a watchdog, drops the counts that no longer apply, and reports
+    /// the remaining ones to the members of the new view.
+    /// </summary>
+    public void OnView(View view, NodeSet knownOff, Effects effects)
+    {
+        if (view.Id == _view?.Id || view.Level < FeatureLevel.AbsenceReports || view.Remotes.Contains(self)) return;
+        // Restart the counts when the votes change: the node may have got a lease since they began, from a majority
+        // that does not overlap one by the new votes.
+        if (view.Votes != _view?.Votes) _absences.Clear();
+        // With electorates, also restart them unless this view directly follows a quorate one.
+        var followsQuorateView = _view?.Id == _lastQuorateView && view.After == _lastQuorateView.Packed;
+        if (view.Electorates is not null && !followsQuorateView)
+            foreach (var absence in _absences)
+            {
+                absence.IsCounting = false;
+                absence.TimeWithoutLease[self.Index] = TimeSpan.Zero;
+            }
+
+        _view = view;
+        var lost = configuration.AllNodes - view.Nodes - knownOff;
+        _absences.RemoveAll(each => !lost.Contains(each.Node) || each.Incarnation != view.LastLifeOf(each.Node));
+        foreach (var node in lost)
+            if (FindAbsence(node) is null && configuration.FindWatchdog(node) is { } device)
+            {
+                _lastTimerId++;
+                _absences.Add(new Absence(_lastTimerId, node, view.LastLifeOf(node), device));
+                effects.After(WatchdogTimes.Of(device).Period, new AbsenceDue(_lastTimerId));
+            }
+
+        foreach (var absence in _absences)
+        {
+            absence.Reporters = NodeSet.Empty;
+            SendReport(absence, effects);
+        }
+
+        var earlyReports = _earlyReports.ToArray();
+        _earlyReports.Clear();
+        foreach (var (from, report) in earlyReports) OnReport(from, report);
+    }
+
+    /// <summary>With electorates, starts the counts once all members have installed the quorate view.</summary>
+    public void OnQuorate(bool isInstalledByAll, Effects effects)
+    {
+        if (_view?.Electorates is null) return;
+        _lastQuorateView = _view.Id;
+        foreach (var absence in _absences)
+        {
+            if (!isInstalledByAll || absence.IsCounting) continue;
+            // Start a fresh period now, so that a failover takes no longer than with a majority quorum.
+            absence.IsCounting = true;
+            _lastTimerId++;
+            absence.TimerId = _lastTimerId;
+            effects.After(WatchdogTimes.Of(absence.Device).Period, new AbsenceDue(_lastTimerId));
+        }
+    }
+
+    /// <summary>Merges a member's count. A report for a view that is not installed yet waits for that view.</summary>
+    public void OnReport(NodeId from, AbsenceReport report)
+    {
+        if (_view is null || report.View.CompareTo(_view.Id) > 0)
+        {
+            _earlyReports.RemoveAll(each => each.From == from && each.Report.Node == report.Node);
+            _earlyReports.Add((from, report));
+        }
+        else if (report.View == _view.Id && FindAbsence(report.Node) is { } absence)
+        {
+            var counted = absence.BackdateToPeriodStart(report.WithoutLease);
+            if (_view.Electorates is null)
+            {
+                absence.Reporters += from;
+                absence.TimeWithoutLease[from.Index] = counted;
+            }
+            else if (counted > absence.TimeWithoutLease[self.Index])
+            {
+                absence.IsCounting = true;
+                absence.TimeWithoutLease[self.Index] = counted;
+            }
+            if (report.HasPill) absence.RecordPillAge(report.PillAge);
+        }
+    }
+
+    /// <summary>
+    /// Records that this node has written the poison pill for an incarnation, on the disk that the target reads.
+    /// </summary>
+    public void OnPillWritten(NodeId node, ulong incarnation, Effects effects)
+    {
+        if (FindAbsence(node) is not { PillAge: null } absence || incarnation < absence.Incarnation) return;
+        absence.RecordPillAge(TimeSpan.Zero);
+        SendReport(absence, effects);
+    }
+
+    /// <summary>Adds one period to the counts for a lost node.</summary>
+    /// <param name="isQuorate">
+    /// Without quorum only this node's count advances, because the other members may have moved to a view with the
+    /// node.
+    /// </param>
+    public void OnPeriodElapsed(AbsenceDue due, NodeSet knownOff, bool isQuorate, Effects effects)
+    {
+        _absences.RemoveAll(each => knownOff.Contains(each.Node));
+        if (_absences.Find(each => each.TimerId == due.Id) is not { } absence) return;
+        var period = WatchdogTimes.Of(absence.Device).Period;
+        if (_view?.Electorates is null || absence.IsCounting)
+        {
+            var countingMembers = (isQuorate ? absence.Reporters : NodeSet.Empty) + self;
+            foreach (var member in countingMembers) absence.TimeWithoutLease[member.Index] += period;
+        }
+
+        absence.PillAge += period;
+        effects.After(period, due);
+    }
+
+    /// <summary>Whether the node's watchdog has certainly reset it.</summary>
+    /// <param name="armedTimeout">
+    /// The timeout that the node has reported. It is used if it is longer than the configured one.
+    /// </param>
+    public bool HasBeenReset(NodeId node, TimeSpan armedTimeout = default)
+    {
+        if (FindAbsence(node) is not { Device: var device } absence) return false;
+        var timeout = armedTimeout > device.Timeout ? armedTimeout : device.Timeout;
+        if (device.IsPoisonPill && (absence.PillAge ?? TimeSpan.Zero) < timeout) return false;
+        if (_view?.Electorates is not null) return absence.TimeWithoutLease[self.Index] >= timeout;
+
+        // Find the members that may have granted a lease within the timeout. They must not be enough for a lease.
+        var mayHaveGranted = configuration.MemberNodes;
+        mayHaveGranted -= (absence.Reporters + self).Where(member => absence.TimeWithoutLease[member.Index] >= timeout);
+        var votes = new Votes(configuration.Nodes);
+        var isNeverReconfigured = configuration.Agreed.Number == 0;
+        if (isNeverReconfigured) return !votes.IsMajority(mayHaveGranted);
+        // The lost node may count its lease by the previous or the next votes. Half of the current votes need not block
+        // a majority of those.
+        if (_view?.Votes != VoteChange.HashOf(configuration)) return false;
+        return PairRules.HalfHasQuorum(configuration)
+            ? !votes.IsMajority(mayHaveGranted)
+            : votes.IsMajority(configuration.MemberNodes - mayHaveGranted);
+    }
+
+    private Absence? FindAbsence(NodeId node) => _absences.Find(each => each.Node == node);
+
+    private void SendReport(Absence absence, Effects effects)
+    {
+        Invariant.That(_view is not null && !_view.Contains(absence.Node));
+        var pillAge = absence.PillAge is { Ticks: > 0 } age ? age : TimeSpan.Zero;
+        effects.Send(
+            _view.Nodes - _view.Remotes - self,
+            new AbsenceReport(
+                _view.Id, absence.Node, absence.TimeWithoutLease[self.Index], absence.PillAge is not null, pillAge));
+    }
+
+    /// <summary>
+    /// The counts for one lost node. All times are lower bounds, as of the start of the current period.
+    /// </summary>
+    private sealed record Absence(long TimerId, NodeId Node, ulong Incarnation, FencingDevice Device)
+    {
+        /// <summary>Identifies the current timer.</summary>
+        public long TimerId { get; set; } = TimerId;
+
+        /// <summary>
+        /// With electorates: the count has begun, because no view can grant the node a lease any more.
+        /// </summary>
+        public bool IsCounting { get; set; }
+
+        /// <summary>
+        /// The time for which each member has granted no lease. Valid for this node and the <see cref="Reporters"/>.
+        /// </summary>
+        public TimeSpan[] TimeWithoutLease { get; } = new TimeSpan[NodeSet.Capacity];
+
+        /// <summary>The members that have reported in this view.</summary>
+        public NodeSet Reporters { get; set; }
+
+        /// <summary>The age of the node's poison pill; null until one is known to be written.</summary>
+        public TimeSpan? PillAge { get; set; }
+
+        /// <summary>
+        /// Converts a duration measured now into a lower bound as of the start of the current period.
+        /// </summary>
+        public TimeSpan BackdateToPeriodStart(TimeSpan duration) => duration - WatchdogTimes.Of(Device).Period;
+
+        public void RecordPillAge(TimeSpan age)
+        {
+            if (PillAge is null || PillAge < BackdateToPeriodStart(age)) PillAge = BackdateToPeriodStart(age);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Validates the coordinator's action requests, and executes each at most once if this node may (paper 4.4.1).
+/// </summary>
+internal sealed class ActionRequestHandler(
+    LocalResources resources, AgentCalls calls, CloneNotifier notifications, AutonomousStopPolicy autonomousStopPolicy, AutonomousStopRunner autonomousStops)
+{
+    private readonly LiveMigrationHandler _migrations = new(resources, calls);
+
+    public void Handle(NodeId from, RunAction action, Effects effects)
+    {
+        // Ignore a request from a previous coordinator, or from a node that is not the coordinator.
+        if (!resources.IsFromCoordinator(from, action.View) || !resources.IsActionValid(action)) return;
+        if (resources.Find(action.Resource) is not { } resource) return;
+        var isDuplicate = resource.ActionView == action.View && action.ActionId <= resource.GetLastActionId(action.View);
+        if (isDuplicate)
+        {
+            resources.ReportStatus(resource, effects);
+            return;
+        }
+
+        // Storage would reject an instance that is started with an older fencing token.
+        if (action.Token <= resource.FencingToken)
+        {
+            effects.ReportInconsistent(from, action);
+            return;
+        }
+
+        if (action.Action is AgentAction.Stop or AgentAction.Demote && resources.IsAliasChanging(resource)) return;
+        if (resource.TryDefer(from, action)) return;
+        if (action.Action == AgentAction.Notify)
+        {
+            notifications.Handle(resource, action, effects);
+            return;
+        }
+
+        Execute(resource, action, effects);
+    }
+
+    /// <summary>Validates a deferred request again, because its view may have ended.</summary>
+    public void OnCallEnded(LocalResource resource, Effects effects)
+    {
+        if (resource.DequeueDeferredRequest() is var (from, request)) Handle(from, request, effects);
+    }
+
+    private void Execute(LocalResource resource, RunAction action, Effects effects)
+    {
+        Invariant.That(action.Token > resource.FencingToken); // Or storage would refuse what is started now.
+        Invariant.That(resource is not { State: ResourceState.Stopped, CallId: not 0 }); // Such a request is deferred.
+        resource.Acknowledge(action);
+        // The coordinator tracks the action through this view's reports. Without them it would request it elsewhere
+        // too.
+        Invariant.That(resources.View is { } view && resource.GetLastActionId(view.Id) == action.ActionId);
+        switch (action.Action)
+        {
+            case var _ when !autonomousStops.AllowsAction(resource, action.Action):
+                resources.ReportStatus(resource, effects, refused: true);
+                break;
+            case AgentAction.Start when resources.MayStart(resource):
+                Invariant.That(!autonomousStopPolicy.StopsEverything);
+                calls.BeginStart(resource, action, effects);
+                break;
+            case AgentAction.Stop when LocalResources.MayStop(resource):
+                calls.BeginTransition(resource, ResourceState.Stopping, effects, action);
+                break;
+            case AgentAction.Stop when resource.State is ResourceState.Stopped or ResourceState.Stopping:
+                resources.ReportStatus(resource, effects);
+                break;
+            case AgentAction.Promote when resource.State == ResourceState.Started && resources.MayPromote(resource):
+                calls.BeginTransition(resource, ResourceState.Promoting, effects, action);
+                break;
+            case AgentAction.Demote when resource.MayBeDemoted:
+                calls.BeginTransition(resource, ResourceState.Demoting, effects, action);
+                break;
+            case AgentAction.Expect or AgentAction.MigrateTo or AgentAction.MigrateFrom or AgentAction.Monitor
+                when _migrations.TryBeginStep(resource, action, effects):
+                break;
+            default:
+                resources.ReportStatus(resource, effects, refused: true);
+                break;
+        }
+
+        Invariant.That(resource.CallId != 0 || !resource.State.IsChanging());
+    }
+}

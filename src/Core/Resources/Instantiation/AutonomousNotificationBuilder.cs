@@ -1,0 +1,61 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Builds the clone notifications for a demotion or stop that a node performs without a coordinator. Some agents need
+/// them: PAF (PostgreSQL Automatic Failover) stops a crashed instance only after it was notified.
+/// </summary>
+/// <param name="allNodes">
+/// All nodes. They are reported as active, because this node cannot know that their instances have stopped. An agent
+/// that believed itself the last one would declare its data current, as <c>pgsql</c> does by removing its lock file.
+/// </param>
+internal sealed class AutonomousNotificationBuilder(NodeSet self, NodeSet allNodes)
+{
+    private PeerNews _peerUpdate;
+
+    // When the first notification since the last action began; null if there was none.
+    private Instant? _notifyingSince;
+
+    /// <summary>Whether the notification before the action has begun.</summary>
+    public bool IsAnnounced { get; private set; }
+
+    /// <summary>
+    /// Whether the notifications must fit into the actions' timeouts, because a lease allows time only for those.
+    /// </summary>
+    public bool IsUrgent { get; private set; }
+
+    public PeerNews PeerUpdate => _peerUpdate;
+
+    public void BeginAction(AgentAction action, bool isUrgent)
+    {
+        _peerUpdate = new PeerNews(
+            IsBefore: true, action, self, allNodes, action == AgentAction.Demote ? self : NodeSet.Empty, Transition: null);
+        IsAnnounced = false;
+        IsUrgent = isUrgent;
+    }
+
+    /// <summary>
+    /// Records that a notification begins now, and returns its timeout. An urgent one gets a quarter of the stop
+    /// timeout.
+    /// </summary>
+    public TimeSpan BeginNotification(Resource resource, Instant now, bool isBefore)
+    {
+        _peerUpdate = _peerUpdate with { IsBefore = isBefore };
+        _notifyingSince ??= now;
+        IsAnnounced = true;
+        return IsUrgent ? new TimeSpan(resource.StopTimeout.Ticks / 4) : resource.MonitorTimeout;
+    }
+
+    /// <summary>
+    /// Returns the timeout for the action that begins now. For an urgent action, the time spent on notifications is
+    /// subtracted, but at most half of the timeout.
+    /// </summary>
+    public TimeSpan ConsumeRemainingTimeout(TimeSpan timeout, Instant now)
+    {
+        var spentTicks = IsUrgent ? (now - _notifyingSince)?.Ticks ?? 0 : 0;
+        _notifyingSince = null;
+        return timeout - new TimeSpan(Math.Min(spentTicks, timeout.Ticks / 2));
+    }
+}

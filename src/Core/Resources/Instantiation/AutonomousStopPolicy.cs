@@ -1,0 +1,206 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Decides which resources this node must stop or demote on its own authority: when it has no quorum
+/// (<c>no-quorum-policy</c>), when it has lost its storage, and when it leaves with no coordinator to move them away
+/// (paper 4.4.1). For a group with a <c>quorum-scope</c>, the quorum of its zone replaces the policy.
+/// <see cref="AutonomousStopRunner"/> performs the stops.
+/// </summary>
+internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls calls)
+{
+    private bool _mayRejoin = true;
+    private bool _isRestartAnnounced;
+    private bool _awaitsWitness;
+
+    // Whether EverythingStopped, StorageUnused and StoodDownIdle have been raised.
+    private bool _hasReportedStopped;
+    private bool _hasReportedStorageUnused;
+    private bool _hasReportedIdle;
+    private bool _isLeftoverCheckScheduled;
+
+    /// <summary>
+    /// How long a starting or restarting node may be without the others before it stops its resources.
+    /// </summary>
+    public TimeSpan RejoinTimeout
+    {
+        get
+        {
+            var timing = resources.Configuration.Timing;
+            return timing.Token + timing.Token + timing.Consensus;
+        }
+    }
+
+    /// <summary>Whether the node is leaving with no coordinator to move its resources, and so stops them all.</summary>
+    public bool StopsEverything { get; private set; }
+
+    /// <summary>The cluster was recovered without this node, and considers it off.</summary>
+    public bool HasStoodDown { get; set; }
+
+    /// <summary>The node has just started, and may be about to join a view with quorum.</summary>
+    public bool MayRejoin => _mayRejoin;
+
+    /// <summary>False if no resource that may be active needs a stop or demotion.</summary>
+    public bool MayRequireStops => (StopsAutonomously || IsStorageFenced || (StopsOrphans && resources.Orphans.Count > 0))
+        && !resources.AreAllStopped(static _ => true);
+
+    /// <summary>
+    /// Whether this node stops its resources on its own authority, because no coordinator can decide for it. A daemon
+    /// that restarts beside running resources is alone at first, and gets a short time to find the others. So does a
+    /// node that is about to restart with another configuration, because the others may apply it first and keep the
+    /// node out until then.
+    /// </summary>
+    private bool StopsAutonomously => StopsEverything || (LacksQuorum && !MayGetQuorumSoon);
+
+    private bool LacksQuorum => resources.View is not null && !resources.IsQuorate;
+
+    private bool MayGetQuorumSoon => _mayRejoin || _isRestartAnnounced || _awaitsWitness;
+
+    /// <summary>Whether this node stops the groups that have no <c>quorum-scope</c>.</summary>
+    private bool StopsUnscopedGroups => StopsEverything
+        || (StopsAutonomously && resources.Configuration.Properties.NoQuorumPolicy is not NoQuorumPolicy.Freeze);
+
+    private bool IsStorageFenced => resources.Storage == StorageAccess.Cut;
+
+    /// <summary>
+    /// Whether this node stops its orphans itself. That includes earlier protocol levels, whose coordinator knows no
+    /// orphans.
+    /// </summary>
+    private bool StopsOrphans => StopsUnscopedGroups || IsStorageFenced || resources.View is { Level: < FeatureLevel.Definitions };
+
+    public void OnQuorumDecided(QuorumDecided decided)
+    {
+        Invariant.That(resources.View is not null);
+        _awaitsWitness = decided.IsPending;
+        if (resources.IsQuorate) _mayRejoin = false;
+        if (StopsAutonomously) RetryFailedStops();
+    }
+
+    public void OnAloneTooLong()
+    {
+        if (!_mayRejoin) return;
+        Invariant.That(!StopsEverything);
+        _mayRejoin = false;
+        if (resources.IsLeaving) StopEverything();
+    }
+
+    public void OnRestartAnnounced(Effects effects)
+    {
+        if (StopsEverything) return;
+        _isRestartAnnounced = true;
+        effects.After(RejoinTimeout, new NotStartedAgain());
+        Invariant.That(!StopsAutonomously);
+    }
+
+    public void OnNotStartedAgain() => _isRestartAnnounced = false;
+
+    /// <summary>Returns the stop or demotion that the resource needs, or null if it may stay as it is.</summary>
+    public AgentAction? GetRequiredAction(LocalResource resource)
+    {
+        if (resource.IsOrphan) return StopsOrphans ? AgentAction.Stop : null;
+        var group = resources.GetGroup(resource.Definition.Index);
+        if (!MustStop(group)) return null;
+        var mayRunUnpromoted = !StopsEverything && !IsStorageFenced && group is { IsPromotable: true, IsScoped: false }
+            && resources.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Demote;
+        return mayRunUnpromoted ? AgentAction.Demote : AgentAction.Stop;
+    }
+
+    /// <summary>
+    /// Raises <see cref="EverythingStopped"/>, <see cref="StorageUnused"/> and <see cref="StoodDownIdle"/> once the
+    /// resources that each waits for have stopped.
+    /// </summary>
+    public void ReportProgress(Effects effects)
+    {
+        ReportEverythingStopped(effects);
+        ReportStorageUnused(effects);
+        if (!HasStoodDown || _hasReportedIdle || !resources.AreAllStopped(static _ => true)) return;
+        _hasReportedIdle = true;
+        effects.Raise(new StoodDownIdle());
+    }
+
+    /// <summary>
+    /// Begins to clear out the resources that have lost their storage. They are useless, and keep this node from being
+    /// unfenced.
+    /// </summary>
+    public void OnStorageChanged(Effects effects)
+    {
+        Invariant.That(!_hasReportedStorageUnused || IsStorageFenced);
+        if (!IsStorageFenced) return;
+        RetryFailedStops();
+        ReportStorageUnused(effects);
+        if (!_isLeftoverCheckScheduled) ScheduleLeftoverCheck(effects);
+    }
+
+    /// <summary>
+    /// Probes the failed unmanaged resources on a fenced node. Nothing stops them, and no coordinator sees them, so
+    /// only a probe can show that they are gone (a-failed-probe-keeps-no-node-from-unfencing).
+    /// </summary>
+    public void OnLeftoversDue(Effects effects)
+    {
+        Invariant.That(IsStorageFenced && _isLeftoverCheckScheduled);
+        foreach (var resource in resources.All)
+        {
+            var isFailedAndIdle =
+                resource is { State: ResourceState.Failed or ResourceState.StopFailed, CallId: 0, IsOrphan: false };
+            if (!isFailedAndIdle || !resource.Definition.RequiresUnfencing) continue;
+            if (resources.IsMonitored(resource.Definition.Index) && !resources.IsManaged(resource))
+                calls.ProbeAgain(resource, effects);
+        }
+        ScheduleLeftoverCheck(effects);
+    }
+
+    private void ScheduleLeftoverCheck(Effects effects)
+    {
+        _isLeftoverCheckScheduled = !_hasReportedStorageUnused;
+        if (_isLeftoverCheckScheduled) effects.After(Executor.TryAgainPause, new LeftoversDue());
+    }
+
+    public void OnNodeLeaving(NodeLeaving leaving)
+    {
+        Invariant.That(leaving.StopNow || !StopsEverything);
+        resources.IsLeaving = true;
+        // The others may have agreed on a view that this node has yet to install, and would fence it if it left now.
+        if (leaving.StopNow && !_mayRejoin) StopEverything();
+    }
+
+    private void StopEverything()
+    {
+        Invariant.That(resources.IsLeaving);
+        Invariant.That(!_mayRejoin); // Until then the others may count on it, and would fence it.
+        StopsEverything = true;
+        _hasReportedStopped = false;
+        RetryFailedStops();
+    }
+
+    private void RetryFailedStops() => Array.ForEach(resources.All, static each => each.AllowStopRetry());
+
+    private bool MustStop(ResourceGroup group) =>
+        (group.IsScoped ? StopsAutonomously && !HasZoneQuorum(group) : StopsUnscopedGroups)
+        || (IsStorageFenced && group.Members.Any(member => member.RequiresUnfencing));
+
+    /// <summary>Whether the quorum of this node's zone allows the group to keep running.</summary>
+    private bool HasZoneQuorum(ResourceGroup group) => !StopsEverything && !HasStoodDown && resources.View is { } view
+        && ZoneQuorum.GetOrCreate(resources.Configuration).AllowsGroupOn(group, resources.Self, view.Nodes, hasClusterQuorum: false);
+
+    private void ReportStorageUnused(Effects effects)
+    {
+        if (!IsStorageFenced || _hasReportedStorageUnused || !resources.AreAllStopped(member => member.RequiresUnfencing)) return;
+        _hasReportedStorageUnused = true;
+        effects.Raise(new StorageUnused());
+    }
+
+    private void ReportEverythingStopped(Effects effects)
+    {
+        if (!StopsEverything || _hasReportedStopped || !resources.AreAllStopped(_ => true)) return;
+        Invariant.That(resources.StoppingCount == 0);
+        _hasReportedStopped = true;
+        effects.Raise(new EverythingStopped());
+    }
+}
+
+/// <summary>This node has stood down, and none of its resources runs any more.</summary>
+internal sealed record StoodDownIdle : Event;

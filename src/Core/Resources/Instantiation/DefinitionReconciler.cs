@@ -1,0 +1,208 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Brings each resource on this node to its configured definition, as far as that involves no other resource (paper
+/// 4.7). A stopped resource gets the new definition and is probed. A running one is reloaded (RA API 1.1,
+/// "reload-agent"). Restarts and the stops of orphans are requested by the coordinator.
+/// </summary>
+internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls calls)
+{
+    public void OnReconfigured(Effects effects)
+    {
+        calls.OnResourcesReindexed();
+        foreach (var resource in resources.All)
+        {
+            resource.OnStatusReported(effects);
+            if (MayRunWithOldDefinition(resource)) resources.EnterState(resource, ResourceState.Unknown, effects);
+            ApplyPendingChanges(resource, effects);
+        }
+
+        calls.ProbeUnknown(effects);
+        ReloadOutdated(effects);
+    }
+
+    /// <summary>Called whenever the agent of the resource may have become free.</summary>
+    public void Advance(LocalResource resource, Effects effects)
+    {
+        var needsProbe = ApplyPendingChanges(resource, effects);
+        if (needsProbe) calls.Probe(resource, effects);
+        if (resource.Successor is { State: ResourceState.Unknown, CallId: 0, IsGone: false } successor)
+            calls.Probe(successor, effects);
+        ReloadIfNeeded(resource, effects);
+    }
+
+    /// <summary>
+    /// Reloads the outdated resources. A reload waits for quorum, for the end of maintenance, and for
+    /// <c>node-action-limit</c>.
+    /// </summary>
+    public void ReloadOutdated(Effects effects)
+    {
+        foreach (var resource in resources.All)
+            if (resource.IsOutdated)
+                ReloadIfNeeded(resource, effects);
+    }
+
+    /// <summary>
+    /// Handles an operator's reload request. The coordinator treats the next report as the end of the reload.
+    /// </summary>
+    public void OnReloadWanted(LocalResource resource, Effects effects)
+    {
+        resource.RequestReload();
+        ReloadIfNeeded(resource, effects);
+        if (resource.CallId == 0 || resource.State == ResourceState.Stopped) resources.ReportStatus(resource, effects);
+    }
+
+    public void OnStopOrphan(StopOrphan request, Effects effects)
+    {
+        if (resources.FindOrphan(request.Resource) is not { IsLeftRunning: false } orphan
+            || request.Action != StopOrphan.GetNextAction(orphan.State) || resources.IsAliasChanging(orphan)) return;
+        if (request.Action == AgentAction.Monitor) calls.ProbeAgain(orphan, effects);
+        else calls.DemoteOrStop(orphan, effects);
+    }
+
+    /// <summary>
+    /// Probes the resources that are managed again, or whose maintenance has ended. An operator may have moved them by
+    /// hand, even to a node that was not under maintenance. Without a probe there they would run twice
+    /// (a-service-that-was-moved-by-hand-runs-once).
+    /// </summary>
+    public void ProbeManagedAgain(CareChanged previous, CareChanged next, Effects effects)
+    {
+        var isAnyProbeNeeded = false;
+        foreach (var resource in resources.All)
+        {
+            // The nodes on which the cluster gets the resource back from the operators.
+            var unmanagedOn = GetUnmanagedNodes(resource, next);
+            var managedAgainOn = (resource.UnmanagedOnNodes ?? GetUnmanagedNodes(resource, previous)) - unmanagedOn;
+            resource.UnmanagedOnNodes = unmanagedOn;
+            // On a node that stayed managed, running resources were monitored, so only stopped ones need a probe.
+            var isManagedAgainElsewhere =
+                managedAgainOn.Overlaps(resources.Configuration.AllNodes) && resource.State == ResourceState.Stopped;
+            var hasLeftMaintenanceUnmanaged =
+                previous.IsUnderMaintenance && !resources.ManagementState.IsUnderMaintenance && unmanagedOn.Contains(resources.Self);
+            var needsProbe = managedAgainOn.Contains(resources.Self) || isManagedAgainElsewhere || hasLeftMaintenanceUnmanaged;
+            if (!needsProbe || resource.State.IsChanging()) continue;
+            RequestProbe(resource, effects);
+            isAnyProbeNeeded = true;
+        }
+
+        if (isAnyProbeNeeded) calls.ProbeUnknown(effects);
+    }
+
+    /// <summary>
+    /// Probes the stopped resources while any node is under maintenance. That node may be lost or restart, and its
+    /// resources are then recovered, although an operator may have moved them here
+    /// (a-service-that-was-moved-by-hand-outlasts-its-former-node).
+    /// </summary>
+    public void ProbeStoppedDuringMaintenance(Effects effects)
+    {
+        if (resources.ManagementState.Maintenance.IsEmpty || resources.IsLeaving) return;
+        foreach (var resource in resources.All)
+            if (resource is { State: ResourceState.Stopped, IsOrphan: false })
+                RequestProbe(resource, effects);
+        calls.ProbeUnknown(effects);
+    }
+
+    /// <summary>
+    /// After the stop of an old instance, probes the new resources that may be the same thing, even through another
+    /// agent. They may have been found running only because of the old one. They become unknown before its stop is
+    /// reported, or the coordinator would start their dependents.
+    /// </summary>
+    public void ProbePossibleAliases(LocalResource stopped, Effects effects)
+    {
+        if (stopped.CallAction != AgentAction.Stop || !(stopped.IsOrphan || stopped.IsOutdated)) return;
+        var aliases = Array.FindAll(resources.All, other =>
+            other is { IsOrphan: false, IsOutdated: false } and not { State: ResourceState.Unknown, CallId: 0 }
+            && (other == stopped.Successor
+                || (other.MayBeAlias && (other.IsNewSinceOrphans || other.AppliedDefinition.Agent == stopped.AppliedDefinition.Agent))));
+        foreach (var alias in aliases) RequestProbe(alias, effects);
+        if (aliases.Length > 0) calls.ProbeUnknown(effects);
+    }
+
+    /// <summary>
+    /// Lets a renamed resource adopt its old instance, once its agent has found that under the new id. Some agents
+    /// identify their instance by the id, and then the orphan is stopped instead. A probe of the orphan is awaited
+    /// first, since its state decides (an-unmanaged-primary-is-renamed-without-a-restart).
+    /// </summary>
+    /// <param name="resource">The orphan or its successor, whichever had the call that has ended.</param>
+    public void AdoptRenamedInstance(LocalResource resource, Effects effects)
+    {
+        if ((resource.Successor ?? resource) is not { Predecessor: { } orphan, IsStateKnown: true } successor
+            || orphan is { CallId: not 0, CallAction: AgentAction.Monitor }) return;
+        var isAdopted = successor.TryAdoptPredecessor();
+        resources.ReportStatus(successor, effects);
+        if (isAdopted) resources.ForgetOrphan(orphan, effects);
+        else if (resources.FindByNumber(orphan.Number) is not null) resources.ReportStatus(orphan, effects);
+    }
+
+    /// <summary>
+    /// Applies pending changes of the definition if the agent is free. Returns true if a probe is due.
+    /// </summary>
+    private bool ApplyPendingChanges(LocalResource resource, Effects effects)
+    {
+        if (resource.CallId != 0) return false;
+        if (resource is { IsLeftRunning: true } or { IsOrphan: true, IsGone: true })
+        {
+            resources.ForgetOrphan(resource, effects);
+            return false;
+        }
+
+        if (resource.IsGone)
+        {
+            resource.SwitchToConfiguredDefinition();
+            resources.StoreDefinition(resource, effects);
+        }
+
+        resource.ApplyMonitorChange(effects);
+        if (!resource.TryClearProbeRequest()) return false;
+        // A resource that may be migrating here is probed only when the coordinator knows that it can no longer arrive.
+        var needsProbe = resource.State != ResourceState.Expected
+            && resource is not { IsProbingDisabled: true, State: ResourceState.Stopped };
+        if (needsProbe && resource.State != ResourceState.Unknown) resources.EnterState(resource, ResourceState.Unknown, effects);
+        else resources.ReportStatus(resource, effects);
+        return needsProbe;
+    }
+
+    /// <summary>
+    /// Whether an operator may have started the resource here by hand with the previous definition. A probe with the
+    /// new one would not find it (a-service-that-was-moved-by-hand-is-found-despite-a-change).
+    /// </summary>
+    private bool MayRunWithOldDefinition(LocalResource resource) =>
+        resource is { IsOutdated: true, IsOrphan: false, IsProbingDisabled: false, State: ResourceState.Stopped, CallId: 0 }
+        && GetUnmanagedNodes(resource, resources.ManagementState).Overlaps(resources.Configuration.AllNodes);
+
+    private void RequestProbe(LocalResource resource, Effects effects)
+    {
+        resource.RequestProbe();
+        var needsProbe = ApplyPendingChanges(resource, effects);
+        if (!needsProbe) resources.ReportStatus(resource, effects);
+    }
+
+    /// <summary>The nodes on which an operator is free to start and stop the resource by hand.</summary>
+    private NodeSet GetUnmanagedNodes(LocalResource resource, CareChanged care)
+    {
+        var isClusterMaintenance = care.IsUnderMaintenance
+            && (!care.Maintenance.Contains(resources.Self) || resources.Configuration.Properties.MaintenanceMode);
+        if (isClusterMaintenance) return resources.Configuration.AllNodes;
+        var isUnmanaged = !resource.IsOrphan && !care.IsManaged[resources.GetGroup(resource.Definition.Index).Index];
+        return isUnmanaged ? resources.Configuration.AllNodes : care.Maintenance;
+    }
+
+    private void ReloadIfNeeded(LocalResource resource, Effects effects)
+    {
+        if (resource.CallId != 0) return;
+        var mayApply = resources.IsQuorate && resources.IsManaged(resource)
+            && calls.PendingReloadCount < resources.Configuration.Properties.NodeActionLimit;
+        if (resource.TryBeginReload(mayApply, out var isDropped))
+        {
+            resources.StoreDefinition(resource, effects);
+            calls.CallAgent(resource, AgentAction.Reload, TimeSpan.Zero, resource.Definition.StartTimeout, effects);
+        }
+        else if (isDropped)
+        {
+            resources.ReportStatus(resource, effects);
+        }
+    }
+}

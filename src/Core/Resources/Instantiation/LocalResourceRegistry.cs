@@ -1,0 +1,388 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The table of this node's configured resources and orphans (deleted resources that may still run), with their stored
+/// definitions. When the configuration changes, a resource keeps its state, its timers and its call in progress (paper
+/// 4.7), although its index may change. So timers identify it by a stable number instead.
+/// </summary>
+internal abstract class LocalResourceRegistry
+{
+    /// <summary>The most deleted resources that are remembered, in each of the tables below.</summary>
+    private const int MaxRememberedDeletions = 5000;
+
+    // Resources that were deleted and left running. A new resource with the same id must find the old instance, or it
+    // would run beside it (a-resource-that-is-created-again-finds-its-old-instance).
+    private readonly SortedDictionary<string, DefinitionRecord> _leftRunning = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, LocalResource> _orphans = new(StringComparer.Ordinal);
+
+    // The resources that were deleted since this node last had no orphan. When one is created again under another id,
+    // an orphan may be ordered after it, or be its old instance.
+    private readonly SortedDictionary<string, Resource> _recentlyDeleted = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<int, LocalResource> _byNumber = [];
+    private readonly DefinitionStore _store = new();
+
+    // By resource index: the configured resources, and the index of each one's group.
+    private LocalResource[] _configured = [];
+    private int[] _groupIndexes = [];
+    private int _nextNumber;
+
+    protected LocalResourceRegistry(ClusterConfiguration configuration, NodeId self)
+    {
+        Configuration = configuration;
+        Self = self;
+        ManagementState = new CareChanged(
+            [.. configuration.Groups.Select(group => group.IsLookedAfter)], configuration.Properties.MaintenanceMode);
+        BuildIndex(configuration, (member, _, isUnprobed) => Create(member, isUnprobed));
+    }
+
+    public ClusterConfiguration Configuration { get; private set; }
+
+    /// <summary>Which resources are unmanaged or under maintenance.</summary>
+    public CareChanged ManagementState { get; private set; }
+
+    /// <summary>
+    /// The wall-clock time of the current step, in seconds since 1970; zero on a host without a calendar.
+    /// </summary>
+    public long UnixTimeSeconds { get; set; }
+
+    /// <summary>The number of configured resources, not counting orphans.</summary>
+    public int Count => _configured.Length;
+
+    public IReadOnlyCollection<LocalResource> Orphans => _orphans.Values;
+
+    /// <summary>
+    /// The orphans, followed by the configured resources in index order. Later changes do not modify the returned
+    /// array.
+    /// </summary>
+    public LocalResource[] All => _orphans.Count == 0 ? _configured : [.. _orphans.Values, .. _configured];
+
+    public NodeId Self { get; }
+
+    public LocalResource this[int resource] => _configured[resource];
+
+    /// <summary>Null if this node's configuration has no such resource.</summary>
+    public LocalResource? Find(string id) => Configuration.FindResource(id) is >= 0 and var index ? _configured[index] : null;
+
+    public LocalResource? FindOrphan(string id) => _orphans.GetValueOrDefault(id);
+
+    /// <summary>Finds a resource by its stable number. Returns null if it has been deleted and is gone.</summary>
+    public LocalResource? FindByNumber(int number) => _byNumber.GetValueOrDefault(number);
+
+    public ResourceGroup GetGroup(int resource) => Configuration.Groups[_groupIndexes[resource]];
+
+    /// <summary>Whether the cluster may start, stop and reload the resource on this node.</summary>
+    public bool IsManaged(LocalResource resource) => !ManagementState.IsUnderMaintenance && IsStoppedOnDeletion(resource);
+
+    /// <summary>
+    /// Whether the resource has replaced an orphan that is to be stopped, and may be the same instance. If so and it is
+    /// running, it is restarted, so that their dependents stop first (a-replaced-file-system-stops-after-its-user).
+    /// </summary>
+    public bool MayShareInstanceWithOrphan(LocalResource resource) =>
+        FindReplacedOrphan(resource) is { State: not (ResourceState.StopFailed or ResourceState.Unknown) };
+
+    /// <summary>
+    /// Whether an agent is changing what may be the same instance under another id. Of two concurrent unmounts one
+    /// fails, and the node would be fenced. So an action for the other id is dropped meanwhile, and the coordinator
+    /// repeats it.
+    /// </summary>
+    public bool IsAliasChanging(LocalResource resource) =>
+        (resource.Successor ?? FindReplacedOrphan(resource))?.State.IsChanging() == true;
+
+    /// <summary>
+    /// Returns the state to report. A renamed, unmanaged resource counts as running while its previous instance exists,
+    /// because nothing stops that instance. Otherwise it would be started or promoted elsewhere
+    /// (a-rename-under-maintenance-starts-no-second-instance).
+    /// </summary>
+    public ResourceState GetStateIncludingOrphan(LocalResource resource)
+    {
+        if (resource.State != ResourceState.Stopped || IsManaged(resource)) return resource.State;
+        if ((resource.Predecessor ?? FindReplacedOrphan(resource)) is not { IsGone: false } orphan) return resource.State;
+        var mayBePromoted = orphan.State.MayBePromoted() && resource.Definition.IsPromotable;
+        return mayBePromoted ? ResourceState.Promoted : ResourceState.Started;
+    }
+
+    /// <summary>Returns the orphan that the resource has replaced and not adopted.</summary>
+    private LocalResource? FindReplacedOrphan(LocalResource resource) =>
+        _orphans.Count == 0 || resource.Predecessor is not null
+            ? null
+            : Orphans.FirstOrDefault(each => each.Successor == resource && !each.IsGone);
+
+    /// <summary>
+    /// Returns the resource that is waiting for this call; null if the call belongs to another incarnation.
+    /// </summary>
+    public LocalResource? FindByCallId(long callId)
+    {
+        Invariant.That(callId > 0);
+        // A call id contains the resource's index, which is still right unless the configuration has changed.
+        if (Count > 0)
+        {
+            var candidate = _configured[callId % Count];
+            if (candidate.CallId == callId) return candidate;
+        }
+
+        return SearchByCallId(callId);
+    }
+
+    /// <summary>
+    /// Restores at startup which resources an earlier incarnation may have left running, or was about to receive by
+    /// live migration. Stored resources that are no longer configured become orphans.
+    /// </summary>
+    public void Restore(Started started)
+    {
+        var records = _store.Restore(started).ToArray();
+        // Skip orphans whose id is configured again: they were not in the last configuration, and must not hide that
+        // their successor was renamed back (a-rename-undone-by-a-restart-stops-nothing-under-its-user).
+        var previous = records.Where(each => each.Successor == "" || Find(each.Resource) is null);
+        var renamed = RenameDetector.FindRenames([.. previous.Select(each => each.ToResource())], Configuration.Resources);
+        var created = FindNewResources(records.Select(each => each.Resource).Concat(renamed.Values));
+        foreach (var record in records)
+        {
+            var resource = Find(record.Resource);
+            var successor = Find(renamed.GetValueOrDefault(record.Resource, record.Successor));
+            var mustBeTracked =
+                successor is not null || (record.IsManaged && !Configuration.Properties.MaintenanceMode);
+            if (resource is null && mustBeTracked)
+            {
+                resource = Create(record.ToResource(), isUnprobed: false);
+                _orphans.Add(record.Resource, resource);
+                successor ??= FindReplacement(record.Dependencies, created);
+                if (successor is { IsProbingDisabled: false }) successor.BecomeSuccessorOf(resource);
+                resource.MarkAsOrphan(record.Dependencies, isReleased: false);
+            }
+
+            if (resource is null) RememberLeftRunning(record);
+            else resource.Restore(record);
+        }
+
+        if (_orphans.Count > 0)
+            foreach (var resource in _configured)
+                resource.IsNewSinceOrphans = resource.MayBeAlias;
+
+        // Without a record, the disk may have been replaced, so any resource may be migrating here.
+        if (started.Records.OfType<ExpectedRecord>().SingleOrDefault() is not { } expected)
+            foreach (var resource in _configured)
+                resource.SuspectMigration();
+        else
+            foreach (var id in expected.Resources)
+                (Find(id) ?? FindOrphan(id))?.RestoreExpected();
+    }
+
+    public void ApplyManagementState(CareChanged care, Effects effects)
+    {
+        Invariant.That(care.IsManaged.Count == Configuration.Groups.Count);
+        var previous = ManagementState;
+        ManagementState = care;
+        if (!care.IsManaged.SequenceEqual(previous.IsManaged)) StoreAllDefinitions(effects);
+    }
+
+    /// <summary>
+    /// Persists the resource's definition. The host holds every later agent call until the write is durable.
+    /// </summary>
+    public void StoreDefinition(LocalResource resource, Effects effects)
+    {
+        if (!_store.IsOpen) return;
+        if (NeedsStoredDefinition(resource)) _store.Write(BuildRecord(resource), effects);
+        else _store.Delete(resource.Definition.Id, effects);
+    }
+
+    public void OpenStore(Effects effects)
+    {
+        if (!_store.IsOpen) _store.ReplaceAll(BuildAllRecords(), effects);
+    }
+
+    /// <summary>Removes an orphan from the table. If it is left running, its definition is remembered.</summary>
+    protected void RemoveOrphan(LocalResource orphan, Effects effects)
+    {
+        Invariant.That(orphan is { IsOrphan: true, CallId: 0 });
+        _orphans.Remove(orphan.Definition.Id);
+        _byNumber.Remove(orphan.Number);
+        if (_orphans.Count == 0)
+        {
+            Array.ForEach(_configured, static each => each.IsNewSinceOrphans = false);
+            _recentlyDeleted.Clear();
+        }
+
+        if (NeedsStoredDefinition(orphan)) RememberLeftRunning(BuildRecord(orphan));
+        StoreDefinition(orphan, effects);
+    }
+
+    /// <summary>
+    /// Applies a new configuration: new resources start as unknown, and deleted ones become orphans. Unmanaged and
+    /// maintenance states stay in force until the manager reports them again.
+    /// </summary>
+    protected void RebuildForConfiguration(ClusterConfiguration next, Effects effects)
+    {
+        Invariant.That(next.AllNodes.Contains(Self));
+        var previous = Configuration;
+        // An id whose instance is gone is free to become the new id of another resource.
+        var deletedBefore = _recentlyDeleted.Values
+            .Where(each => next.FindResource(each.Id) < 0 || _orphans.ContainsKey(each.Id));
+        var renamed = RenameDetector.FindRenames([.. previous.Resources, .. deletedBefore], next.Resources);
+        var earlierOrphans = Orphans.ToArray();
+        var deleted = _configured.Where(each => next.FindResource(each.Definition.Id) < 0)
+            .Select(each => (Resource: each, Stays: !IsStoppedOnDeletion(each) || next.Properties.MaintenanceMode))
+            .ToArray();
+        // Keep unmanaged resources unmanaged, also under a new id.
+        var unmanaged = new SortedSet<string>(
+            from each in previous.Resources
+            where !ManagementState.IsManaged[_groupIndexes[each.Index]]
+            select renamed.GetValueOrDefault(each.Id, each.Id),
+            StringComparer.Ordinal);
+        foreach (var (resource, _) in deleted) _orphans.Add(resource.Definition.Id, resource);
+        ManagementState = ManagementState with
+        {
+            IsManaged =
+                [.. next.Groups.Select(
+                    each => each.IsLookedAfter && !each.Members.Any(member => unmanaged.Contains(member.Id)))],
+            IsUnderMaintenance = ManagementState.IsUnderMaintenance || next.Properties.MaintenanceMode,
+        };
+        BuildIndex(next, (member, group, isUnprobed) => GetOrCreateResource(member, group, isUnprobed, effects));
+
+        // Link each deleted resource to its successor: the renamed resource, or else a new one with the same
+        // dependents.
+        var created = FindNewResources(previous.Resources.Select(each => each.Id).Concat(renamed.Values));
+        foreach (var (resource, keepsRunning) in deleted)
+        {
+            var dependencies = Dependencies.ForResource(resource.Definition, previous);
+            if (Find(renamed.GetValueOrDefault(resource.Definition.Id, "")) is { IsProbingDisabled: false } successor)
+                successor.BecomeSuccessorOf(resource, effects);
+            else if (!keepsRunning) FindReplacement(dependencies, created)?.BecomeSuccessorOf(resource);
+            resource.MarkAsOrphan(dependencies, keepsRunning && resource.Successor is null);
+        }
+
+        foreach (var orphan in earlierOrphans.Where(each => each is { IsOrphan: true, Successor: null }))
+            if (Find(renamed.GetValueOrDefault(orphan.Definition.Id, "")) is { IsProbingDisabled: false } successor)
+                successor.BecomeSuccessorOf(orphan);
+
+        // An orphan of an earlier change follows its successor to the next id.
+        foreach (var orphan in Orphans)
+            if (orphan.Successor is { IsOrphan: true } deletedSuccessor)
+                orphan.SetSuccessor(deletedSuccessor.Successor);
+        foreach (var orphan in Orphans)
+            if (!renamed.ContainsKey(orphan.Definition.Id))
+                orphan.FollowRenames(renamed);
+
+        RememberDeleted(deleted.Select(each => each.Resource.Definition), renamed);
+        StoreAllDefinitions(effects);
+    }
+
+    /// <summary>
+    /// Whether the resource is stopped when it is deleted. Maintenance of a single node only defers the stop, because
+    /// the deleting operator may not know of it.
+    /// </summary>
+    protected bool IsStoppedOnDeletion(LocalResource resource) => resource.IsOrphan
+        ? !resource.IsLeftRunning && (resource.Successor is not { } successor || IsStoppedOnDeletion(successor))
+        : ManagementState.IsManaged[_groupIndexes[resource.Definition.Index]] && !Configuration.Properties.MaintenanceMode;
+
+    private void RememberDeleted(IEnumerable<Resource> deleted, SortedDictionary<string, string> renamed)
+    {
+        foreach (var definition in deleted.Take(MaxRememberedDeletions - _recentlyDeleted.Count)) _recentlyDeleted[definition.Id] = definition;
+        var configuredAgain = _recentlyDeleted.Keys.Where(id => renamed.ContainsKey(id) || Find(id) is not null).ToArray();
+        foreach (var id in configuredAgain) _recentlyDeleted.Remove(id);
+        if (_orphans.Count == 0) _recentlyDeleted.Clear();
+    }
+
+    /// <summary>Returns the configured resources that this node probes, except those with the given ids.</summary>
+    private LocalResource[] FindNewResources(IEnumerable<string> knownIds) =>
+        [.. _configured.Where(each => !each.IsProbingDisabled).ExceptBy(knownIds, each => each.Definition.Id)];
+
+    /// <summary>
+    /// Returns the new resource that shares the most dependents with a deleted one; null if none shares any.
+    /// </summary>
+    private LocalResource? FindReplacement(Dependencies deleted, IEnumerable<LocalResource> created) => (
+        from each in deleted.Dependents.Count == 0 ? [] : created
+        let sharedCount = Dependencies.ForResource(each.Definition, Configuration).Dependents.Count(deleted.Dependents.Contains)
+        where sharedCount > 0
+        orderby sharedCount descending
+        select each).FirstOrDefault();
+
+    private void StoreAllDefinitions(Effects effects)
+    {
+        if (_store.IsOpen) _store.ReplaceAll(BuildAllRecords(), effects);
+    }
+
+    private IEnumerable<DefinitionRecord> BuildAllRecords() =>
+        All.Where(NeedsStoredDefinition).Select(BuildRecord).Concat(_leftRunning.Values);
+
+    /// <summary>Remembers a deleted resource that is left running.</summary>
+    private void RememberLeftRunning(DefinitionRecord record)
+    {
+        if (_leftRunning.Count < MaxRememberedDeletions) _leftRunning[record.Resource] = record with { IsManaged = false };
+    }
+
+    /// <summary>
+    /// Whether the definition must stay stored. The next incarnation probes every stored resource, even if resource
+    /// discovery was turned off meanwhile.
+    /// </summary>
+    private static bool NeedsStoredDefinition(LocalResource resource) =>
+        resource is not ({ IsOrphan: true, IsGone: true } or { IsProbingDisabled: true, State: ResourceState.Stopped });
+
+    private DefinitionRecord BuildRecord(LocalResource resource) => DefinitionRecord.FromResource(
+        resource.InstanceDefinition, resource.OrphanDependencies ?? Dependencies.ForResource(resource.Definition, Configuration),
+        IsStoppedOnDeletion(resource), resource.HasUnconfirmedReload) with { Successor = resource.Successor?.Definition.Id ?? "" };
+
+    /// <summary>
+    /// Returns the local resource for a definition of the next configuration: the existing one, an orphan with that id,
+    /// or a new one.
+    /// </summary>
+    private LocalResource GetOrCreateResource(Resource next, ResourceGroup group, bool isUnprobed, Effects effects)
+    {
+        if (Find(next.Id) is { } existing)
+        {
+            // An administrator may have started or stopped anything under maintenance.
+            if (GetGroup(existing.Definition.Index).IsUnderMaintenance && !group.IsUnderMaintenance) existing.RequestProbe();
+            existing.Reconfigure(next, isUnprobed, effects);
+            return existing;
+        }
+
+        if (_orphans.Remove(next.Id, out var orphan))
+        {
+            orphan.Reconfigure(next, isUnprobed, effects);
+            return orphan;
+        }
+
+        // A resource of that name may have been on its way here when it was deleted.
+        var created = Create(next, isUnprobed);
+        created.SuspectMigration();
+        created.IsNewSinceOrphans = _orphans.Count > 0;
+        if (_leftRunning.Remove(next.Id, out var released)) created.Restore(released);
+        return created;
+    }
+
+    private LocalResource Create(Resource definition, bool isUnprobed)
+    {
+        var resource = new LocalResource(definition, Self, _nextNumber, isUnprobed, () => UnixTimeSeconds);
+        _nextNumber++;
+        _byNumber.Add(resource.Number, resource);
+        return resource;
+    }
+
+    private LocalResource? SearchByCallId(long callId) => Array.Find(All, each => each.CallId == callId);
+
+    /// <summary>
+    /// Installs the configuration and rebuilds the tables by resource index. The callback supplies the local resource
+    /// for a definition, its group, and whether this node skips probing it.
+    /// </summary>
+    private void BuildIndex(ClusterConfiguration next, Func<Resource, ResourceGroup, bool, LocalResource> getResource)
+    {
+        var all = new LocalResource[next.Resources.Count];
+        var groupOf = new int[next.Resources.Count];
+        foreach (var group in next.Groups)
+        {
+            var isUnprobed = next.UnprobedBy(group).Contains(Self);
+            foreach (var member in group.Members)
+            {
+                all[member.Index] = getResource(member, group, isUnprobed);
+                groupOf[member.Index] = group.Index;
+            }
+        }
+
+        Configuration = next;
+        _configured = all;
+        _groupIndexes = groupOf;
+        Invariant.That(_byNumber.Count == Count + _orphans.Count);
+    }
+}

@@ -1,0 +1,93 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Applies the result of a running resource's monitor (paper 4.4.2): the resource is healthy, degraded, or has failed.
+/// </summary>
+internal static class MonitorResultHandler
+{
+    public static void Apply(LocalResources resources, LocalResource resource, AgentReply reply, Effects effects)
+    {
+        Invariant.That(resource.State.IsRunning() && resource.Health is not null);
+        var health = resource.Health;
+        // The generation changes with the state. If it stays the same, the monitor is scheduled again.
+        var generation = resource.Generation;
+        var isRunning = AgentVerdict.IsRunning(reply);
+        if (isRunning && resource.GetObservedState(reply) != resource.State)
+        {
+            OnWrongRole(resources, resource, reply, effects);
+            if (resource.Generation == generation) resource.Monitors.ScheduleNextRun(effects);
+            return;
+        }
+
+        // What is wrong, as text; null if the resource is fully healthy.
+        var concern = isRunning && reply.ExitCode is not (AgentVerdict.Degraded or AgentVerdict.DegradedPromoted)
+            ? null
+            : AgentVerdict.Describe(AgentAction.Monitor, reply);
+        // If the agent could not be launched, nothing is known, and that is no reason to stop a running resource.
+        var hasFailed = !isRunning && reply.Outcome != AgentOutcome.CouldNotRun;
+        health.IsUnmonitored = reply.Outcome == AgentOutcome.CouldNotRun;
+        var exceedsTolerance = health.RecordMonitorResult(resource.Monitors.Current, hasFailed, concern);
+        var ban = AgentVerdict.BanFor(reply);
+        // Repeating the monitor would not change these results.
+        var isConclusive = ban != ResourceBan.None
+            || (AgentVerdict.Exited(reply, AgentVerdict.NotRunning) && !health.IsInGrace);
+        if (concern is not null && (exceedsTolerance || isConclusive))
+            ApplyMonitorFailure(resources, resource, concern, FailedAction.FromReply(AgentAction.Monitor, reply), ban, effects);
+        if (resource.Generation == generation) resource.Monitors.ScheduleNextRun(effects);
+    }
+
+    /// <summary>
+    /// Whether a monitor may find an unexpected role without a failure. That holds with <c>on-fail=ignore</c>, and for
+    /// Ocf's own database agent, whose copies get their roles from the database's record.
+    /// </summary>
+    public static bool AcceptsAnyRole(Resource definition) =>
+        definition.IsDatabase || definition.OnFail.Monitor == OnFail.Ignore;
+
+    public static string DescribeWrongRole(ResourceState observedState) => observedState == ResourceState.Promoted
+        ? "monitor found it promoted, which the cluster has not ordered"
+        : "monitor found it no longer promoted";
+
+    /// <summary>Applies the <c>on-fail</c> policy of a failed monitor.</summary>
+    public static void ApplyMonitorFailure(
+        LocalResources resources, LocalResource resource, string reason, FailedAction? failed, ResourceBan ban,
+        Effects effects)
+    {
+        Invariant.That(resource.State.IsRunning());
+        Invariant.That(failed is null or { Action: AgentAction.Monitor });
+        var onFail = resource.Definition.OnFail.Monitor;
+        if (onFail == OnFail.Ignore)
+        {
+            resource.RecordError(reason, failed, ResourceBan.None);
+            return;
+        }
+
+        resource.RecordFailure(reason, failed, ban, effects);
+        // The coordinator first stops what depends on the promoted role.
+        if (onFail == OnFail.Demote && resource.State == ResourceState.Promoted) resources.ReportStatus(resource, effects);
+        else resources.EnterState(resource, ResourceState.Failed, effects);
+        Invariant.That(resource.FailCount > 0);
+    }
+
+    /// <summary>
+    /// Treats an unexpected role as a failure. A replica that has promoted itself must not compete with the primary,
+    /// and a primary that keeps losing its role must reach its <c>migration-threshold</c>. An unmanaged resource is
+    /// exempt, because an operator may switch it over.
+    /// </summary>
+    private static void OnWrongRole(LocalResources resources, LocalResource resource, AgentReply reply, Effects effects)
+    {
+        var observedState = resource.GetObservedState(reply);
+        var definition = resource.Definition;
+        if (!resources.IsManaged(resource) || resource.IsOrphan || AcceptsAnyRole(definition))
+        {
+            resources.EnterState(resource, observedState, effects);
+            return;
+        }
+
+        var reason = DescribeWrongRole(observedState);
+        effects.Raise(new FailureNoticed(definition.Index, reason));
+        ApplyMonitorFailure(resources, resource, reason, FailedAction.FromReply(AgentAction.Monitor, reply), ResourceBan.None, effects);
+    }
+}

@@ -1,0 +1,301 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Sends the notifications of clones with <c>notify</c> (RA API 1.1). It works in rounds: notify the agents that some
+/// instances are about to change, perform that action, and notify them again afterwards. Each resource has one round at
+/// a time, for one kind of action. Rounds do not survive a view: the next coordinator starts from the reported state,
+/// and notifies the agents again before it continues.
+/// </summary>
+internal sealed class CloneNotificationRounds(ManagerView view, MemberReports reports, PendingActionTracker actions)
+{
+    /// <summary>The highest fail count of an instance for whose restart a promotion still waits.</summary>
+    private const int MaxAwaitedRestarts = 3;
+
+    /// <summary>The states that show an action in progress, each with that action.</summary>
+    private static readonly (ResourceState State, AgentAction Action)[] ActionsByState =
+    [
+        (ResourceState.Stopping, AgentAction.Stop), (ResourceState.Demoting, AgentAction.Demote),
+        (ResourceState.Starting, AgentAction.Start), (ResourceState.Promoting, AgentAction.Promote),
+    ];
+
+    private Round?[] _rounds = new Round?[view.Configuration.Resources.Count];
+
+    // By resource: the nodes that were lost or restarted, and about which the agents have not been notified yet.
+    private NodeSet[] _unannouncedLosses = new NodeSet[view.Configuration.Resources.Count];
+
+    // The resources with notifications. Only these have rounds.
+    private int[] _notifyingResources = FindNotifyingResources(view.Configuration);
+
+    // By resource: its last transition, and what should remain of it after the last round.
+    private readonly SortedDictionary<int, (CloneTransition Whole, CloneTransition Remainder)> _transitions = [];
+
+    private View? _previousView;
+
+    /// <summary>Discards the rounds of the previous view, and records the nodes that were lost or restarted.</summary>
+    public void OnViewBegun(View newView)
+    {
+        Array.Clear(_rounds);
+        _transitions.Clear();
+        Invariant.That(_previousView is null || newView.Id.CompareTo(_previousView.Id) > 0);
+        // A node that has just started does not know which nodes were lost meanwhile.
+        var lostNodes = _previousView is null ? view.Configuration.AllNodes : NodeSet.Empty;
+        foreach (var member in _previousView?.Members ?? [])
+            if (!newView.Contains(member.Node) || newView.IncarnationOf(member.Node) != member.Incarnation)
+                lostNodes += member.Node;
+        for (var i = 0; i < _unannouncedLosses.Length; i++) _unannouncedLosses[i] |= lostNodes;
+        _previousView = newView;
+    }
+
+    /// <summary>Resets the rounds after a configuration change. The lost nodes are carried over by id.</summary>
+    /// <param name="previous">The previous configuration.</param>
+    public void OnReconfigured(ClusterConfiguration previous)
+    {
+        Invariant.That(_unannouncedLosses.Length == previous.Resources.Count);
+        var resources = view.Configuration.Resources;
+        _unannouncedLosses = [.. resources.Select(each => previous.FindResource(each.Id) is >= 0 and var i ? _unannouncedLosses[i] : default)];
+        for (var i = 0; i < _unannouncedLosses.Length; i++) _unannouncedLosses[i] &= view.Configuration.AllNodes;
+        _transitions.Clear();
+        _rounds = new Round?[resources.Count];
+        _notifyingResources = FindNotifyingResources(view.Configuration);
+    }
+
+    private static int[] FindNotifyingResources(ClusterConfiguration configuration) =>
+        [.. configuration.Resources.Where(each => each.CloneOptions is { Notifies: true }).Select(each => each.Index)];
+
+    /// <summary>
+    /// Withdraws a held request (see <see cref="PendingActionTracker.TryWithdraw"/>). If it was a notification, all agents of
+    /// the round are notified again.
+    /// </summary>
+    public bool TryWithdraw(RunAction request)
+    {
+        if (!actions.TryWithdraw(request)) return false;
+        var resource = view.Configuration.FindResource(request.Resource);
+        if (request.Action == AgentAction.Notify && _rounds[resource] is { } round)
+            round.NodesToNotify = GetRecipients(resource, round);
+        return true;
+    }
+
+    /// <summary>
+    /// Begins or continues the round for a planned action. Returns true if the action may begin, because all agents
+    /// have been notified of it or need no notification.
+    /// </summary>
+    public bool TryPrepareAction(in PlannedAction action, Plan plan, Effects effects)
+    {
+        var resource = action.Resource;
+        if (view.Configuration.Resources[resource].CloneOptions is not { Notifies: true }) return true;
+        if (_rounds[resource] is null && (!IsIdle(resource) || MustWaitForStart(action, plan))) return false;
+        var subjects = NodeSet.Empty;
+        foreach (var each in plan.Actions)
+            if (each.Resource == resource && each.Action == action.Action)
+                subjects += each.Node;
+        Invariant.That(subjects.Contains(action.Node));
+        var round = _rounds[resource] ?? PlanRound(resource, action.Action, subjects, plan);
+        _rounds[resource] = round;
+        if (!NotifyRemaining(resource, round, effects) || round.HasEnded) return false;
+        var isPartOfRound = round.Action == action.Action && round.Subjects.Contains(action.Node);
+        if (isPartOfRound) round.HasBegun = true;
+        return isPartOfRound;
+    }
+
+    /// <summary>
+    /// Returns the peer information that is sent with the action; null if the clone has no notifications. A starting
+    /// replica learns from it where its primary is.
+    /// </summary>
+    public PeerNews? GetPeerUpdate(int resource) => _rounds[resource] is { } round ? GetPeerUpdate(resource, round) : null;
+
+    /// <summary>
+    /// Advances the rounds: sends the notifications after finished actions, and ends the completed rounds.
+    /// </summary>
+    public void Advance(Plan plan, Effects effects)
+    {
+        var planned = plan.Actions;
+        foreach (var i in _notifyingResources)
+        {
+            if (_rounds[i] is null)
+            {
+                NotifyOfLostInstances(i, plan.NotKnownOff, effects);
+                _rounds[i] ??= CreateRoundForRunningAction(i);
+            }
+
+            if (_rounds[i] is not { } round || !NotifyRemaining(i, round, effects)) continue;
+            // Keep the round of a held action, or two related clones would cancel each other's rounds forever
+            // (two-related-clones-are-notified-at-once).
+            var isAbandoned = !round.HasBegun && !IsPlanned(i, round, planned) && plan.Scheduled?.WaitsForUnscheduledAction(i) != true;
+            if (round.HasEnded || isAbandoned)
+            {
+                _rounds[i] = null;
+            }
+            else if (round.HasBegun && !IsPlanned(i, round, planned) && IsIdle(i))
+            {
+                round.HasEnded = true;
+                round.NodesToNotify = GetActiveNodes(i);
+                if (NotifyRemaining(i, round, effects)) _rounds[i] = null;
+            }
+        }
+
+        Invariant.That(_rounds.Length == view.Configuration.Resources.Count);
+    }
+
+    /// <summary>
+    /// Whether a promotion waits for a planned start. PAF elects among the running instances, and one that can still
+    /// start may have the newest data. A failed primary that returns with the best score would take the role back, and
+    /// its users would move twice (a-primary-that-restarts-is-not-replaced-for-a-moment). An instance that keeps
+    /// failing is not awaited, because it might restart forever.
+    /// </summary>
+    private bool MustWaitForStart(PlannedAction action, Plan plan) => action.Action == AgentAction.Promote
+        && plan.Actions.Exists(each => each.Resource == action.Resource && each.Action == AgentAction.Start
+            && IsStartWorthAwaiting(reports.Table[each.Node, each.Resource]));
+
+    private static bool IsStartWorthAwaiting(ResourceStatus status) =>
+        status is { FailCount: 0 } or { FailCount: <= MaxAwaitedRestarts, Failed.Action: not AgentAction.Start };
+
+    /// <summary>
+    /// Creates the next round. It continues the previous transition if the new schedule contains exactly what remains
+    /// of it.
+    /// </summary>
+    private Round PlanRound(int resource, AgentAction action, NodeSet subjects, Plan plan)
+    {
+        var remaining = new CloneTransition(
+            GetActiveNodes(resource) | GetPendingNodes(AgentAction.Stop), GetPromotedNodes(resource), GetPendingNodes(AgentAction.Demote),
+            GetPendingNodes(AgentAction.Stop), GetPendingNodes(AgentAction.Start), GetPendingNodes(AgentAction.Promote));
+        var transition = _transitions.TryGetValue(resource, out var last) && last.Remainder == remaining ? last.Whole : remaining;
+        _transitions[resource] = (transition, remaining.AfterCompleting(action, subjects));
+        // Agents treat the lists of earlier phases as done, so steps that this round overtakes move to a new
+        // transition.
+        foreach (var earlierPhase in CloneTransition.Phases.TakeWhile(phase => phase != action))
+        {
+            if (remaining.GetNodesFor(earlierPhase) is not { IsEmpty: false } pendingNodes) continue;
+            var failed = earlierPhase == AgentAction.Stop ? pendingNodes - GetActiveNodes(resource) : NodeSet.Empty;
+            transition = transition.WithoutAction(earlierPhase, pendingNodes) with { Active = transition.Active - failed };
+            _transitions.Remove(resource);
+        }
+
+        var round = new Round(action, subjects) { Transition = transition, LaterNodes = remaining.GetNodesFor(action) - subjects };
+        round.NodesToNotify = GetRecipients(resource, round);
+        return round;
+
+        NodeSet GetPendingNodes(AgentAction step) => plan.Scheduled?.GetNodesAwaiting(step, resource) ?? NodeSet.Empty;
+    }
+
+    /// <summary>
+    /// Notifies the agents that the instances on lost nodes have stopped, once those nodes are known off. An instance
+    /// that still runs after its node's daemon restarted has not stopped.
+    /// </summary>
+    private void NotifyOfLostInstances(int resource, NodeSet notKnownOff, Effects effects)
+    {
+        // Until all members have reported, no instance is known to run (LostInstanceTests).
+        if (!reports.AreComplete) return;
+        var table = reports.Table;
+        _unannouncedLosses[resource] -= view.Members - table.In(resource, ResourceState.Stopped);
+        var stoppedNodes = _unannouncedLosses[resource] - notKnownOff;
+        if (stoppedNodes.IsEmpty || !IsIdle(resource)) return;
+        _unannouncedLosses[resource] -= stoppedNodes;
+        var round = new Round(AgentAction.Stop, stoppedNodes) { HasBegun = true, HasEnded = true, NodesToNotify = GetActiveNodes(resource) };
+        if (!NotifyRemaining(resource, round, effects)) _rounds[resource] = round;
+        Invariant.That(_rounds[resource] is not null || GetActiveNodes(resource).IsEmpty);
+    }
+
+    /// <summary>
+    /// Creates a round for an action that an earlier coordinator requested, or that a node began by itself, so that the
+    /// other agents are notified when it ends.
+    /// </summary>
+    private Round? CreateRoundForRunningAction(int resource)
+    {
+        Invariant.That(_rounds[resource] is null);
+        foreach (var (state, action) in ActionsByState)
+            if ((reports.Table.In(resource, state) & view.Members) is { IsEmpty: false } nodes)
+                return new Round(action, nodes) { HasBegun = true };
+        return null;
+    }
+
+    private static bool IsPlanned(int resource, Round round, IReadOnlyList<PlannedAction> planned)
+    {
+        Invariant.That(!round.Subjects.IsEmpty);
+        foreach (var each in planned)
+            if (each.Resource == resource && each.Action == round.Action && round.Subjects.Contains(each.Node))
+                return true;
+        return false;
+    }
+
+    /// <summary>Whether no action is in progress for the resource, including those of an earlier coordinator.</summary>
+    private bool IsIdle(int resource)
+    {
+        Invariant.That(view.IsCoordinator);
+        foreach (var node in view.Members)
+            if (actions.HasPendingAction(resource, node) || reports.Table[node, resource].State.IsChanging())
+                return false;
+        return true;
+    }
+
+    /// <summary>
+    /// Sends the round's remaining notifications, as far as the action limits allow. Returns true once all are done.
+    /// </summary>
+    private bool NotifyRemaining(int resource, Round round, Effects effects)
+    {
+        Invariant.That(!round.HasEnded || round.HasBegun);
+        round.NodesToNotify &= GetRecipients(resource, round);
+        foreach (var node in round.NodesToNotify)
+        {
+            if (actions.HasPendingAction(resource, node)) continue;
+            var update = GetPeerUpdate(resource, round);
+            if (actions.TrySendAction(new PlannedAction(resource, node, AgentAction.Notify), effects, update))
+                round.NodesToNotify -= node;
+        }
+
+        var isActing = round is { HasBegun: true, HasEnded: false };
+        return round.NodesToNotify.IsEmpty && (isActing || IsIdle(resource));
+    }
+
+    /// <summary>
+    /// Builds the round's notification. After an action, agents treat its whole list as done, so the nodes of later
+    /// rounds are omitted.
+    /// </summary>
+    private PeerNews GetPeerUpdate(int resource, Round round) => new(
+        !round.HasEnded, round.Action, round.Subjects, GetActiveNodes(resource), GetPromotedNodes(resource),
+        round.HasEnded ? round.Transition?.WithoutAction(round.Action, round.LaterNodes) : round.Transition);
+
+    /// <summary>
+    /// Returns the nodes to notify. A failed instance is notified before its own stop or demotion, because PAF can end
+    /// a crashed instance only after that.
+    /// </summary>
+    private NodeSet GetRecipients(int resource, Round round) =>
+        round is { Action: AgentAction.Stop or AgentAction.Demote, HasBegun: false }
+            ? GetActiveNodes(resource) | (round.Subjects & reports.Table.In(resource, ResourceState.Failed))
+            : GetActiveNodes(resource);
+
+    private NodeSet GetPromotedNodes(int resource) => view.Members.Where(
+        node => reports.Table[node, resource] is { State: ResourceState.Promoted } or { IsFailedPrimary: true });
+
+    private NodeSet GetActiveNodes(int resource)
+    {
+        var table = reports.Table;
+        return (table.In(resource, ResourceState.Started) | table.In(resource, ResourceState.Promoted)) & view.Members;
+    }
+
+    /// <summary>One action on some instances (the subjects), with the notifications before and after it.</summary>
+    private sealed class Round(AgentAction action, NodeSet subjects)
+    {
+        public AgentAction Action => action;
+
+        public NodeSet Subjects => subjects;
+
+        public CloneTransition? Transition { get; init; }
+
+        /// <summary>The nodes on which the transition has the same action in a later round.</summary>
+        public NodeSet LaterNodes { get; init; }
+
+        /// <summary>The nodes whose agents have yet to be notified.</summary>
+        public NodeSet NodesToNotify { get; set; }
+
+        /// <summary>Whether one of the round's actions may have been requested.</summary>
+        public bool HasBegun { get; set; }
+
+        /// <summary>Whether all of the round's actions have ended.</summary>
+        public bool HasEnded { get; set; }
+    }
+}

@@ -1,0 +1,98 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Keeps the coordinator from acting on resources that are managed again, until all members have begun to probe them
+/// (paper 4.4.5). The coordinator learns of the command before the members do, and their last reports do not show what
+/// an operator has started by hand.
+/// </summary>
+internal sealed class ReprobeTracker(ManagerView view)
+{
+    // The groups that some member may have left unmanaged since it last probed them.
+    private readonly SortedSet<string> _unmanagedGroups = new(StringComparer.Ordinal);
+
+    // The operator state for which the current round of probes was requested, and the members that have yet to answer.
+    private OperatorState? _requestedFor;
+    private NodeSet _awaitedMembers;
+    private long _round;
+
+    /// <summary>The nodes that may have been under maintenance since the members last probed.</summary>
+    public NodeSet Maintenance { get; private set; }
+
+    public bool IsInProgress => !_awaitedMembers.IsEmpty;
+
+    /// <summary>
+    /// Whether an operator may have started the group by hand, so that a report of it as stopped may be wrong.
+    /// </summary>
+    public bool MayBeStartedByHand(ResourceGroup group) => !Maintenance.IsEmpty || _unmanagedGroups.Contains(group.Id);
+
+    /// <summary>Clears the state. In a new view, the members' reports show what each leaves unmanaged.</summary>
+    public void Clear()
+    {
+        _unmanagedGroups.Clear();
+        Maintenance = NodeSet.Empty;
+        _awaitedMembers = NodeSet.Empty;
+        _requestedFor = null;
+    }
+
+    public void OnReconfigured() => _requestedFor = null;
+
+    /// <summary>Adds what a state leaves unmanaged or under maintenance to the sets that will need a probe.</summary>
+    public void RecordUnmanaged(OperatorState state)
+    {
+        if (view.Current is not { Level: >= FeatureLevel.Reprobes } || state == _requestedFor) return;
+        _unmanagedGroups.UnionWith(view.Configuration.Groups.Where(each => !state.IsManaged(each)).Select(each => each.Id));
+        Maintenance |= state.Maintenance;
+        _requestedFor = null;
+    }
+
+    /// <summary>Asks the members to probe if the operator state ends a maintenance, or manages a group again.</summary>
+    public void ApplyOperatorState(OperatorState state, Effects effects)
+    {
+        if (ReferenceEquals(state, _requestedFor)) return;
+        RecordUnmanaged(state);
+        var isManagedAgain = !state.Maintenance.Contains(Maintenance)
+            || view.Configuration.Groups.Any(each => _unmanagedGroups.Contains(each.Id) && state.IsManaged(each));
+        _requestedFor = state;
+        _awaitedMembers = isManagedAgain ? view.Members : NodeSet.Empty;
+        _round++;
+        SendRequests(effects);
+    }
+
+    /// <summary>Sends the probe request to the members that have not answered yet.</summary>
+    public void SendRequests(Effects effects)
+    {
+        if (!IsInProgress || _requestedFor is not { } state) return;
+        effects.Send(
+            _awaitedMembers,
+            new ProbesWanted(view.Id, _round, state.Maintenance, ListGroups(isManaged: false), ListGroups(isManaged: true)));
+
+        string[] ListGroups(bool isManaged) =>
+            [.. state.Overrides.Where(each => each.IsManaged == isManaged).Select(each => each.Group)];
+    }
+
+    /// <summary>Handles a member's acknowledgement. Returns true if it was the last one.</summary>
+    public bool OnProbesBegun(NodeId from, ProbesBegun begun)
+    {
+        if (!view.IsReportFor(from, begun.View) || begun.Round != _round || !IsInProgress) return false;
+        _awaitedMembers -= from;
+        if (IsInProgress) return false;
+        if (_requestedFor is not { } state) return true;
+        Clear();
+        RecordUnmanaged(state);
+        return true;
+    }
+
+    /// <summary>
+    /// Returns for each group whether it is managed and not waiting for probes. After the maintenance of a node all
+    /// groups wait, because that node's probe may find a resource gone before the member that now runs it has been
+    /// asked (a-service-that-was-moved-by-hand-waits-for-a-late-member).
+    /// </summary>
+    public IReadOnlyList<bool> ExcludeAwaitingProbes(IReadOnlyList<bool> isManaged)
+    {
+        if (!IsInProgress) return isManaged;
+        var mayAct = _requestedFor?.Maintenance.Contains(Maintenance) ?? Maintenance.IsEmpty;
+        return [.. view.Configuration.Groups.Select(group => mayAct && isManaged[group.Index] && !_unmanagedGroups.Contains(group.Id))];
+    }
+}

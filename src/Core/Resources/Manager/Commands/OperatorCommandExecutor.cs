@@ -1,0 +1,227 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The coordinator's side of operator commands. Each is executed once per view, and confirmed to the forwarding node
+/// once no crash can undo it. That node may then ask to be notified when the cluster has settled.
+/// </summary>
+/// <remarks>
+/// The idempotency key of a command such as a restart is stored only after the members have received the command. A key
+/// that was stored earlier could outlive the command, and the next coordinator would confirm what no node has done.
+/// </remarks>
+/// <param name="replicateState">Persists and replicates the newest operator state.</param>
+/// <param name="admitMove">
+/// Returns null if a move is to be tried, "" if it is already in effect, and otherwise why it fails.
+/// </param>
+internal sealed class OperatorCommandExecutor(
+    ManagerView view, MemberReports reports, OperatorDecisions decisions, Action<Effects> replicateState,
+    Func<OperatorRequest, Effects, string?> admitMove)
+{
+    /// <summary>The most commands that can be waiting on all nodes together.</summary>
+    private const int MaxUnconfirmed = OperatorCommand.MaxWaiting * NodeSet.Capacity;
+
+    private const string KeyForgottenMessage = "the cluster cannot tell whether it has carried out an earlier attempt";
+
+    private readonly List<UnconfirmedCommand> _unconfirmed = [];
+
+    // By sender: the id of the last command that was accepted in this view.
+    private long[] _acceptedUpTo = new long[view.Configuration.Nodes.Count];
+    private NodeSet _awaitingSettled;
+    private ulong _lastRequestNumber;
+
+    public void Clear()
+    {
+        _unconfirmed.Clear();
+        Array.Clear(_acceptedUpTo);
+        view.Members.MakeRoomIn(ref _acceptedUpTo);
+        _awaitingSettled = NodeSet.Empty;
+        _lastRequestNumber = 0;
+    }
+
+    /// <summary>
+    /// Drops the commands about deleted resources, on which no member will report. Their senders give them up by
+    /// themselves.
+    /// </summary>
+    public void DropCommandsForDeleted() =>
+        _unconfirmed.RemoveAll(each => !each.AwaitedMembers.IsEmpty && view.Configuration.FindResource(each.Subject) < 0);
+
+    /// <summary>
+    /// Whether this node is leaving and has stopped everything, so that a peer may already consider it off.
+    /// </summary>
+    private bool MayCountAsOff => reports.Leaving.Contains(view.Self) && view.Configuration.Resources
+        .All(each => reports.Table.In(each.Index, ResourceState.Stopped).Contains(view.Self));
+
+    /// <summary>
+    /// Accepts a command. Returns true if it was accepted, now or earlier; otherwise the sender repeats it.
+    /// </summary>
+    /// <param name="changesState">
+    /// Whether the command has changed the operator state, which must then be persisted.
+    /// </param>
+    public bool TryAccept(NodeId from, OperatorRequest request, Effects effects, out bool changesState)
+    {
+        Invariant.That(request.Action != OperatorAction.Leave);
+        changesState = false;
+        // Ignore a late request from another view. It has been resent in this one, and might undo later commands.
+        if (view.Current is null || !view.IsCoordinator || !view.IsReportFor(from, request.View)) return false;
+        // Before every member has reported, a newer state than ours may be known to one of them.
+        if (!reports.AreComplete || _unconfirmed.Count == MaxUnconfirmed) return false;
+        // The preceding command arrived too early to be accepted, and will be resent.
+        if (request.After > _acceptedUpTo[from.Index]) return false;
+        var isNew = request.Id > _acceptedUpTo[from.Index];
+        // Once is the command's idempotency key, or empty.
+        var original = request.Once == "" ? null : _unconfirmed.Find(each => each.IdempotencyKey == request.Once);
+        var isDuplicate = original is not null || decisions.HasAcceptedKey(request.Once);
+        if (!isDuplicate && decisions.State.MayHaveLostKeyOf(request))
+        {
+            if (isNew) _acceptedUpTo[from.Index] = request.Id;
+            effects.Send(from, new OperatorRequestDone(view.Id, request.Id, KeyForgottenMessage));
+            return true;
+        }
+
+        var shouldExecute = isNew && !isDuplicate;
+        if (shouldExecute && request.Once != "" && !decisions.TryEnsureAllKeysKnown(MayCountAsOff, effects)) return false;
+        // The sender found room for this command, but others have used it up since.
+        if (shouldExecute && !decisions.State.HasRoomFor(request.Action, request.Node, request.Subject, request.Until))
+            return false;
+        if (isNew) _acceptedUpTo[from.Index] = request.Id;
+        // The refusal is sent reliably, so it arrives before the confirmation of a repetition.
+        if (shouldExecute && request.IsMove && admitMove(request, effects) is { } refusal)
+            effects.Send(from, new MoveOutcome(view.Id, request.Id, refusal));
+        else changesState = Execute(from, request, shouldExecute, original, effects);
+        return true;
+    }
+
+    /// <summary>Executes a command if it is new, and queues it for confirmation.</summary>
+    /// <param name="original">An unconfirmed command with the same key.</param>
+    /// <returns>Whether the command has changed the operator state.</returns>
+    private bool Execute(NodeId from, OperatorRequest request, bool shouldExecute, UnconfirmedCommand? original, Effects effects)
+    {
+        var isStoredInState = OperatorActionKind.Of(request.Action).Change is not null;
+        var previousState = decisions.State;
+        var changesState = shouldExecute && isStoredInState;
+        var resources = OperatorActionKind.Of(request.Action).GetTargetResources(request.Subject, view.Configuration);
+        if (shouldExecute)
+        {
+            if (isStoredInState) decisions.ApplyCommand(request, effects);
+            foreach (var each in resources)
+            {
+                // At earlier protocol levels, requests are not numbered.
+                var isUnnumbered = view.Current?.Level < FeatureLevel.CommandKeys;
+                if (!isUnnumbered) _lastRequestNumber++;
+                var number = isUnnumbered ? 0 : _lastRequestNumber;
+                effects.Send(view.Members, BuildMemberRequest(request, each.Id, number));
+            }
+            if (request.Once != "") effects.Raise(new OrderTaken(request.Once, view.Id.Packed));
+        }
+
+        Invariant.That(!changesState || request.Once == "" || decisions.HasAcceptedKey(request.Once));
+        if (_unconfirmed.Exists(each => each.From == from && each.Id == request.Id)) return changesState;
+        // A repetition waits for the same members as the original.
+        var awaitedMembers = shouldExecute && !isStoredInState ? FindMembersToAwait() : original?.AwaitedMembers ?? NodeSet.Empty;
+        // Members apply requests in order, so it is enough to wait for the last one.
+        var subject = resources is [.., var last] ? last.Id : request.Subject;
+        _unconfirmed.Add(new UnconfirmedCommand(from, request.Id, subject, request.Action)
+        {
+            AwaitedMembers = awaitedMembers,
+            RequestNumber = shouldExecute ? _lastRequestNumber : original?.RequestNumber ?? 0,
+            IdempotencyKey = request.Once,
+            IsInState = isStoredInState || request.Once != "",
+            WasAlreadyInEffect = changesState && decisions.State.HasSameDecisionsAs(previousState, request.Subject),
+        });
+        Invariant.That(_unconfirmed.Count <= MaxUnconfirmed && request.Id <= _acceptedUpTo[from.Index]);
+        return changesState;
+
+        // Returns the members that must report that they have applied the command.
+        NodeSet FindMembersToAwait() => request.Action switch
+        {
+            OperatorAction.Restart => reports.Table.RunningOn(resources[0].Index) & view.Members,
+            OperatorAction.Refresh or OperatorAction.Reload => view.Members,
+            _ => resources.Aggregate(NodeSet.Empty, (all, each) => all | reports.Table.FailedOn(each.Index)),
+        };
+    }
+
+    /// <summary>Notes from a member's report whether it has applied a request, such as a cleanup.</summary>
+    public void OnReport(NodeId from, ResourceReport report)
+    {
+        Invariant.That(view.IsHead);
+        foreach (var each in _unconfirmed)
+            if (each.Subject == report.Resource && report.Heard >= each.RequestNumber
+                && HasTakenEffect(each.Action, report.Status))
+                each.AwaitedMembers -= from;
+    }
+
+    /// <summary>Whether a member's status shows that the requested action has taken effect there.</summary>
+    private static bool HasTakenEffect(OperatorAction action, in ResourceStatus status) => action switch
+    {
+        OperatorAction.Restart => status.Demands != OnFail.Ignore || !status.State.IsRunning(),
+        OperatorAction.Reload => true, // A node reports nothing about the resource until the reload has ended.
+        _ => status.FailCount == 0,
+    };
+
+    private static Message BuildMemberRequest(OperatorRequest request, string id, ulong number) => request.Action switch
+    {
+        OperatorAction.Restart => new RestartWanted(request.View, id, number),
+        OperatorAction.Reload => new ReloadWanted(request.View, id, number),
+        _ => new ForgetFailures(request.View, id, request.Action == OperatorAction.Refresh, number),
+    };
+
+    /// <summary>Confirms each executed command to its sender, once no crash can undo it.</summary>
+    public void ConfirmDurable(Effects effects)
+    {
+        if (_unconfirmed.Count == 0 || !reports.AreComplete) return;
+        Invariant.That(view.IsHead);
+        StoreKeys(effects);
+        var isStateDurable = decisions.IsDurable;
+        foreach (var each in _unconfirmed)
+            if (each.MayConfirm(isStateDurable))
+                effects.Send(each.From, new OperatorRequestDone(view.Id, each.Id, WasSoAlready: each.WasAlreadyInEffect));
+        _unconfirmed.RemoveAll(each => each.MayConfirm(isStateDurable));
+    }
+
+    /// <summary>Stores the idempotency keys of the commands that all awaited members have applied.</summary>
+    private void StoreKeys(Effects effects)
+    {
+        if (!view.IsCoordinator) return;
+        foreach (var each in _unconfirmed)
+        {
+            if (!each.AwaitedMembers.IsEmpty || each.IdempotencyKey == "") continue;
+            Invariant.That(each.IsInState); // Else the command would be confirmed before its key is agreed on.
+            if (decisions.TryStoreKey(each.IdempotencyKey, effects)) replicateState(effects);
+            each.IdempotencyKey = "";
+        }
+    }
+
+    public void OnSettledWanted(NodeId from) => _awaitingSettled += from;
+
+    /// <summary>
+    /// Notifies the waiting nodes that the cluster is stable, so all confirmed commands have been carried out.
+    /// </summary>
+    public void ReportSettled(Effects effects)
+    {
+        if (_awaitingSettled.IsEmpty) return;
+        Invariant.That(view.IsCoordinator && view.Members.Contains(_awaitingSettled));
+        effects.Send(_awaitingSettled, new ClusterSettled(view.Id));
+        _awaitingSettled = NodeSet.Empty;
+    }
+
+    private sealed record UnconfirmedCommand(NodeId From, long Id, string Subject, OperatorAction Action)
+    {
+        /// <summary>Members that have yet to do what the command asks of them.</summary>
+        public NodeSet AwaitedMembers { get; set; }
+
+        /// <summary>The sequence number of the request that was sent to the members.</summary>
+        public ulong RequestNumber { get; init; }
+
+        /// <summary>The command's idempotency key until it is stored in the operator state; otherwise empty.</summary>
+        public string IdempotencyKey { get; set; } = "";
+
+        /// <summary>The command or its key is part of the operator state.</summary>
+        public bool IsInState { get; init; }
+
+        /// <summary>Whether the command has changed nothing, because it was already in effect.</summary>
+        public bool WasAlreadyInEffect { get; init; }
+
+        public bool MayConfirm(bool isStateDurable) => AwaitedMembers.IsEmpty && IdempotencyKey == "" && (isStateDurable || !IsInState);
+    }
+}

@@ -1,0 +1,383 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Tracks the operator commands of this node's clients. Each is forwarded to the coordinator, again in every view and
+/// at a fixed interval, until its decision is committed. It is answered once: when the cluster has settled on the
+/// decision, or when it times out.
+/// </summary>
+/// <remarks>
+/// This folder takes an operator's command from a client to a stored decision. <c>ClientCommandHandler</c> validates it,
+/// <c>OperatorCommandForwarder</c> forwards it, and <c>OperatorCommandExecutor</c> executes it on the coordinator.
+/// <c>OperatorDecisions</c> holds the result, which <c>DecisionLog</c> writes to the replicated state.
+/// </remarks>
+internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisions decisions)
+{
+    public const string UnmanagedMessage = "it is unmanaged or in maintenance mode; manage it again first";
+    public const string TooNewMessage = "an earlier release does not know this order: have all nodes join with this one";
+
+    private readonly List<WaitingCommand> _waiting = [];
+
+    // The nodes whose daemons have ended and left their resources running.
+    private NodeSet _detached;
+
+    private long _lastRequestId;
+    private bool _isResendTimerArmed;
+
+    public int Count => _waiting.Count;
+
+    /// <summary>
+    /// Whether a client is stopping the cluster, and the outcome for some other node is still unknown.
+    /// </summary>
+    public bool IsAwaitingOtherNodes => _waiting.Exists(each => each.Command is { StopsCluster: true, Node: var node }
+        && node != view.Self && (view.Members.Contains(node) || !view.Standings.IsReported));
+
+    public ClientCommandHandler ClientCommands => field ??= new ClientCommandHandler(view, OnCommand);
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case OperatorCommand command:
+                OnCommand(command, effects);
+                break;
+            case RemovalLeaveWanted wanted:
+                OnCommand(wanted.Leave, effects);
+                break;
+            case OrderGiven order:
+                ClientCommands.OnClientCommand(input.Now, order, effects);
+                break;
+            case AwaitSettled request:
+                ClientCommands.OnAwaitSettled(request, effects);
+                break;
+            case StopCluster request:
+                ClientCommands.OnStopCluster(input.Now, request, effects);
+                break;
+            case OperatorRequestDone done:
+                OnDone(done, effects);
+                break;
+            case ClusterSettled settled:
+                OnSettled(input.From, settled, effects);
+                break;
+            case MoveOutcome outcome when view.IsFromCoordinator(input.From, outcome.View):
+                OnMoveOutcome(outcome, effects);
+                break;
+            case ForwardAgainDue:
+                OnForwardAgainDue(effects);
+                break;
+            case CommandOverdue overdue:
+                OnOverdue(overdue, effects);
+                break;
+        }
+    }
+
+    private void OnCommand(OperatorCommand command, Effects effects)
+    {
+        var subject = GetSubjectId(command);
+        var reason = FindRefusal(command, subject);
+        if (reason != "")
+        {
+            Answer(command, OperatorOutcome.Refused, reason, effects);
+            return;
+        }
+
+        // Waiting commands are resent until they are answered, so the timer must be running.
+        Invariant.That(_waiting.Count == 0 || _isResendTimerArmed);
+        _lastRequestId++;
+        var waiting = new WaitingCommand(_lastRequestId, command, subject) { IsConfirmed = command.IsWaitOnly };
+        _waiting.Add(waiting);
+        Invariant.That(_waiting.Count <= OperatorCommand.MaxWaiting);
+        effects.After(command.Patience, new CommandOverdue(waiting.Id));
+        if (command.IsWaitOnly) Forward(effects);
+        else Forward(waiting, effects);
+        ArmResendTimer(effects);
+    }
+
+    /// <summary>Returns why a command is refused at once, or an empty text if it is not.</summary>
+    private string FindRefusal(OperatorCommand command, string subject)
+    {
+        if (!HasValidSubject(command.Action, command.Node, subject)) return "there is no such node, resource or group";
+        if (command is { Action: OperatorAction.Restart, IsRetry: false } && !IsManaged(subject)) return UnmanagedMessage;
+        if (!decisions.State.HasRoomFor(command.Action, command.Node, subject, command.Until))
+            return "too many commands are in force; remove moves and bans with 'ocf resource clear'";
+        return _waiting.Count == OperatorCommand.MaxWaiting
+            ? $"{OperatorCommand.MaxWaiting} commands wait on this node already"
+            : "";
+    }
+
+    private bool IsManaged(string subject) => !view.Configuration.Properties.MaintenanceMode
+        && decisions.IsManaged[view.Configuration.FindGroupWith(subject)];
+
+    private void OnForwardAgainDue(Effects effects)
+    {
+        Invariant.That(_isResendTimerArmed);
+        _isResendTimerArmed = false;
+        Forward(effects);
+    }
+
+    public void OnFencingChanged(FencingChanged changed, Effects effects)
+    {
+        Invariant.That(!changed.KnownOff.Contains(view.Self));
+        _detached = changed.Detached.Nodes;
+        Forward(effects);
+    }
+
+    /// <summary>Forwards the waiting commands, as far as this node's view allows.</summary>
+    public void Forward(Effects effects)
+    {
+        // Keep the original order, because the coordinator treats a lower id as a duplicate.
+        foreach (var waiting in _waiting.ToArray()) Forward(waiting, effects);
+        if (view.Current is not null && _waiting.Exists(each => each.AwaitsSettling))
+            effects.Send(view.Current.Coordinator, new ClusterSettledWanted(view.Id));
+        ArmResendTimer(effects);
+    }
+
+    /// <summary>
+    /// Handles the confirmation of a command, or its veto. A confirmed command ends now, or goes on to wait for the
+    /// outcome of its move, for the node to leave, or for the cluster to settle.
+    /// </summary>
+    private void OnDone(OperatorRequestDone done, Effects effects)
+    {
+        // An earlier incarnation of this node used the same command ids, but in another view.
+        if (done.View != view.Id || _waiting.Find(each => each.Id == done.Id) is not { IsConfirmed: false } confirmed) return;
+        confirmed.IsConfirmed = true;
+        // The state that the coordinator found may be the result of this same command in an earlier view.
+        confirmed.WasAlreadyInEffect = done.WasSoAlready && confirmed.FirstSentIn == done.View;
+        if (done.Veto != "")
+            Complete(confirmed, confirmed.IsLeave ? OperatorOutcome.Refused : OperatorOutcome.Unknown, done.Veto, effects);
+        else if (!confirmed.Command.IsToBeCarriedOut) Complete(confirmed, OperatorOutcome.Done, reason: "", effects);
+        else if (confirmed.IsCheckedMove) Forward(confirmed, effects);
+        else if (!confirmed.IsLeave)
+            effects.Send(view.Coordinator, new ClusterSettledWanted(view.Id));
+    }
+
+    private void OnMoveOutcome(MoveOutcome outcome, Effects effects)
+    {
+        if (_waiting.Find(each => each.Id == outcome.Id) is not { IsCheckedMove: true } move) return;
+        // What an earlier coordinator has accepted and not confirmed may still be committed.
+        var isInDoubt = !move.IsConfirmed && move.FirstSentIn != outcome.View;
+        var failure = isInDoubt ? OperatorOutcome.Unknown : OperatorOutcome.Refused;
+        move.WasAlreadyInEffect |= !move.IsConfirmed && !isInDoubt;
+        Complete(move, outcome.Failure == "" ? OperatorOutcome.Done : failure, outcome.Failure, effects);
+    }
+
+    /// <summary>
+    /// Completes the commands that wait for the cluster to settle. The coordinator has nothing left to do for any
+    /// command that it had confirmed.
+    /// </summary>
+    private void OnSettled(NodeId from, ClusterSettled settled, Effects effects)
+    {
+        if (!view.IsFromCoordinator(from, settled.View)) return;
+        foreach (var waiting in _waiting.FindAll(each => each.AwaitsSettling))
+            Complete(waiting, OperatorOutcome.Done, reason: "", effects);
+    }
+
+    /// <summary>
+    /// Ends all waiting commands after this node has left the cluster, because no more answers will arrive.
+    /// </summary>
+    public void OnLeft(Effects effects)
+    {
+        foreach (var waiting in _waiting.ToArray())
+        {
+            var endsMembership = waiting.IsLeave || waiting is { IsConfirmed: true, Command.Action: OperatorAction.Lock };
+            if (endsMembership && waiting.Command.Node == view.Self)
+                Complete(waiting, OperatorOutcome.Done, reason: "", effects);
+            else
+                GiveUp(waiting, "this node has left the cluster", effects);
+        }
+
+        Invariant.That(_waiting.Count == 0);
+    }
+
+    /// <summary>Gives up the commands whose subject was deleted, because no coordinator would answer them.</summary>
+    public void OnReconfigured(Effects effects)
+    {
+        Invariant.That(_waiting.Count <= OperatorCommand.MaxWaiting);
+        foreach (var waiting in _waiting.ToArray())
+            if (!waiting.IsConfirmed && !HasValidSubject(waiting.Command.Action, waiting.Command.Node, waiting.Subject))
+                GiveUp(waiting, "the configuration has no such resource or group any more", effects);
+    }
+
+    private void OnOverdue(CommandOverdue overdue, Effects effects)
+    {
+        Invariant.That(overdue.Id <= _lastRequestId);
+        if (_waiting.Find(each => each.Id == overdue.Id) is not { } waiting) return;
+        var reason = waiting switch
+        {
+            { Command.IsWaitOnly: true } => "the cluster is still at work, or has no quorum",
+            { IsConfirmed: true } => "it is decided, and the cluster has yet to carry it out",
+            { IsSent: true } => "it is on its way, and may yet take effect",
+            { IsLeave: true } => "that node is no member of this node's view",
+            _ => "this node is in no partition with quorum",
+        };
+        GiveUp(waiting, reason, effects);
+    }
+
+    /// <summary>Whether the configuration has the node, resource or group that the action needs.</summary>
+    public bool HasValidSubject(OperatorAction action, NodeId node, string subject)
+    {
+        var isNode = view.Configuration.AllNodes.Contains(node);
+        return OperatorActionKind.Of(action).Subject switch
+        {
+            OperatorSubject.Resource or OperatorSubject.Group =>
+                CommandSubjectResolver.IsValidSubject(OperatorActionKind.Of(action), subject, view.Configuration),
+            OperatorSubject.GroupAndNode => IsGroup(subject) && isNode,
+            _ => isNode,
+        };
+    }
+
+    private void ArmResendTimer(Effects effects)
+    {
+        if (_waiting.Count == 0 || _isResendTimerArmed) return;
+        _isResendTimerArmed = true;
+        effects.After(view.Configuration.Timing.Token, new ForwardAgainDue());
+    }
+
+    /// <summary>
+    /// Sends a command, or asks for the outcome of a committed move. Ends a command that the cluster's protocol level
+    /// cannot carry. <c>Once</c> is the command's idempotency key.
+    /// </summary>
+    private void Forward(WaitingCommand waiting, Effects effects)
+    {
+        if (waiting.IsLeave) ForwardLeave(waiting, effects);
+        else if (waiting is { IsConfirmed: true, IsCheckedMove: true, Command: var move } && view.IsQuorate)
+            effects.Send(view.Coordinator, new MoveOutcomeWanted(
+                view.Id, waiting.Id, waiting.Subject, move.Node, IsAway: move.Action == OperatorAction.Ban));
+        else if (waiting.IsConfirmed || !view.IsQuorate) return;
+        else if (view.Current?.Level < GetRequiredLevel(waiting))
+            GiveUp(waiting, TooNewMessage, effects);
+        else if (waiting.Command.IsRetry && view.Current?.Level < FeatureLevel.CommandRetries)
+            Complete(waiting, OperatorOutcome.Unknown, "a member runs an earlier release, which might repeat it", effects);
+        else if (waiting.Command.Once == "" || view.Current is { Level: >= FeatureLevel.CommandKeys })
+            Send(view.Coordinator, waiting, effects);
+        else Complete(waiting, OperatorOutcome.TakesNoKey, "a member runs an earlier release, which keeps no keys", effects);
+    }
+
+    /// <summary>Returns the protocol level that the cluster needs for the command.</summary>
+    private int GetRequiredLevel(WaitingCommand waiting) =>
+        OperatorActionKind.Of(waiting.Command.Action).AcceptsAsOtherSubject(waiting.Subject, view.Configuration)
+            ? FeatureLevel.MemberCommands
+            : waiting.Command.RequiredProtocolLevel;
+
+    private bool IsGroup(string id) => view.Configuration.FindGroup(id) >= 0;
+
+    /// <summary>The id of the resource or group that a command is about; "" if there is none.</summary>
+    private string GetSubjectId(OperatorCommand command) => OperatorActionKind.Of(command.Action).Subject switch
+    {
+        OperatorSubject.Node => null,
+        _ when command.Subject is not null => command.Subject,
+        OperatorSubject.Resource => view.Configuration.Resources.ElementAtOrDefault(command.Resource)?.Id,
+        _ => view.Configuration.Groups.ElementAtOrDefault(command.Resource)?.Id,
+    } ?? "";
+
+    /// <summary>
+    /// Sends a leave command to the leaving node itself, so that it starts nothing more whichever node coordinates
+    /// next. The command applies to one incarnation only, and not to one that has started since.
+    /// </summary>
+    private void ForwardLeave(WaitingCommand waiting, Effects effects)
+    {
+        Invariant.That(waiting.IsLeave);
+        var node = waiting.Command.Node;
+        var incarnation = view.Current?.IncarnationOf(node) ?? 0;
+        if (node != view.Self && incarnation == 0)
+        {
+            if (!(view.Standings.Current.Off | _detached).Contains(node)) return;
+            waiting.WasAlreadyInEffect = !waiting.IsSent;
+            Complete(waiting, OperatorOutcome.Done, reason: "", effects);
+            return;
+        }
+
+        if (waiting.Incarnation == 0) waiting.Incarnation = incarnation;
+        if (waiting.Incarnation != incarnation) GiveUp(waiting, "that node has started again", effects);
+        else if (!waiting.IsConfirmed) Send(node, waiting, effects);
+    }
+
+    private void Send(NodeId to, WaitingCommand waiting, Effects effects)
+    {
+        Invariant.That(!waiting.IsConfirmed);
+        var command = waiting.Command;
+        var subject = waiting.Subject;
+        waiting.FirstSentIn ??= view.Id;
+        waiting.IsCheckedMove = OperatorActionKind.Of(command.Action).IsSwitchover
+            || (command.IsMove && view.Current?.Level >= FeatureLevel.CheckedMoves);
+        if (command.Once != "") waiting.NewestKeyAtFirstSend ??= decisions.State.Taken is [.., var newest] ? newest : "";
+        // No coordinator would answer it otherwise.
+        Invariant.That(subject != "" || OperatorActionKind.Of(command.Action).Subject == OperatorSubject.Node);
+        // The id of the preceding unconfirmed command, which the coordinator must accept first.
+        var precedingId = _waiting.FindLast(each => each.Id < waiting.Id && !each.IsConfirmed && !each.IsLeave)?.Id ?? 0;
+        var seconds = Math.Clamp(command.Patience.Ticks / TimeSpan.TicksPerSecond, 1, OperatorRequest.MaxSeconds);
+        var mayBeVetoed = waiting.IsLeave && !command.IsForced;
+        var leaveSeconds = waiting.IsLeave ? seconds : 0;
+        var keyBefore = waiting.FirstSentIn == view.Id ? null : waiting.NewestKeyAtFirstSend;
+        var lifetime = view.Current?.Level >= FeatureLevel.Countdowns ? command.Lifetime : 0;
+        effects.Send(to, new OperatorRequest(
+            view.Id, waiting.Id, command.Action, command.Node, subject, precedingId, command.Once, command.Until, mayBeVetoed,
+            leaveSeconds, command.IsRetry, keyBefore, lifetime, waiting.IsCheckedMove, command.StopsCluster));
+    }
+
+    /// <summary>
+    /// Ends a command without success. The outcome is unknown if it was sent, and refused if it was not.
+    /// </summary>
+    private void GiveUp(WaitingCommand waiting, string reason, Effects effects) =>
+        Complete(waiting, waiting.IsSent ? OperatorOutcome.Unknown : OperatorOutcome.Refused, reason, effects);
+
+    private void Complete(WaitingCommand waiting, OperatorOutcome outcome, string reason, Effects effects)
+    {
+        Invariant.That((outcome == OperatorOutcome.Done) == (reason == ""));
+        var wasWaiting = _waiting.Remove(waiting);
+        Invariant.That(wasWaiting);
+        var isWithdrawn = outcome == OperatorOutcome.Refused && waiting is { IsCheckedMove: true, IsConfirmed: true };
+        var wasAlreadyInEffect = outcome == OperatorOutcome.Done && waiting.WasAlreadyInEffect;
+        Answer(waiting.Command, outcome, reason, effects, wasAlreadyInEffect, isWithdrawn);
+    }
+
+    private void Answer(
+        OperatorCommand command, OperatorOutcome outcome, string reason, Effects effects, bool wasAlreadyInEffect = false,
+        bool isWithdrawn = false)
+    {
+        if (command.Call is { } call)
+            ClientCommands.OnAnswered(
+                call, new OrderAnswered(outcome, reason, wasAlreadyInEffect, IsNotFound: false, isWithdrawn), effects);
+        else if (command.IsForRemoval) effects.Raise(new RemovalLeaveEnded(command, outcome, reason));
+        else effects.Raise(new OperatorAnswer(command, outcome, reason, wasAlreadyInEffect));
+    }
+
+    private sealed class WaitingCommand(long id, OperatorCommand command, string subject)
+    {
+        public long Id => id;
+
+        public OperatorCommand Command => command;
+
+        public string Subject => subject;
+
+        public bool IsLeave => command.Action == OperatorAction.Leave;
+
+        /// <summary>
+        /// Whether the command was sent, so that the node that is to execute it may have received it.
+        /// </summary>
+        public bool IsSent => FirstSentIn is not null;
+
+        public ViewId? FirstSentIn { get; set; }
+
+        /// <summary>Whether the command is a move that ends with a <see cref="MoveOutcome"/>.</summary>
+        public bool IsCheckedMove { get; set; }
+
+        public bool AwaitsSettling => IsConfirmed && !IsLeave && !IsCheckedMove;
+
+        /// <summary>
+        /// The newest idempotency key that the cluster had accepted when this command was first sent.
+        /// </summary>
+        public string? NewestKeyAtFirstSend { get; set; }
+
+        /// <summary>Whether the command has changed nothing, because it was already in effect.</summary>
+        public bool WasAlreadyInEffect { get; set; }
+
+        /// <summary>Whether the decision is committed or, for a leave, the node has accepted the command.</summary>
+        public bool IsConfirmed { get; set; }
+
+        /// <summary>The incarnation of the node that is to leave; 0 before it was a member.</summary>
+        public ulong Incarnation { get; set; } = command.Life;
+    }
+}

@@ -1,0 +1,62 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>At protocol level 1, the coordinator's request that every member store the newest operator state.</summary>
+[Wire(7, 4)]
+public sealed partial record OperatorStateChosen(ViewId View, OperatorState State) : Message
+{
+    public override Channel Channel => Channel.Repeated;
+
+    internal override bool IsPlausible => State.IsPlausible;
+}
+
+/// <summary>Confirms that the sender has persisted the operator state with this number.</summary>
+[Wire(7, 8)]
+public sealed partial record OperatorStateKept(ViewId View, ulong Epoch, ulong Change) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>
+/// Tracks which members have stored the operator state, for the two cases in which a commit in the log is not enough.
+/// Protocol level 1 has no replicated state, so every member needs an <see cref="OperatorRecord"/>. And every member
+/// must know what is unmanaged or under maintenance, or it would stop those resources when the operator pulls its
+/// cable.
+/// </summary>
+internal sealed class OperatorStateAckTracker(ManagerView view)
+{
+    // On the coordinator: the number of the state that each member is known to hold.
+    private (ulong, ulong)?[] _acknowledgedNumbers = new (ulong, ulong)?[view.Configuration.Nodes.Count];
+
+    public bool IsProtocolLevelOne => view.Current is { Level: < FeatureLevel.ReplicatedState };
+
+    /// <summary>Whether the state puts any node under maintenance, or makes any group unmanaged.</summary>
+    public static bool HasUnmanagedParts(OperatorState state) =>
+        !state.Maintenance.IsEmpty || state.Overrides.Any(each => each.IsManaged == false);
+
+    public void OnViewBegun()
+    {
+        Invariant.That(view.Current is not null);
+        Array.Clear(_acknowledgedNumbers);
+        view.Members.MakeRoomIn(ref _acknowledgedNumbers);
+    }
+
+    public void OnAcknowledged(NodeId node, (ulong Epoch, ulong Change) number)
+    {
+        Invariant.That(view.IsHead && view.Members.Contains(node));
+        _acknowledgedNumbers[node.Index] = number;
+    }
+
+    /// <summary>Returns the members of the view that must hold the state, and are not known to.</summary>
+    public NodeSet GetLaggingMembers(OperatorState state)
+    {
+        var lagging = NodeSet.Empty;
+        var required = IsProtocolLevelOne || HasUnmanagedParts(state) ? view.Members - view.Self : NodeSet.Empty;
+        foreach (var node in required)
+            if (_acknowledgedNumbers[node.Index] != state.Version)
+                lagging += node;
+        return lagging;
+    }
+}

@@ -1,0 +1,101 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Routes the members' reports to the coordinator or, on another member that has requested them, to its
+/// <c>ClusterOverview</c>.
+/// </summary>
+internal sealed class ReportRouter(
+    ManagerView view, OperatorDecisions decisions, Coordinator coordinator, ClusterOverview overview)
+{
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case Message report when RefersToFutureAction(input.From, report):
+                effects.ReportInvalid(input.From, report);
+                break;
+            case NodeReport report when !view.IsHead:
+                overview.OnNodeReport(input.From, report, effects);
+                break;
+            case MemberReport report when !view.IsHead:
+                OnReportAsNonCoordinator(input.From, report, effects);
+                break;
+            case NodeReport report:
+                coordinator.OnNodeReport(input.From, report, effects);
+                break;
+            case OrphanReport report when view.IsFromMember(input.From, report.View):
+                OnOrphanReport(input.From, report);
+                break;
+            case ResourceReport report:
+                coordinator.OnResourceReport(input.From, report, effects);
+                break;
+            case MemberReport report:
+                coordinator.OnMemberReport(input.From, report, effects);
+                break;
+            case MemberReportWanted request when view.IsFromMember(input.From, request.View):
+                OnMemberReportWanted(input.From, request, effects);
+                break;
+            case WitnessClaimants claimants when view.IsFromCoordinator(input.From, claimants.View):
+                view.TryUpdateQuorum(new WitnessReached(claimants.View, claimants.Nodes));
+                break;
+            case ActionsRevoked revoked:
+                coordinator.Reports.OnRevoked(input.From, revoked);
+                break;
+            case AskAgainDue due:
+                coordinator.OnAskAgainDue(due, effects);
+                break;
+            // Each of these guards handles its event, and returns whether the plan is affected.
+            case ProbesBegun begun when coordinator.Reprobes.OnProbesBegun(input.From, begun):
+            case ConfinedNodes confined when coordinator.Confinement.Handle(input.From, confined):
+            case HeldTooLong { Held: RunAction order } when coordinator.CloneNotifications.TryWithdraw(order):
+                coordinator.InvalidatePlan();
+                break;
+        }
+    }
+
+    private void OnReportAsNonCoordinator(NodeId from, MemberReport report, Effects effects)
+    {
+        if (view.IsFromCoordinator(from, report.View))
+            decisions.ReceiveFromCoordinator(report.Operator, effects);
+        overview.OnMemberReport(from, report, effects);
+    }
+
+    private void OnOrphanReport(NodeId from, OrphanReport report)
+    {
+        overview.Reports.Orphans.Apply(from, report);
+        if (report.IsChange && coordinator.Reports.AreComplete) coordinator.InvalidatePlan();
+    }
+
+    private void OnMemberReportWanted(NodeId from, MemberReportWanted request, Effects effects)
+    {
+        if (from == view.Coordinator) coordinator.Confinement.SendReport(effects);
+        else SendWitnessClaimants(from, effects);
+        effects.Send(from, coordinator.BuildMemberReport(request.View));
+    }
+
+    /// <summary>
+    /// Sends a member the nodes that reach the witness. A dry run on that member would otherwise count on a witness
+    /// that is down.
+    /// </summary>
+    private void SendWitnessClaimants(NodeId to, Effects effects)
+    {
+        if (view is { IsHead: true, Current.Level: >= FeatureLevel.SharedClaimants, Quorum.MembersReachingWitness: { } nodes }
+            && view.Configuration.Quorum.Witness is not null)
+            effects.Send(to, new WitnessClaimants(view.Id, nodes));
+    }
+
+    /// <summary>
+    /// Whether a report names an action that has not been requested yet. It would wrongly complete that future action.
+    /// </summary>
+    private bool RefersToFutureAction(NodeId from, Message message) => message switch
+    {
+        ResourceReport report =>
+            view.IsReportFor(from, report.View) && report.Status.ActionId > coordinator.Actions.LastActionId,
+        NodeReport report => view.IsReportFor(from, report.View)
+            && report.Statuses.Any(each => each.Status.ActionId > coordinator.Actions.LastActionId),
+        _ => false,
+    };
+}

@@ -1,0 +1,93 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Evaluates on the coordinator how well this site could serve each arbitrated ticket (a "survey"), and reports that to
+/// the component that leases the tickets. It also has that component release the tickets before the site shuts down.
+/// </summary>
+internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinator)
+{
+    /// <summary>
+    /// The failed attempts per member after which a ticket counts as failing. Without a <c>migration-threshold</c> the
+    /// planner would try forever.
+    /// </summary>
+    private const int AttemptsPerMember = 3;
+
+    /// <summary>The delay before a survey. One millisecond is added for each resource.</summary>
+    private const int BaseDelayMilliseconds = 250;
+
+    // By ticket: the sum of its fail counts, and how often that has grown since its resources last ran.
+    private readonly SortedDictionary<string, (long Sum, int Attempts)> _failures = new(StringComparer.Ordinal);
+    private TicketUse[]? _lastReported;
+
+    // The views in which the release of the tickets has begun, and has finished.
+    private ViewId _releaseStartedIn;
+    private ViewId _releaseFinishedIn;
+    private bool _isTimerSet;
+
+    private IEnumerable<string> TicketIds => view.Configuration.ArbitratedTickets.Select(each => each.Id);
+
+    /// <summary>Schedules a survey. It costs several plans, so the changes within a short time share one.</summary>
+    public void ScheduleSurvey(Effects effects)
+    {
+        if (view.Configuration.ArbitratedTickets.Count == 0) return;
+        if (_lastReported is null || !view.IsCoordinator) ReportIfChanged(uses: [], effects);
+        if (_isTimerSet || !view.IsCoordinator) return;
+        _isTimerSet = true;
+        var delay = TimeSpan.FromMilliseconds(BaseDelayMilliseconds + view.Configuration.Resources.Count);
+        effects.After(delay, new TicketSurveyDue());
+    }
+
+    public void RunSurvey(Effects effects)
+    {
+        _isTimerSet = false;
+        var canEvaluate = view.IsCoordinator && coordinator.Reports.AreComplete && coordinator.Plan.Scheduled is not null;
+        ReportIfChanged(canEvaluate ? [.. TicketIds.Select(EvaluateTicket)] : [], effects);
+    }
+
+    /// <summary>
+    /// Called before a leave that would end the quorum. Returns true if no ticket remains to be released. Otherwise it
+    /// starts releasing the tickets, which only a quorum can do, and the leave must wait.
+    /// </summary>
+    public bool TryReleaseTickets(Effects effects)
+    {
+        if (view.Configuration.ArbitratedTickets.Count == 0 || _releaseFinishedIn == view.Id) return true;
+        if (_releaseStartedIn == view.Id || !coordinator.Reports.AreComplete) return false;
+        _releaseStartedIn = view.Id;
+        effects.Raise(new SiteClosing(view.Id, [.. TicketIds.Where(each => CreateOutlook(each).StopsWithoutQuorum)]));
+        return false;
+    }
+
+    public void OnTicketsReleased(SiteClosed closed, Effects effects)
+    {
+        _releaseFinishedIn = closed.View;
+        coordinator.DepartureGrants.OnTimer(closed, effects);
+    }
+
+    private TicketForecast CreateOutlook(string ticket) =>
+        new(ticket, coordinator.BuildSituation(coordinator.Reports), coordinator.Plan);
+
+    private TicketUse EvaluateTicket(string ticket)
+    {
+        var outlook = CreateOutlook(ticket);
+        var failCountSum = outlook.FailCountSum;
+        var previous = _failures.GetValueOrDefault(ticket);
+        var newAttempts = failCountSum > previous.Sum ? 1 : 0;
+        var attempts = failCountSum == 0 ? 0 : previous.Attempts + newAttempts;
+        var use = outlook.Evaluate(keepsFailing: attempts > AttemptsPerMember * view.Members.Count);
+        _failures[ticket] = (failCountSum, use.IsServing ? 0 : attempts);
+        return use;
+    }
+
+    private void ReportIfChanged(TicketUse[] uses, Effects effects)
+    {
+        if (_lastReported?.SequenceEqual(uses) == true) return;
+        _lastReported = uses;
+        effects.Raise(new TicketUsesChanged(uses));
+    }
+}
+
+/// <summary>The timer for the next run of the <see cref="TicketUseReporter"/>.</summary>
+internal sealed record TicketSurveyDue : Alarm;

@@ -1,0 +1,206 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>What the cluster would do under another configuration.</summary>
+/// <param name="Before">The steps under the current configuration: what has to stop, and its dependents.</param>
+/// <param name="After">The steps under the next configuration, whose resource indexes they use.</param>
+public sealed record ForeseenChange(IReadOnlyList<PlannedAction> Before, IReadOnlyList<PlannedAction> After)
+{
+    /// <summary>The source of <see cref="After"/>; null from the manager of a plug-in.</summary>
+    internal DryRun? Run { get; init; }
+}
+
+/// <summary>
+/// Predicts the actions that a configuration change would cause, as <see cref="DryRun"/> does for an operator's
+/// command. It first simulates the stops under the current configuration, then the rest under the next one.
+/// </summary>
+/// <param name="situation">The situation under the current configuration.</param>
+/// <param name="attributes">All attributes that agents and operators have set for nodes and tickets.</param>
+/// <param name="date">In seconds since 1970.</param>
+internal sealed class ConfigurationDryRun(
+    Situation situation, OperatorState decisions, ClusterConfiguration next, AttributesChanged attributes, long date)
+{
+    private readonly ClusterConfiguration _current = situation.Configuration;
+
+    // Maps new ids to previous ones.
+    private readonly ILookup<string, string> _previousIds =
+        RenameDetector.FindRenames(situation.Configuration.Resources, next.Resources).ToLookup(each => each.Value, each => each.Key);
+
+    /// <summary>Predicts the stops under the current configuration, and the steps under the next one.</summary>
+    /// <param name="toStop">Resources that restart for the change, and groups that a client disables for it.</param>
+    public ForeseenChange Predict(IReadOnlyList<string> toStop)
+    {
+        Invariant.That(situation.Quorate && situation.Reported.Contains(situation.Members));
+        Invariant.That(attributes.IsWhole);
+        var before = DryRun.SimulateSituation(situation with
+        {
+            IsWanted = [.. _current.Groups.Select((group, i) => situation.IsWanted[i] && !IsDisabled(group))],
+        });
+        var settled = before.After.Table;
+        var userStops = StopUsersOfDeleted(before.After);
+        var nextSituation = BuildNextSituation(ConvertTable(settled, toStop)) with { Orphans = before.After.Orphans };
+        var after = DryRun.SimulateSituation(nextSituation, KeepsQuorum());
+        PlannedAction[] stops = [.. before.Actions, .. userStops, .. GetStopsOfDeleted(settled)];
+        return new ForeseenChange(stops, after.Actions) { Run = after };
+
+        bool IsDisabled(ResourceGroup group) => toStop.Contains(group.Id) && _current.FindResource(group.Id) < 0;
+    }
+
+    /// <summary>
+    /// Whether quorum survives the change, by the same rule that decides whether the change must be forced.
+    /// </summary>
+    private bool KeepsQuorum() => PairRules.ChangeInvolvesPair(_current, next)
+        || !VoteChange.IsBetween(_current, next)
+        || !QuorumForecast.IsLostByChange(_current, next, situation.Quorum.Rules, situation.Members);
+
+    /// <summary>
+    /// The resources that the change deletes, last first. None in maintenance mode, where nothing is stopped.
+    /// </summary>
+    private IEnumerable<Resource> DeletedResources => _current.Properties.MaintenanceMode
+        ? []
+        : _current.Resources.Reverse().ExceptBy(next.Resources.Select(PreviousIndexOf), each => each.Index);
+
+    /// <summary>
+    /// Returns the stops and demotions of the resources that depend on deleted ones
+    /// (<see cref="OrphanRules.GetRolesToStopFirst"/>), and marks them as done in the situation's table.
+    /// </summary>
+    private List<PlannedAction> StopUsersOfDeleted(Situation settled)
+    {
+        var table = PlanSimulator.CompletePendingActions(settled);
+        var users = DeletedResources
+            .Where(resource => GetManagedNodes(resource).Overlaps(table.RunningOn(resource.Index)))
+            .SelectMany(resource => Dependencies.ForResource(resource, _current).FindUsers(_current))
+            .Where(user => next.FindResource(_current.Resources[user.Resource].Id) >= 0).ToList();
+        if (users.Count == 0) return [];
+        foreach (var (resource, isPromoted) in users.OrderByDescending(user => user.IsPromoted))
+        {
+            var hosts = isPromoted ? table.In(resource, ResourceState.Promoted) : table.RunningOn(resource);
+            foreach (var node in hosts)
+            {
+                // Simulate a failure, because nothing else makes the planner demote a resource without stopping it.
+                var status = table[node, resource];
+                table.Set(node, resource, isPromoted
+                    ? status with { Demands = OnFail.Demote, FailCount = Math.Max(status.FailCount, 1) }
+                    : status with { Demands = OnFail.Restart });
+            }
+        }
+
+        var stopsAndDemotions = DryRun.SimulateSituation(settled with { Table = table }).Actions
+            .FindAll(step => step.Action is AgentAction.Stop or AgentAction.Demote);
+        foreach (var (resource, node, action) in stopsAndDemotions)
+            settled.Table.Set(node, resource, PlanSimulator.GetStatusAfterSuccess(settled.Table[node, resource], action));
+        return stopsAndDemotions;
+    }
+
+    /// <summary>Returns the demotions and stops of the deleted resources, those with fewer dependents first.</summary>
+    private IEnumerable<PlannedAction> GetStopsOfDeleted(ResourceTable settled)
+    {
+        foreach (var resource in DeletedResources.OrderBy(each => Dependencies.ForResource(each, _current).Dependents.Count))
+        {
+            var nodes = GetManagedNodes(resource);
+            foreach (var node in nodes & settled.In(resource.Index, ResourceState.Promoted))
+                yield return new PlannedAction(resource.Index, node, AgentAction.Demote);
+            foreach (var node in nodes - settled.In(resource.Index, ResourceState.Stopped))
+                yield return new PlannedAction(resource.Index, node, AgentAction.Stop);
+        }
+    }
+
+    /// <summary>
+    /// Returns the resource's index in the current configuration; negative if it is new. A renamed resource is assumed
+    /// to be found under its new id.
+    /// </summary>
+    private int PreviousIndexOf(Resource resource) => _current.FindResource(
+        RenameDetector.RequiresRestart(resource) ? resource.Id : _previousIds[resource.Id].FirstOrDefault(resource.Id));
+
+    /// <summary>Returns the members on which the cluster may stop the resource for this change.</summary>
+    private NodeSet GetManagedNodes(Resource resource)
+    {
+        var groupIndex = SchedulerModel.GetOrCreate(_current).GroupOf(resource.Index).Index;
+        var isManaged = situation.IsManaged[groupIndex] && !next.Properties.MaintenanceMode;
+        return isManaged ? situation.Members - situation.Maintenance : NodeSet.Empty;
+    }
+
+    /// <summary>
+    /// Converts the resource table to the indexes of the next configuration. New resources run nowhere.
+    /// </summary>
+    private ResourceTable ConvertTable(ResourceTable settled, IReadOnlyList<string> toStop)
+    {
+        Invariant.That(!(situation.Members & next.AllNodes).IsEmpty);
+        var table = new ResourceTable(next);
+        foreach (var node in situation.Members & next.AllNodes)
+            foreach (var resource in next.Resources)
+            {
+                var previousIndex = PreviousIndexOf(resource);
+                var converted = previousIndex >= 0
+                    ? ConvertStatus(settled[node, previousIndex], node, _current.Resources[previousIndex], resource)
+                    : ResourceStatus.Unknown with { State = ResourceState.Stopped };
+                table.Set(node, resource.Index, converted);
+            }
+
+        return table;
+
+        ResourceStatus ConvertStatus(ResourceStatus status, NodeId node, Resource previous, Resource resource)
+        {
+            if (resource.HasSameDefinition(previous)) return status;
+            var restarts = status.State.IsRunning() && toStop.Contains(previous.Id)
+                && GetManagedNodes(previous).Contains(node);
+            return ResourceStatus.Unknown with { State = status.State, Demands = restarts ? OnFail.Restart : default };
+        }
+    }
+
+    /// <summary>Builds the situation that the planner would see once the next configuration is in force.</summary>
+    private Situation BuildNextSituation(ResourceTable table)
+    {
+        var placement = new PlacementAttributes(next);
+        // A renamed resource inherits the promotion scores that were set under its previous id.
+        var inheritedScores =
+            from renamed in _previousIds
+            from node in next.Names
+            from names in PromotionScores.GetAttributeNames(node, renamed.First())
+                .Zip(PromotionScores.GetAttributeNames(node, renamed.Key))
+            join attribute in attributes.Changes on names.First equals attribute.Name
+            select attribute with { Name = names.Second };
+        placement.Apply(attributes with { Changes = [.. attributes.Changes, .. inheritedScores] });
+        var nextDecisions = Regrouping.InheritCommands(decisions, Regrouping.ComputeHeirs(_current, next));
+        var added = next.AllNodes - _current.AllNodes;
+        Invariant.That(!added.Overlaps(situation.Members));
+        return PlanSimulator.ApplyDecisions(nextDecisions, situation with { Configuration = next, Table = table }) with
+        {
+            Members = situation.Members & next.AllNodes,
+            Reported = situation.Reported & next.AllNodes,
+            // A node that is new runs nothing yet.
+            KnownOff = (situation.KnownOff & next.AllNodes) | added,
+            Condemned = situation.Condemned & next.AllNodes,
+            Leaving = situation.Leaving & next.AllNodes,
+            Pending = new PendingAction?[next.Resources.Count * next.Nodes.Count],
+            LastTargets = [.. next.Groups.Select(GetLastTarget)],
+            MayRun = [.. next.Resources.Select(GetPossibleHosts)],
+            Confined = ConfinementTracker.PreservesScopes(_current, next) ? situation.Confined : NodeSet.Empty,
+            PromotionScores = placement.Scores.All, Databases = placement.Scores.Databases,
+            Facts = placement.Facts.ByNode,
+            FailedBefore = placement.Failures.Bans,
+            Tickets =
+                [.. placement.Tickets.All, .. situation.Tickets.Where(each => _current.FindArbitratedTicket(each.Id) is not null)],
+            Date = date,
+            Locks = placement.Locks.All,
+            PreviousOrder = new PreviousOrder(_current, next),
+        };
+    }
+
+    private NodeId? GetLastTarget(ResourceGroup group) =>
+        _current.FindGroup(group.Id) is >= 0 and var previousIndex ? situation.LastTargets[previousIndex] : null;
+
+    /// <summary>Returns the nodes on which a resource of the next configuration may be running.</summary>
+    private NodeSet GetPossibleHosts(Resource resource)
+    {
+        var previousIndex = PreviousIndexOf(resource);
+        if (previousIndex < 0) return NodeSet.Empty;
+        Invariant.That(situation.MayRun is null || situation.MayRun.Count > previousIndex);
+        return situation.MayRun is { } possibleHosts ? possibleHosts[previousIndex] : situation.Configuration.AllNodes;
+    }
+}

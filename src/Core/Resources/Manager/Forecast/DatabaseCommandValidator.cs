@@ -1,0 +1,390 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>An operator's command for a database: restart, restore, upgrade, undo or cancel.</summary>
+/// <param name="Id">A random id for the procedure that this command begins.</param>
+/// <param name="Goal">
+/// Null to cancel the open procedure. For an upgrade, its <c>Place</c> holds only the settings that change.
+/// </param>
+/// <param name="Node">The node that is to be the primary afterwards; empty to let the cluster choose.</param>
+/// <param name="Date">Microseconds since 1970.</param>
+/// <param name="IsCheckOnly">See <see cref="DatabaseProcedure.IsCheckOnly"/>.</param>
+/// <param name="Watch">How the command follows the procedure.</param>
+/// <param name="Reported">
+/// The id of a restore whose outcome the client has reported. A command with this id requests nothing else.
+/// </param>
+[Wire, Since(FeatureLevel.DatabaseProcedures)]
+internal sealed partial record DatabaseOrder(
+    [Fixed64] ulong Id, [Max(WireBounds.Id)] string Resource, DatabaseGoal? Goal,
+    [Max(Nodes.MemberTold.MaxName)] string Node = "", long Date = 0, bool IsCheckOnly = false,
+    [Since(FeatureLevel.VerifiedRestores)] CommandWatch Watch = CommandWatch.None,
+    [Since(FeatureLevel.VerifiedRestores), Fixed64] ulong Reported = 0);
+
+/// <summary>The result of checking a <see cref="DatabaseOrder"/>.</summary>
+/// <param name="Next">The record that begins or cancels the procedure; null if there is nothing to commit.</param>
+/// <param name="Consequences">What the command would do, for the operator to read.</param>
+/// <param name="Refusal">Why the command is refused; empty if it is accepted.</param>
+internal sealed record DatabaseCommandResult(DatabaseRecord? Next, IReadOnlyList<Consequence> Consequences, string Refusal = "")
+{
+    public static DatabaseCommandResult Refused(string why) => new(Next: null, Consequences: [], why);
+}
+
+/// <summary>
+/// Decides whether a database procedure may begin, and lists what it would do. The safety of writes does not depend on
+/// this check, since the database's agent on each node decides each step from the replicated database record.
+/// </summary>
+internal sealed class DatabaseCommandValidator(
+    Situation now, OperatorState decisions, DatabaseCopies copies, DatabaseOrder order)
+{
+    /// <summary>The topic of a <see cref="Consequence"/> that concerns the loss of data.</summary>
+    private const string DataTopic = "data";
+    private const int MaxStandbysListed = 8;
+    private const int MaxParameterLength = 180;
+
+    /// <summary>The first PostgreSQL version from which pg_upgrade can carry replication slots over.</summary>
+    private const int FirstVersionKeepingSlots = 17;
+
+    private readonly Resource _resource = now.Configuration.Resources[now.Configuration.FindResource(copies.Id)];
+
+    private DatabaseRecord Record => copies.State.Record;
+
+    private NodeId? Primary =>
+        copies.State.ServingPrimary is { Node: var node } && copies.SummarizeCopy(node).Role == CopyRole.Primary ? node : null;
+
+    /// <summary>
+    /// The node that the command names, or null. An empty name is not looked up, because it would match an unused node
+    /// number.
+    /// </summary>
+    private NodeId? RequestedNode => order.Node == "" ? null : now.Configuration.FindNode(order.Node);
+
+    public DatabaseCommandResult Validate()
+    {
+        if (now.StateFreshness != StateFreshness.Current) return RefuseWithStatusHint("the replicated state is not current");
+        if (order.Reported != 0) return MarkRestoreReported();
+        if (order.Goal is not { } requested) return PlanCancel();
+        // A repeated command begins nothing new: repeating a finished restore would discard the commits since then.
+        if (Record.Procedure?.Id == order.Id)
+            return new(Next: null, [HarmlessStep($"go on with the {copies.Procedure?.Name}")]);
+        if (order.Node != "" && !(RequestedNode is { } requestedNode && copies.RunningNodes.Contains(requestedNode)))
+            return RefuseWithStatusHint($"no copy runs on '{order.Node}'");
+        if (Record.Procedure is { IsOpen: true, IsCheckOnly: false } open && copies.StrandedDataPlace is null)
+        {
+            if (IsSameGoal(requested, open.Goal) && !order.IsCheckOnly) return ContinueProcedure(open);
+            // A procedure that only waits for its standbys may be replaced, and an upgrade may be replaced by its undo.
+            var isReplaceable = open.Stage == DatabaseStage.Following
+                || (requested.Task == DatabaseTask.Undo && IsUndoable(open));
+            if (!isReplaceable || order.IsCheckOnly) return RefuseWithStatusHint($"its {copies.Procedure?.Name} is under way");
+        }
+
+        if (Record.Restored is { } restored && IsRepetitionOf(restored.Procedure, requested)) return FollowFinishedRestore(restored);
+        if (FindObstacle(requested) is { } why) return DatabaseCommandResult.Refused(why);
+        return requested.Task switch
+        {
+            DatabaseTask.Restart => PlanRestart(requested),
+            DatabaseTask.Restore => requested.UndoesRestore ? PlanUndoRestore(requested) : PlanRestore(requested),
+            DatabaseTask.Upgrade => PlanUpgrade(requested),
+            _ => PlanUndoUpgrade(),
+        };
+    }
+
+    private static bool IsSameGoal(DatabaseGoal requested, DatabaseGoal open) => requested.Task == open.Task
+        && requested.Time == open.Time && requested.Target == open.Target
+        && (requested.Place is not { } place || MergePlaces(place, open.Place) == open.Place);
+
+    /// <summary>Returns the given version and paths, with each empty path replaced by that of the fallback.</summary>
+    private static ServerPlace MergePlaces(ServerPlace given, ServerPlace? fallback) => new(
+        given.Version, ValueOrFallback(given.Programs, fallback?.Programs), ValueOrFallback(given.Data, fallback?.Data),
+        ValueOrFallback(given.Config, fallback?.Config), ValueOrFallback(given.Wal, fallback?.Wal));
+
+    private static string ValueOrFallback(string given, string? fallback) => given != "" ? given : fallback ?? "";
+
+    private static bool IsUndoable(DatabaseProcedure procedure) =>
+        procedure is { Goal.Task: DatabaseTask.Upgrade, Stage: DatabaseStage.Ready or DatabaseStage.Working };
+
+    private static DatabaseCommandResult RefuseWithStatusHint(string why) => DatabaseCommandResult.Refused($"{why}; see 'ocf status'");
+
+    private static Consequence HarmlessStep(string text) => new(Consequence.Node, text, IsHarmful: false);
+
+    /// <summary>Returns why no procedure can begin at present: maintenance, or an outdated agent. Else null.</summary>
+    private string? FindObstacle(DatabaseGoal goal)
+    {
+        var group = now.Configuration.FindGroupWith(copies.Id);
+        if (now.Configuration.Properties.MaintenanceMode || !now.IsManaged[group]) return OperatorCommandForwarder.UnmanagedMessage;
+        if ((copies.RunningNodes & now.Maintenance) is { IsEmpty: false } inMaintenance) return $"{FormatNodes(inMaintenance)} is in maintenance";
+        var requiredLevel = goal.Target is null ? 0 : FeatureLevel.VerifiedRestores;
+        var outdatedNodes = copies.RunningNodes.Where(node =>
+            copies.State.ReportOf(node) is { Copy: var copy } && (copy.Version == 0 || copy.Level < requiredLevel));
+        return outdatedNodes.IsEmpty ? null
+            : $"the agent on {FormatNodes(outdatedNodes)} is of an earlier release; restart it by 'ocf node standby' and 'unstandby'";
+    }
+
+    /// <summary>Continues the open procedure. A failed upgrade is retried.</summary>
+    private DatabaseCommandResult ContinueProcedure(DatabaseProcedure open) => new(
+        open.Failure == "" ? null : Record with { Procedure = open with { Id = order.Id, Failure = "" } },
+        [HarmlessStep($"go on with the {copies.Procedure?.Name}")]);
+
+    /// <summary>
+    /// Whether this repeats a command whose client did not see the end of its restore. A second restore would discard
+    /// the commits since the first. But a script that requests the same restore each night without waiting gets a new
+    /// one.
+    /// </summary>
+    private bool IsRepetitionOf(DatabaseProcedure restore, DatabaseGoal requested)
+    {
+        var hasMissedEnd = (restore.Watch, order.Watch)
+            is (CommandWatch.Waiting, not CommandWatch.None) or (CommandWatch.Detached, CommandWatch.Waiting);
+        var hasData = copies.State.Reports.Any(each => copies.State.HasCopy(each.Name));
+        return hasMissedEnd && hasData && IsSameGoal(requested, restore.Goal);
+    }
+
+    /// <summary>
+    /// Repeats only the last stage of a finished restore, so that the command reports the copies' current state.
+    /// </summary>
+    private DatabaseCommandResult FollowFinishedRestore(FinishedRestore restored)
+    {
+        var repeated = restored.Procedure with { Id = order.Id, Stage = DatabaseStage.Following, Nodes = copies.RunningNodes };
+        var age = FormatDuration(order.Date - repeated.Began);
+        var nextRecord = Record with { Procedure = repeated, Restored = restored with { Procedure = repeated } };
+        return new(
+            order.IsCheckOnly ? null : nextRecord,
+            [HarmlessStep($"follow the restore that was ordered {age} ago and has its data, and restore nothing again")]);
+    }
+
+    /// <summary>
+    /// Records that a client has reported the outcome of the last restore, so that the same command is no longer
+    /// mistaken for a repetition.
+    /// </summary>
+    private DatabaseCommandResult MarkRestoreReported()
+    {
+        if (Record.Restored is not { Procedure.Watch: not CommandWatch.None } restored
+            || restored.Procedure.Id != order.Reported)
+            return new(Next: null, Consequences: []);
+        var unwatched = restored.Procedure with { Watch = default };
+        return new(Record with { Restored = restored with { Procedure = unwatched } }, Consequences: []);
+    }
+
+    private DatabaseCommandResult PlanCancel()
+    {
+        if (copies.UndoneInPart is { } place) return new(Next: null, [HarmlessStep($"set {place.Parameters[0]} again")]);
+        if (Record.Procedure is { Stage: DatabaseStage.Failed, IsCheckOnly: false } && Primary is not null)
+            return new(Record with { Procedure = null }, [HarmlessStep($"forget the failed {copies.Procedure?.Name}")]);
+        if (Record.Procedure is not { IsOpen: true } open) return new(Next: null, Consequences: []);
+        if (open.Stage == DatabaseStage.Following)
+            return new(Record.WithStage(DatabaseStage.Done), [HarmlessStep("stop waiting for the standbys, and undo nothing")]);
+        if (open.Stage != DatabaseStage.Checking && NeedsUndo(open))
+            return DatabaseCommandResult.Refused(
+                $"the database would be left without a primary; run 'ocf database undo-upgrade {copies.Id}'");
+        var cancelled = open with { Stage = DatabaseStage.Failed, Failure = DatabaseProcedure.Cancelled };
+        return new(
+            Record with { Procedure = cancelled },
+            [HarmlessStep($"cancel the {copies.Procedure?.Name}, and keep the data from before it")]);
+    }
+
+    /// <summary>Whether only <c>undo-upgrade</c> can make the parameters and the data match again.</summary>
+    private bool NeedsUndo(DatabaseProcedure open) => open.Goal switch
+    {
+        { Task: DatabaseTask.Upgrade, Place: { } place } => open.HoldsElections || copies.IsConfiguredFor(place),
+        { Task: DatabaseTask.Undo, Place: { } place } =>
+            Record.Former is not { } previous || (previous.Successor is null && copies.IsConfiguredFor(place)),
+        _ => false,
+    };
+
+    private DatabaseCommandResult PlanRestart(DatabaseGoal goal)
+    {
+        if (Primary is not { } primary) return RefuseWithStatusHint("it has no primary");
+        if (WhyNotStreaming(copies.RunningNodes - primary) is { } why)
+            return RefuseWithStatusHint($"{why}; 'ocf resource restart {copies.Id}' restarts all copies at once");
+        var check = new SwitchoverValidator(now, decisions, OperatorAction.Switchover, copies.Id);
+        var lowersLimits = copies.GetReportedCopy(primary).Facts is { LowersLimits: true };
+        var nextPrimary = RequestedNode ?? (lowersLimits ? primary : check.ChooseCandidate());
+        if (nextPrimary != primary && lowersLimits)
+            return DatabaseCommandResult.Refused($"a limit can be lowered only in place; name {NameOf(primary)} or no node");
+        if (nextPrimary != primary && check.WhyRefused(nextPrimary) is { } refusal)
+        {
+            if (RequestedNode is not null) return DatabaseCommandResult.Refused(refusal);
+            nextPrimary = primary;
+        }
+
+        var standbySteps = (copies.RunningNodes - primary).Select(node => HarmlessStep($"restart the standby on {NameOf(node)}"));
+        return BeginProcedure(new(order.Id, goal, DatabaseStage.Checking, nextPrimary, copies.RunningNodes),
+        [
+            .. standbySteps.Take(MaxStandbysListed),
+            HarmlessStep(nextPrimary == primary
+                ? $"restart the primary on {NameOf(primary)}, which ends its sessions"
+                : $"switch over to {NameOf(nextPrimary)}, which ends the sessions and restarts {NameOf(primary)}"),
+            .. lowersLimits && standbySteps.Length > 0 ? new[] { HarmlessStep("restart the standbys again, for the lower limits") } : [],
+            .. check.GetSlotLoss(nextPrimary),
+        ]);
+    }
+
+    private DatabaseCommandResult PlanRestore(DatabaseGoal goal)
+    {
+        if (!copies.Settings.HasBackups)
+            return DatabaseCommandResult.Refused(
+                $"it has no backups; set '{DatabaseSettings.StanzaKey}' or '{DatabaseSettings.BackupKey}'");
+        var isPointInTime = goal is { Target: null, Time: not DatabaseGoal.Latest };
+        if (isPointInTime && goal.Time > order.Date)
+            return DatabaseCommandResult.Refused($"{goal.FormatRestoreTarget()} is in the future; check the time zone");
+        if (goal.TakesAllWal
+            && KnownWal.FindAbsentCopiesPossiblyAhead(copies.State, copies.Nodes, copies.RunningNodes) is { IsEmpty: false } absent)
+            return DatabaseCommandResult.Refused(
+                $"the copy on {FormatNodes(absent)} may have commits that the archive and the other copies lack; bring it "
+                + "back, or accept their loss by restoring to the present time");
+        string loss;
+        if (goal.TakesAllWal) loss = "replace the present data by the newest backup and all WAL since";
+        else if (isPointInTime) loss = $"lose all commits after {goal.FormatRestoreTarget()}, which is {FormatDuration(order.Date - goal.Time)} ago";
+        else loss = $"lose all commits after {goal.FormatRestoreTarget()}";
+        return BeginRestore(goal, RequestedNode, loss);
+    }
+
+    private DatabaseCommandResult PlanUndoRestore(DatabaseGoal goal)
+    {
+        if (Record.Restored is not { Procedure: var last })
+            return DatabaseCommandResult.Refused("the cluster knows of no restore whose former data it could return to");
+        if (last.Goal.UndoesRestore) return new(Next: null, Consequences: []);
+        if (last.FormerEnd.Timeline == 0) return DatabaseCommandResult.Refused("no copy had data before the last restore");
+        // Prefer the node of the last restore. Another node recreates the same data from a backup.
+        var isUsable = copies.RunningNodes.Contains(last.Node) && WhyCannotRestore(last.Node) is null;
+        var node = RequestedNode ?? (isUsable ? last.Node : null);
+        var age = FormatDuration(order.Date - last.Began);
+        return BeginRestore(
+            goal, node,
+            $"lose all commits since the restore that was ordered {age} ago, and the rows of unlogged tables");
+    }
+
+    /// <summary>Begins a restore.</summary>
+    /// <param name="chosen">
+    /// The node that restores; null for the primary or, if there is none, the node whose copy has the most WAL.
+    /// </param>
+    private DatabaseCommandResult BeginRestore(DatabaseGoal goal, NodeId? chosen, string loss)
+    {
+        if (copies.RunningNodes.IsEmpty) return RefuseWithStatusHint("no copy runs");
+        var node = chosen ?? Primary ?? copies.RunningNodes.Select(each => each)
+            .MaxBy(each => (GetWalPosition(each).Rank, each == Record.Primary?.Node));
+        if (WhyCannotRestore(node) is { } why) return DatabaseCommandResult.Refused(why);
+        var procedure = new DatabaseProcedure(
+            order.Id, goal, DatabaseStage.Checking, node, copies.RunningNodes, NodeSet.Of(node), Watch: order.Watch);
+        var history = KnownWal.ForRestore(copies.State, procedure, copies.Nodes);
+        var timeline = history.End.Timeline == 0 ? Record.Timeline : history.End.Timeline;
+        return BeginProcedure(
+            procedure with { Timeline = timeline },
+            [
+                new(Consequence.Outage, $"take no writes while {NameOf(node)} replays the WAL", IsHarmful: true),
+                new(DataTopic, loss, IsHarmful: true), .. DescribeLossOfAllSlots(),
+                HarmlessStep($"set the present data aside on {NameOf(node)}, and rewind or copy the standbys"),
+            ]);
+    }
+
+    /// <summary>
+    /// Returns why the node cannot restore, or null. It becomes the primary, so the checks of a switchover apply.
+    /// </summary>
+    private string? WhyCannotRestore(NodeId node) => Primary is { } primary && node != primary
+        ? new SwitchoverValidator(now, decisions, OperatorAction.Switchover, copies.Id).WhyRefused(node)
+        : null;
+
+    private WalPosition GetWalPosition(NodeId node) =>
+        copies.State.ReportOf(node) is { } report && copies.State.HasCopy(report.Name) ? report.Copy.Position : default;
+
+    private DatabaseCommandResult PlanUpgrade(DatabaseGoal requested)
+    {
+        if (requested.Place is not { } given) return DatabaseCommandResult.Refused("an upgrade needs a version");
+        if (Primary is not { } primary) return RefuseWithStatusHint("it has no primary; enable it if it is disabled");
+        var from = ServerPlace.FromParameters(copies.GetReportedCopy(primary).Version, DatabaseSettings.CreateParameterLookup(_resource));
+        if (given.Version == from.Version) return new(Next: null, Consequences: []);
+        if (given.Version < from.Version)
+            return DatabaseCommandResult.Refused($"it runs version {from.Version}, and only 'undo-upgrade' leads back");
+        var to = MergePlaces(given, from);
+        // Both versions may share the configuration, but no other path. Each parameter has the form "key=value".
+        var sharedPath = to.Parameters.Intersect(from.Parameters).Select(parameter => parameter.Split('=', 2))
+            .FirstOrDefault(parameter => parameter is [not "config", not ""]);
+        if (sharedPath is [var key, _])
+            return DatabaseCommandResult.Refused($"the old version keeps its '{key}' for the way back; add {key}=PATH");
+        var standbySteps = (copies.Nodes - primary).Where(copies.State.IsServerRunning) | (copies.RunningNodes - primary);
+        if (WhyNotStreaming(standbySteps) is { } why) return RefuseWithStatusHint(why);
+        var procedure = new DatabaseProcedure(
+            order.Id, requested with { Place = to }, DatabaseStage.Checking, primary, copies.RunningNodes, copies.RunningNodes,
+            From: from);
+        return BeginProcedure(
+            procedure,
+            [
+                HarmlessStep($"set {FormatChangedParameters(from, to)}"),
+                new(
+                    Consequence.Outage,
+                    $"stop the database until pg_upgrade has copied it on {NameOf(primary)}",
+                    IsHarmful: true),
+                .. from.Version < FirstVersionKeepingSlots ? DescribeLossOfAllSlots() : [],
+                HarmlessStep($"copy the standbys anew, and keep the data of version {from.Version} on all nodes"),
+            ]);
+    }
+
+    private DatabaseCommandResult PlanUndoUpgrade()
+    {
+        // The version and paths of the data from before an unfinished upgrade; null if there is no such upgrade.
+        var unfinished = Record.Procedure is { } last && IsUndoable(last) ? last.From : copies.StrandedDataPlace;
+        if (unfinished is null && Record.Former is { } previous) return PlanUndoFinishedUpgrade(previous);
+        // An unfinished upgrade has no new data, so no write is at stake, and nothing may block the undo.
+        if (unfinished is not null)
+            return BeginProcedure(CreateUndoProcedure(unfinished, Record.Primary?.Node ?? default), [DescribeRestart(unfinished)]);
+        return Record.Procedure is { Goal.Task: DatabaseTask.Undo, Stage: DatabaseStage.Done }
+            ? new(Next: null, Consequences: [])
+            : DatabaseCommandResult.Refused("the cluster knows of no upgrade");
+    }
+
+    private DatabaseCommandResult PlanUndoFinishedUpgrade(FormerDatabase previous)
+    {
+        if (previous.FindCompleteCopies(copies.RunningNodes) is [])
+            return DatabaseCommandResult.Refused(
+                $"only the copy of version {previous.Place.Version} on {NameOf(previous.Primary.Node)} is sure to "
+                    + $"have all "
+                + "commits from before the upgrade; bring that node back, with its copy running");
+        var verdict = BeginProcedure(
+            CreateUndoProcedure(previous.Place, previous.Primary.Node) with { Unchecked = copies.RunningNodes },
+            [DescribeRestart(previous.Place), new(DataTopic, "lose all commits since the upgrade", IsHarmful: true)]);
+        if (copies.IsConfiguredFor(previous.Place) || verdict.Next is not { } next) return verdict;
+
+        // A cancellation returns to these parameters.
+        var version = copies.RunningNodes.Select(node => copies.GetReportedCopy(node).Version).Max();
+        var currentPlace = ServerPlace.FromParameters(version, DatabaseSettings.CreateParameterLookup(_resource));
+        return verdict with { Next = next with { Former = previous with { Successor = currentPlace } } };
+    }
+
+    private DatabaseProcedure CreateUndoProcedure(ServerPlace place, NodeId primary) =>
+        new(order.Id, new(DatabaseTask.Undo, Place: place), DatabaseStage.Checking, primary, copies.RunningNodes);
+
+    private static Consequence DescribeRestart(ServerPlace place) =>
+        HarmlessStep($"restart all copies with the data and the parameters of version {place.Version}");
+
+    /// <summary>Accepts the command. A check-only command commits nothing unless a copy has to run a check.</summary>
+    private DatabaseCommandResult BeginProcedure(DatabaseProcedure procedure, Consequence[] consequences)
+    {
+        if (order.IsCheckOnly && procedure.Unchecked.IsEmpty) return new(Next: null, consequences);
+        var begun = procedure with { IsCheckOnly = order.IsCheckOnly, Began = order.Date };
+        return new(ProcedureRules.AdvanceIfAllChecked(Record, begun), consequences);
+    }
+
+    private static string FormatChangedParameters(ServerPlace from, ServerPlace to) =>
+        string.Join(
+            ' ',
+            to.Parameters.Except(from.Parameters).Select(parameter => parameter[..Math.Min(parameter.Length, MaxParameterLength)]));
+
+    /// <summary>Formats a duration in the largest unit of which it has at least two.</summary>
+    private static string FormatDuration(long microseconds) => (microseconds / 1_000_000) switch
+    {
+        < 120 and var seconds => $"{seconds} s",
+        < 7200 and var seconds => $"{seconds / 60} min",
+        < 172_800 and var seconds => $"{seconds / 3600} h",
+        var seconds => $"{seconds / 86_400} days",
+    };
+
+    private Consequence[] DescribeLossOfAllSlots() => copies.State.ServingPrimary is { Copy.Slots: [_, ..] slots }
+        ? [new Consequence(DataTopic, $"lose {DatabaseCopyFormatter.FormatSlots(slots)}", IsHarmful: true)]
+        : [];
+
+    private string? WhyNotStreaming(NodeSet nodes) => nodes.Select(copies.SummarizeCopy)
+        .Where(copy => copy.Phase != CopyPhase.Streaming)
+        .Select(copy => $"the copy on {copy.Node} does not stream: it is {copy.Activity}").FirstOrDefault();
+
+    private string NameOf(NodeId node) => now.Configuration.NameOf(node);
+
+    private string FormatNodes(NodeSet nodes) => NameOf(nodes.Lowest) + (nodes.Count > 1 ? " and others" : "");
+}

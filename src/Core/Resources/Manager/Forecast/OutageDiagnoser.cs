@@ -1,0 +1,209 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>Why a service would be lost. It omits the service's id, so that equal diagnoses can be merged.</summary>
+internal sealed record Diagnosis(OutageCause Cause, string Reason, string Remedy)
+{
+    /// <summary>The placeholder for the service's id in a remedy.</summary>
+    public const string ServicePlaceholder = "RESOURCE";
+}
+
+/// <summary>
+/// Explains the losses that a forecast has found; it does not decide what is lost. Among several causes it names the
+/// first that a recovery would run into. Among several nodes it names one that a command would make available.
+/// </summary>
+/// <param name="after">The stable situation after the failure.</param>
+/// <param name="isLost">By group: whether it is lost.</param>
+internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[] isLost, RecoveryReadiness readiness)
+{
+    private const string ServicePlaceholder = Diagnosis.ServicePlaceholder;
+    private const int MaxBansListed = 3;
+
+    private ScheduleExplainer Explainer => field ??= ScheduleExplainer.Explain(after);
+
+    private ClusterConfiguration Cluster => after.Configuration;
+
+    private NodeSet Absent => Cluster.AllNodes - after.Members - failedNode;
+
+    /// <summary>Returns the cause that prevents every recovery; null if there is none.</summary>
+    public Diagnosis? DiagnoseCluster(NodeSet survivors)
+    {
+        var properties = Cluster.Properties;
+        var hasQuorum = after.Quorum.WouldHaveQuorum(Cluster, survivors);
+        var actsAnyway = properties is { NoQuorumPolicy: NoQuorumPolicy.Ignore, FencingEnabled: false }
+            && survivors.Overlaps(Cluster.MemberNodes);
+        if (!hasQuorum && !actsAnyway) return DiagnoseQuorum(survivors);
+        if (properties.MaintenanceMode)
+            return new(
+                OutageCause.Maintenance, "the cluster is in maintenance mode",
+                $"run '{properties.EndMaintenanceCommand}'");
+        return properties.FencingEnabled && !after.KnownOff.Contains(failedNode) ? DiagnoseFencing(survivors) : null;
+    }
+
+    /// <summary>Returns why the group is lost.</summary>
+    /// <param name="isDown">False if the group runs, and only lacks a primary.</param>
+    public Diagnosis DiagnoseGroup(ResourceGroup group, bool isDown)
+    {
+        if (!after.IsManaged[group.Index])
+            return new(OutageCause.Maintenance, "it is unmanaged", group.IsUnderMaintenance
+                ? $"run 'ocf resource update {ServicePlaceholder} meta maintenance=false'"
+                : $"run 'ocf resource manage {ServicePlaceholder}'");
+        if (QuorumScopeRules.HasLostZoneQuorum(group, after))
+            return new(
+                OutageCause.ZoneQuorum, $"the zone {group.QuorumScope} would lose its quorum",
+                "start the absent nodes of that zone, or add one");
+        if (after.FindMissingTicket(group, forPromotion: !isDown) is { } ticket)
+            return new(
+                OutageCause.Ticket, $"this cluster does not hold the ticket {ticket}",
+                $"if no other site holds it, run 'ocf ticket grant {ticket}'");
+        if (GetDependencies(group, Cluster).FirstOrDefault(each => IsCauseFor(each, group)) is { } needed)
+            return new(OutageCause.Dependency, $"it depends on {needed.Id}", $"keep {needed.Id} available");
+        return (isDown ? null : DiagnoseReplicas(group)) ?? DiagnosePlacement(group);
+    }
+
+    /// <summary>Returns the groups that the group depends on through a mandatory colocation or order.</summary>
+    public static IEnumerable<ResourceGroup> GetDependencies(ResourceGroup group, ClusterConfiguration cluster)
+    {
+        var colocatedWith = cluster.Colocations
+            .Where(colocation => colocation.Score >= Score.Infinity && group.Has(colocation.Dependent))
+            .Select(colocation => colocation.Primary);
+        var orderedAfter = cluster.Orders
+            .Where(order => order.Kind == OrderKind.Mandatory && group.Has(order.Then))
+            .Select(order => order.First);
+        return colocatedWith.Concat(orderedAfter)
+            .Select(cluster.FindGroupWith).Where(index => index >= 0).Select(index => cluster.Groups[index]);
+    }
+
+    private Diagnosis DiagnoseQuorum(NodeSet survivors)
+    {
+        var absent = Cluster.MemberNodes - survivors - failedNode;
+        var remedy = absent.IsEmpty ? "add a node or an arbiter" : DescribeHowToBringBack(absent);
+        if (!survivors.Overlaps(Cluster.MemberNodes))
+            return new(OutageCause.Quorum, "no member would be left", absent.IsEmpty ? "add a node" : remedy);
+        // The default forecast knows of no failure of the witness. If it wins, only the witness's vote is missing.
+        var lacksOnlyWitness =
+            Cluster.Quorum.Witness is not null && default(Nodes.QuorumForecast).WouldHaveQuorum(Cluster, survivors);
+        return lacksOnlyWitness
+            ? new(
+                OutageCause.Quorum, "the others would need the arbiter or quorum disk, and cannot get its vote",
+                "repair it; 'ocf quorum' shows its state")
+            : new(OutageCause.Quorum, "the others would have no quorum", remedy);
+    }
+
+    private Diagnosis DiagnoseFencing(NodeSet survivors)
+    {
+        var name = Cluster.NameOf(failedNode);
+        var executors = survivors & Cluster.MemberNodes;
+        var unreliableDevices = Cluster.LevelsOf(failedNode).SelectMany(level => level.Devices)
+            .Where(device => readiness.SelectDeviceUsers(device, executors) != executors).Select(device => device.Id).Distinct().ToList();
+        return unreliableDevices.Count == 0
+            ? new(OutageCause.Fencing, $"no fence device can confirm that {name} is off", $"add one for {name}")
+            : new(
+                OutageCause.Fencing,
+                $"{name} could not be fenced, because the other members cannot rely on {string.Join(", ", unreliableDevices)}",
+                "repair the device, then run 'ocf fence device test' on each member");
+    }
+
+    /// <summary>
+    /// Whether the loss of a needed group explains this group's loss. It does not if the two need each other.
+    /// </summary>
+    private bool IsCauseFor(ResourceGroup needed, ResourceGroup group) =>
+        (isLost[needed.Index] || after.Table.RunningOn(needed.Members[0].Index).IsEmpty)
+        && !GetDependencies(needed, Cluster).Any(each => each.Index == group.Index);
+
+    /// <summary>Returns a diagnosis if no running instance of the group could be promoted; otherwise null.</summary>
+    private Diagnosis? DiagnoseReplicas(ResourceGroup group)
+    {
+        foreach (var resource in group.SiblingsIn(Cluster.Groups).Append(group).Select(each => each.Members[0].Index))
+        foreach (var node in after.Table.RunningOn(resource))
+            if (after.GetPromotionScore(resource, node) >= 0)
+                return null;
+        return new(
+            OutageCause.NoReplica, "no other instance has a promotion score that lets it take over",
+            "bring a replica up to date, or lift its promotion ban");
+    }
+
+    /// <summary>
+    /// Explains why no node takes the group. It looks first for a command or a fault on a member that the
+    /// configuration allows, and then at the scheduler's own reasons.
+    /// </summary>
+    private Diagnosis DiagnosePlacement(ResourceGroup group)
+    {
+        var allowed = NodeSet.Empty;
+        foreach (var node in Cluster.AllNodes - failedNode)
+            if (!Explainer.Schedule.GetBanReasonIfAvailable(group, node).IsConfigured)
+                allowed += node;
+        foreach (var node in allowed & after.Members)
+            if ((DiagnoseOperatorCommands(group, node) ?? DiagnoseNodeFaults(group, node)) is { } found)
+                return found;
+        var remedyPrefix = allowed.Overlaps(Absent) ? $"{DescribeHowToBringBack(allowed & Absent)}, or " : "";
+        var bans = after.Members.Select(node => Explainer.Schedule.GetBanReason(group, node).Kind);
+        if (bans.Contains(ReasonKind.InstanceLimit))
+            return new(
+                OutageCause.Capacity, "the other nodes have as many instances as one node may",
+                $"{remedyPrefix}raise clone-node-max or replicas-per-host");
+        if (bans.Contains(ReasonKind.Capacity))
+            return new(OutageCause.Capacity, "no other node has room for it", $"{remedyPrefix}add capacity");
+        if (bans.Contains(ReasonKind.None))
+            return new(
+                OutageCause.Constraint, "its constraints cannot be met on the other nodes",
+                $"{remedyPrefix}relax them; see 'ocf why {ServicePlaceholder}'");
+        var reasons = Explainer.ExplainBans(group, after.Members).Take(MaxBansListed).Prepend("no other member may run it");
+        return new(OutageCause.Constraint, string.Join("; ", reasons), $"{remedyPrefix}allow it on another node");
+    }
+
+    private Diagnosis? DiagnoseOperatorCommands(ResourceGroup group, NodeId node)
+    {
+        var name = Cluster.NameOf(node);
+        if (Explainer.Schedule.GetBanReasonIfAvailable(group, node).Kind == ReasonKind.OperatorBan)
+            return new(
+                OutageCause.Ban, $"it is banned from {FormatNodes(after.Banned[group.Index] & after.Members)}",
+                $"run 'ocf resource unmove {ServicePlaceholder}'");
+        return Explainer.Schedule.Input.Nodes[node.Index].Ban switch
+        {
+            ReasonKind.Locked => new(OutageCause.Standby, $"{name} is locked", $"run 'ocf node unlock {name}'"),
+            ReasonKind.Standby => new(OutageCause.Standby, $"{name} is in standby", $"run 'ocf node unstandby {name}'"),
+            ReasonKind.Maintenance =>
+                new(OutageCause.Maintenance, $"{name} is in maintenance", $"run 'ocf node unmaintenance {name}'"),
+            _ => null,
+        };
+    }
+
+    private Diagnosis? DiagnoseNodeFaults(ResourceGroup group, NodeId node)
+    {
+        var name = Cluster.NameOf(node);
+        foreach (var (index, id) in group.Members.Select(each => (each.Index, each.Id)))
+        {
+            var status = after.Table[node, index];
+            if (status is { Ban: not ResourceBan.None, Failed.ExitCode: AgentVerdict.NotInstalled })
+                return new(
+                    OutageCause.MissingAgent, $"the agent of {id}, or a program that it needs, is missing on {name}",
+                    $"install it, then run 'ocf resource refresh {id}'");
+            if (readiness.WouldRefuse(new PlannedAction(index, node, AgentAction.Start)))
+                return new(
+                    OutageCause.Fencing,
+                    $"{name} {(readiness.WithoutLease.Contains(node) ? "cannot use its watchdog" : "is not unfenced")}",
+                    $"see the warnings of 'ocf status' on {name}");
+            if (Explainer.Schedule.GetBanReasonIfAvailable(group, node) == new Reason(ReasonKind.Failures, id)
+                || status.Demands is OnFail.Stop or OnFail.Block || status.State == ResourceState.StopFailed)
+                return CreateFailureDiagnosis(id, $"{id} has failed on {name}");
+        }
+
+        if (Explainer.Schedule.GetBanReason(group, node).Kind != ReasonKind.StandbyByFailure) return null;
+        var culprit = Cluster.Resources.First(each => after.Table[node, each.Index].Demands == OnFail.Standby).Id;
+        return CreateFailureDiagnosis(culprit, $"{name} is in standby after a failure of {culprit}");
+
+        static Diagnosis CreateFailureDiagnosis(string id, string reason) =>
+            new(OutageCause.Failures, reason, $"fix the cause, then run 'ocf resource cleanup {id}'");
+    }
+
+    private string DescribeHowToBringBack(NodeSet nodes) => readiness.DeclaredLost.Contains(nodes)
+        ? $"replace {FormatNodes(nodes)}, with no data directory from before the recovery"
+        : $"start {FormatNodes(nodes - readiness.DeclaredLost)}";
+
+    private string FormatNodes(NodeSet nodes) => string.Join(", ", nodes.Select(Cluster.NameOf));
+}

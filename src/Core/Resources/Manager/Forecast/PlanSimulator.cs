@@ -1,0 +1,237 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Simulates the planner, for example after an operator's command. It makes one plan after another, and treats each
+/// step as done as soon as it is planned. No action is sent.
+/// </summary>
+internal static class PlanSimulator
+{
+    /// <summary>The limit on rounds. More would mean that the planner is in a cycle.</summary>
+    private const int MaxRounds = 1000;
+
+    /// <summary>
+    /// Returns the situation just after a command such as a restart or a cleanup. Modifies the table in place.
+    /// </summary>
+    public static Situation ApplyResourceCommand(OperatorActionKind command, string subject, in Situation situation)
+    {
+        if (command.Subject != OperatorSubject.Resource) return situation;
+        var groups = situation.Configuration.Groups;
+        var table = situation.Table;
+        var bans = situation.FailedBefore?.ToArray();
+        var clearsFailures = command.Action is OperatorAction.Cleanup or OperatorAction.Refresh;
+        foreach (var resource in command.GetTargetResources(subject, situation.Configuration).Select(node => node.Index))
+        {
+            if (command.Action == OperatorAction.Restart)
+                foreach (var node in table.RunningOn(resource))
+                    table.Set(node, resource, table[node, resource] with { Demands = OnFail.Restart });
+            if (!clearsFailures) continue;
+            ClearFailures(table, resource, situation.Members);
+            if (bans is not null) bans[resource] = NodeSet.Empty;
+        }
+
+        return situation with
+        {
+            Locks = clearsFailures ? [.. situation.Locks.Where(held => !groups[held.Group].Has(subject))] : situation.Locks,
+            FailedBefore = bans,
+        };
+    }
+
+    /// <summary>
+    /// Returns the situation with the operators' decisions (standby, moves, bans and so on) in force.
+    /// </summary>
+    public static Situation ApplyDecisions(OperatorState decisions, in Situation situation)
+    {
+        var groups = situation.Configuration.Groups;
+        return situation with
+        {
+            Standby = decisions.Emptied, Locked = decisions.Locked, Maintenance = decisions.Maintenance,
+            IsWanted = [.. groups.Select(decisions.IsWanted)],
+            EnabledMemberCounts = [.. groups.Select(decisions.CountEnabledMembers)],
+            IsManaged = [.. groups.Select(decisions.IsManaged)],
+            Preferred = [.. groups.Select(decisions.PreferredNode)],
+            Banned = [.. groups.Select(each => decisions.WordOn(each.Id).Banned)],
+        };
+    }
+
+    /// <summary>
+    /// Plans until the situation is stable, and modifies its table in place. The enumeration is lazy: each element is
+    /// the situation after a round, and costs at most one plan.
+    /// </summary>
+    /// <param name="onPlanned">Receives each plan that has actions, before they are treated as done.</param>
+    /// <param name="isRefused">Selects the steps that their node would refuse.</param>
+    internal static IEnumerable<Situation> RunRounds(
+        Situation situation, Action<Situation, Plan> onPlanned, Predicate<PlannedAction>? isRefused = null)
+    {
+        Invariant.That(situation.Members.Contains(situation.Reported));
+        var lastTargets = situation.LastTargets.ToArray();
+        var plan = new Plan(situation.Configuration.Groups.Count);
+        var scores = situation.PromotionScores?.Clone() as int?[,]
+            ?? new int?[situation.Configuration.Resources.Count, situation.Configuration.Nodes.Count];
+        situation = situation with
+        {
+            Pending = new PendingAction?[situation.Pending.Count], LastTargets = lastTargets, PromotionScores = scores,
+            IsRegrouping = false, Orphans = [.. situation.Orphans.Where(each => !each.IsBusy)],
+        };
+        var isOnSchedule = false;
+        for (var round = 0; round < MaxRounds; round++)
+        {
+            // A coordinator keeps its schedule while all goes as planned, and a new one may break ties differently.
+            if (!isOnSchedule || plan.Actions.Count == 0)
+            {
+                situation = situation with { Locks = PlacementLock.PredictLocks(situation) };
+                Planner.Make(situation, plan);
+            }
+
+            for (var i = 0; i < lastTargets.Length; i++) lastTargets[i] = plan.Targets[i] ?? lastTargets[i];
+            if (isRefused is not null) plan.Actions.RemoveAll(isRefused);
+            var endedOrphans = PlanOrphanStops(situation, plan);
+            situation.PreviousOrder?.RemoveWaitingActions(plan.Actions, isStopping: static _ => false);
+            if (plan.Actions.Count == 0 && endedOrphans.Length == 0) break;
+            // The batch limit costs extra rounds, so it is applied only while many rounds are left.
+            if (round < MaxRounds / 2) ApplyBatchLimit(situation, plan.Actions);
+            if (plan.Actions.Count > 0) onPlanned(situation, plan);
+            var done = plan.Actions.ToArray();
+            foreach (var step in done)
+            {
+                CompleteAction(situation.Table, step.Node, step.Resource, step.Action);
+                AssumePromotionScore(situation.Configuration, scores, step);
+                if (step.Action == AgentAction.Promote) situation = AdvanceDatabaseRestart(situation, step.Resource);
+            }
+
+            isOnSchedule = situation.Orphans.Count == 0 && plan.Scheduled?.TryAdvance(done) == true;
+            if (endedOrphans.Length > 0) situation = situation with { Orphans = [.. situation.Orphans.Except(endedOrphans)] };
+            yield return situation;
+        }
+
+        yield return situation;
+    }
+
+    /// <summary>
+    /// Holds back the steps that wait for an orphan (a deleted resource that still runs), as the coordinator does.
+    /// </summary>
+    /// <returns>The orphans whose stop is due.</returns>
+    private static Orphan[] PlanOrphanStops(in Situation situation, Plan plan)
+    {
+        if (situation.Orphans.Count == 0 || plan.Scheduled is null) return [];
+        var orphans = new OrphanStopPlanner(situation, plan);
+        orphans.RemoveStepsWaitingForOrphans();
+        orphans.BreakCycle();
+        return [.. orphans.GetDueOrphans()];
+    }
+
+    /// <summary>
+    /// Applies <c>batch-limit</c> if a unique clone is involved. A stopped instance replaces one that is still
+    /// stopping, unless the limit delays its start until that one is free. In other cases the limit affects only the
+    /// timing, and applying it would cost extra rounds.
+    /// </summary>
+    private static void ApplyBatchLimit(in Situation situation, List<PlannedAction> actions)
+    {
+        var limit = situation.Configuration.Properties.BatchLimit;
+        var resources = situation.Configuration.Resources;
+        if (limit == 0 || actions.Count <= limit) return;
+        if (actions.TrueForAll(each => resources[each.Resource].Instance is null)) return;
+        var batch = new ActionLimits(situation.Configuration, situation.Table).PrioritizeStops(actions).GetRange(0, limit);
+        actions.RemoveAll(each => !batch.Contains(each));
+    }
+
+    /// <summary>
+    /// Assumes a promotion score for an instance that was started or demoted, since only its agent knows the real one.
+    /// It gets the score of the weakest promotable instance. A negative score, which is a refusal, is kept.
+    /// </summary>
+    private static void AssumePromotionScore(ClusterConfiguration configuration, int?[,] scores, PlannedAction done)
+    {
+        var resource = configuration.Resources[done.Resource];
+        var nodeIndex = done.Node.Index;
+        if (!resource.IsPromotable || done.Action is not (AgentAction.Start or AgentAction.Demote)) return;
+        var peerScores = from peer in configuration.Resources
+            where peer.Index == resource.Index || (resource.Instance is { Owner.Id: var id } && peer.Instance?.Owner.Id == id)
+            from peerNodeIndex in Enumerable.Range(0, configuration.Nodes.Count)
+            select scores[peer.Index, peerNodeIndex];
+        if (scores[resource.Index, nodeIndex] is < 0) return;
+        scores[resource.Index, nodeIndex] = peerScores.Where(score => score > 0).Min() ?? 1;
+    }
+
+    /// <summary>
+    /// Advances a database restart after a promotion: the election ends the stage in which the primary must step down.
+    /// </summary>
+    private static Situation AdvanceDatabaseRestart(in Situation situation, int resource)
+    {
+        if (situation.Databases?[resource] is not { Record.Procedure.Stage: DatabaseStage.Switching } state) return situation;
+        var databases = situation.Databases.ToArray();
+        databases[resource] = state with { Record = state.Record.WithStage(DatabaseStage.Following) };
+        return situation with { Databases = databases };
+    }
+
+    /// <summary>Returns a copy of the table in which all actions in progress have succeeded.</summary>
+    internal static ResourceTable CompletePendingActions(in Situation situation)
+    {
+        var table = new ResourceTable(situation.Configuration);
+        var resourceCount = situation.Configuration.Resources.Count;
+        Invariant.That(situation.Pending.Count >= resourceCount);
+        foreach (var node in situation.Members)
+        for (var i = 0; i < resourceCount; i++)
+        {
+            var status = situation.Table[node, i];
+            var settled = status is { IsFailedPrimary: true, State: ResourceState.Demoting }
+                ? GetStatusAfterSuccess(status, AgentAction.Demote)
+                : status with { State = GetStateAfterTransition(status.State) };
+            table.Set(node, i, settled);
+        }
+
+        // Pending has an equal number of consecutive slots for each resource.
+        for (var i = 0; i < situation.Pending.Count; i++)
+        {
+            if (situation.Pending[i] is not { } pending) continue;
+            var slotsPerResource = situation.Pending.Count / resourceCount;
+            CompleteAction(table, pending.Node, i / slotsPerResource, pending.Action);
+        }
+
+        return table;
+    }
+
+    private static ResourceState GetStateAfterTransition(ResourceState state) => state switch
+    {
+        ResourceState.Starting or ResourceState.Demoting => ResourceState.Started,
+        ResourceState.Stopping => ResourceState.Stopped,
+        ResourceState.Promoting => ResourceState.Promoted,
+        ResourceState.Departing => ResourceState.Departed,
+        _ => state,
+    };
+
+    private static void ClearFailures(ResourceTable table, int resource, NodeSet nodes)
+    {
+        foreach (var node in nodes)
+            table.Set(
+                node, resource,
+                table[node, resource] with { FailCount = 0, Ban = ResourceBan.None, Demands = OnFail.Ignore });
+        Invariant.That(table.FailedOn(resource).IsEmpty);
+    }
+
+    private static void CompleteAction(ResourceTable table, NodeId node, int resource, AgentAction action) =>
+        table.Set(node, resource, GetStatusAfterSuccess(table[node, resource], action));
+
+    /// <summary>Returns the status that an instance has once the action has succeeded.</summary>
+    internal static ResourceStatus GetStatusAfterSuccess(ResourceStatus status, AgentAction action)
+    {
+        var state = action switch
+        {
+            AgentAction.Demote when status.IsFailedPrimary || status.State == ResourceState.Failed =>
+                ResourceState.Failed,
+            AgentAction.Start or AgentAction.Demote or AgentAction.MigrateFrom => ResourceState.Started,
+            AgentAction.Stop or AgentAction.Monitor => ResourceState.Stopped,
+            AgentAction.Expect => ResourceState.Expected,
+            AgentAction.MigrateTo => ResourceState.Departed,
+            AgentAction.Promote => ResourceState.Promoted,
+            _ => status.State,
+        };
+        return status with
+        {
+            State = state, Demands = AgentVerdict.GetRemainingRecovery(action, status.Demands),
+            IsFailedPrimary = status.IsFailedPrimary && action == AgentAction.Notify,
+        };
+    }
+}

@@ -1,0 +1,175 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Tracks the preconditions of a recovery that the planner takes for granted: fence devices that work, and members that
+/// accept a start. The survival forecast uses them. Members report only after a client has asked for that forecast, so
+/// a cluster that is not monitored sends nothing.
+/// </summary>
+internal sealed class RecoveryReadiness(ManagerView view)
+{
+    // By device id. Failed: the members whose last check failed. Unproven: those without a good check since a new
+    // failure.
+    private readonly SortedDictionary<string, (NodeSet Failed, NodeSet Unproven)> _devices =
+        new(StringComparer.Ordinal);
+
+    private ReadinessReport _ownReport = new(ViewId.None, LacksLease: false, LacksStorage: false);
+    private NodeSet _declaredLost;
+    private bool _lacksLease;
+
+    // Whether this node's self-fencing is not ready, which is reported like a missing lease.
+    private bool _isSelfFencingUnready;
+
+    // On the coordinator: the members that have reported in the view, and when to ask the others again.
+    private (ViewId View, NodeSet Reported, Instant AskAgainAt) _poll;
+
+    /// <summary>A counter that grows with each change, so that a forecast can detect that it is outdated.</summary>
+    public long Version { get; private set; }
+
+    /// <summary>The members that lack a watchdog lease, and so refuse every start.</summary>
+    public NodeSet WithoutLease { get; private set; }
+
+    /// <summary>The members whose storage access is not open, and so refuse resources that need unfencing.</summary>
+    public NodeSet WithoutStorage { get; private set; }
+
+    /// <summary>The members that reach the witness, and would be refused its vote.</summary>
+    public NodeSet WithoutVote { get; private set; }
+
+    /// <summary>
+    /// The nodes that a recovery has declared lost, and that are not known to be back. With their old data they would
+    /// stand down, or form a second cluster, so no remedy may simply start them. A pair keeps its votes in a recovery.
+    /// </summary>
+    public NodeSet DeclaredLost => (_declaredLost & view.Configuration.MemberNodes)
+        .Where(node =>
+            PairRules.RecoveryKeepsVotes(view.Configuration) || view.Configuration.Nodes[node.Index].Votes == 0);
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case Started started:
+                _declaredLost = started.Generation?.Lost ?? NodeSet.Empty;
+                break;
+            case QuorumDecided:
+                _declaredLost -= view.Members;
+                break;
+            case VoteOutlookChanged outlook:
+                UpdateOwnReport(_ownReport with { LacksVote = outlook.IsRefused }, effects);
+                break;
+            case DeviceCheckEnded check:
+                OnDeviceChecked(check);
+                break;
+            case LeaseChanged lease:
+                OnLeaseChanged(lease, effects);
+                break;
+            case SelfFencingChanged fencing:
+                OnSelfFencingChanged(fencing, effects);
+                break;
+            case StorageChanged storage:
+                UpdateOwnReport(_ownReport with { LacksStorage = storage.Access != StorageAccess.Open }, effects);
+                break;
+            case ReadinessWanted wanted when view.IsFromCoordinator(input.From, wanted.View):
+                UpdateOwnReport(_ownReport with { View = wanted.View }, effects);
+                break;
+            case ReadinessReport report when view.IsReportFor(input.From, report.View):
+                OnReport(input.From, report);
+                break;
+        }
+    }
+
+    private void OnLeaseChanged(LeaseChanged lease, Effects effects)
+    {
+        _lacksLease = !lease.IsHeld;
+        UpdateOwnReport(_ownReport with { LacksLease = _lacksLease || _isSelfFencingUnready }, effects);
+    }
+
+    private void OnSelfFencingChanged(SelfFencingChanged fencing, Effects effects)
+    {
+        _isSelfFencingUnready = !fencing.IsReady;
+        UpdateOwnReport(_ownReport with { LacksLease = _lacksLease || _isSelfFencingUnready }, effects);
+    }
+
+    /// <summary>
+    /// Returns true if all members have reported in this view. Otherwise asks the missing ones, at most once per token.
+    /// </summary>
+    public bool TryCollectReports(Instant now, Effects effects)
+    {
+        if (_poll.View != view.Id) _poll = (view.Id, NodeSet.Empty, now);
+        var missing = view.Members - _poll.Reported;
+        if (missing.IsEmpty) return true;
+        if (now < _poll.AskAgainAt) return false;
+        _poll.AskAgainAt = now + view.Configuration.Timing.Token;
+        effects.Send(missing, new ReadinessWanted(view.Id));
+        return false;
+    }
+
+    public void OnReconfigured()
+    {
+        foreach (var id in _devices.Keys.Except(view.Configuration.Fencing.Select(each => each.Id)).ToList())
+            _devices.Remove(id);
+    }
+
+    /// <summary>Whether the node would refuse that step, as <see cref="LocalResources.MayStart"/> does.</summary>
+    public bool WouldRefuse(PlannedAction step)
+    {
+        if (!step.Action.MayActivate()) return false;
+        if (WithoutLease.Contains(step.Node)) return true;
+        return WithoutStorage.Contains(step.Node) && view.Configuration.Resources[step.Resource].RequiresUnfencing;
+    }
+
+    /// <summary>Returns the given nodes that can use the device, as far as its checks show.</summary>
+    public NodeSet SelectDeviceUsers(FencingDevice device, NodeSet nodes) =>
+        nodes - _devices.GetValueOrDefault(device.Id).Unproven;
+
+    /// <summary>
+    /// Returns the target's fencing levels for which some member can use all devices. Levels with kdump are excluded,
+    /// because a dead node sends no crash dump.
+    /// </summary>
+    public IEnumerable<FencingLevel> GetWorkingLevels(NodeId target, NodeSet members) =>
+        from level in view.Configuration.LevelsOf(target)
+        let executors = (members & view.Configuration.MemberNodes) - target
+        where view.Configuration.WhyNoReset(level) is null && !level.Devices.Any(device => device.IsKdump)
+            && AgentScopes.ExplainInsufficientLevel(view.Configuration, level) is null
+            && !level.Devices.Aggregate(executors, (usable, device) => SelectDeviceUsers(device, usable)).IsEmpty
+        select level;
+
+    public bool IsAwaitingFirstCheck(FencingDevice device) => device.IsShared && !_devices.ContainsKey(device.Id);
+
+    private void OnReport(NodeId from, ReadinessReport report)
+    {
+        _poll.Reported += from;
+        WithoutLease = report.LacksLease ? WithoutLease + from : WithoutLease - from;
+        WithoutStorage = report.LacksStorage ? WithoutStorage + from : WithoutStorage - from;
+        WithoutVote = report.LacksVote ? WithoutVote + from : WithoutVote - from;
+        Version++;
+    }
+
+    /// <summary>
+    /// Records a device check. Members check in turn, so a dead device would keep its old good results for many
+    /// minutes. A new failure therefore voids them all.
+    /// </summary>
+    private void OnDeviceChecked(DeviceCheckEnded check)
+    {
+        var isKnown = _devices.TryGetValue(check.Device, out var previous);
+        var failed = check.Works ? previous.Failed - check.By : previous.Failed + check.By;
+        NodeSet unproven;
+        if (failed.IsEmpty) unproven = NodeSet.Empty;
+        else if (check.Works) unproven = previous.Unproven - check.By;
+        else if (failed == previous.Failed) unproven = previous.Unproven;
+        else unproven = NodeSet.FirstNodes(NodeSet.Capacity); // A new failure: all nodes.
+        _devices[check.Device] = (failed, unproven);
+        if (!isKnown || unproven != previous.Unproven) Version++;
+    }
+
+    /// <summary>Stores this node's report, and sends it if the coordinator has asked for it in this view.</summary>
+    private void UpdateOwnReport(ReadinessReport report, Effects effects)
+    {
+        _ownReport = report;
+        if (view.Current is { Level: < FeatureLevel.MemberWarnings }) report = report with { LacksVote = false };
+        if (report.View == view.Current?.Id) effects.Send(view.Coordinator, report);
+    }
+}

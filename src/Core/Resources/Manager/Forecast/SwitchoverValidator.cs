@@ -1,0 +1,165 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Decides whether a switchover or a forced promotion is to be tried. The safety of writes does not depend on this
+/// check, since a database's agent verifies its copy itself. It only spares clients an interruption that would be long
+/// or futile.
+/// </summary>
+internal sealed class SwitchoverValidator(Situation situation, OperatorState decisions, OperatorAction action, string groupId)
+{
+    private readonly ResourceGroup _group = situation.Configuration.Groups[situation.Configuration.FindGroup(groupId)];
+
+    /// <summary>The copies of the group's database; null if the group has no database under Ocf's own agent.</summary>
+    public DatabaseCopies? Copies => field ??= DatabaseCopies.Create(_group, situation);
+
+    /// <summary>The forced promotion; null unless the command forces the promotion of a database.</summary>
+    private ForcedPromotion? Promotion =>
+        action == OperatorAction.ForcePromote && Copies is { } copies ? new(situation.Configuration, copies) : null;
+
+    private NodeSet PrimaryNodes => situation.HomesOf(_group) & situation.Members;
+
+    public bool IsAlreadyPrimary(NodeId node) => _group.CloneOptions is { IsPromotable: true }
+        && PrimaryNodes == NodeSet.Of(node) && !decisions.WordOn(groupId).IsSwitchover;
+
+    /// <summary>
+    /// Returns the best standby that is not refused or, if there is none, the node whose refusal is the most
+    /// informative.
+    /// </summary>
+    public NodeId ChooseCandidate()
+    {
+        var index = _group.Members[0].Index;
+        // Best first (false sorts before true): not the primary, running, allowed to be synchronous, lacking the fewest
+        // slots, with the least lag, and with the highest promotion score.
+        var ranked = situation.Configuration.AllNodes.Select(node => node).OrderBy(PrimaryNodes.Contains)
+            .ThenBy(node => situation.Members.Contains(node) && situation.Table.RunningOn(index).Contains(node) ? 0 : 1)
+            .ThenBy(node => Copies?.Settings.IsNeverSync(NameOf(node)))
+            .ThenBy(node => Copies?.State.GetMissingSlots(node).Length)
+            .ThenBy(node => Copies?.SummarizeCopy(node).Lag ?? ulong.MaxValue)
+            .ThenByDescending(node => situation.GetPromotionScore(index, node)).ToList();
+        return ranked.FirstOrDefault(node => !PrimaryNodes.Contains(node) && WhyRefused(node) is null, ranked[0]);
+    }
+
+    /// <summary>
+    /// Returns why the command is refused; null if it is to be tried, or the node is already the primary.
+    /// </summary>
+    public string? WhyRefused(NodeId node)
+    {
+        var groupOverride = decisions.WordOn(groupId);
+        if (_group.CloneOptions is not { IsPromotable: true, PromotedMax: 1 })
+            return "it is no clone with one primary; use 'ocf resource move'";
+        // An earlier view may have accepted this very command.
+        if (groupOverride is { IsSwitchover: true, Moving: { } target })
+            return target == node ? null : $"a switchover to {NameOf(target)} is under way";
+        if (IsAlreadyPrimary(node)) return null;
+        if ((groupOverride.Preferred ?? groupOverride.Moving) is not null)
+            return $"it has been moved; 'ocf resource clear {groupId}' ends that";
+        if (groupOverride.Banned.Contains(node)) return $"it is banned from {NameOf(node)}; 'ocf resource clear {groupId}' ends that";
+        if (situation.StateFreshness != StateFreshness.Current) return "the replicated state is not current; see 'ocf status'";
+        var refusal = action == OperatorAction.ForcePromote ? WhyCannotForce(node) : WhyNotCandidate(node);
+        return refusal ?? WhyIneffective(node);
+    }
+
+    public DryRun Simulate(NodeId node) =>
+        DryRun.SimulateCommand(Promotion is null ? situation : BuildForcedSituation(node), decisions, action, node, [groupId]);
+
+    /// <summary>Returns the loss of data that forcing the node would cause; empty unless it would be forced.</summary>
+    public IEnumerable<Consequence> GetDataLoss(NodeId node) =>
+        PrimaryNodes.IsEmpty && Promotion is { } forced && forced.WhyRefused(node) is null
+            ? [new Consequence("data", forced.DescribeLoss(node), IsHarmful: true)]
+            : [];
+
+    /// <summary>Returns the loss of the logical replication slots that the node lacks; empty if it has all.</summary>
+    public IEnumerable<Consequence> GetSlotLoss(NodeId node) => Copies?.State.GetMissingSlots(node) is [_, ..] lost
+        ? [new Consequence("data", $"lose {DatabaseCopyFormatter.FormatSlots(lost)}, whose consumers then miss changes", IsHarmful: true)]
+        : [];
+
+    private string? WhyCannotForce(NodeId node)
+    {
+        if (Promotion is not { } forced) return $"only a database with the agent {DatabaseSettings.Agent} can be forced";
+        if (Copies is { State.Record.Procedure.HoldsElections: true, Procedure: { } procedure })
+            return $"its {procedure.Name} is under way; see 'ocf status'";
+        if (!PrimaryNodes.IsEmpty) return $"it has a primary on {NameOf(PrimaryNodes.Lowest)}; use 'ocf resource switchover'";
+        return forced.WhyRefused(node);
+    }
+
+    private string? WhyNotCandidate(NodeId node)
+    {
+        if (PrimaryNodes.IsEmpty) return "it has no primary; 'ocf status' shows what it waits for";
+        if (!situation.Members.Contains(node)) return $"{NameOf(node)} is no member";
+        if (((PrimaryNodes + node) & situation.Maintenance) is { IsEmpty: false } inMaintenance)
+            return $"{NameOf(inMaintenance.Lowest)} is in maintenance";
+        var runsStandby = _group.Members.Take(situation.GetEnabledMemberCount(_group))
+            .All(each => situation.Table[node, each.Index].State == ResourceState.Started);
+        if (!runsStandby) return $"no standby runs on {NameOf(node)}; see 'ocf why {groupId}'";
+        if (Copies is not { Settings.MaxLagBytes: var maxLagBytes } copies) return null;
+        return copies.SummarizeCopy(node) switch
+        {
+            { Lag: null } copy => $"the copy on {copy.Node} does not stream: it is {copy.Activity}",
+            { Lag: { } lag } copy when lag > maxLagBytes =>
+                $"the copy on {copy.Node} lags by {DatabaseCopyFormatter.FormatSize(lag)}, and the limit is {DatabaseCopyFormatter.FormatSize(maxLagBytes)}",
+            _ => null,
+        };
+    }
+
+    /// <summary>
+    /// Returns why the node would not get or keep the role; null if it would. A forced copy need not keep it, since
+    /// handing it on loses nothing more.
+    /// </summary>
+    private string? WhyIneffective(NodeId node)
+    {
+        var after = Simulate(node).After;
+        if (MoveValidator.WhyNotMoved(after, groupId, node, isAway: false) is { } why) return why;
+        if (action == OperatorAction.ForcePromote || !after.Quorate) return null;
+        // A switchover leaves no preference behind, so check that the node keeps the role without one.
+        var later = WithDatabaseState(PlanSimulator.ApplyDecisions(decisions, after), state => GetStateAfterSwitchover(state, node));
+        if (DryRun.SimulateSituation(later).After.HomesOf(_group).Contains(node)) return null;
+        return situation.Unsteady.Contains(node)
+            ? $"{NameOf(node)} is degraded, has a full disk, or was fenced repeatedly, so it would not keep the role"
+            : $"its scores would take the role from {NameOf(node)} again; change them, or use 'ocf resource move'";
+    }
+
+    /// <summary>
+    /// Returns the state after the switchover, with the previous primary streaming from the new one. Only then does it
+    /// compete for the role.
+    /// </summary>
+    private static DatabaseState GetStateAfterSwitchover(DatabaseState state, NodeId primary)
+    {
+        if (state.ServingPrimary is not { } previous) return state;
+        var asStandby =
+            previous with { Copy = previous.Copy with { Server = ServerState.Standby, IsStreaming = true } };
+        var otherAwaited = state.Record.Rule.Awaited.Where(copy => copy.Node != primary);
+        return state.With(asStandby) with
+        {
+            Record = state.Record with
+            {
+                Primary = state.ReportOf(primary)?.Name,
+                Rule = SyncRule.Awaiting([previous.Name, .. otherAwaited]),
+            },
+        };
+    }
+
+    /// <summary>
+    /// Returns the situation in which the node is forced. A dry run normally treats a promotion in progress as
+    /// successful, but this command exists for one that fails, so it is undone here.
+    /// </summary>
+    private Situation BuildForcedSituation(NodeId node)
+    {
+        var table = PlanSimulator.CompletePendingActions(situation);
+        foreach (var index in _group.Members.Select(each => each.Index))
+        foreach (var candidate in table.In(index, ResourceState.Promoted) - PrimaryNodes)
+            table.Set(candidate, index, table[candidate, index] with { State = ResourceState.Started });
+        var declined = situation with { Table = table, Pending = new PendingAction?[situation.Pending.Count] };
+        return WithDatabaseState(declined, state => state with { Record = state.Record.WithForcedNode(node) });
+    }
+
+    private Situation WithDatabaseState(Situation before, Func<DatabaseState, DatabaseState> change)
+    {
+        if (Copies is not { } copies || before.Databases?.ToArray() is not { } databases) return before;
+        databases[situation.Configuration.FindResource(copies.Id)] = change(copies.State);
+        return before with { Databases = databases };
+    }
+
+    private string NameOf(NodeId node) => situation.Configuration.NameOf(node);
+}

@@ -1,0 +1,142 @@
+using Ocf.Configuration;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Predicts how well this site could run the resources of one arbitrated ticket, whether or not it holds the ticket.
+/// A <see cref="TicketBinding"/> ties one resource to the ticket; a resource is "missing" if it does not run.
+/// </summary>
+/// <param name="plan">The plan that was made from <c>now</c>.</param>
+internal sealed class TicketForecast(string ticket, Situation situation, Plan plan)
+{
+    private readonly TicketBinding[] _bindings =
+        [.. TicketBinding.ListAll(situation.Configuration).Where(each => each.Ticket == ticket)];
+
+    /// <summary>The sum of the fail counts of its resources.</summary>
+    public long FailCountSum => _bindings.Sum(
+        each => situation.Members.Select(node => (long)situation.Table[node, each.Resource.Index].FailCount).Sum());
+
+    /// <summary>Whether a loss of quorum leaves none of its resources active.</summary>
+    public bool StopsWithoutQuorum => !Array.Exists(_bindings, each => IsRunning(each, situation.Table))
+        || (!IsPinned && Cluster.Properties.NoQuorumPolicy is not (NoQuorumPolicy.Freeze or NoQuorumPolicy.Ignore));
+
+    private ClusterConfiguration Cluster => situation.Configuration;
+
+    /// <summary>
+    /// Whether the ticket must stay at this site: an operator is working on it, the cluster file makes a resource wait
+    /// for an operator, or the site could not release the ticket. In the last case a handover would only stop what
+    /// still runs.
+    /// </summary>
+    private bool IsPinned => Cluster.Properties.MaintenanceMode || Cluster.Properties.StopAllResources
+        || situation.Maintenance.Overlaps(situation.Members) || !(plan.Fence | plan.NotKnownOff).IsEmpty
+        || _bindings.Select(GroupOf).Any(NeedsOperator);
+
+    private bool NeedsOperator(ResourceGroup group) => !situation.IsManaged[group.Index]
+        || plan.Obstacles[group.Index].Kind is ObstacleKind.StopFailed or ObstacleKind.Blocked or ObstacleKind.KeptDown
+            or ObstacleKind.RunsTwice or ObstacleKind.RanTwice or ObstacleKind.ShutdownLock;
+
+    /// <summary>Returns how well this site serves the ticket, or would.</summary>
+    /// <param name="keepsFailing">If true, the planner's next attempt is not assumed to succeed.</param>
+    public TicketUse Evaluate(bool keepsFailing)
+    {
+        var missingNow = FindMissing(situation.Table);
+        var isServing = !missingNow.Exists(IsEnabled);
+        // What would be missing if this site held the arbitrated tickets.
+        var missing = isServing ? missingNow : PredictMissing(situation, Cluster.ArbitratedTickets.Select(each => each.Id));
+
+        // A resource may need two tickets, and the resources of two tickets may exclude each other.
+        if (!isServing && missing.Count > 0 && Cluster.ArbitratedTickets.Count > 1)
+        {
+            var missingWithThisTicketOnly = PredictMissing(situation, [ticket]);
+            if (missingWithThisTicketOnly.Count < missing.Count) missing = missingWithThisTicketOnly;
+        }
+
+        // While probes are pending, no resource is blamed and the ticket stays.
+        if (missing.Count > 0 && Array.Exists(plan.Obstacles, each => each.Kind == ObstacleKind.WaitsForProbe))
+            return new TicketUse(ticket, GetShortfall(missing), IsServing: isServing);
+        var mayMove = !isServing && !IsPinned && situation.Tickets.Any(each => each.Id == ticket);
+
+        // The forecast assumes that each start succeeds, so a resource that keeps failing is counted separately.
+        if (!missing.Exists(IsEnabled) && keepsFailing && missingNow.Find(IsEnabled) is { } failing)
+            return new TicketUse(ticket, missing.Count + 1, failing.Resource.Id, MayMove: mayMove);
+
+        var shortfall = GetShortfall(missing);
+        var blamed = missing.Find(IsEnabled) ?? missing.FirstOrDefault();
+        var shouldMove = mayMove && missing.Exists(IsEnabled) && FailsRegardlessOfCommands();
+        return new TicketUse(ticket, shortfall, blamed?.Resource.Id ?? "", isServing, shouldMove);
+    }
+
+    private static string GetResourceOrCloneId(TicketBinding binding) => binding.Resource.Instance?.Owner.Id ?? binding.Resource.Id;
+
+    /// <summary>
+    /// Returns the number of missing resources, or <c>Unusable</c> if all are missing. A site with an unpromoted
+    /// instance stays usable as a last resort, because the agent may report a score only once its site has the ticket.
+    /// </summary>
+    private int GetShortfall(List<TicketBinding> missing)
+    {
+        var areAllMissing = missing.Count > 0 && missing.Count == _bindings.DistinctBy(GetResourceOrCloneId).Count();
+        var isUnusable = areAllMissing && (IsPinned || !missing.Exists(HasRunningInstance));
+        return isUnusable ? TicketUse.Unusable : Math.Min(missing.Count, TicketUse.Unusable - 1);
+    }
+
+    private bool HasRunningInstance(TicketBinding binding) =>
+        IsEnabled(binding) && !situation.Table.RunningOn(binding.Resource.Index).IsEmpty;
+
+    /// <summary>
+    /// Whether a resource would be missing even with all groups enabled and managed. An operator who stops a dependency
+    /// of the service does not want it moved to another site.
+    /// </summary>
+    private bool FailsRegardlessOfCommands()
+    {
+        var allTrue = Cluster.Groups.Select(_ => true).ToArray();
+        var unrestricted = situation with
+        {
+            IsWanted = allTrue, IsManaged = allTrue, EnabledMemberCounts = [.. Cluster.Groups.Select(each => each.Members.Count)],
+        };
+        return PredictMissing(unrestricted, Cluster.Tickets.Select(each => each.Ticket)).Exists(IsEnabled);
+    }
+
+    /// <summary>Returns the resources that would still be missing if this site also held the given tickets.</summary>
+    private List<TicketBinding> PredictMissing(Situation start, IEnumerable<string> grantedTickets)
+    {
+        var next = start with
+        {
+            Table = PlanSimulator.CompletePendingActions(start), PendingTickets = [],
+            Tickets = [.. grantedTickets.Select(id => new TicketState(id, Granted: true, Standby: false))
+                .UnionBy(situation.Tickets, each => each.Id)],
+        };
+        return FindMissing(PlanSimulator.RunRounds(next, static (_, _) => { }).Last().Table);
+    }
+
+    /// <summary>
+    /// Returns one binding for each resource that does not run. A clone runs if one of its instances does.
+    /// </summary>
+    private List<TicketBinding> FindMissing(ResourceTable table) =>
+    [
+        .. from binding in _bindings
+           group binding by GetResourceOrCloneId(binding) into instances
+           where !instances.Any(each => IsRunning(each, table))
+           select instances.First(),
+    ];
+
+    /// <summary>Whether the resource runs on a member, and is promoted if it is meant to be.</summary>
+    private bool IsRunning(TicketBinding binding, ResourceTable table)
+    {
+        var mustBePromoted =
+            binding.IsPromotedOnly || (binding.Resource.IsPromotable && !GroupOf(binding).StaysUnpromoted);
+        var index = binding.Resource.Index;
+        return situation.Members.Overlaps(mustBePromoted ? table.In(index, ResourceState.Promoted) : table.RunningOn(index));
+    }
+
+    /// <summary>Whether the resource is meant to run in the role that needs the ticket.</summary>
+    private bool IsEnabled(TicketBinding binding)
+    {
+        var group = GroupOf(binding);
+        return situation.IsWanted[group.Index]
+            && binding.Resource.Index - group.Members[0].Index < situation.GetEnabledMemberCount(group)
+            && !(binding.IsPromotedOnly && group.StaysUnpromoted);
+    }
+
+    private ResourceGroup GroupOf(TicketBinding binding) => SchedulerModel.GetOrCreate(Cluster).GroupOf(binding.Resource.Index);
+}

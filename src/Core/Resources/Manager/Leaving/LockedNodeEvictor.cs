@@ -1,0 +1,103 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// On the coordinator, asks each locked member to leave once it runs nothing (paper 4.2.3; the lock of SA Forum's CLM).
+/// A member stays, as in standby, while the others need its vote: without quorum no operator could unlock it.
+/// </summary>
+/// <remarks>
+/// A locked node that starts is allowed to join, and is then asked to leave again. A node that was kept out could not
+/// distinguish a lock from a partition, and the members could not learn what it runs.
+/// </remarks>
+internal sealed class LockedNodeEvictor(ManagerView view, OperatorDecisions decisions, MemberReports reports)
+{
+    // The members that were asked to leave in this view.
+    private NodeSet _askedToLeave;
+
+    // The members that have answered the roll call; null while none is open.
+    private NodeSet? _rollCallReplies;
+    private ulong _rollCallNumber;
+
+    /// <summary>Whether a locked member has yet to leave, or a roll call for its leave is open.</summary>
+    public bool IsInProgress => !_askedToLeave.IsEmpty || _rollCallReplies is not null;
+
+    /// <summary>The locked members that have not been asked to leave yet.</summary>
+    public NodeSet PendingNodes => view.Configuration.Properties.MaintenanceMode
+        ? NodeSet.Empty
+        : (decisions.State.Locked & view.Members) - decisions.State.Maintenance - _askedToLeave;
+
+    public void Reset()
+    {
+        _askedToLeave = NodeSet.Empty;
+        _rollCallReplies = null;
+    }
+
+    /// <summary>
+    /// Asks a drained locked member to leave, after a roll call has shown that the rest keep their quorum. The first
+    /// call starts the roll call, and a later one evaluates the replies. A leave cannot be undone, so it is decided as
+    /// late as possible, and only for a lock that is known to be committed (scenario
+    /// <c>a-locked-node-leaves-only-when-it-runs-nothing</c>). The roll call is needed because the view does not show
+    /// which votes will remain (scenario <c>a-lock-does-not-count-on-a-member-that-has-just-died</c>).
+    /// </summary>
+    public void OnDrained(NodeId node, Effects effects)
+    {
+        Invariant.That(reports.AreComplete && PendingNodes.Contains(node));
+        var remaining = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _askedToLeave - node;
+        if (!view.Quorum.WouldHaveQuorum(view.Configuration, remaining) || !decisions.TryConfirm(effects)) return;
+        if (_rollCallReplies is not { } replied)
+        {
+            _rollCallReplies = NodeSet.Empty;
+            _rollCallNumber++;
+            effects.Send(remaining, new RollCall(view.Id, _rollCallNumber));
+            effects.After(view.Configuration.Timing.Consensus, new RollCallOver(_rollCallNumber));
+        }
+        else if (view.Quorum.WouldHaveQuorum(view.Configuration, remaining & replied))
+        {
+            _askedToLeave += node;
+            _rollCallReplies = null;
+            effects.Send(node, new LockedOut(view.Id));
+        }
+    }
+
+    /// <summary>
+    /// Handles a reply to the roll call, or its timeout. Returns true if the locked members must be checked again.
+    /// </summary>
+    public bool Step(in Input input)
+    {
+        Invariant.That(input.Event is MemberStays or RollCallOver);
+        var before = _rollCallReplies;
+        if (input.Event is RollCallOver over && over.Number == _rollCallNumber) _rollCallReplies = null;
+        if (input.Event is MemberStays stays && stays.Number == _rollCallNumber && view.IsReportFor(input.From, stays.View))
+            _rollCallReplies += input.From;
+        return _rollCallReplies != before;
+    }
+}
+
+/// <summary>Sent by the coordinator to the members whose votes it would need after a locked member has left.</summary>
+[Wire(7, 23), Since(2)]
+public sealed partial record RollCall(ViewId View, ulong Number) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>The answer to a roll call: the sender is in contact with all members and has no command to leave.</summary>
+[Wire(7, 24), Since(2)]
+public sealed partial record MemberStays(ViewId View, ulong Number) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>The timeout of the roll call with this number, after which its answers are too old to count.</summary>
+public sealed record RollCallOver(ulong Number) : Alarm;
+
+/// <summary>Sent by the coordinator to ask a locked member to leave.</summary>
+[Wire(7, 22), Since(2)]
+public sealed partial record LockedOut(ViewId View) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>This node begins to leave because it is locked. Sent to the log.</summary>
+public sealed record LockObeyed : Event;

@@ -1,0 +1,73 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Implements <c>no-quorum-policy: fence</c> (paper 4.4.3): a node that has lost its quorum has its own power cut. No
+/// recovery depends on that, because the partition with quorum still fences the node.
+/// </summary>
+/// <remarks>A node that never had quorum in this incarnation stays on, or no cluster could boot node by node.</remarks>
+internal sealed class QuorumLossHandler(ManagerView view)
+{
+    private static readonly FindingKind OnlyZoneQuorum = new(
+        "only-zone-quorum",
+        "has the quorum of the zone {zone}, but not the cluster's: resources with that quorum-scope keep running, "
+        + "and none is started or recovered",
+        "start or reconnect the nodes of the other zones");
+
+    private bool _wasQuorate;
+
+    // Numbers the losses of quorum, so that the timer of an earlier one is ignored.
+    private long _lossNumber;
+
+    /// <summary>
+    /// The delay before self-fencing. It allows for several views to form, and for a configuration change that restarts
+    /// all nodes.
+    /// </summary>
+    private TimeSpan SelfFenceDelay => 2 * view.Configuration.Timing.Patience + view.Configuration.Timing.Consensus;
+
+    private bool IsFencePolicyActive =>
+        view.Configuration.Properties is { NoQuorumPolicy: NoQuorumPolicy.Fence, IsFencingDisarmed: false };
+
+    public void OnQuorumDecided(Effects effects)
+    {
+        Invariant.That(view.Current is not null);
+        if (view.LastQuorumDecision is { IsPending: true }) return;
+        if (_wasQuorate && !view.IsQuorate && IsFencePolicyActive)
+        {
+            _lossNumber++;
+            effects.After(SelfFenceDelay, new SelfFenceDue(_lossNumber, Attempt: 0));
+        }
+        _wasQuorate = view.IsQuorate;
+    }
+
+    /// <summary>
+    /// Powers this node off with its next fencing level. If the node still runs when the timer fires again, that
+    /// attempt has failed.
+    /// </summary>
+    public void OnSelfFenceDue(SelfFenceDue due, Effects effects)
+    {
+        Invariant.That(due.Loss <= _lossNumber);
+        if (due.Loss != _lossNumber || _wasQuorate || !IsFencePolicyActive) return;
+        // Only levels that cut the power count. A watchdog needs no request: it resets a node without quorum by itself.
+        var level = view.Configuration.LevelsOf(view.Self)
+            .Where(each => each.Devices.All(device => device is { IsWatchdog: false, Cuts: FencingScope.Power }))
+            .ElementAtOrDefault(due.Attempt);
+        if (level is null) return;
+        // Skip the heuristics: they protect healthy peers from a node like this one, and must not block self-fencing.
+        foreach (var device in level.Switches)
+            effects.Ask(
+                new PowerCall(due.Loss, device, view.Self, PowerAction.Off, device.Timeout),
+                view.Configuration.Timing.Token);
+        effects.After(level.Timeout, due with { Attempt = due.Attempt + 1 });
+    }
+
+    /// <summary>One finding for each zone whose own quorum this partition has while it lacks the cluster's.</summary>
+    public IEnumerable<Finding> Findings =>
+        from zone in ZoneQuorum.GetOrCreate(view.Configuration).ScopedGroups.Select(each => each.QuorumScope).Distinct()
+        where !view.IsQuorate && view.Configuration.MemberNodes.Contains(view.Self)
+            && ZoneQuorum.GetOrCreate(view.Configuration).IsQuorate(zone, view.Members, hasClusterQuorum: false)
+        select OnlyZoneQuorum.About(zone);
+}

@@ -1,0 +1,120 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Lists the nodes that run no resource outside its <c>quorum-scope</c>, according to the given revision of the
+/// configuration. A member sends the set that it knows, and the coordinator sends the set that it has computed.
+/// </summary>
+[Wire(7, 60), Since(FeatureLevel.Confinement)]
+internal sealed partial record ConfinedNodes(ViewId View, ulong Revision, NodeSet Nodes) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>
+/// Tracks the confined nodes: those known to run no resource of another zone (paper 4.4.5). A zone recovers its own
+/// resources without waiting for confined nodes to be fenced, because their fence devices may be lost with their site.
+/// </summary>
+/// <remarks>
+/// The configuration alone does not prove confinement, because a resource may have been given its scope while it ran
+/// elsewhere. Once a node has reported all such resources stopped, only a new revision can start one there. Members
+/// keep a copy of the set, because the coordinator may be lost with a site.
+/// </remarks>
+internal sealed class ConfinementTracker(ManagerView view)
+{
+    private NodeSet _confinedNodes;
+
+    // In this view: the members that have sent their revision, the newest of those, and who needs a copy.
+    private NodeSet _reportedMembers;
+    private ulong _newestRevision;
+    private NodeSet _membersNeedingCopy;
+
+    /// <summary>The confined nodes. The head of the view trusts none until its set is known to be current.</summary>
+    public NodeSet Nodes => !view.IsHead || IsCurrent ? _confinedNodes : NodeSet.Empty;
+
+    /// <summary>
+    /// Whether all members have reported and none has a newer revision. Quorums intersect, so every revision under
+    /// which a resource was started is known to some member.
+    /// </summary>
+    private bool IsCurrent => _reportedMembers.Contains(view.Members) && _newestRevision <= Revision;
+
+    private ulong Revision => view.Configuration.Agreed.Number;
+
+    private bool IsInUse =>
+        view.Current is { Level: >= FeatureLevel.Confinement }
+        && ZoneQuorum.GetOrCreate(view.Configuration).ScopedGroups.Length > 0;
+
+    /// <summary>Whether each scoped resource had the same nodes in its scope before the change.</summary>
+    public static bool PreservesScopes(ClusterConfiguration previous, ClusterConfiguration next) =>
+        !ListScopes(next).Except(ListScopes(previous)).Any();
+
+    /// <summary>Resets the state of the previous view.</summary>
+    public void BeginView()
+    {
+        _reportedMembers = NodeSet.Empty;
+        _newestRevision = 0;
+        _membersNeedingCopy = NodeSet.Empty;
+    }
+
+    public void OnReconfigured(ClusterConfiguration previous, Effects effects)
+    {
+        // A skipped revision may have had any scopes.
+        var keepsScopes = Revision == previous.Agreed.Number + 1 && PreservesScopes(previous, view.Configuration);
+        _confinedNodes = keepsScopes ? _confinedNodes & view.Configuration.AllNodes : NodeSet.Empty;
+        _membersNeedingCopy = view.Members;
+        SendReport(effects);
+    }
+
+    /// <summary>Sends this node's revision and its copy of the set to the coordinator.</summary>
+    public void SendReport(Effects effects)
+    {
+        if (IsInUse) effects.Send(view.Coordinator, new ConfinedNodes(view.Id, Revision, _confinedNodes));
+    }
+
+    /// <summary>
+    /// Handles the set sent by a member or the coordinator. Returns true if the coordinator needs a new plan.
+    /// </summary>
+    public bool Handle(NodeId from, ConfinedNodes confined)
+    {
+        if (!view.IsHead && view.IsFromCoordinator(from, confined.View) && confined.Revision == Revision)
+            _confinedNodes = confined.Nodes;
+        if (!view.IsReportFor(from, confined.View)) return false;
+        _reportedMembers += from;
+        _newestRevision = Math.Max(_newestRevision, confined.Revision);
+        if (confined.Nodes != _confinedNodes) _membersNeedingCopy += from;
+        return IsCurrent;
+    }
+
+    /// <summary>On the coordinator: follows the reports, and keeps the members' copies up to date.</summary>
+    public void Update(MemberReports reports, Effects effects)
+    {
+        if (!IsCurrent || !IsInUse || !reports.AreComplete) return;
+        var zones = ZoneQuorum.GetOrCreate(view.Configuration);
+        var table = reports.Table;
+        var notProvenConfined = NodeSet.Empty;
+        var runningForeignResources = NodeSet.Empty;
+        foreach (var group in zones.ScopedGroups)
+        foreach (var member in group.Members)
+        {
+            var outside = view.Members - zones.NodesIn(group.QuorumScope);
+            var notStopped = outside - table.In(member.Index, ResourceState.Stopped);
+            notProvenConfined |= notStopped;
+            runningForeignResources |= notStopped - table.In(member.Index, ResourceState.Unknown);
+        }
+
+        // A member becomes confined once all resources of other zones are stopped on it, and stays so until one is seen
+        // active there. An unknown state changes nothing.
+        var nodes = (_confinedNodes - runningForeignResources) | (view.Members - notProvenConfined);
+        var receivers = (nodes == _confinedNodes ? _membersNeedingCopy : view.Members) - view.Self;
+        _confinedNodes = nodes;
+        _membersNeedingCopy = NodeSet.Empty;
+        if (!receivers.IsEmpty) effects.Send(receivers, new ConfinedNodes(view.Id, Revision, nodes));
+    }
+
+    private static IEnumerable<(string Resource, NodeSet Nodes)> ListScopes(ClusterConfiguration cluster) =>
+        ZoneQuorum.GetOrCreate(cluster).ScopedGroups.SelectMany(group => group.Members.Select(
+            member => (member.Id, ZoneQuorum.GetOrCreate(cluster).NodesIn(group.QuorumScope))));
+}

@@ -1,0 +1,39 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Tracks the nodes on which each resource must not start because it has failed there, as recorded by
+/// <see cref="FailureMemory"/>. A daemon that has just started may not have restored its own failures yet, and would
+/// otherwise get the resource again.
+/// </summary>
+internal sealed class FailureBans(ClusterConfiguration configuration)
+{
+    private readonly NodeSet[] _bans = new NodeSet[configuration.Resources.Count];
+
+    /// <summary>The banned nodes, indexed by resource. Each change creates a new list.</summary>
+    public IReadOnlyList<NodeSet> Bans { get; private set; } = new NodeSet[configuration.Resources.Count];
+
+    /// <summary>Updates the bans from the failure attributes. Returns true if the bans have changed.</summary>
+    public bool Apply(AttributesChanged changed)
+    {
+        if (changed.IsWhole) Array.Clear(_bans);
+        foreach (var (name, value) in changed.Changes)
+        {
+            if (FailureMemory.FindResourceId(name) is not { } id || configuration.FindNode(name.Owner) is not { } node)
+                continue;
+            if (configuration.FindResource(id) is not (>= 0 and var resource)) continue;
+            Invariant.That(configuration.AllNodes.Contains(node));
+            var threshold = configuration.Resources[resource].MigrationThreshold;
+            var isBanned = FailureMemory.ParseAttribute(configuration.Resources[resource], value, out _) is { } failures
+                && (failures.Ban != ResourceBan.None || (threshold > 0 && failures.FailCount >= threshold));
+            _bans[resource] = isBanned ? _bans[resource] + node : _bans[resource] - node;
+        }
+
+        if (_bans.SequenceEqual(Bans)) return false;
+        Bans = [.. _bans];
+        return true;
+    }
+}

@@ -1,0 +1,301 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Decides when a node that dropped out of the view may be fenced. Fencing waits for a grace period, because membership
+/// often passes through a short transitional view, and a node whose heartbeats still reach a member will probably
+/// rejoin. A silent node gets a short grace period, until the view has lasted for two <c>join</c> intervals. A node
+/// that is still heard gets a long one. A node whose grace period has expired is called missed.
+/// </summary>
+internal sealed class FencingGracePeriod(ManagerView view)
+{
+    // The factors by which a slow disk and bad links lengthen the long grace period.
+    private const int SlowDiskGraceFactor = 2;
+    private const int BadLinksGraceFactor = 4;
+
+    // Who hears whom, as last reported by liveness; null before the first report.
+    private Connectivity? _connectivity;
+    private NodeSet _heard;
+
+    // Nodes that never count as missed: those whose restart is awaited, and those that are being removed.
+    private NodeSet _restarting;
+    private NodeSet _dismissed;
+
+    // Whether the other node of a pair is known off, and its remote nodes are expected to attach to this node.
+    private bool _isPeerOff;
+
+    // Whether the short grace period (for silent nodes) and the long one (for heard nodes) have expired in this view.
+    private bool _isShortGraceOver;
+    private bool _isLongGraceOver;
+
+    // Whether the long grace period has been lengthened because a member has bad links.
+    private bool _waitsForBadLinks;
+
+    // The end of the latest extension of the long grace period.
+    private Instant _graceDeadline;
+    private bool _isDeadtimeStarted;
+
+    // How often nodes have been added. A dc-deadtime timer with an older count is stale.
+    private int _nodeAdditionCount;
+
+    /// <summary>
+    /// Whether <c>dc-deadtime</c> has expired, which is the time that nodes never seen have to show up.
+    /// </summary>
+    public bool IsDeadtimeOver { get; private set; }
+
+    /// <summary>See <see cref="Situation.IsRegrouping"/>. It ends with the first quorate view that lasts.</summary>
+    public bool IsRegrouping { get; private set; } = view.Configuration.Agreed.IsNew;
+
+    /// <summary>The nodes that have been out of the view for longer than a transitional view would last.</summary>
+    public NodeSet GraceExpired { get; private set; }
+
+    /// <summary>The nodes whose heartbeats reach this node or another member.</summary>
+    public NodeSet HeardNodes => _heard;
+
+    /// <summary>See <see cref="Situation.Rejoining"/>.</summary>
+    public NodeSet Rejoining => (_heard & view.Configuration.AllNodes) - view.Members - GraceExpired;
+
+    /// <summary>The nodes that are in contact with this one, and this one.</summary>
+    public NodeSet Reachable => _connectivity?.Reachable ?? NodeSet.Of(view.Self);
+
+    /// <summary>
+    /// Members whose links keep going up and down (<see cref="Situation.Flapping"/>). If at least half of the members
+    /// flap, the network is at fault, so only members with too small an MTU are returned.
+    /// </summary>
+    public NodeSet Flapping
+    {
+        get
+        {
+            if (_connectivity is null) return NodeSet.Empty;
+            var flapping = _connectivity.Flapping & view.Members;
+            var withSmallMtu = _connectivity.NarrowAmong(view.Members & view.Configuration.MemberNodes);
+            return 2 * flapping.Count < view.Members.Count ? flapping | withSmallMtu : withSmallMtu;
+        }
+    }
+
+    /// <summary>
+    /// Starts the grace period for the nodes outside a new view. A missed node that is still heard gets a new grace
+    /// period, because it may have been kept out by a node that is not in this view.
+    /// </summary>
+    public void BeginView(View newView, Effects effects)
+    {
+        _heard = _connectivity?.HeardBy(newView.Nodes) ?? NodeSet.Empty;
+        GraceExpired -= newView.Nodes | _heard;
+        _isShortGraceOver = false;
+        _isLongGraceOver = false;
+        var timing = view.Configuration.Timing;
+        effects.After(timing.Join + timing.Join, new ViewLasted(newView.Id, IsPatienceOver: false));
+        // A node with a slow disk is left out at first, and must persist a promise before it can rejoin.
+        var hasAbsentSlowDisk = _connectivity?.SlowDisks.Overlaps(_heard - newView.Nodes) == true;
+        _waitsForBadLinks = HasMemberWithBadLinks();
+        var factorWithGoodLinks = hasAbsentSlowDisk ? SlowDiskGraceFactor : 1;
+        var factor = _waitsForBadLinks ? BadLinksGraceFactor : factorWithGoodLinks;
+        var timeout = factor * timing.Patience;
+        effects.After(timeout, new ViewLasted(newView.Id, IsPatienceOver: true));
+        Invariant.That(!GraceExpired.Overlaps(newView.Nodes));
+    }
+
+    /// <summary>Starts <c>dc-deadtime</c> for the nodes that were never seen, now that the view may act.</summary>
+    public void OnQuorate(Effects effects)
+    {
+        Invariant.That(view.IsQuorate);
+        IsRegrouping &= !_isLongGraceOver;
+        if (_isDeadtimeStarted) return;
+        _isDeadtimeStarted = true;
+        effects.After(view.Configuration.Properties.DcDeadtime, new DeadtimeOver(_nodeAdditionCount));
+    }
+
+    /// <summary>
+    /// Restarts <c>dc-deadtime</c> if nodes were added. It runs from the next quorate view on, as it does at the first
+    /// start (scenario <c>an-added-node-that-never-shows-up-is-fenced</c>).
+    /// </summary>
+    public void OnReconfigured(NodeSet previousNodes)
+    {
+        IsRegrouping = IsRegrouping || view.IsOutdated;
+        GraceExpired &= view.Configuration.AllNodes;
+        Invariant.That(previousNodes.Contains(GraceExpired));
+        if (previousNodes.Contains(view.Configuration.AllNodes)) return;
+        IsDeadtimeOver = false;
+        _isDeadtimeStarted = false;
+        _nodeAdditionCount++;
+    }
+
+    /// <summary>Once the peer of a pair is off, gives its remote nodes time to attach to the survivor.</summary>
+    public void OnStandings(Instant now, Standings standings, Effects effects)
+    {
+        var cluster = view.Configuration;
+        var wasPeerOff = _isPeerOff;
+        _isPeerOff = PairRules.RemoteNodesFollowWinner(cluster) && standings.Off.Overlaps(cluster.MemberNodes);
+        if (_isPeerOff && !wasPeerOff) AwaitRemoteNodes(now, effects);
+    }
+
+    /// <summary>
+    /// Restarts the grace period of absent remote nodes that are heard. A remote node attaches only to a partition that
+    /// may act, so its time to join begins then (a-late-quorum-awaits-a-remote-node-that-has-rebooted).
+    /// </summary>
+    public void AwaitRemoteNodes(Instant now, Effects effects) =>
+        ExtendGrace(now, (_heard & view.Configuration.RemoteNodes) - view.Members, effects);
+
+    /// <summary>
+    /// Handles an event. Returns true if a new plan is needed even if <see cref="UpdateGraceExpired"/> finds no change.
+    /// </summary>
+    public bool Step(in Input input, Effects effects)
+    {
+        Invariant.That(!GraceExpired.Overlaps(view.Members));
+        switch (input.Event)
+        {
+            case ConnectivityChanged changed:
+                return OnConnectivityChanged(input.Now, changed.Connectivity, effects);
+            case AgreementHeldUp:
+                return OnAgreementHeldUp(input.Now, effects);
+            case ViewLasted lasted:
+                return OnViewLasted(input.Now, lasted, effects);
+            case RestartsAwaited awaited:
+                return OnRestartsAwaited(awaited);
+            case NodesDismissed dismissed:
+                return OnDismissed(dismissed);
+            case DeadtimeOver over when over.Turn != _nodeAdditionCount:
+                return false;
+            default:
+                return OnDeadtimeOver(input.Event);
+        }
+    }
+
+    private bool OnRestartsAwaited(RestartsAwaited awaited)
+    {
+        _restarting = awaited.Nodes;
+        return false;
+    }
+
+    private bool OnDeadtimeOver(Event timer)
+    {
+        Invariant.That(timer is DeadtimeOver && _isDeadtimeStarted && !IsDeadtimeOver);
+        IsDeadtimeOver = true;
+        IsRegrouping = false;
+        return true;
+    }
+
+    /// <summary>
+    /// Exempts nodes that were off, and have been in no quorate view since. After a withdrawn proposal, fencing no
+    /// longer knows that they are off, and would power off a removed node (scenario
+    /// <c>a-node-that-joins-again-holds-up-its-removal</c>).
+    /// </summary>
+    private bool OnDismissed(NodesDismissed dismissed)
+    {
+        _dismissed = dismissed.Nodes;
+        GraceExpired -= dismissed.Nodes;
+        return true;
+    }
+
+    /// <summary>
+    /// Whether most nodes lose many heartbeats of some member. That member may be the reason why a node that others
+    /// hear is absent, so the absent node gets more time to join or to go on without that member
+    /// (nodes-that-still-doubt-a-healed-member-are-not-fenced).
+    /// </summary>
+    private bool HasMemberWithBadLinks()
+    {
+        if (_connectivity is not { Hears: var heard }) return false;
+        Invariant.That(!heard.Contains(view.Self));
+        foreach (var member in view.Members & (heard + view.Self))
+        {
+            var badLinks = _connectivity.BadLinksOf(member, heard + view.Self, heard + view.Self);
+            if (badLinks.IsEmpty) continue;
+
+            // A link may lose so much that it counts as silent rather than lossy, so also count the nodes that do not
+            // hear this member. Ignore those that hear no member at all (scenario
+            // a-lossy-link-does-not-delay-the-failover-from-a-deaf-node).
+            badLinks |= _connectivity.DeafTo(NodeSet.Of(member), heard - member) - _connectivity.DeafTo(view.Members, heard);
+            var hasMostlyBadLinks = badLinks.Count > 1 && 2 * badLinks.Count > heard.Count;
+            if (hasMostlyBadLinks) return true;
+        }
+
+        return false;
+    }
+
+    /// <summary>Handles the end of a grace period. Returns true if that ends <see cref="IsRegrouping"/>.</summary>
+    private bool OnViewLasted(Instant now, ViewLasted lasted, Effects effects)
+    {
+        Invariant.That(lasted.View.CompareTo(view.Id) <= 0);
+        if (lasted.View != view.Current?.Id) return false;
+        _isShortGraceOver = true;
+        if (lasted.IsPatienceOver && !_waitsForBadLinks && HasMemberWithBadLinks())
+        {
+            // The bad links were detected after the view began, so extend the timeout now by the remaining periods.
+            _waitsForBadLinks = true;
+            effects.After((BadLinksGraceFactor - 1) * view.Configuration.Timing.Patience, lasted);
+            return false;
+        }
+
+        _isLongGraceOver |= lasted.IsPatienceOver && now >= _graceDeadline;
+        if (!IsRegrouping || !_isLongGraceOver || !view.IsQuorate) return false;
+        IsRegrouping = false;
+        return true;
+    }
+
+    /// <summary>
+    /// Gives a missed node that is heard again a new grace period, however long it was away. Returns true if there is
+    /// such a node.
+    /// </summary>
+    private bool OnConnectivityChanged(Instant now, Connectivity connectivity, Effects effects)
+    {
+        // Trust only members: a degraded non-member may keep reporting that it hears a dead node.
+        Invariant.That(connectivity.Self == view.Self);
+        var heard = connectivity.HeardBy(view.Members);
+        var heardAgain = heard - _heard;
+        _heard = heard;
+        _connectivity = connectivity;
+        return ExtendGrace(now, GraceExpired & heardAgain, effects);
+    }
+
+    /// <summary>
+    /// Gives the missed nodes that are heard a new grace period, because this node's own disk has delayed a view.
+    /// Returns true if there are any.
+    /// </summary>
+    private bool OnAgreementHeldUp(Instant now, Effects effects) => ExtendGrace(now, GraceExpired & _heard, effects);
+
+    /// <summary>Recomputes the set of missed nodes. Returns true if it has changed.</summary>
+    public bool UpdateGraceExpired()
+    {
+        // An isolated node has lost all others, and would not know which are really gone when it is back.
+        if (!_isShortGraceOver || !view.IsQuorate || view.Current is null) return false;
+        var lost = view.Configuration.AllNodes - view.Members - _restarting - _dismissed;
+        if (GraceExpired.Contains(lost)) return false;
+        var silent = lost - _heard - (_connectivity?.Returning ?? NodeSet.Empty);
+        var isWaitOver = _isLongGraceOver && !IsAnyMemberInNewerView();
+        var expired = GraceExpired | (isWaitOver ? lost : silent);
+        Invariant.That(!expired.Overlaps(view.Members));
+        if (expired == GraceExpired) return false;
+        GraceExpired = expired;
+        return true;
+    }
+
+    /// <summary>
+    /// Whether a member reports that it is in a newer view. A lost node that is heard may be in that view too, and give
+    /// it quorum (a-node-that-reaches-both-partitions-is-not-fenced).
+    /// </summary>
+    private bool IsAnyMemberInNewerView()
+    {
+        Invariant.That(view.Current is not null);
+        if (_connectivity is null) return false;
+        foreach (var member in view.Members & _connectivity.Hears)
+            if (ViewId.FromPacked(_connectivity.Said[member.Index].Beacon).CompareTo(view.Id) > 0)
+                return true;
+        return false;
+    }
+
+    /// <summary>Restarts the long grace period for the given nodes. Returns true if a new period has begun.</summary>
+    private bool ExtendGrace(Instant now, NodeSet nodes, Effects effects)
+    {
+        GraceExpired -= nodes;
+        Invariant.That(!nodes.Overlaps(view.Members));
+        Invariant.That(_heard.Contains(nodes)); // A silent node is not waited for.
+        if (nodes.IsEmpty || view.Current is null) return false;
+        _isLongGraceOver = false;
+        _graceDeadline = now + view.Configuration.Timing.Patience;
+        effects.After(view.Configuration.Timing.Patience, new ViewLasted(view.Current.Id, IsPatienceOver: true));
+        return true;
+    }
+}

@@ -1,0 +1,296 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources.Scheduling;
+
+/// <summary>
+/// Links the steps of different resources, as constraints, groups and clones demand. As in Pacemaker's order
+/// constraints, <c>first</c> is the resource that acts first, <c>then</c> is the one that follows, and a task is the
+/// name of an action.
+/// </summary>
+internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTable steps)
+{
+    // The link of a mandatory order: the follower restarts with the first resource, and cannot start without it.
+    private const Link MandatoryLink = Link.RequiresThen | Link.NeedsFirst;
+
+    // The resources and tasks of the constraints applied so far, to skip duplicates.
+    private SortedSet<string>? _seenConstraints;
+
+    /// <summary>The constraints as pairs of resources, with the inverse of each symmetrical one.</summary>
+    public List<(Instance First, string FirstTask, Instance Then, string ThenTask)> AppliedOrders { get; } = [];
+
+    /// <summary>Adds the links that groups, remote nodes and order constraints demand.</summary>
+    public void LinkAll()
+    {
+        Invariant.That(steps.All.Count == state.Primitives.Length);
+        foreach (var resource in state.Resources) LinkGroupMembers(resource);
+        foreach (var resourceSteps in steps.All) LinkRemoteNodeSteps(resourceSteps);
+        foreach (var constraint in state.Input.Orders)
+        {
+            if (constraint.Sets.Count > 0) new OrderSetLinker(state, graph, this).LinkSets(constraint);
+            else
+                foreach (var first in state.Resolve(constraint.First))
+                    foreach (var then in state.Resolve(constraint.Then))
+                        if (first != then)
+                            AddConstraint(constraint, first, constraint.FirstAction, then, constraint.ThenAction);
+        }
+    }
+
+    public ResourceSteps GetSteps(Instance primitive) => steps.GetSteps(primitive);
+
+    /// <summary>
+    /// Orders a resource on a remote node after that node's connection, and a guest after its container.
+    /// </summary>
+    private void LinkRemoteNodeSteps(ResourceSteps resourceSteps)
+    {
+        if (resourceSteps.Instance is { Container: { } container, Parent: null } connection)
+        {
+            LinkSteps(container, "start", connection, "start", MandatoryLink);
+            LinkSteps(connection, "stop", container, "stop", Link.NeedsFirst);
+        }
+
+        if (resourceSteps.Instance.Target?.Connection is { } targetConnection)
+        {
+            LinkSteps(targetConnection, "start", resourceSteps.Instance, "start", targetConnection.Container is null ? Link.NeedsFirstToAct : Link.NeedsFirst);
+            if (targetConnection.Container is { } host) LinkSteps(host, "start", resourceSteps.Instance, "start", MandatoryLink);
+        }
+
+        foreach (var stop in resourceSteps.Stops)
+            if (stop.Node is { Connection: { } currentConnection } node)
+                LinkRemoteStop(stop, resourceSteps.Instance, node, currentConnection);
+    }
+
+    /// <summary>
+    /// Orders a stop on a remote node. The stop uses the current connection, or the next one if that is lost.
+    /// </summary>
+    private void LinkRemoteStop(ClusterAction stop, Instance instance, Node node, Instance connection)
+    {
+        // A lost guest is off once its container has stopped.
+        if (node.IsUnclean && connection.Container is { } container)
+            LinkSteps(container, "stop", instance, "start", Link.NeedsFirstToAct);
+        if (node.IsUnclean) return;
+        var isConnectionLost = connection.Container is null
+            && (!node.IsOnline || Array.TrueForAll(connection.RunningOn, host => host.IsUnclean));
+        if (isConnectionLost)
+            foreach (var connect in GetSteps(connection).GetStepsForTask("start"))
+                ClusterAction.Connect(connect, stop, Link.NeedsFirstToAct);
+        else
+            foreach (var disconnect in GetSteps(connection).Stops) ClusterAction.Connect(stop, disconnect, Link.Order);
+    }
+
+    /// <summary>Orders a group's members: they start and are promoted in order, and end in reverse order.</summary>
+    private void LinkGroupMembers(Instance instance)
+    {
+        foreach (var child in instance.Children) LinkGroupMembers(child);
+        if (instance.Kind != ResourceKind.Group || instance.Settings.IsOrdered == false) return;
+        for (var index = 1; index < instance.Children.Length; index++)
+        {
+            var previous = instance.Children[index - 1];
+            var member = instance.Children[index];
+            // A bundle's container keeps running while its address is recovered.
+            var startLink = instance.Definition.IsImplied && member.IsContainer ? Link.NeedsFirst : MandatoryLink;
+            LinkSteps(previous, "start", member, "start", startLink);
+            LinkSteps(previous, "promote", member, "promote", MandatoryLink);
+            LinkSteps(member, "stop", previous, "stop", Link.NeedsFirst);
+            // A "stay" is a stop that cannot happen (see ResourceSteps.BlockedStops).
+            LinkSteps(member, "stay", previous, "stop", Link.NeedsFirst);
+            LinkSteps(member, "demote", previous, "demote", Link.NeedsFirst);
+        }
+    }
+
+    /// <summary>
+    /// Links two different resources by a constraint, and also in reverse if the constraint is symmetrical.
+    /// </summary>
+    public void AddConstraint(OrderConstraint constraint, Instance first, string firstTask, Instance then, string thenTask)
+    {
+        Invariant.That(first != then);
+        // Of two constraints for the same steps the first one counts.
+        _seenConstraints ??= new SortedSet<string>(StringComparer.Ordinal);
+        if (!_seenConstraints.Add($"{first.Id} {firstTask} {then.Id} {thenTask}")) return;
+        LinkResources(first, firstTask, then, thenTask, ChooseLink(constraint, first, then), constraint.RequireAll);
+        AppliedOrders.Add((first, firstTask, then, thenTask));
+        if (!constraint.Symmetrical) return;
+        firstTask = OrderConstraint.Inverse(firstTask);
+        thenTask = OrderConstraint.Inverse(thenTask);
+        // The inverse of an order of two stops is an order of two starts, with its restarts.
+        var causesRestarts = !StopOrder.IsStopOrDemote(firstTask) && !StopOrder.IsStopOrDemote(thenTask)
+            && !state.HasQuirk(Quirk.StopOrdersRestartNothing);
+        var mandatoryLink = causesRestarts ? MandatoryLink : Link.NeedsFirst;
+        var link = constraint.Kind == OrderKind.Mandatory ? mandatoryLink : Link.Order;
+        LinkResources(then, thenTask, first, firstTask, link, requiresAll: true);
+        AppliedOrders.Add((then, thenTask, first, firstTask));
+    }
+
+    /// <summary>
+    /// Returns the link for a constraint. An asymmetrical order restarts no instance of a clone; in Pacemaker it
+    /// restarts nothing.
+    /// </summary>
+    private Link ChooseLink(OrderConstraint constraint, Instance first, Instance then) => constraint switch
+    {
+        { Kind: OrderKind.Mandatory, Symmetrical: true } => MandatoryLink,
+        _ when state.HasQuirk(Quirk.CloneMinIsStrict)
+            && first is { Clone.Min: > 0, Children: [{ IsPrimitive: true }, ..] } => Link.NeedsFirst,
+        { Kind: OrderKind.Mandatory } when state.HasQuirk(Quirk.OneWayOrdersAreWeak) => Link.NeedsFirstToAct,
+        { Kind: OrderKind.Optional } when then.Meta["restart-type"] == "restart" => Link.RequiresThen,
+        { Kind: OrderKind.Mandatory } => Link.NeedsFirstToAct | (then.Clone is null ? Link.RequiresThen : Link.Order),
+        _ => Link.Order,
+    };
+
+    /// <summary>Links two resources in one direction, by the rule that fits their kinds and tasks.</summary>
+    private void LinkResources(Instance first, string firstTask, Instance then, string thenTask, Link link, bool requiresAll)
+    {
+        // A bundle's first child is the clone of its containers, and its last child is the resource inside. A bundle
+        // starts with its containers, and counts as started once the resource inside has, unless that is disabled.
+        if (first is { Kind: ResourceKind.Bundle, Children: [.., var inner] })
+        {
+            var meansContainers = firstTask == "stop"
+                || (firstTask == "start" && Array.TrueForAll(inner.Primitives, each => each.Target is null));
+            first = meansContainers ? first.Children[0] : inner;
+        }
+
+        if (then.Kind == ResourceKind.Bundle) then = then.Children[thenTask is "start" or "stop" ? 0 : ^1];
+        var isStartOrPromote = firstTask is "start" or "promote";
+        if (first.Clone is { Min: 0 } && then.Clone is { IsInterleaved: true } && isStartOrPromote && requiresAll)
+        {
+            LinkInterleavedClones(first, firstTask, then, thenTask, link);
+            return;
+        }
+
+        if (first.Clone is { IsInterleaved: true } && then.Clone is not null && !isStartOrPromote)
+        {
+            LinkClonesPerNode(first, firstTask, then, thenTask, link);
+            return;
+        }
+
+        if (!isStartOrPromote && StopOrder.IsStopOrDemote(thenTask) && !state.HasQuirk(Quirk.StuckUsersIgnoreNodes))
+        {
+            LinkStopsOrDemotions(first, firstTask, then, thenTask, link);
+            return;
+        }
+
+        if (first.Clone is null || !isStartOrPromote)
+        {
+            // One instance that cannot be stopped does not hold up what is ordered with the whole clone.
+            LinkSteps(first, firstTask, then, thenTask, first.Clone is null ? link : link & ~Link.NeedsFirst);
+            return;
+        }
+
+        LinkThroughGate(first, firstTask, then, thenTask, link, requiresAll);
+    }
+
+    /// <summary>
+    /// Orders a resource after the start or promotion of a clone. One running instance is enough, or as many as
+    /// <c>clone-min</c> demands. The gate between them is a pseudo-action that is possible only if that many are.
+    /// </summary>
+    private void LinkThroughGate(
+        Instance first, string firstTask, Instance then, string thenTask, Link link, bool requiresAll)
+    {
+        Invariant.That(first.Clone is not null);
+        var minInstances = state.HasQuirk(Quirk.CloneMinIsStrict) ? first.Clone.Min : Math.Min(first.Clone.Min, first.Clone.Max);
+        var gate = graph.Add("running", first, node: null, isRequired: false, minPredecessors: Math.Max(1, minInstances));
+        var gateLink = then.Clone is null || !requiresAll ? Link.Order : Link.RequiresThen;
+        // A group runs once its last member does.
+        foreach (var primitive in first.Children.Select(child => child.Primitives[^1]))
+            foreach (var action in GetSteps(primitive).GetStepsForTask(firstTask))
+                ClusterAction.Connect(action, gate, gateLink);
+        foreach (var primitive in GetOrderedPrimitives(then))
+            foreach (var action in GetSteps(primitive).GetStepsForTask(thenTask))
+            {
+                ClusterAction.Connect(gate, action, link);
+                if (then.Clone is null && requiresAll && !action.IsRequired)
+                    LinkToInstanceOnSameNode(first, firstTask, action, link & Link.RequiresThen);
+            }
+    }
+
+    /// <summary>Returns the primitives that wait for an order. The addresses of a bundle do not wait.</summary>
+    private static Instance[] GetOrderedPrimitives(Instance then) => then is { IsPrimitive: false, Definition.IsImplied: true }
+        ? Array.FindAll(then.Primitives, each => each.Definition.Type != "IPaddr2")
+        : then.Primitives;
+
+    /// <summary>
+    /// Links an action to the clone's instance on the same node, so that the resource restarts with that instance.
+    /// </summary>
+    private void LinkToInstanceOnSameNode(Instance clone, string task, ClusterAction then, Link link)
+    {
+        Invariant.That(clone.Clone is not null);
+        foreach (var each in clone.Primitives)
+            if (GetSteps(each).Node == then.Node)
+                foreach (var action in GetSteps(each).GetStepsForTask(task))
+                    ClusterAction.Connect(action, then, link);
+    }
+
+    /// <summary>
+    /// Orders each instance after the instance of the other clone on the same node. If there is none, a link that is
+    /// more than a plain order forbids the instance's step.
+    /// </summary>
+    private void LinkInterleavedClones(Instance first, string firstTask, Instance then, string thenTask, Link link)
+    {
+        Invariant.That(first.Clone is not null && then.Clone is not null);
+        foreach (var follower in then.Children)
+        {
+            var node = GetSteps(follower.Primitives[0]).Node;
+            var leader = Array.Find(
+                first.Children,
+                each => node is not null && GetSteps(each.Primitives[0]).Node == node);
+            var needsLeader = state.HasQuirk(Quirk.OneWayOrdersAreWeak) ? (link & Link.NeedsFirst) != 0 : link != Link.Order;
+            if (leader is not null) LinkSteps(leader, firstTask, follower, thenTask, link);
+            else if (needsLeader)
+                foreach (var each in follower.Primitives)
+                    foreach (var action in GetSteps(each).GetStepsForTask(thenTask))
+                        graph.Forbid(action, $"no instance of {first.Id} on its node", first);
+        }
+    }
+
+    /// <summary>
+    /// Orders the stop or demotion of a user (a dependent resource) before that of its provider. A user that cannot
+    /// stop blocks the provider's instance on its own node. It blocks the instances on other nodes only if none would
+    /// remain (scenario a-frozen-dependent-does-not-keep-another-node-from-leaving).
+    /// </summary>
+    private void LinkStopsOrDemotions(Instance user, string userTask, Instance provider, string providerTask, Link link)
+    {
+        var hasRemainingInstance = provider.Clone is not null && provider.Children.Select(each => each.Primitives[^1]).Any(KeepsRole);
+        LinkSteps(user, userTask, provider, providerTask, link, blocksOtherNodes: !hasRemainingInstance);
+
+        bool KeepsRole(Instance instance) => instance is { Target: { } node, IsFailed: false }
+            && (providerTask == "stop"
+                ? instance.RunningOn.Contains(node)
+                : instance.NextRole == Role.Promoted && instance.PromotedOn.Contains(node));
+    }
+
+    /// <summary>
+    /// Links the steps of two clones node by node. For example, a file system stays mounted while the database on the
+    /// same node cannot be stopped.
+    /// </summary>
+    private void LinkClonesPerNode(Instance first, string firstTask, Instance then, string thenTask, Link link)
+    {
+        Invariant.That(first.Clone is not null && then.Clone is not null);
+        foreach (var earlier in first.Primitives.SelectMany(each => GetSteps(each).GetStepsForTask(firstTask)))
+            foreach (var later in then.Primitives.SelectMany(each => GetSteps(each).GetStepsForTask(thenTask)))
+                if (earlier.Node == later.Node)
+                    ClusterAction.Connect(earlier, later, link);
+    }
+
+    /// <summary>
+    /// Links each step of the first resource for its task to each step of the second resource for its task.
+    /// </summary>
+    /// <param name="blocksOtherNodes">Whether an impossible step also forbids those that follow on other nodes.</param>
+    private void LinkSteps(
+        Instance first, string firstTask, Instance then, string thenTask, Link link, bool blocksOtherNodes = true)
+    {
+        Invariant.That(first != then);
+        foreach (var firstPrimitive in first.Primitives)
+        {
+            var firstSteps = GetSteps(firstPrimitive).GetStepsForTask(firstTask);
+            if (firstSteps.Length == 0) continue;
+            // A group has restarted once its last member has.
+            var completesRestart = first.Kind != ResourceKind.Group || firstPrimitive == first.Primitives[^1];
+            var effectiveLink = completesRestart || (link & Link.NeedsFirstToAct) == 0 ? link : link & ~Link.RequiresThen;
+            if (firstTask == "start" && firstPrimitive is { IsStarting: true, EnclosingClone: not null })
+                effectiveLink &= ~Link.RequiresThen; // Repeating an unconfirmed start is not a restart.
+            foreach (var thenPrimitive in GetOrderedPrimitives(then))
+            foreach (var before in firstSteps)
+            foreach (var after in GetSteps(thenPrimitive).GetStepsForTask(thenTask))
+                ClusterAction.Connect(
+                    before, after, blocksOtherNodes || before.Node == after.Node ? effectiveLink : effectiveLink & ~Link.NeedsFirst);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>Builds the scheduler's nodes and instances in their current state from the planning input.</summary>
+internal sealed class InitialStateBuilder
+{
+    private readonly PlanningInput _input;
+    private readonly InstanceBuilder _tree;
+    private readonly Node[] _nodes;
+
+    public InitialStateBuilder(PlanningInput input, SchedulerInput configuration)
+    {
+        var model = input.Model;
+        State = new ClusterState(configuration)
+        {
+            HasQuirk = _ => false, // No quirk of Pacemaker applies.
+            PromotionScoreOf = (instance, node) => input[instance.Definition.Index, model.GetNodeId(node)].PromotionScore,
+        };
+        _input = input;
+        _tree = new InstanceBuilder(State);
+        _nodes = new Node[input.Nodes.Length];
+        foreach (var definition in model.Input.Nodes) Add(new Node(State.Nodes.Count, definition));
+        _tree.Build(State.Input.Resources);
+        // By resource: its first instance, from which the right instance of a clone is found.
+        var firstInstances = new Instance[model.ComponentByResource.Length];
+        foreach (var instance in State.Primitives) firstInstances[instance.Definition.Index] ??= instance;
+
+        // Add broken instances of a clone in a second pass, so that they get the highest numbers, which are the first
+        // to be stopped (scenario a-failed-probe-does-not-displace-a-healthy-instance).
+        AddCopies(firstInstances, isSecondPass: false);
+        AddCopies(firstInstances, isSecondPass: true);
+        // Add migration targets last, or they would be mistaken for the node of that instance.
+        foreach (var instance in State.Primitives)
+            if (instance.PartialMigration is var (_, target))
+                instance.RunningOn = [target, .. instance.RunningOn];
+    }
+
+    public ClusterState State { get; }
+
+    public Node GetNode(NodeId node) => _nodes[node.Index];
+
+    private void AddCopies(Instance[] firstInstances, bool isSecondPass)
+    {
+        foreach (var node in _input.Model.Cluster.AllNodes)
+        {
+            if (!_input.Nodes[node.Index].IsPresent) continue;
+            for (var i = 0; i < firstInstances.Length; i++)
+            {
+                var isBrokenCloneInstance = _input[i, node].IsBroken && firstInstances[i].EnclosingClone is not null;
+                if (isBrokenCloneInstance == isSecondPass) Add(firstInstances[i], GetNode(node), _input[i, node]);
+            }
+        }
+    }
+
+    private void Add(Node node)
+    {
+        var id = _input.Model.GetNodeId(node);
+        var nodeInput = _input.Nodes[id.Index];
+        _nodes[id.Index] = node;
+        State.AddNode(node);
+        State.SetAttributes(node, [_input.GetAttributes(id, _input.Model.RulesReadScores)]);
+        node.IsOnline = nodeInput.IsPresent;
+        node.IsStandby = nodeInput.MustBeEvacuated;
+        node.IsLeaving = nodeInput.IsLeaving;
+        node.IsUnderMaintenance = nodeInput.IsUnderMaintenance;
+        node.IsDegraded = nodeInput.IsDegraded;
+    }
+
+    /// <summary>Applies a resource's state on one node to the instance that represents it there.</summary>
+    private void Add(Instance instance, Node node, Copy copy)
+    {
+        if (copy.State == CopyState.Unknown) return;
+        if (instance.EnclosingClone is { Clone.IsUnique: false } clone)
+            instance = _tree.MatchAnonymousInstance(clone, instance.Definition.Id, node, copy.State != CopyState.Stopped)
+                ?? instance;
+        instance.IsKnownOn[node.Index] = true;
+        if (copy.State == CopyState.Leftover) instance.LeftoverNodes = [.. instance.LeftoverNodes, node];
+        if (copy.State is CopyState.Stopped or CopyState.Leftover) return;
+
+        instance.MarkRunningOn(node, copy.IsPromoted ? Role.Promoted : instance.ActiveRole);
+        instance.IsFailed |= copy.IsBroken || copy.State == CopyState.StopFailed;
+        instance.RecoversByDemotion |= copy.State == CopyState.BrokenRole;
+        if (copy.State == CopyState.Departed) instance.PartialMigration = (node, GetNode(copy.Peer));
+        if (copy.State is CopyState.Blocked or CopyState.StopFailed)
+        {
+            instance.IsBlocked = true;
+            instance.IsManaged = false;
+        }
+        if (copy.State == CopyState.StopFailed)
+            instance.AddScore(node, Score.MinusInfinity, new(ReasonKind.Failures, instance.Definition.Id));
+    }
+}

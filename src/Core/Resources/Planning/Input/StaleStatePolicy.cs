@@ -1,0 +1,95 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Decides what may run while the coordinator's copy of the replicated state may be outdated, as when the log has no
+/// leader. Nothing is promoted, and nothing starts that a ticket or an attribute could forbid. Nothing is demoted or
+/// stopped because of a score or an attribute. All else goes on, so a node can still leave and a plain service is
+/// recovered.
+/// </summary>
+internal sealed class StaleStatePolicy
+{
+    private readonly ClusterConfiguration _configuration;
+
+    // By group: whether the replicated state could forbid its start, so that it must not start while that is stale.
+    private readonly bool[] _needsCurrentState;
+
+    /// <summary>Finds the groups whose start depends on the replicated state.</summary>
+    /// <param name="startsNothing">Forbids every start, as <see cref="StateFreshness.Disputed"/> demands.</param>
+    public StaleStatePolicy(ClusterConfiguration configuration, bool startsNothing = false)
+    {
+        _configuration = configuration;
+        _needsCurrentState = new bool[configuration.Groups.Count];
+        var restrictsAll = startsNothing || configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None;
+        Array.Fill(_needsCurrentState, restrictsAll);
+        foreach (var location in configuration.Locations.Where(each => ReadsReplicatedAttribute(each) && MayForbidStart(each)))
+        foreach (var id in location.Resources)
+            RequireCurrentState(id);
+        foreach (var colocation in configuration.Colocations.Where(ReadsReplicatedAttribute)) RequireCurrentState(colocation.Dependent);
+        foreach (var ticket in configuration.Tickets.Where(each => each.Role != Role.Promoted))
+            RequireCurrentState(ticket.Resource);
+        ReadsAttributes = _needsCurrentState.Contains(true) || configuration.Locations.Any(ReadsReplicatedAttribute)
+            || configuration.Groups.Any(group => group.IsPromotable);
+    }
+
+    /// <summary>Whether any resource is placed by attributes, promotion scores or tickets.</summary>
+    public bool ReadsAttributes { get; }
+
+    public bool Allows(AgentAction action, ResourceGroup group) => action switch
+    {
+        AgentAction.Promote => false,
+        AgentAction.Start or AgentAction.Expect => !_needsCurrentState[group.Index],
+        _ => true,
+    };
+
+    /// <summary>Whether the group lacks a start or a promotion that only current state could allow.</summary>
+    public bool IsHoldingBack(ResourceGroup group, in Situation situation) =>
+        IsStartWithheld(group, situation)
+        || (group is { IsPromotable: true, StaysUnpromoted: false } && situation.HomesOf(group).IsEmpty);
+
+    private bool IsStartWithheld(ResourceGroup group, in Situation situation)
+    {
+        if (!_needsCurrentState[group.Index]) return false;
+        var enabled = situation.GetEnabledMemberCount(group);
+        return enabled > 0 && situation.Table.RunningOn(group.Members[enabled - 1].Index).IsEmpty;
+    }
+
+    /// <summary>The promotion score with which an instance keeps its role.</summary>
+    public static int GetRoleKeepingScore(ResourceState state) =>
+        state is ResourceState.Promoted or ResourceState.Promoting ? Score.Infinity : Score.MinusInfinity;
+
+    /// <summary>Whether the replicated state could forbid the group to start.</summary>
+    public bool NeedsCurrentState(ResourceGroup group) => _needsCurrentState[group.Index];
+
+    /// <summary>
+    /// Drops the constraints that read attributes. <see cref="DynamicScoreBuilder"/> pins the resources that they would
+    /// place.
+    /// </summary>
+    public static SchedulerInput WithoutAttributeConstraints(SchedulerInput input) => input with
+    {
+        Locations = [.. input.Locations.Where(each => !ReadsReplicatedAttribute(each))],
+        Colocations = [.. input.Colocations.Where(each => !ReadsReplicatedAttribute(each))],
+    };
+
+    private void RequireCurrentState(string id) => _needsCurrentState[_configuration.FindGroupWith(id)] = true;
+
+    /// <summary>
+    /// Whether the constraint could forbid a start. A mere preference cannot, unless it is what admits the resource to
+    /// a node.
+    /// </summary>
+    private bool MayForbidStart(LocationConstraint location) => location.Role != Role.Promoted
+        && location.Rules.Any(rule => rule.Role != Role.Promoted
+            && (rule.Score < 0 || rule.ScoreAttribute is not null || !_configuration.Properties.SymmetricCluster));
+
+    private static bool ReadsReplicatedAttribute(LocationConstraint location) =>
+        location.Rules.SelectMany(RuleAttributes.GetReferencedNames).Any(IsReplicated);
+
+    private static bool ReadsReplicatedAttribute(ColocationConstraint colocation) =>
+        colocation.NodeAttribute is { } attribute && IsReplicated(attribute);
+
+    // These built-in attributes come from the configuration; every other one counts as replicated state.
+    private static bool IsReplicated(string attribute) => attribute is not ("#uname" or "#id" or "#kind");
+}

@@ -1,0 +1,179 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Fits the stops of orphans (resources that run, but are no longer configured) into a plan (paper 4.7). The scheduler
+/// knows only what is configured, so the order comes from the <see cref="Dependencies"/> that each orphan had: it stops
+/// after those of its dependents that stop too, and before its prerequisites.
+/// </summary>
+internal sealed class OrphanStopPlanner
+{
+    private readonly Situation _situation;
+    private readonly Plan _plan;
+
+    // The role indexes of the configured resources that depend on an ending orphan, and so must end first.
+    private readonly SortedSet<int> _usersToEnd;
+
+    // The orphans that the cluster is going to stop.
+    private readonly Orphan[] _orphansToStop;
+
+    // The ids of the resources that the orphans depend on.
+    private readonly SortedSet<string> _prerequisiteIds;
+
+    // The ids of the orphans that have a promoted instance.
+    private readonly SortedSet<string> _promotedIds;
+
+    // The ids of the orphans that may be migrating away from a node.
+    private readonly SortedSet<string> _departingIds;
+
+    // Whether a stop or demotion was removed from the plan because it waits for an orphan.
+    private bool _hasDeferredStop;
+
+    public OrphanStopPlanner(Situation situation, Plan plan)
+    {
+        Invariant.That(situation.Reported == situation.Members);
+        _situation = situation;
+        _plan = plan;
+        var orphans = OrphanRules.GetManagedOrphans(situation).ToArray();
+        _prerequisiteIds = OrphanRules.GetPrerequisiteIds(orphans, orphans);
+        _promotedIds = GetIdsInStates(ResourceState.Promoting, ResourceState.Promoted, ResourceState.Demoting);
+        _departingIds = GetIdsInStates(ResourceState.Departing, ResourceState.Unknown);
+        _orphansToStop = OrphanRules.FindStoppableOrphans(situation, plan.Fence);
+        _usersToEnd = [.. OrphanRules.GetDependentRoles(_orphansToStop, situation).Select(user => user.Index)];
+
+        SortedSet<string> GetIdsInStates(params ResourceState[] states) =>
+            OrphanRules.ToIdSet(orphans.Where(each => states.Contains(each.Status.State)).Select(each => each.Id));
+    }
+
+    /// <summary>Whether no orphan is left for the cluster to stop.</summary>
+    public bool IsSettled => _orphansToStop.Length == 0;
+
+    /// <summary>Returns the orphans whose stop has failed and whose node must therefore be fenced.</summary>
+    public static IEnumerable<Orphan> FindOrphansRequiringFencing(in Situation situation) => situation.Orphans.Count == 0
+        ? []
+        : OrphanRules.GetManagedOrphans(situation).Where(each => each is { HasFailedToStop: true, Status.Fences: true });
+
+    /// <summary>Takes the steps that wait for an orphan out of the plan.</summary>
+    public void RemoveStepsWaitingForOrphans()
+    {
+        _hasDeferredStop = _plan.Actions.Exists(step => step.Action is AgentAction.Stop or AgentAction.Demote && MustWaitForOrphan(step));
+        _plan.Actions.RemoveAll(MustWaitForOrphan);
+    }
+
+    /// <summary>
+    /// Breaks a deadlock of stops. A configuration change may order the user of an orphan before the orphan's
+    /// prerequisite, so that each of the three stops waits for another. The instances were started in the previous
+    /// order, so the orphan's last user is stopped first.
+    /// </summary>
+    public void BreakCycle()
+    {
+        if (!_hasDeferredStop || !IsIdle()) return;
+        var users = _orphansToStop.SelectMany(orphan => OrphanRules.GetConfiguredDependents(orphan, _situation).Reverse());
+        _plan.Actions.AddRange(users.Select(GetScheduledDemotionsOrStops).FirstOrDefault(steps => steps.Length > 0) ?? []);
+    }
+
+    /// <summary>
+    /// Whether a step must wait for an orphan. A starting resource may be the orphan's successor under another name, or
+    /// need something that the orphan occupies on its node.
+    /// </summary>
+    private bool MustWaitForOrphan(PlannedAction step)
+    {
+        var resource = _situation.Configuration.Resources[step.Resource];
+        if (step.Action is AgentAction.Stop or AgentAction.Demote or AgentAction.MigrateTo)
+            return _prerequisiteIds.Contains(resource.Id);
+        var role = new ResourceRole(step.Resource, step.Action == AgentAction.Promote);
+        if (step.Action is AgentAction.Start or AgentAction.Promote && _usersToEnd.Contains(role.Index)) return true;
+        var agent = ResourceStatus.TruncateReason(resource.Agent);
+        if (step.Action == AgentAction.Promote) return _orphansToStop.Any(each => each.Status.Agent == agent);
+        return step.Action == AgentAction.Start
+            && _orphansToStop.Any(each => each.Node == step.Node || each.Status.Agent == agent);
+    }
+
+    /// <summary>
+    /// Records a lasting obstacle for each stop that waits for an orphan which only an operator can stop.
+    /// </summary>
+    public void ExplainBlockedStops()
+    {
+        var model = SchedulerModel.GetOrCreate(_situation.Configuration);
+        foreach (var orphan in OrphanRules.GetManagedOrphans(_situation).Except(_orphansToStop))
+            foreach (var step in _plan.Actions.Where(each => each.Action is AgentAction.Stop or AgentAction.Demote))
+                if (orphan.Status.Dependencies.Prerequisites.Contains(model.Cluster.Resources[step.Resource].Id))
+                    _plan.Obstacles[model.GroupOf(step.Resource).Index] =
+                        Obstacle.Of(ObstacleKind.HeldByOrder, NodeSet.Of(orphan.Node), detail: orphan.Id);
+    }
+
+    /// <summary>The orphans whose next action is due, within <c>node-action-limit</c> and <c>batch-limit</c>.</summary>
+    public IEnumerable<Orphan> GetDueOrphans()
+    {
+        var ready = _orphansToStop.Where(each => !each.IsBusy && !_plan.Fence.Contains(each.Node) && MayActOn(each)).ToList();
+        var due = ready.FindAll(
+            each => !_prerequisiteIds.Contains(each.Id) && !OrphanRules.GetConfiguredDependents(each, _situation).Any(IsStopAwaited));
+        // Orphans of different revisions can each be ordered before the other. Break that deadlock by picking one.
+        if (due.Count == 0 && IsIdle()) return ready.OrderBy(each => _prerequisiteIds.Contains(each.Id)).Take(1);
+        var limits = _situation.Configuration.Properties;
+        var busy = Array.FindAll(_orphansToStop, each => each.IsBusy);
+        var withinNodeLimits = due.GroupBy(each => each.Node)
+            .SelectMany(orphansOnNode => orphansOnNode.Take(limits.NodeActionLimit - busy.Count(each => each.Node == orphansOnNode.Key)));
+        var batchRoom = limits.BatchLimit > 0 ? limits.BatchLimit - busy.Length : due.Count;
+        return withinNodeLimits.Take(batchRoom);
+    }
+
+    /// <summary>
+    /// Whether the orphan's next action may run. A primary is demoted before its replicas stop, and a migration target
+    /// is probed only once nothing can arrive.
+    /// </summary>
+    private bool MayActOn(Orphan orphan) => orphan.Status.State switch
+    {
+        ResourceState.Promoted => true,
+        ResourceState.Expected => _plan.NotKnownOff.IsEmpty && !_departingIds.Contains(orphan.Id),
+        _ => !_promotedIds.Contains(orphan.Id),
+    };
+
+    /// <summary>The scheduled demotions of that resource, or else its stops, whatever they wait for.</summary>
+    private PlannedAction[] GetScheduledDemotionsOrStops(int resource)
+    {
+        var demotions = GetScheduledSteps(AgentAction.Demote, ResourceState.Promoted);
+        return demotions.Length > 0 ? demotions : GetScheduledSteps(AgentAction.Stop, ResourceState.Started);
+
+        PlannedAction[] GetScheduledSteps(AgentAction action, ResourceState state)
+        {
+            var scheduled = _plan.Scheduled?.GetNodesAwaiting(action, resource) ?? NodeSet.Empty;
+            var nodes = scheduled & _situation.Table.In(resource, state);
+            var steps = nodes.Select(node => new PlannedAction(resource, node, action));
+            return [.. steps.Where(step => !MustWaitForOrphan(step))];
+        }
+    }
+
+    /// <summary>
+    /// Whether a dependent of an orphan is still active somewhere and has no lasting obstacle, so that the orphan must
+    /// wait for it to stop.
+    /// </summary>
+    private bool IsStopAwaited(int resource)
+    {
+        var table = _situation.Table;
+        var idle = table.In(resource, ResourceState.Stopped);
+        // A user that has needed the orphan only in its promoted role waits for its next promotion.
+        var waitsForPromotion = _usersToEnd.Contains(new ResourceRole(resource, IsPromoted: true).Index)
+            && !_usersToEnd.Contains(new ResourceRole(resource).Index);
+        if (waitsForPromotion) idle |= table.In(resource, ResourceState.Started);
+        return !idle.Contains(_situation.Members)
+            && _plan.Obstacles[SchedulerModel.GetOrCreate(_situation.Configuration).GroupOf(resource).Index].IsPassing;
+    }
+
+    /// <summary>Whether nothing is planned, under way or awaited, so that no wait can end by itself.</summary>
+    private bool IsIdle() => _plan.Actions.Count == 0
+        && (_plan.Fence | _plan.NotKnownOff).IsEmpty
+        && !_orphansToStop.Any(each => each.IsBusy)
+        && _situation.Pending.All(each => each is null)
+        && _situation.Configuration.Groups.All(group => group.Members.All(each => IsAtRest(group, each.Index)));
+
+    /// <summary>Whether the resource's state is known on all nodes, and it is not changing or reloading.</summary>
+    private bool IsAtRest(ResourceGroup group, int resource)
+    {
+        var table = _situation.Table;
+        var changingOrUnknown = table.ChangingOn(resource) | table.In(resource, ResourceState.Unknown);
+        return (changingOrUnknown | _situation.GetReloadingNodes(group, resource)).IsEmpty;
+    }
+}

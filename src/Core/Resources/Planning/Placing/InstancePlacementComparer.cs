@@ -1,0 +1,84 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources.Scheduling;
+
+/// <summary>
+/// Sorts the instances of a clone into the order in which they get their nodes: those that cannot be moved come first,
+/// then those with the best promotion scores, then those that may stay on their nodes; those that must move come last.
+/// </summary>
+internal sealed class InstancePlacementComparer(ClusterState state, Instance clone) : IComparer<Instance>
+{
+    // The ranks: an instance may stay on its node, has no usable node, or has a negative score where it runs.
+    private const int MayStay = 0;
+    private const int NoUsableNode = 1;
+    private const int BannedFromNode = 2;
+
+    private readonly bool _placesBannedLast = state.HasQuirk(Quirk.UnwantedInstancesLast);
+
+    public int Compare(Instance? left, Instance? right)
+    {
+        Invariant.That(left?.Parent == clone && right?.Parent == clone);
+        var leftLead = left.LeadPrimitive;
+        var rightLead = right.LeadPrimitive;
+        // Each criterion breaks the ties of the previous one. False sorts before true.
+        var order = MayBePlacedLater(leftLead).CompareTo(MayBePlacedLater(rightLead));
+        if (order == 0 && !MayBePlacedLater(leftLead)) order = left.IsOrphan.CompareTo(right.IsOrphan);
+        if (order == 0) order = (GetRank(leftLead) == BannedFromNode).CompareTo(GetRank(rightLead) == BannedFromNode);
+        if (order == 0) order = rightLead.BestPromotionScore.CompareTo(leftLead.BestPromotionScore);
+        if (order == 0) order = GetRank(leftLead).CompareTo(GetRank(rightLead));
+        if (order == 0 && GetRank(leftLead) == NoUsableNode)
+        {
+            order = MustRecover(leftLead).CompareTo(MustRecover(rightLead));
+            if (order == 0) order = GetBestScore(rightLead).CompareTo(GetBestScore(leftLead));
+            if (order == 0) order = rightLead.IsActive.CompareTo(leftLead.IsActive);
+            if (order == 0) order = IsOnline(rightLead).CompareTo(IsOnline(leftLead));
+            if (order == 0 && _placesBannedLast) order = IsLeaving(leftLead).CompareTo(IsLeaving(rightLead));
+            if (order == 0) order = leftLead.IsFailed.CompareTo(rightLead.IsFailed);
+        }
+
+        if (order == 0 && GetRank(leftLead) != NoUsableNode)
+        {
+            var leftNode = leftLead.RunningOn[0];
+            var rightNode = rightLead.RunningOn[0];
+            order = clone.Scores[rightNode.Index].CompareTo(clone.Scores[leftNode.Index]);
+            if (order == 0) order = leftLead.IsFailed.CompareTo(rightLead.IsFailed);
+        }
+
+        return order != 0 ? order : left.Number.CompareTo(right.Number);
+    }
+
+    /// <summary>
+    /// Whether the instance may be placed later. One that cannot be moved claims its node first. In Pacemaker a failed
+    /// stop does not count for that.
+    /// </summary>
+    private bool MayBePlacedLater(Instance instance) => Placement.IsManaged(instance)
+        || (_placesBannedLast && instance.IsBlocked && instance.Parent == clone && GetRank(instance) == BannedFromNode);
+
+    private int GetRank(Instance instance) => instance.RunningOn switch
+    {
+        [var node, ..] when node.IsAvailable => instance.Scores[node.Index] >= 0 ? MayStay : BannedFromNode,
+        [{ IsOnline: true } node, ..] when _placesBannedLast && instance.Scores[node.Index] < 0 => BannedFromNode,
+        _ => NoUsableNode,
+    };
+
+    /// <summary>
+    /// Whether a failed instance needs recovery. One on a node that will be fenced does not, because fencing stops it.
+    /// </summary>
+    private static bool MustRecover(Instance instance) =>
+        instance is { IsFailed: true, RunningOn: [{ IsUnclean: false } node, ..] }
+        && !(node.IsPending && instance.Scores[node.Index] >= 0);
+
+    private static bool IsOnline(Instance instance) => instance.RunningOn is [{ IsOnline: true }, ..];
+
+    private static bool IsLeaving(Instance instance) => instance.RunningOn is [{ IsShuttingDown: true }, ..];
+
+    private int GetBestScore(Instance instance)
+    {
+        var best = Score.MinusInfinity;
+        foreach (var node in state.Nodes)
+            if (node.IsAvailable)
+                best = Math.Max(best, instance.Scores[node.Index]);
+        Invariant.That(best <= Score.Infinity);
+        return best;
+    }
+}

@@ -1,0 +1,86 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources.Scheduling;
+
+/// <summary>
+/// Chooses the node with the best score for a primitive. Ties are broken by health, free capacity, load, and name.
+/// </summary>
+internal sealed class NodeSelector(ClusterState state)
+{
+    // The available nodes without a negative score, for the current primitive. The list is reused between calls.
+    private readonly List<Node> _candidates = new(state.Nodes.Count);
+
+    /// <summary>Returns the best node for the primitive; null if no node may run it.</summary>
+    public Node? SelectBest(Instance instance, CapacityReservations? reservations)
+    {
+        Invariant.That(instance.IsPrimitive);
+        _candidates.Clear();
+        foreach (var node in state.Nodes)
+            if (instance.Scores[node.Index] >= 0 && node.IsAvailable)
+                _candidates.Add(node);
+        var nodes = _candidates;
+        if (instance.NodeToKeep is { } currentNode && MayStayOn(instance, currentNode)) return currentNode;
+        if (state.Options.CountsCapacity) nodes = FilterByCapacity(instance, reservations);
+        Node? best = null;
+        foreach (var node in nodes)
+            if (best is null || Compare(instance, node, best) < 0)
+                best = node;
+        if (best is null || instance.RunningOn is not [var current, ..] || !nodes.Contains(current)) return best;
+        // Stay on the current node if it ties for a best score that is positive.
+        var isCurrentAsGood = instance.Scores[best.Index] > 0
+            && instance.Scores[current.Index] == instance.Scores[best.Index];
+        return isCurrentAsGood ? current : best;
+    }
+
+    private bool MayStayOn(Instance instance, Node currentNode)
+    {
+        if (!_candidates.Contains(currentNode) || !HasBestScore(currentNode, instance.Scores)) return false;
+        return !state.Options.CountsCapacity || Utilization.Fits(instance.CapacityNeeds, currentNode);
+    }
+
+    /// <summary>Returns the candidates with enough capacity, and records the lack of it for the others.</summary>
+    private List<Node> FilterByCapacity(Instance instance, CapacityReservations? reservations)
+    {
+        var free = _candidates.FindAll(node => reservations?.WouldDisplace(instance, node) != true);
+        free = Utilization.SelectNodes(instance, free, state.HasQuirk(Quirk.CompanionsAreTransitive));
+        foreach (var node in _candidates.Except(free)) instance.RecordBanReason(node, new(ReasonKind.Capacity));
+        return free;
+    }
+
+    /// <summary>
+    /// Returns the node of the instance's first copy. A resource that needs no fencing ignores copies on nodes to be
+    /// fenced.
+    /// </summary>
+    private static Node? FindCurrentNode(Instance instance) => instance.NeedsFencing
+        ? instance.RunningOn.FirstOrDefault()
+        : Array.Find(instance.RunningOn, node => !node.IsUnclean);
+
+    private bool HasBestScore(Node currentNode, int[] scores)
+    {
+        Invariant.That(_candidates.Contains(currentNode));
+        foreach (var node in _candidates)
+            if (scores[node.Index] > scores[currentNode.Index])
+                return false;
+        return true;
+    }
+
+    private static bool IsLastChoice(Instance instance, Node node) =>
+        node.IsDegraded && !instance.RunningOn.Contains(node);
+
+    /// <summary>Returns a negative number if the first node is the better one.</summary>
+    private int Compare(Instance instance, Node left, Node right)
+    {
+        Invariant.That(instance.IsPrimitive);
+        var order = instance.Scores[right.Index].CompareTo(instance.Scores[left.Index]);
+        if (order == 0) order = IsLastChoice(instance, left).CompareTo(IsLastChoice(instance, right));
+        if (order == 0 && state.Options.PlacementStrategy == PlacementStrategy.Balanced)
+            order = Utilization.CompareFreeCapacity(left, right);
+        if (order == 0 && state.Options.PlacementStrategy == PlacementStrategy.Minimal)
+            return string.CompareOrdinal(left.Name, right.Name);
+        if (order == 0) order = left.Load.CompareTo(right.Load);
+        if (order == 0 && FindCurrentNode(instance) is { } currentNode)
+            order = (right == currentNode).CompareTo(left == currentNode);
+        return order != 0 ? order : string.CompareOrdinal(left.Name, right.Name);
+    }
+}

@@ -1,0 +1,196 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Enforces the implicit orders around the promoted role, which no constraint states (paper 4.4.5) and which Pacemaker
+/// keeps too. For example, a promotion waits for the planned stops of its clone.
+/// </summary>
+/// <remarks>
+/// Constraints can demand the opposite order. To avoid a deadlock, most steps wait only while some other step is due or
+/// under way that may lead to what they wait for. A rival is a resource or role that is anti-colocated with another.
+/// The hyphenated names in parentheses are the scenarios that test each rule.
+/// </remarks>
+internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Plan plan)
+{
+    // The ranks that RankOf returns.
+    private const int NoWaitRank = 0;
+    private const int PrimaryWaitRank = 1;
+    private const int StopWaitRank = 2;
+
+    private Situation _situation;
+
+    /// <summary>Removes the steps that must wait from the actions that could be ordered now.</summary>
+    /// <param name="hasDeferredSteps">
+    /// Whether steps are missing from the actions: starts that wait for probes, or a backlog.
+    /// </param>
+    public void RemoveWaitingActions(in Situation situation, bool hasDeferredSteps)
+    {
+        var actions = plan.Actions;
+        _situation = situation;
+        // A node that is to be fenced gets no stop; its instance ends when the node is powered off.
+        var awaitsNodes = hasDeferredSteps || !(plan.Fence | (plan.NotKnownOff - plan.SparedNodes)).IsEmpty;
+        for (var i = actions.Count - 1; i >= 0; i--)
+            if (MustAlwaysWait(actions[i], awaitsNodes))
+                actions.RemoveAt(i);
+
+        // Only the steps that are left count as progress, or a stop could wait for the promotion that waits for it
+        // (a-promotion-and-its-rival-do-not-wait-for-each-other).
+        for (var i = actions.Count - 1; i >= 0; i--)
+        {
+            var rank = GetWaitRank(actions[i]);
+            if (rank > NoWaitRank && HasRelatedProgress(actions[i].Resource, rank)) actions.RemoveAt(i);
+        }
+    }
+
+    /// <summary>Whether the step must wait even if no other step makes progress.</summary>
+    private bool MustAlwaysWait(PlannedAction step, bool awaitsNodes)
+    {
+        if (WaitsForPrimaryShutdown(step) || HasActiveRival(step)) return true;
+        if (awaitsNodes && WaitsForStop(step)) return true;
+        return GetPrecedingDemotions(step).Overlaps(plan.Fence);
+    }
+
+    /// <summary>
+    /// Classifies what the step waits for: nothing, the choice or demotion of a primary, or (for a promotion) a stop or
+    /// restart. If all steps wait, those of the lowest rank go first.
+    /// </summary>
+    private int GetWaitRank(in PlannedAction step)
+    {
+        if (WaitsForStop(step) || WaitsForRestart(step)) return StopWaitRank;
+        if (WaitsForPrimaryChoice(step) || !GetPrecedingDemotions(step).IsEmpty) return PrimaryWaitRank;
+        return NoWaitRank;
+    }
+
+    /// <summary>
+    /// Whether a step that makes room for a primary must wait until that primary is certain. An instance has no score
+    /// until it has started, so another one may yet be chosen, and a healthy resource would have moved for nothing
+    /// (a-resource-does-not-yield-to-a-primary-that-is-not-chosen-yet).
+    /// </summary>
+    private bool WaitsForPrimaryChoice(in PlannedAction step)
+    {
+        if (step.Action is not (AgentAction.Stop or AgentAction.Expect)) return false;
+        // Expect begins a live migration on its target, so the node being vacated is the peer.
+        var node = step.Action == AgentAction.Expect ? step.Peer ?? step.Node : step.Node;
+        if (_situation.Table[node, step.Resource].State != ResourceState.Started) return false;
+        var makesRoomForRival = false;
+        foreach (var rival in model.RivalsByResource[step.Resource]) makesRoomForRival |= steps.HasOpenStep(AgentAction.Start, rival, node);
+        foreach (var rival in model.RoleRivals[new StopStep(step.Resource, IsDemotion: false).Index])
+            makesRoomForRival |= steps.HasOpenStep(AgentAction.Promote, rival.Resource, node);
+        if (!makesRoomForRival) return false;
+
+        // The choice is open while a clone that is to be promoted here still has instances to start elsewhere.
+        foreach (var group in model.GroupsByComponent[model.ComponentByResource[step.Resource]])
+            if (steps.HasOpenStep(AgentAction.Promote, group.Members[0].Index, node)
+                && !(steps.GetNodesAwaiting(AgentAction.Start, group.Members[^1].Index) - node).IsEmpty)
+                return true;
+        return false;
+    }
+
+    /// <summary>
+    /// Returns the nodes whose demotion must precede the stop of a replica, because the last writes of the primary's
+    /// users need its synchronous replicas. On a member that is to be fenced, those writes continue until it is off
+    /// (replicas-outlast-a-primary-that-is-to-be-fenced).
+    /// </summary>
+    private NodeSet GetPrecedingDemotions(in PlannedAction step) => StopsReplica(step)
+        ? steps.GetNodesAwaiting(AgentAction.Demote, model.GroupOf(step.Resource).Members[0].Index) - step.Node
+        : NodeSet.Empty;
+
+    /// <summary>
+    /// Whether a replica's stop waits during a cluster shutdown, as the primary's node may be the last to report that
+    /// it leaves.
+    /// </summary>
+    private bool WaitsForPrimaryShutdown(in PlannedAction step) => _situation.IsShuttingDown && StopsReplica(step)
+        && !(_situation.Table.In(step.Resource, ResourceState.Promoted) - _situation.Leaving).IsEmpty;
+
+    private bool StopsReplica(in PlannedAction step) => step.Action == AgentAction.Stop
+        && model.GroupOf(step.Resource).IsPromotable
+        && _situation.Table[step.Node, step.Resource].State == ResourceState.Started;
+
+    /// <summary>
+    /// Whether an anti-colocated resource or role is still active on the step's node, and must end first. Placement may
+    /// have counted on an end that cannot happen, as after a failed stop, so this wait is unconditional.
+    /// </summary>
+    private bool HasActiveRival(PlannedAction step) => GetRivals(step).Any(rival => MayBeActive(rival, step.Node));
+
+    private bool MayBeActive(StopStep rival, NodeId node)
+    {
+        var status = _situation.Table[node, rival.Resource];
+        if (!rival.IsDemotion) return status.State != ResourceState.Stopped;
+        return status.State.MayBePromoted() || status.IsFailedPrimary || status.State == ResourceState.Unknown;
+    }
+
+    private IEnumerable<StopStep> GetRivals(PlannedAction step) =>
+        step.Action is AgentAction.Start or AgentAction.Promote or AgentAction.Expect
+            ? model.RoleRivals[new StopStep(step.Resource, step.Action == AgentAction.Promote).Index]
+            : [];
+
+    /// <summary>
+    /// Whether a promotion waits for another instance to restart. A failed primary has no score until it runs again, so
+    /// a replica would take over. An unmanaged user could not follow, and would lose its file system
+    /// (a-primary-is-recovered-beside-its-unmanaged-user).
+    /// </summary>
+    private bool WaitsForRestart(in PlannedAction step)
+    {
+        if (step.Action != AgentAction.Promote) return false;
+        var restarting = NodeSet.Empty;
+        foreach (var member in model.GroupOf(step.Resource).Members)
+            foreach (var node in steps.GetNodesAwaiting(AgentAction.Start, member.Index) - step.Node)
+                // Do not wait for an instance whose start has failed, as it would be retried for ever.
+                if (_situation.Table[node, member.Index].Failed?.Action != AgentAction.Start)
+                    restarting += node;
+        if (ContainsHealthyPrimary(restarting, step.Resource)) return true;
+        if (restarting.IsEmpty) return false;
+        foreach (var other in model.GroupsByComponent[model.ComponentByResource[step.Resource]])
+            if (!_situation.IsManaged[other.Index] && _situation.HomesOf(other).Overlaps(restarting))
+                return true;
+        return false;
+    }
+
+    /// <summary>
+    /// Whether the database's last primary is among the nodes and has not failed. It keeps its role through a restart,
+    /// or the role would go to whichever copies start first (a-database-that-is-restarted-keeps-its-primary). A
+    /// failover does not wait for a primary that has failed.
+    /// </summary>
+    private bool ContainsHealthyPrimary(NodeSet nodes, int resource) =>
+        _situation.Databases?[resource] is { Record: { IsElecting: false, Primary.Node: var lastPrimary } }
+        && nodes.Contains(lastPrimary) && _situation.Table[lastPrimary, resource].FailCount == 0;
+
+    /// <summary>
+    /// A promotion waits for the planned stops of its clone. The demotion of some databases only records the role, so
+    /// both would accept writes (a-promotion-waits-until-the-former-primary-has-stopped). A stop that is under way, or
+    /// has failed on a node to be fenced, is still in the schedule.
+    /// </summary>
+    private bool WaitsForStop(in PlannedAction step)
+    {
+        if (step.Action != AgentAction.Promote) return false;
+        var group = model.GroupOf(step.Resource);
+        Invariant.That(group.IsPromotable);
+        foreach (var instance in group.Instance is null ? [group] : group.SiblingsIn(model.Groups))
+        foreach (var member in instance.Members)
+            if (!steps.GetNodesAwaiting(AgentAction.Stop, member.Index).IsEmpty)
+                return true;
+        return false;
+    }
+
+    /// <summary>Whether an action for a related resource is under way, or is due with a lower rank.</summary>
+    private bool HasRelatedProgress(int resource, int rank)
+    {
+        var related = model.ComponentByResource[resource];
+        foreach (var other in plan.Actions)
+            if (model.ComponentByResource[other.Resource] == related && GetWaitRank(other) < rank)
+                return true;
+        foreach (var group in model.GroupsByComponent[related])
+        {
+            if (PlacementLock.MustWaitForLock(group, _situation)) return true;
+            foreach (var member in group.Members)
+            foreach (var node in _situation.Members)
+                if (_situation.UnderWay(member.Index, node) is not null
+                    || (rank == PrimaryWaitRank && _situation.Table[node, member.Index].IsBeingProbed))
+                    return true;
+        }
+
+        return false;
+    }
+}

@@ -1,0 +1,48 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Applies <c>quorum-scope</c> on the coordinator (paper 4.2.4). A partition with only a zone's quorum has no
+/// coordinator: it cannot know which bans the cluster has committed since, so it only keeps what runs
+/// (<see cref="AutonomousStopPolicy"/>).
+/// </summary>
+internal static class QuorumScopeRules
+{
+    /// <summary>
+    /// Whether the group's quorum scope allows the step. Only steps that activate the group on a node are restricted.
+    /// </summary>
+    public static bool AllowsStep(in PlannedAction step, ResourceGroup group, in Situation situation)
+    {
+        if (!group.IsScoped) return true;
+        var activates =
+            step.Action is AgentAction.Start or AgentAction.Promote or AgentAction.Expect or AgentAction.MigrateTo;
+        if (!activates) return true;
+        var node = step is { Action: AgentAction.MigrateTo, Peer: { } target } ? target : step.Node;
+        return ZoneQuorum.GetOrCreate(situation.Configuration).AllowsGroupOn(group, node, situation.Members, hasClusterQuorum: true);
+    }
+
+    /// <summary>
+    /// Whether the group must stop because its zone has lost quorum. A node outside the view still counts as long as it
+    /// may rejoin.
+    /// </summary>
+    public static bool HasLostZoneQuorum(ResourceGroup group, in Situation situation)
+    {
+        if (!group.IsScoped) return false;
+        // While the nodes apply a change of the configuration, an absent node counts unless it is known to be off.
+        var goneNodes = situation.IsRegrouping ? situation.KnownOff : situation.KnownOff | situation.Missed;
+        var countedNodes = situation.Members | (situation.Configuration.AllNodes - goneNodes);
+        return !ZoneQuorum.GetOrCreate(situation.Configuration).IsQuorate(group.QuorumScope, countedNodes, hasClusterQuorum: true);
+    }
+
+    /// <summary>The nodes on which the group may never run.</summary>
+    public static NodeSet GetNodesOutsideScope(ResourceGroup group, ClusterConfiguration cluster) =>
+        group.IsScoped ? cluster.AllNodes - ZoneQuorum.GetOrCreate(cluster).NodesIn(group.QuorumScope) : NodeSet.Empty;
+
+    public static Obstacle CreateObstacle(ResourceGroup group, in Situation situation) => Obstacle.Of(
+        ObstacleKind.NoZoneQuorum,
+        ZoneQuorum.GetOrCreate(situation.Configuration).NodesIn(group.QuorumScope) - situation.Members,
+        detail: group.QuorumScope);
+}

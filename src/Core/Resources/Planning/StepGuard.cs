@@ -1,0 +1,310 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The safety check between the scheduler and the nodes: decides which steps may be sent, whatever the schedule says
+/// (paper 4.4.5, exclusivity). It passes no step that could make more instances active or promoted than the
+/// configuration allows, even if a lost node still runs everything that it may run.
+/// </summary>
+internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan plan)
+{
+    // By resource: the lost nodes that hold back a step until they are known off.
+    private readonly NodeSet[] _blockingLostNodes = new NodeSet[model.ComponentByResource.Length];
+
+    // The lost nodes that hold back any resource of a set that constraints connect, at the set's lowest resource index.
+    private readonly NodeSet[] _relatedBlockingLostNodes = new NodeSet[model.ComponentByResource.Length];
+
+    private readonly CapacityTracker _load = new();
+
+    // For clones: the nodes admitted in the current batch. Starts are at index 2 * resource, and promotions at the next
+    // index.
+    private NodeSet[]? _admitted;
+
+    // The starts of instances of globally unique clones admitted in the current batch.
+    private List<(int Group, NodeId Node)>? _admittedInstanceStarts;
+
+    public OrderGuard Orders { get; } = new(model);
+
+    /// <summary>Switches to the situation of a new plan, and forgets what was held back.</summary>
+    public void BeginPlan(in Situation next)
+    {
+        Invariant.That(next.Configuration.Resources.Count == _blockingLostNodes.Length);
+        situation = next;
+        Array.Clear(_blockingLostNodes);
+        Array.Clear(_relatedBlockingLostNodes);
+    }
+
+    /// <summary>Begins a batch: the steps that are checked from now on are sent together.</summary>
+    public void BeginBatch()
+    {
+        _admitted = null;
+        _admittedInstanceStarts = null;
+        _load.Clear();
+        Orders.BeginBatch();
+    }
+
+    /// <summary>Returns the lost nodes that hold back a step of the resource until they are known to be off.</summary>
+    public NodeSet GetBlockingLostNodes(int resource) => _blockingLostNodes[resource];
+
+    /// <summary>The lost nodes that hold back a step of any resource that constraints relate to that one.</summary>
+    public NodeSet GetRelatedBlockingLostNodes(int resource) => _relatedBlockingLostNodes[model.ComponentByResource[resource]];
+
+    /// <summary>
+    /// Whether the step may be sent. A step that passes is admitted to the batch, and counts against the steps that are
+    /// checked after it.
+    /// </summary>
+    public bool TryAdmit(in PlannedAction step)
+    {
+        var (resource, node, action) = step;
+        Invariant.That(situation.Members.Contains(node));
+        // A node that is to be fenced no longer executes actions.
+        if (plan.Fence.Contains(node) || situation.IsPending(resource, node)) return false;
+        if (situation.IsStale && !model.GetStalePolicy(situation).Allows(action, model.GroupOf(resource))) return false;
+        if (!QuorumScopeRules.AllowsStep(step, model.GroupOf(resource), situation)) return false;
+        if (Orders.FindWait(step, situation) is not null) return false;
+        var definition = situation.Configuration.Resources[resource];
+        var isAllowed = (action, situation.Table[node, resource].State) switch
+        {
+            (AgentAction.Start, ResourceState.Stopped) => IsAllowedByGroupOrder(resource, node, action)
+                && !HasAntiColocatedResource(resource, node)
+                && !WaitsForSiblingStart(model.GroupOf(resource), node)
+                && _load.HasCapacityFor(step, situation)
+                && TryReserveInstance(resource, node, definition.MaxActive, GetPossiblyActiveNodes(resource))
+                && TryReserveNodeSlot(model.GroupOf(resource), node),
+            // Promote one instance at a time. Galera's first primary sets the others' scores before its promotion ends,
+            // and they must find it promoted.
+            (AgentAction.Promote, ResourceState.Started) =>
+                TryReserveInstance(resource, node, definition.MaxPromoted, GetPossiblyPromotedNodes(resource), isPromotion: true)
+                && !situation.Table.In(resource, ResourceState.Promoting).Overlaps(situation.Members)
+                && TryReserveClonePromotion(resource, node),
+            (AgentAction.Stop, ResourceState.Started or ResourceState.Failed) => IsAllowedByGroupOrder(resource, node, action),
+            // The resource has migrated away, so later members need not stop first
+            // (scenario a-group-turns-back-in-mid-migration).
+            (AgentAction.Stop, ResourceState.Departed) => true,
+            (AgentAction.Demote, ResourceState.Promoted) => true,
+            (AgentAction.Demote, ResourceState.Failed) => situation.Table[node, resource].IsFailedPrimary,
+            (AgentAction.Expect, ResourceState.Stopped) or (AgentAction.MigrateFrom, ResourceState.Expected) =>
+                !HasAntiColocatedResource(resource, node) && _load.HasCapacityFor(step, situation)
+                && TryReserveInstance(resource, node, definition.MaxActive, GetPossiblyActiveNodes(resource) - GetMigrationSource(step)),
+            (AgentAction.MigrateTo, ResourceState.Started) => step.Peer is { } target
+                && situation.Table[target, resource].State == ResourceState.Expected
+                && !situation.IsPending(resource, target)
+                && TryReserveInstance(resource, target, definition.MaxActive, GetPossiblyActiveNodes(resource) - node),
+            (AgentAction.Monitor, ResourceState.Expected) => TryReserveInstance(resource, node, maxInstances: 1, GetPossibleMigrationSources(resource)),
+            _ => false,
+        };
+        if (isAllowed && action is AgentAction.Start or AgentAction.Expect) _load.Reserve(definition, node);
+        if (isAllowed) Orders.RecordAdmittedStep(step);
+        return isAllowed;
+    }
+
+    /// <summary>The members that may have the resource in any role.</summary>
+    public NodeSet GetPossiblyActiveNodes(int resource) =>
+        (situation.Members - situation.Table.In(resource, ResourceState.Stopped)) | GetPendingNodes(resource);
+
+    private static NodeId GetMigrationSource(in PlannedAction step)
+    {
+        Invariant.That(step.Peer is not null && step.Peer != step.Node);
+        return step.Peer.GetValueOrDefault();
+    }
+
+    /// <summary>The members from which the resource may still arrive by live migration.</summary>
+    private NodeSet GetPossibleMigrationSources(int resource)
+    {
+        var table = situation.Table;
+        var excludedNodes = table.In(resource, ResourceState.Started) | table.In(resource, ResourceState.Expected);
+        Invariant.That(!table.In(resource, ResourceState.Expected).IsEmpty);
+        return (GetPossiblyActiveNodes(resource) - excludedNodes) | GetPendingNodes(resource);
+    }
+
+    /// <summary>Returns the members to which an action for the resource has been sent and has not ended.</summary>
+    public NodeSet GetPendingNodes(int resource)
+    {
+        var nodes = NodeSet.Empty;
+        foreach (var node in situation.Members)
+            if (situation.IsPending(resource, node))
+                nodes += node;
+        Invariant.That(!nodes.Overlaps(plan.NotKnownOff)); // No lost node is given an order.
+        return nodes;
+    }
+
+    /// <summary>
+    /// Whether the order within the group allows the step. Members start in order and stop in reverse, so the later
+    /// members must be stopped, and for a start the earlier ones must run. No member of a unique group starts while any
+    /// member is on another node.
+    /// </summary>
+    private bool IsAllowedByGroupOrder(int resource, NodeId node, AgentAction action)
+    {
+        Invariant.That(action is AgentAction.Start or AgentAction.Stop);
+        var group = model.GroupOf(resource);
+        var members = group.Members;
+        for (var i = 0; i < members.Count; i++)
+        {
+            var isAbsentElsewhere = group.CloneOptions is not null || (GetPossiblyActiveNodes(members[i].Index) - node).IsEmpty;
+            if (action == AgentAction.Start && !isAbsentElsewhere) return false;
+            var state = situation.Table[node, members[i].Index].State;
+            if (members[i].Index > resource && state != ResourceState.Stopped) return false;
+            if (members[i].Index < resource && action == AgentAction.Start && !state.IsRunning()) return false;
+        }
+
+        return true;
+    }
+
+    /// <summary>
+    /// Whether a resource that must never share a node with this one is still there. The scheduler guarantees only the
+    /// final placement.
+    /// </summary>
+    private bool HasAntiColocatedResource(int resource, NodeId node) =>
+        model.RivalsByResource[resource].Any(rival => GetPossiblyActiveNodes(rival).Contains(node));
+
+    /// <summary>
+    /// Whether another instance of an <c>ordered</c> clone is starting. They start one at a time, since the agent may
+    /// initialise what they share. Only a start that is under way or admitted holds another back, so this cannot
+    /// deadlock.
+    /// </summary>
+    private bool WaitsForSiblingStart(ResourceGroup group, NodeId node)
+    {
+        if (group.CloneOptions is not { IsOrdered: true }) return false;
+        foreach (var member in group.Members)
+            foreach (var other in situation.Members - node)
+                if (situation.UnderWay(member.Index, other) == AgentAction.Start
+                    || _admitted?[2 * member.Index].Contains(other) == true)
+                    return true;
+        return false;
+    }
+
+    /// <summary>
+    /// Whether one more node may have the role, counting every node that might have it already. If so, the node is
+    /// admitted. If only lost nodes are in the way, they are recorded as holding the resource back.
+    /// </summary>
+    private bool TryReserveInstance(int resource, NodeId node, int maxInstances, NodeSet occupiedNodes, bool isPromotion = false)
+    {
+        Invariant.That(!occupiedNodes.Overlaps(plan.NotKnownOff)); // Lost nodes are counted separately.
+        var lost = plan.NotKnownOff & GetPossibleHosts(resource);
+        var admittedIndex = 2 * resource + (isPromotion ? 1 : 0);
+        occupiedNodes = (occupiedNodes | (_admitted?[admittedIndex] ?? NodeSet.Empty)) - node;
+        if (occupiedNodes.Count >= maxInstances) return false;
+        if (FindUnfencedPeer() is { IsEmpty: false } unfencedPeer)
+        {
+            RecordBlockingLostNodes(resource, unfencedPeer);
+            return false;
+        }
+
+        var hasRoom = occupiedNodes.Count + lost.Count < maxInstances;
+        if (!hasRoom)
+        {
+            RecordBlockingLostNodes(resource, lost);
+        }
+        else if (maxInstances > 1)
+        {
+            _admitted ??= new NodeSet[2 * _blockingLostNodes.Length];
+            _admitted[admittedIndex] += node;
+        }
+        return hasRoom;
+    }
+
+    /// <summary>
+    /// Returns the lost peer in a two-member cluster whose fencing leaves the power on. The peer may have fenced this
+    /// node already, and have committed a ban that this node does not know (scenario
+    /// a-half-that-is-cut-off-from-storage-starts-nothing).
+    /// </summary>
+    private NodeSet FindUnfencedPeer()
+    {
+        var cluster = situation.Configuration;
+        var peer = (plan.NotKnownOff - plan.SparedNodes) & cluster.MemberNodes;
+        return !peer.IsEmpty && cluster.Properties.FencingEnabled && PairRules.FencedNodeKeepsQuorum(cluster)
+            ? peer
+            : NodeSet.Empty;
+    }
+
+    /// <summary>
+    /// Whether the node may have one more instance of a globally unique clone. If so, the start is admitted.
+    /// </summary>
+    private bool TryReserveNodeSlot(ResourceGroup group, NodeId node)
+    {
+        if (group.Instance is null) return true;
+        if (!InstanceLimits.AreAllProbedOn(node, group, situation)
+            || InstanceLimits.GetFullNodes(group, situation, _admittedInstanceStarts).Contains(node)) return false;
+        _admittedInstanceStarts ??= [];
+        _admittedInstanceStarts.Add((group.Index, node));
+        return true;
+    }
+
+    /// <summary>
+    /// Whether one more instance of a globally unique clone may be promoted, and on this node. If so, the promotion is
+    /// admitted.
+    /// </summary>
+    private bool TryReserveClonePromotion(int resource, NodeId node)
+    {
+        var group = model.GroupOf(resource);
+        if (group.Instance is not { Owner: var clone }) return true;
+        // Count the other instances that may be promoted: on a member, only on a lost node, and on this node.
+        var promotedOnMembers = 0;
+        var promotedOnLostNodes = 0;
+        var promotedOnThisNode = 0;
+        var lost = NodeSet.Empty;
+        _admitted ??= new NodeSet[2 * _blockingLostNodes.Length];
+        var admitted = _admitted;
+        foreach (var other in group.SiblingsIn(situation.Configuration.Groups).Where(each => each != group))
+        {
+            var nodes = NodeSet.Empty;
+            foreach (var member in other.Members) nodes |= GetPossiblyPromotedNodes(member.Index) | admitted[2 * member.Index + 1];
+            var lostHosts = plan.NotKnownOff & GetPossibleHosts(other.Members[0].Index);
+            lost |= lostHosts;
+            if (!nodes.IsEmpty) promotedOnMembers++;
+            else if (!lostHosts.IsEmpty) promotedOnLostNodes++;
+            if (nodes.Contains(node)) promotedOnThisNode++;
+        }
+
+        Invariant.That(promotedOnThisNode <= promotedOnMembers && promotedOnMembers + promotedOnLostNodes < clone.Max);
+        if (promotedOnMembers >= clone.PromotedMax || promotedOnThisNode >= clone.PromotedNodeMax) return false;
+        var hasRoom = promotedOnMembers + promotedOnLostNodes < clone.PromotedMax;
+        if (hasRoom) admitted[2 * resource + 1] += node;
+        else RecordBlockingLostNodes(resource, lost);
+        return hasRoom;
+    }
+
+    private void RecordBlockingLostNodes(int resource, NodeSet lost)
+    {
+        _blockingLostNodes[resource] |= lost;
+        _relatedBlockingLostNodes[model.ComponentByResource[resource]] |= lost;
+    }
+
+    /// <summary>
+    /// Returns the nodes that, if lost, may still run the resource or, in a unique group, any of its members.
+    /// </summary>
+    private NodeSet GetPossibleHosts(int resource)
+    {
+        var group = model.GroupOf(resource);
+        var excludedNodes = situation.Detached.GetNodesWithAllStopped(group.Members)
+            | (situation.Confined & QuorumScopeRules.GetNodesOutsideScope(group, situation.Configuration));
+        if (situation.MayRun is not { } mayRun) return situation.Configuration.AllNodes - excludedNodes;
+        if (group.CloneOptions is not null) return mayRun[resource] - excludedNodes;
+        var nodes = NodeSet.Empty;
+        for (var i = 0; i < group.Members.Count; i++) nodes |= mayRun[group.Members[i].Index];
+        Invariant.That(nodes.Contains(mayRun[resource]));
+        return nodes - excludedNodes;
+    }
+
+    /// <summary>
+    /// Returns the members on which the resource may be promoted. Only a copy that is stopped, starting or was seen
+    /// unpromoted is certainly not. A later group member that cannot be stopped blocks the stops of the earlier ones,
+    /// so its node counts for them too.
+    /// </summary>
+    private NodeSet GetPossiblyPromotedNodes(int resource)
+    {
+        var table = situation.Table;
+        Invariant.That(situation.Configuration.Resources[resource].IsPromotable);
+        var unpromoted = table.In(resource, ResourceState.Started);
+        foreach (var member in model.GroupOf(resource).Members)
+            if (member.Index > resource)
+                unpromoted -= table.In(member.Index, ResourceState.StopFailed);
+        var notPromoted = table.In(resource, ResourceState.Stopped)
+            | table.In(resource, ResourceState.Starting)
+            | unpromoted;
+        return (situation.Members - notPromoted) | GetPendingNodes(resource);
+    }
+}

@@ -1,0 +1,239 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Tracks which steps of a schedule are still open, and which of them are ready because their predecessors are done
+/// (paper 4.4.5). As long as every step ends as planned, the next ones come from here; anything else needs a new
+/// schedule.
+/// </summary>
+internal sealed class StepTracker(SchedulerModel model)
+{
+    // By action and resource: where such a step is still to be done.
+    private readonly NodeSet[,] _open = new NodeSet[(int)AgentAction.Expect + 1, model.ComponentByResource.Length];
+
+    // By resource: the index of its last step, or -1. Each step links to the previous one of that resource.
+    private readonly int[] _lastStepOfResource = new int[model.ComponentByResource.Length];
+
+    // The ready steps by queue, in ascending order. The window never limits queue 0.
+    private readonly List<List<int>> _queues = [];
+
+    // A buffer for the indexes of the steps that are returned next.
+    private readonly List<int> _readyBuffer = [];
+
+    // The finished steps whose successors have yet to be released.
+    private readonly Stack<int> _finished = new();
+    private Step[] _steps = [];
+    private int _openCount;
+    private int _openStopCount;
+
+    /// <summary>Whether a stop or demotion is still open.</summary>
+    public bool HasOpenStops => _openStopCount > 0;
+
+    /// <summary>Loads the steps of a new schedule. Call <see cref="Reopen"/> to begin with them.</summary>
+    public void Load(ScheduledStep[] steps)
+    {
+        _steps = Array.ConvertAll(steps, each => new Step(each.Resource, each.Node, each.Action, each.After));
+        Array.Fill(_lastStepOfResource, -1);
+        for (var i = 0; i < steps.Length; i++)
+        {
+            foreach (var predecessor in steps[i].After)
+            {
+                var successors = _steps[predecessor].Successors ??= [];
+                successors.Add(i);
+            }
+
+            var resource = steps[i].Resource;
+            if (resource < 0) continue;
+            _steps[i].Previous = _lastStepOfResource[resource];
+            _lastStepOfResource[resource] = i;
+        }
+    }
+
+    /// <summary>Marks every step as still to be done.</summary>
+    /// <param name="getQueue">
+    /// Returns a step's queue. Steps that only the same limit can hold back share a number above zero.
+    /// </param>
+    public void Reopen(Func<PlannedAction, int> getQueue)
+    {
+        Array.Clear(_open);
+        _queues.ForEach(queue => queue.Clear());
+        _openCount = 0;
+        _openStopCount = 0;
+        foreach (ref var step in _steps.AsSpan())
+        {
+            step.PendingPredecessors = step.After.Length;
+            step.Queue = step.Resource < 0 || step.Action == AgentAction.Monitor ? -1 : getQueue(step.Planned);
+            while (_queues.Count <= step.Queue) _queues.Add([]);
+            // The same action for the same resource and node is counted once.
+            if (step.Resource < 0 || IsOpen(step)) continue;
+            _open[(int)step.Action, step.Resource] += step.Node;
+            UpdateCounts(step.Action, delta: 1);
+        }
+
+        for (var i = 0; i < _steps.Length; i++)
+            if (_steps[i].After.Length == 0)
+                OnStepReady(i);
+        ReleaseSuccessors();
+    }
+
+    /// <summary>Whether every step of the schedule has been completed.</summary>
+    public bool IsDone => _openCount == 0;
+
+    public bool HasOpenStep(AgentAction action, int resource, NodeId node) => _open[(int)action, resource].Contains(node);
+
+    public NodeSet GetNodesAwaiting(AgentAction action, int resource) => _open[(int)action, resource];
+
+    /// <summary>Returns the nodes on which a step for the resource, including a probe, is still open.</summary>
+    public NodeSet GetNodesWithOpenSteps(int resource)
+    {
+        var nodes = NodeSet.Empty;
+        for (var action = 0; action < _open.GetLength(0); action++) nodes |= _open[action, resource];
+        return nodes;
+    }
+
+    /// <summary>
+    /// Advances the steps by a reported state change. Returns false if the change is not part of them.
+    /// </summary>
+    public bool TryApplyReport(int resource, NodeId node, in ResourceStatus before, in ResourceStatus after)
+    {
+        if ((before.FailCount, before.Ban) != (after.FailCount, after.Ban) || after.IsOutdated) return false;
+        if (before.HasOverdueScore != after.HasOverdueScore) return false;
+        if (GetActionForTransition(before.State, after.State) is not { } action || !HasOpenStep(action, resource, node)) return false;
+        if (after.State.IsChanging()) return true;
+        _open[(int)action, resource] -= node;
+        UpdateCounts(action, delta: -1);
+        for (var i = _lastStepOfResource[resource]; i >= 0; i = _steps[i].Previous)
+        {
+            if ((_steps[i].Action, _steps[i].Node, _steps[i].PendingPredecessors) != (action, node, 0)) continue;
+            if (_steps[i].Queue >= 0) _queues[_steps[i].Queue].Remove(i);
+            _finished.Push(i);
+        }
+
+        ReleaseSuccessors();
+        return true;
+    }
+
+    /// <summary>
+    /// Adds the ready steps to <paramref name="actions"/> in schedule order: all of queue 0, and at most
+    /// <paramref name="window"/> of every other queue. Probes are never added, because nodes run them on their own.
+    /// </summary>
+    /// <returns>Whether any ready steps were left out.</returns>
+    public bool AddReadySteps(List<PlannedAction> actions, long window)
+    {
+        var hasMore = false;
+        _readyBuffer.Clear();
+        for (var queue = 0; queue < _queues.Count; queue++)
+        {
+            for (var i = 0; i < _queues[queue].Count && (queue == 0 || i < window); i++) _readyBuffer.Add(_queues[queue][i]);
+            hasMore |= queue > 0 && _queues[queue].Count > window;
+        }
+
+        _readyBuffer.Sort();
+        foreach (var index in _readyBuffer) actions.Add(_steps[index].Planned);
+        return hasMore;
+    }
+
+    /// <summary>Returns the resource's ready steps that a window may leave out.</summary>
+    public IEnumerable<PlannedAction> GetQueuedSteps(int resource)
+    {
+        for (var i = _lastStepOfResource[resource]; i >= 0; i = _steps[i].Previous)
+            if (_steps[i] is { PendingPredecessors: 0, Queue: > 0 } step && IsOpen(step))
+                yield return step.Planned;
+    }
+
+    /// <summary>
+    /// Marks the resources related to a start or promotion that is under way although this schedule has other steps
+    /// first. Such an action stems from an earlier schedule (scenario a-resource-fails-while-its-dependent-starts). The
+    /// mark is set in <paramref name="isMarkedByRoot"/>, at the lowest index of the related resources.
+    /// </summary>
+    public void MarkPrematureActions(in Situation situation, bool[] isMarkedByRoot)
+    {
+        foreach (ref var step in _steps.AsSpan())
+        {
+            // A probe on a node that has just joined is no reason to hold the recovery of other instances.
+            step.FollowsChange = false;
+            foreach (var index in step.After)
+            {
+                var predecessor = _steps[index];
+                step.FollowsChange |= predecessor.FollowsChange || (predecessor.Action != AgentAction.Monitor && IsOpen(predecessor));
+            }
+
+            var isPremature = step is { FollowsChange: true, Action: AgentAction.Start or AgentAction.Promote }
+                && IsOpen(step)
+                && situation.UnderWay(step.Resource, step.Node) == step.Action;
+            if (isPremature) isMarkedByRoot[model.ComponentByResource[step.Resource]] = true;
+        }
+    }
+
+    /// <summary>
+    /// Queues a step whose predecessors are done. A pseudo-action, or a step that is done already, finishes at once.
+    /// </summary>
+    private void OnStepReady(int index)
+    {
+        if (!IsOpen(_steps[index]))
+        {
+            _finished.Push(index);
+        }
+        else if (_steps[index].Queue >= 0)
+        {
+            var queue = _queues[_steps[index].Queue];
+            queue.Insert(~queue.BinarySearch(index), index);
+        }
+    }
+
+    private void ReleaseSuccessors()
+    {
+        while (_finished.TryPop(out var index))
+            foreach (var successor in _steps[index].Successors ?? [])
+            {
+                _steps[successor].PendingPredecessors--;
+                if (_steps[successor].PendingPredecessors == 0) OnStepReady(successor);
+            }
+    }
+
+    private void UpdateCounts(AgentAction action, int delta)
+    {
+        _openCount += delta;
+        if (action is AgentAction.Stop or AgentAction.Demote) _openStopCount += delta;
+        Invariant.That(_openStopCount >= 0 && _openStopCount <= _openCount, _openStopCount, _openCount);
+    }
+
+    private bool IsOpen(in Step step) => step.Resource >= 0 && HasOpenStep(step.Action, step.Resource, step.Node);
+
+    /// <summary>The action that leads from one state to the other, or has begun to; null if there is none.</summary>
+    private static AgentAction? GetActionForTransition(ResourceState before, ResourceState after) => (before, after) switch
+    {
+        (ResourceState.Unknown, ResourceState.Stopped) => AgentAction.Monitor,
+        (ResourceState.Stopped, ResourceState.Starting) => AgentAction.Start,
+        (ResourceState.Starting, ResourceState.Started) => AgentAction.Start,
+        (ResourceState.Started or ResourceState.Failed, ResourceState.Stopping) => AgentAction.Stop,
+        (ResourceState.Stopping, ResourceState.Stopped) => AgentAction.Stop,
+        (ResourceState.Started, ResourceState.Promoting) => AgentAction.Promote,
+        (ResourceState.Promoting, ResourceState.Promoted) => AgentAction.Promote,
+        (ResourceState.Promoted, ResourceState.Demoting) => AgentAction.Demote,
+        (ResourceState.Demoting, ResourceState.Started) => AgentAction.Demote,
+        _ => null,
+    };
+
+    /// <summary>A <see cref="ScheduledStep"/> and its progress. A pseudo-action has the resource index -1.</summary>
+    private record struct Step(int Resource, NodeId Node, AgentAction Action, int[] After)
+    {
+        public readonly PlannedAction Planned => new(Resource, Node, Action);
+
+        /// <summary>How many of its predecessors have yet to finish.</summary>
+        public int PendingPredecessors { get; set; }
+
+        public List<int>? Successors { get; set; }
+
+        /// <summary>The index of the previous step of the same resource, or -1.</summary>
+        public int Previous { get; set; }
+
+        /// <summary>The number of its queue; -1 for a probe or a pseudo-action, which is never sent.</summary>
+        public int Queue { get; set; }
+
+        /// <summary>Whether it waited for a step other than a probe when the plan was made.</summary>
+        public bool FollowsChange { get; set; }
+    }
+}

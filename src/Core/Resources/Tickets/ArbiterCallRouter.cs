@@ -1,0 +1,136 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Routes the arbiter calls of one ticket. A call to an arbiter that does not answer this node is also relayed through
+/// a member that it does answer. The ticket client gets exactly one reply for each call, or one arbiter could count as
+/// a majority.
+/// </summary>
+internal sealed class ArbiterCallRouter(TicketClient client)
+{
+    private readonly List<OpenCall> _openCalls = [];
+
+    // By the name of an arbiter: why the last direct call has failed.
+    private readonly SortedDictionary<string, string> _lastFaults = new(StringComparer.Ordinal);
+
+    // By node index, in this view: a bit for each arbiter that does not answer that peer.
+    private readonly SortedDictionary<int, int> _unreachableMaskByPeer = [];
+
+    // By the id of this node's call: the peer and request for which it is relayed.
+    private readonly SortedDictionary<long, (NodeId From, TicketRelayWanted Wanted)> _relayedCalls = [];
+
+    /// <summary>A bit for each arbiter that does not answer this node. See <see cref="SharedTicket"/>.</summary>
+    public int UnreachableMask =>
+        client.Ticket.Arbiters.Select((each, i) => _lastFaults.ContainsKey(GetArbiterKey(each)) ? 1 << i : 0).Sum();
+
+    /// <summary>The arbiters that do not answer this node, each with the reason.</summary>
+    public IEnumerable<string> Faults =>
+        from each in client.Ticket.Arbiters
+        where _lastFaults.ContainsKey(GetArbiterKey(each))
+        select $"{each.Host}: {_lastFaults[GetArbiterKey(each)]}";
+
+    /// <summary>The times at which <see cref="Advance"/> has failures to deliver.</summary>
+    public IEnumerable<Instant> Deadlines => _openCalls.Where(each => each.Failure is not null).Select(each => each.RelayDeadline);
+
+    public void OnViewChanged() => _unreachableMaskByPeer.Clear();
+
+    public void OnPeerReport(NodeId from, SharedTicket shared) => _unreachableMaskByPeer[from.Index] = shared.Unreached;
+
+    /// <summary>
+    /// Calls the arbiter directly. If its last direct call has failed, also asks one of <paramref name="relays"/> that
+    /// reaches it to relay the call.
+    /// </summary>
+    public void SendCall(Instant now, ArbiterCall call, ViewId view, NodeSet relays, Effects effects)
+    {
+        var openCall = new OpenCall(call);
+        _openCalls.Add(openCall);
+        effects.Ask(call);
+        if (!_lastFaults.ContainsKey(GetArbiterKey(call.Arbiter))) return;
+        // A peer that has not reported yet is assumed not to reach the arbiter.
+        var arbiterBit = 1 << client.Ticket.Arbiters.ToList().IndexOf(call.Arbiter);
+        var usableRelays = relays.Select(node => node)
+            .Where(node => (_unreachableMaskByPeer.GetValueOrDefault(node.Index, arbiterBit) & arbiterBit) == 0)
+            .ToList();
+        if (usableRelays.Count == 0) return;
+
+        // Rotate among the relays, because one that hangs cannot report it.
+        var relay = usableRelays[(int)(now.Ticks / call.Timeout.Ticks % usableRelays.Count)];
+        openCall.RelayDeadline = now + call.Timeout;
+        effects.Send(relay, new TicketRelayWanted(view, call.Id, GetArbiterKey(call.Arbiter), (TicketRequest)call.Request));
+    }
+
+    /// <summary>
+    /// Relays a peer's request. The arbiter is found by name, because two members' configurations differ during a
+    /// change.
+    /// </summary>
+    public void OnRelayRequested(NodeId from, TicketRelayWanted request, long callId, Effects effects)
+    {
+        if (client.Ticket.Arbiters.FirstOrDefault(each => GetArbiterKey(each) == request.Arbiter) is not { } arbiter) return;
+        _relayedCalls[callId] = (from, request);
+        effects.Ask(new ArbiterCall(callId, arbiter, request.Request, client.Ticket.PollInterval));
+    }
+
+    public void OnRelayReply(Instant now, TicketRelayed relayed)
+    {
+        if (_openCalls.Find(each => each.Call.Id == relayed.Call) is { } openCall)
+            Deliver(now, openCall, new ArbiterReply(relayed.Call, relayed.Answer));
+    }
+
+    /// <summary>Handles the result of a direct call, which was made for this node or on behalf of a peer.</summary>
+    public void OnReply(Instant now, ArbiterReply reply, ViewId view, Effects effects)
+    {
+        var wasRelayed = _relayedCalls.Remove(reply.Id, out var origin);
+        if (wasRelayed && origin.Wanted.View == view && reply.Answer is TicketAnswer answer)
+            effects.Send(origin.From, new TicketRelayed(view, origin.Wanted.Call, answer));
+        if (_openCalls.Find(each => each.Call.Id == reply.Id) is not { } openCall) return;
+        if (reply.Answer is null)
+        {
+            openCall.Failure = reply;
+            _lastFaults[GetArbiterKey(openCall.Call.Arbiter)] = reply.Fault;
+            return;
+        }
+
+        _lastFaults.Remove(GetArbiterKey(openCall.Call.Arbiter));
+        _openCalls.Remove(openCall);
+        Deliver(now, openCall, reply);
+    }
+
+    /// <summary>
+    /// Delivers the failures of direct calls. Such a call can fail at once, so its failure counts only after the
+    /// relay's timeout.
+    /// </summary>
+    public void Advance(Instant now)
+    {
+        foreach (var openCall in _openCalls)
+            if (openCall.Failure is { } failure && now >= openCall.RelayDeadline)
+                Deliver(now, openCall, failure);
+        _openCalls.RemoveAll(each => each is { IsDelivered: true, Failure: not null });
+    }
+
+    private static string GetArbiterKey(ArbiterAddress arbiter) =>
+        arbiter.Fingerprint == "" ? arbiter.Host : arbiter.Fingerprint;
+
+    private void Deliver(Instant now, OpenCall openCall, ArbiterReply reply)
+    {
+        if (openCall.IsDelivered) return;
+        openCall.IsDelivered = true;
+        client.OnReply(now, reply);
+    }
+
+    private sealed class OpenCall(ArbiterCall call)
+    {
+        public ArbiterCall Call => call;
+
+        /// <summary>The deadline for the relay's answer.</summary>
+        public Instant RelayDeadline { get; set; }
+
+        /// <summary>The failure of the direct call; null unless it has failed.</summary>
+        public ArbiterReply? Failure { get; set; }
+
+        public bool IsDelivered { get; set; }
+    }
+}

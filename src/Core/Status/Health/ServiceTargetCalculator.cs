@@ -1,0 +1,106 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Computes what should run at this site, so that a resource which is meant to be idle is not reported as a fault.
+/// </summary>
+internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
+{
+    // By group: whether a missing ticket keeps it from starting, and from being promoted.
+    private readonly TicketLack[] _startMarks = new TicketLack[cluster.Groups.Count];
+    private readonly TicketLack[] _promotionMarks = new TicketLack[cluster.Groups.Count];
+
+    /// <summary>
+    /// Returns the ids that must be passed to <c>ocf resource enable</c> before the whole group may run.
+    /// </summary>
+    public static IEnumerable<string> ListDisabledIds(ResourceGroup group, OperatorState decisions)
+    {
+        var members = group.Members.Where(each => !decisions.IsWanted(each)).Select(each => each.Id);
+        var isGroupEnabled = decisions.WordOn(group.Id).IsWanted ?? group.Started;
+        return isGroupEnabled ? members : members.Prepend(group.Id).Distinct();
+    }
+
+    /// <summary>
+    /// Marks the roles that lack a ticket, and then all roles that depend on them through mandatory colocation or order
+    /// constraints.
+    /// </summary>
+    /// <param name="arbitrated">The ticket states that this node has received from the arbiters.</param>
+    public void MarkGroupsWithoutTicket(IReadOnlyList<TicketState> heldTickets, IReadOnlyList<TicketStatus> arbitrated)
+    {
+        var hasChanged = false;
+        foreach (var constraint in cluster.Tickets)
+        {
+            if (heldTickets.Any(ticket => ticket.Id == constraint.Ticket && !ticket.Standby)) continue;
+            var blocksOnlyPromotion = constraint is { Role: Role.Promoted, LossPolicy: not "stop" };
+            hasChanged |= RaiseMark(constraint.Resource, blocksOnlyPromotion, ClassifyMissingTicket(constraint.Ticket, arbitrated));
+        }
+
+        // Propagate the marks along the constraints until nothing changes any more.
+        while (hasChanged)
+        {
+            hasChanged = false;
+            foreach (var constraint in cluster.Colocations.Where(constraint => constraint.Score >= Score.Infinity))
+                hasChanged |= RaiseMark(
+                    constraint.Dependent, constraint.DependentRole == Role.Promoted,
+                    GetMark(constraint.Primary, constraint.PrimaryRole == Role.Promoted));
+            foreach (var constraint in cluster.Orders)
+                if (constraint is { Kind: OrderKind.Mandatory, FirstAction: "start" or "promote" }
+                    and { ThenAction: "start" or "promote" })
+                    hasChanged |= RaiseMark(
+                        constraint.Then, constraint.ThenAction == "promote",
+                        constraint.Firsts.Min(first => GetMark(first, constraint.FirstAction == "promote")));
+        }
+    }
+
+    /// <summary>
+    /// Lists the targets of clones, and of groups that lack a ticket. A clone is not expected on nodes that its
+    /// configuration forbids.
+    /// </summary>
+    /// <param name="schedule">
+    /// Null while there is no schedule; all instances of a clone are then expected to run.
+    /// </param>
+    public IEnumerable<ServiceTarget> ListTargets(ClusterSchedule? schedule) =>
+        from each in cluster.Groups
+        where each.CloneOptions is not null || each.IsPromotable || _startMarks[each.Index] != TicketLack.None
+        select CreateTarget(each, schedule);
+
+    private ServiceTarget CreateTarget(ResourceGroup group, ClusterSchedule? schedule)
+    {
+        var allowed = cluster.AllNodes.Where(node => schedule?.GetBanReasonIfAvailable(group, node)
+            is not ({ IsConfigured: true } or { Kind: ReasonKind.Colocation or ReasonKind.Rule }));
+        var instances = Math.Min(group.CloneOptions?.Max ?? 1, Math.Max(1, allowed.Count));
+        var needsPrimary = group is { IsPromotable: true, StaysUnpromoted: false };
+        var promoted = needsPrimary ? group.CloneOptions?.PromotedMax ?? 1 : 0;
+        return new ServiceTarget(group.Id, instances, promoted, _startMarks[group.Index], _promotionMarks[group.Index]);
+    }
+
+    /// <summary>Classifies a ticket that this site does not hold, by what the arbiters have reported.</summary>
+    private static TicketLack ClassifyMissingTicket(string ticket, IReadOnlyList<TicketStatus> arbitrated) =>
+        arbitrated.FirstOrDefault(each => each.Ticket == ticket)?.State switch
+        {
+            TicketStatus.Elsewhere => TicketLack.Elsewhere,
+            null or TicketStatus.Revoked or TicketStatus.Releasing => TicketLack.NotGranted,
+            _ => TicketLack.None,
+        };
+
+    private TicketLack GetMark(string id, bool isPromoted) =>
+        (isPromoted ? _promotionMarks : _startMarks).ElementAtOrDefault(cluster.FindGroupWith(id));
+
+    /// <summary>
+    /// Records that a missing ticket blocks the group that contains the resource, unless it has a higher mark already.
+    /// A group that cannot start cannot be promoted either.
+    /// </summary>
+    /// <returns>Whether the mark has changed.</returns>
+    private bool RaiseMark(string id, bool isPromotedOnly, TicketLack lack)
+    {
+        if (lack <= GetMark(id, isPromotedOnly)) return false;
+        var group = cluster.FindGroupWith(id);
+        if (group < 0) return false;
+        if (!isPromotedOnly) _startMarks[group] = lack;
+        if (lack > _promotionMarks[group]) _promotionMarks[group] = lack;
+        return true;
+    }
+}

@@ -1,0 +1,162 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Answers the requests that need to know what every member runs (paper 3.3.2): the status, previews, and a switchover
+/// without a candidate. A member other than the coordinator answers only from reports that it requested after the
+/// client's request arrived, so the client sees the effect of every completed command.
+/// </summary>
+internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview overview, ClientCommandHandler commands)
+{
+    /// <summary>
+    /// The limit of waiting requests. Beyond it, the oldest is answered with the reports that have arrived.
+    /// </summary>
+    private const int MaxWaitingRequests = 1000;
+
+    private static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(1);
+
+    // Each request is queued with the number of query rounds begun, and of findings reports received, before it
+    // arrived. Only later rounds and reports may answer it. Due is when it is answered even without them.
+    private readonly Queue<(HostedRequest Request, long Round, long Arrivals, Instant Due)> _waiting = new();
+
+    public FindingsExchange Exchange { get; } = new(view);
+
+    /// <summary>Answers a request at once if it needs no other member, and otherwise queues it.</summary>
+    public void OnRequest(Instant now, HostedRequest request, Effects effects)
+    {
+        Invariant.That(_waiting.Count <= MaxWaitingRequests);
+        if (request is GetConfiguredCib)
+        {
+            effects.Answer(request.Call, new CibPart(default(Payload)) { Configured = view.Configuration });
+            return;
+        }
+
+        if (request is GetDatabases)
+        {
+            var databases = new StatusBuilder(request.Host, view.Configuration, NodeSet.Empty).ReadDatabases();
+            Send(request, (HealthFacts.None with { Databases = databases }).Split(), effects);
+            return;
+        }
+
+        if (TryAnswerLocally(now, request, effects)) return;
+        var timeout = GetTimeout(request);
+        _waiting.Enqueue((request, overview.RoundCount, Exchange.ArrivalCount, now + timeout));
+        // Ask again, because a member that had not yet installed the view ignored the previous query.
+        if (overview.IsGathering) overview.RequestReports(effects);
+        AnswerReadyRequests(now, effects);
+        if (_waiting.Count > 0) effects.After(timeout, new StatusOverdue());
+    }
+
+    /// <summary>
+    /// Answers a request for selected resources without asking other members, unless one of those resources is promoted
+    /// here, or runs here and is not an anonymous clone.
+    /// </summary>
+    private bool TryAnswerLocally(Instant now, HostedRequest request, Effects effects)
+    {
+        if (request is not GetStatus { Only.Count: > 0 } selection) return false;
+        var local = new StatusBuilder(request.Host, view.Configuration, NodeSet.Empty).Read(selection, now);
+        if (local.Resources.Any(each => each.CompetingInstances.Any())) return false;
+        Send(request, local.Split(), effects);
+        return true;
+    }
+
+    private TimeSpan GetTimeout(HostedRequest request)
+    {
+        // The only command that arrives here is a switchover without a target.
+        if (request is OrderGiven) return GetStatus.InteractiveTimeout;
+        if (AsStatusRequest(request) is not { Timeout: var requested }) return PreviewRequest.Timeout;
+        if (requested <= TimeSpan.Zero) return view.Configuration.Timing.Token;
+        return requested < MaxTimeout ? requested : MaxTimeout;
+    }
+
+    /// <summary>
+    /// Answers the requests that are complete or overdue, and queries the members on behalf of the rest.
+    /// </summary>
+    public void AnswerReadyRequests(Instant now, Effects effects)
+    {
+        for (var remaining = _waiting.Count; remaining > 0; remaining--)
+        {
+            var next = _waiting.Dequeue();
+            Invariant.That(next.Round <= overview.RoundCount);
+            var silent = next.Request is GetHealthFacts ? Exchange.GetPeersSilentSince(next.Arrivals) : NodeSet.Empty;
+            if (!silent.IsEmpty) Exchange.RequestReports(now, silent, effects);
+            var hasAllReports = HasReportsAfter(next.Round) && silent.IsEmpty;
+            var isWithinLimit = remaining <= MaxWaitingRequests;
+            var keepsWaiting = !hasAllReports && view.Current is not null && now < next.Due && isWithinLimit;
+            if (keepsWaiting) _waiting.Enqueue(next);
+            else Answer(next.Request, next.Arrivals, now, effects);
+        }
+
+        // Begin another round of queries if the newest request still needs one.
+        if (_waiting.Count > 0 && !view.IsHead && !overview.IsGathering && !HasReportsAfter(_waiting.Last().Round))
+            overview.RequestReports(effects);
+    }
+
+    /// <summary>Returns the status request that a request is or includes; null for any other request.</summary>
+    private static GetStatus? AsStatusRequest(HostedRequest request) =>
+        (request as GetHealthFacts)?.Status ?? request as GetStatus;
+
+    /// <summary>
+    /// Whether the reports of all members are complete, and newer than that round. The head of the view, which is its
+    /// coordinator, needs no query.
+    /// </summary>
+    private bool HasReportsAfter(long round) => overview.HasAllReports && (view.IsHead || overview.RoundCount > round);
+
+    private void Answer(HostedRequest request, long arrivals, Instant now, Effects effects)
+    {
+        Invariant.That(view.Members.Contains(overview.Reports.Reported));
+        if (request is OrderGiven switchover)
+        {
+            ChooseCandidate(switchover, now, effects);
+            return;
+        }
+
+        if ((request as OrderDatabase)?.CreateCommand(view.Configuration) is { } commit)
+        {
+            effects.Raise(commit);
+            return;
+        }
+
+        if (AsStatusRequest(request) is not { } status)
+        {
+            Send(request, ((PreviewRequest)request).Answer(view.Configuration), effects);
+            return;
+        }
+
+        var builder = new StatusBuilder(request.Host, view.Configuration, overview.Reports.Reported);
+        var facts = request is GetHealthFacts
+            ? builder.ReadFacts(Exchange.GetReportsSince(arrivals), Exchange.GetPeersSilentSince(arrivals)).Split()
+            : [];
+        Send(request, [.. builder.Read(status, now).Split(), .. facts], effects);
+    }
+
+    /// <summary>
+    /// Chooses the target of a switchover and passes the command on. The choice is made only once, so a command that is
+    /// repeated in the next view does not switch back.
+    /// </summary>
+    private void ChooseCandidate(OrderGiven command, Instant now, Effects effects)
+    {
+        if (view.Configuration.FindGroup(command.Subject) >= 0)
+        {
+            if (overview.CurrentSituation is not { } situation)
+            {
+                effects.Answer(
+                    command.Call, new OrderAnswered(OperatorOutcome.Refused, $"a candidate is {Previewed.NotKnown}"));
+                return;
+            }
+
+            var decisions = command.Host.Stack.Of<IManager>().Decisions;
+            var node = new SwitchoverValidator(situation, decisions, command.Action, command.Subject).ChooseCandidate();
+            command = command with { Node = view.Configuration.NameOf(node) };
+        }
+
+        commands.OnClientCommand(now, command, effects);
+    }
+
+    private static void Send(HostedRequest request, IReadOnlyList<ClientAnswer> parts, Effects effects)
+    {
+        for (var i = 0; i < parts.Count; i++) effects.Answer(request.Call, parts[i], isLast: i == parts.Count - 1);
+    }
+}

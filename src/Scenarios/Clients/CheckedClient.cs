@@ -1,0 +1,91 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// The base class of clients whose requests and answers are reported to the checkers (<see cref="ProgramTalked"/>).
+/// MODEL: a client is woken for up to 40 turns, and then leaves or dies.
+/// </summary>
+internal abstract class CheckedClient(ClientWorkload workload, NodeId node, RandomSource random) : ITimedClient
+{
+    /// <summary>
+    /// The number of the client's first call. Later requests use it to refer to what that call joined.
+    /// </summary>
+    protected const ulong FirstCall = 1;
+
+    private long _remainingTurns = random.Between(1, 40);
+    private IClientConnection? _link;
+    private ulong _lastCall = FirstCall - 1;
+    private bool _hasEnded;
+
+    protected RandomSource RandomSource => random;
+
+    protected ulong LastCall => _lastCall;
+
+    /// <summary>Whether the client is waiting for an answer that the cluster must give.</summary>
+    protected bool IsWaiting { get; set; }
+
+    /// <summary>Connects to the node, sends the first request, and schedules the first turn.</summary>
+    public void Start(ClientRequest firstRequest)
+    {
+        _link = workload.Stage.Connect(node, this);
+        Send(firstRequest);
+        workload.WakeAfterThinkTime(this, random);
+    }
+
+    public void OnWake()
+    {
+        if (_hasEnded) return;
+        // At the end of the workload a waiting client stays alive, so that a missing answer is detected.
+        var isFinished = !IsWaiting;
+        if (workload.IsActive)
+        {
+            isFinished = _remainingTurns <= 0;
+            _remainingTurns--;
+        }
+
+        if (isFinished)
+        {
+            OnEnded();
+            return;
+        }
+
+        if (workload.IsActive) OnTurn();
+        workload.WakeAfterThinkTime(this, random);
+    }
+
+    public void OnAnswer(ClientAnswer answer, bool isLast)
+    {
+        ReportToCheckers(answer);
+        Receive(answer);
+    }
+
+    public void OnEnded()
+    {
+        if (_hasEnded) return;
+        _hasEnded = true;
+        ReportToCheckers(message: null);
+        var hasDied = random.Below(2) == 0;
+        _link?.EndCall(FirstCall, hasDied);
+        _link?.EndCall(_lastCall, hasDied);
+        _link?.Close();
+        workload.StartReplacementClient(random);
+    }
+
+    /// <summary>Called at each turn while the workload is active, so that the client can send requests.</summary>
+    protected abstract void OnTurn();
+
+    protected abstract void Receive(ClientAnswer answer);
+
+    /// <summary>Reports a request to the checkers, and sends it as a new call.</summary>
+    /// <returns>The number of the call.</returns>
+    protected ulong Send(ClientRequest request)
+    {
+        ReportToCheckers(request);
+        _link?.Send(++_lastCall, request);
+        return _lastCall;
+    }
+
+    /// <summary>Reports a request or an answer; null reports that the client has ended.</summary>
+    private void ReportToCheckers(Message? message) => workload.Stage.RecordExchange(node, new ProgramTalked(this, message));
+}

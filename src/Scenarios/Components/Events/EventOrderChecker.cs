@@ -1,0 +1,132 @@
+using Ocf.Events;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks S9: each event has exactly one number and each number one event, a reader is notified of every event that it
+/// misses, and a cursor never moves backwards. Events of different topics arrive in the order of their ids. The checker
+/// relies on clients giving each event a unique text, and having one open request at a time.
+/// </summary>
+internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<EventOrderChecker.User>(truth)
+{
+    // The first three tables are keyed by the event's text.
+    private readonly Dictionary<string, PublishEvent> _published = [];
+    private readonly Dictionary<string, ulong> _numbers = [];
+    private readonly Dictionary<string, ulong> _ids = [];
+    private readonly Dictionary<(string Topic, ulong Number), string> _texts = [];
+    private readonly Dictionary<(string Topic, string Cursor), ulong> _cursors = [];
+    private readonly ClusterTopicChecker _clusterTopics = new(truth);
+
+    protected override User? CreateClientState(Message firstMessage) =>
+        firstMessage is PublishEvent or UseTopic or ReadEvents ? new User() : null;
+
+    protected override bool WaitsForQuorum => true;
+
+    /// <summary>Names an existing event that an unfiltered read still waits for; null if there is none.</summary>
+    protected override string? DescribeAwaitedAnswer(User client)
+    {
+        if (client.PendingRequest is not ReadEvents { Subjects: [] } read) return null;
+        var dueEvents =
+            from position in read.Places
+            where _texts.ContainsKey((position.Topic, position.After + 1)) || _clusterTopics.HasEvent(position.Topic, position.After + 1)
+                || _clusterTopics.IsIncarnationEventDue(read)
+            select $"event {position.After + 1} of '{position.Topic}'";
+        return dueEvents.FirstOrDefault();
+    }
+
+    protected override string? CheckMessage(User client, Message what)
+    {
+        var request = client.PendingRequest;
+        client.PendingRequest = what as ClientRequest;
+        // A successful change returns a number: that of the published event, or the position of the cursor.
+        var resultNumber = what is StateChanged { Result: (StateOutcome.Done, var returnedNumber, _) } ? returnedNumber : default(ulong?);
+        if (what is PublishEvent update) _published[update.Text] = update;
+        if (what is UseTopic open) client.AcknowledgedPosition = _cursors.GetValueOrDefault((open.Topic, open.Cursor));
+        switch (request)
+        {
+            case PublishEvent publish when resultNumber is { } number:
+                return RecordEventNumber(publish.Topic, number, publish.Text);
+            case UseTopic { Act: TopicAct.Open } topicRequest when resultNumber < client.AcknowledgedPosition:
+                return $"finds the cursor '{topicRequest.Cursor}' at {resultNumber} after event {client.AcknowledgedPosition} was acknowledged";
+            case UseTopic { Act: TopicAct.Acknowledge, Number: { } number } topicRequest when resultNumber is not null:
+                _cursors[(topicRequest.Topic, topicRequest.Cursor)] = Math.Max(number, client.AcknowledgedPosition);
+                return null;
+            case ReadEvents read when what is EventsTold response && ClusterTopicChecker.IsClusterTopic(read.Topic):
+                return _clusterTopics.FindViolation(read, response);
+            case ReadEvents read when what is EventsTold response:
+                var (topic, after, _) = read.Places.ElementAt(response.Place);
+                return Judge(read with { Topic = topic, After = after }, response)
+                    ?? (read.Others is null ? null : CheckOrderAcrossTopics(client, response));
+            default:
+                return null;
+        }
+    }
+
+    /// <summary>Records an event's number, and returns a violation if that contradicts an earlier report.</summary>
+    private string? RecordEventNumber(string topic, ulong number, string text)
+    {
+        if (!_published.ContainsKey(text)) return $"is told '{text}', which no client has published";
+        // Agrees records the first value for a key, and returns whether a later value equals it.
+        if (!MatchesFirstSeen(_numbers, text, number))
+            return $"is told that '{text}' is event {number}, and it is {_numbers[text]} too";
+        if (!MatchesFirstSeen(_texts, (topic, number), text))
+            return $"is told another event {number} of '{topic}' than others are";
+        return null;
+    }
+
+    /// <summary>Checks that a reader of several topics receives events in the order of their ids.</summary>
+    private string? CheckOrderAcrossTopics(User client, EventsTold response)
+    {
+        foreach (var next in response.Events)
+        {
+            if (!MatchesFirstSeen(_ids, next.Text, next.Id)) return $"is told another id of '{next.Text}' than others are";
+            if (next.Id <= client.LastId) return $"is told '{next.Text}' after a later event of another topic";
+            client.LastId = next.Id;
+        }
+
+        return null;
+    }
+
+    /// <summary>Checks that an answer has the events that pass its filter, in order, or reports them as lost.</summary>
+    private string? Judge(ReadEvents read, EventsTold response)
+    {
+        var next = 0;
+        var skipped = 0UL;
+        for (var number = read.After + 1; number <= response.Last; number++)
+        {
+            var isReported = next < response.Events.Count && response.Events[next].Number == number;
+            if (isReported)
+            {
+                if (RecordEventNumber(read.Topic, number, response.Events[next].Text) is { } violation) return violation;
+                next++;
+            }
+            var publishRequest = _texts.TryGetValue((read.Topic, number), out var text) ? _published[text] : null;
+            var matchesFilter = read.Subjects is [] || (publishRequest is not null && read.Subjects.Contains(publishRequest.Subject));
+            if (isReported && !matchesFilter) return $"is told event {number} of '{read.Topic}' against its filter";
+            if (isReported || !matchesFilter) continue;
+            // An event may be lost only if it has a retention time or its topic may be full, and the answer counts it.
+            var mustBeRetained = publishRequest is { Retention: null } && _published.Count <= Topics.MaxEvents;
+            skipped++;
+            if (mustBeRetained || skipped > response.Lost) return $"misses event {number} of '{read.Topic}'";
+        }
+
+        return next < response.Events.Count
+            ? $"is told event {response.Events[next].Number} again or out of order"
+            : null;
+    }
+
+    /// <summary>What the checker knows about one client.</summary>
+    internal sealed class User
+    {
+        /// <summary>The request that has no answer yet.</summary>
+        public ClientRequest? PendingRequest { get; set; }
+
+        /// <summary>The last acknowledged position of the cursor when the client sent its request.</summary>
+        public ulong AcknowledgedPosition { get; set; }
+
+        /// <summary>The id of the last event that the client received.</summary>
+        public ulong LastId { get; set; }
+    }
+}

@@ -1,0 +1,68 @@
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks S2: no resource is recovered from a lost node before that node is off. A start may begin only if no other
+/// powered node may still be running the resource. A node may be running it from the moment it begins a start until it
+/// stops the resource or finds it stopped. A clone may run on as many nodes as it has instances. The same rules apply
+/// to the promoted role.
+/// </summary>
+internal sealed class FenceBeforeTakeoverChecker(ITruth truth) : IChecker
+{
+    public Aspect Judges => Aspect.Resources;
+
+    public bool IsExercised { get; private set; }
+
+    public string? Look()
+    {
+        foreach (var index in truth.ChangedResources)
+            if (Check(index) is { } violation)
+                return violation;
+        return null;
+    }
+
+    /// <summary>Checks one resource, and returns the violation or null.</summary>
+    public string? Check(int index)
+    {
+        var resource = truth.Cluster.Resources[index];
+        return FindTooManyActive(resource, truth.Resource(resource.Index), resource.MaxActive, "starts", "run")
+            ?? FindTooManyActive(resource, truth.Promotion(resource.Index), resource.MaxPromoted, "promotes", "have promoted")
+            ?? FindTooManyPromotedInstances(resource);
+    }
+
+    /// <summary>
+    /// Checks the limit on promoted instances of a globally unique clone, which all its instances share.
+    /// </summary>
+    private string? FindTooManyPromotedInstances(Resource resource)
+    {
+        if (resource.Instance is not { Owner: var clone } || truth.Promotion(resource.Index).Starting.Count == 0)
+            return null;
+        var group = truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id)];
+        var others = group.SiblingsIn(truth.Cluster.Groups)
+            .Count(sibling => sibling != group && sibling.Members.Any(member => !truth.Promotion(member.Index).MayRunOn.IsEmpty));
+        return others < clone.PromotedMax
+            ? null
+            : $"{resource.Id} is promoted, while {others} other instances may still be, with the power on";
+    }
+
+    /// <summary>
+    /// Checks the starts or promotions that have just begun. Each is a violation if the other nodes that may still be
+    /// active already reach the limit. The two verbs are for the message.
+    /// </summary>
+    private string? FindTooManyActive(Resource resource, ResourceTruth roleTruth, int maxActive, string actionVerb, string stateVerb)
+    {
+        for (var i = 0; i < roleTruth.Starting.Count; i++)
+        {
+            var (node, others) = roleTruth.Starting[i];
+            IsExercised = true;
+            if (others.Count < maxActive) continue;
+            var isPromotion = roleTruth == truth.Promotion(resource.Index);
+            if (isPromotion && SwitchoverWithoutStopExemption.Excuses(truth, resource, others + node)) continue;
+            return $"{truth.Cluster.NameOf(node)} {actionVerb} {resource.Id}, which "
+                + $"{truth.Cluster.NamesOf(others)} may still {stateVerb}, with the power on";
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,121 @@
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// The swarm features that inject faults into a node's own files, drivers and child processes. No <c>chaos</c> step
+/// generates these faults.
+/// </summary>
+internal static class LocalFaultFeatures
+{
+    private const string WatchdogAgent = "fence_watchdog";
+    private const string PoisonPillAgent = "fence_poison_pill";
+
+    public static IReadOnlyList<Feature> All { get; } =
+    [
+        new("a disk without inodes", OneIn: 16, draft => draft.AddStep(
+            $"at: 1s..25s, for: 2s..20s, disk: {{node: {draft.OneOf(draft.Nodes)}, how: no-inodes"
+            + $"{draft.OneOf("", ", takes: 100ms..4s")}}}"))
+        {
+            Excludes = ["a node that never starts"],
+        },
+        new("a change while all disks are full", OneIn: 24, draft =>
+        {
+            draft.AddStep(
+                $"at: 4s, for: 10s..25s, disk: {{node: all, how: no-space{draft.OneOf("", ", takes: 100ms..8s")}}}");
+            draft.AddStep("at: 5s..12s, edit: property set batch-limit=5");
+        })
+        {
+            Excludes = ["a node that never starts"], IsLate = true,
+        },
+        new("a cluster file that hangs or fails", OneIn: 8, draft => draft.AddStep(
+            $"at: {draft.OneOf("0s", "2s..20s", "2s..20s")}, for: 2s..20s, "
+            + $"disk: {{node: {PickFaultyNodes(draft)}, how: {draft.OneOf("config-stall", "config-error")}}}"))
+        {
+            Excludes = ["a node that never starts"],
+        },
+        new("a node that cannot follow a change", OneIn: 16, draft =>
+        {
+            draft.AddStep($"at: 6s, for: 10s..30s, disk: {{node: {draft.OneOf(draft.Nodes)}, how: config-stall}}");
+            // Change a non-vital setting, or a vital one that moves no resource.
+            var hasHealthStrategy =
+                (draft.Cluster.Find("properties") as YamlMapping)?.Find("node-health-strategy") is not null;
+            var setting = hasHealthStrategy
+                ? "batch-limit=4"
+                : draft.OneOf("batch-limit=4", "node-health-strategy=migrate-on-red");
+            draft.AddStep($"at: 7s..9s, edit: property set {setting}");
+        })
+        {
+            Excludes = ["a node that never starts"], IsLate = true,
+        },
+        new("an agent that cannot be started", OneIn: 10, AddUnstartableAgent) { IsLate = true },
+        new("a fence agent that acts and fails", OneIn: 8, draft =>
+            AddDeviceFaults(draft, isWatchdog: false, "at: 3s..25s, for: 5s..20s", "partial, count: 1"))
+        {
+            IsLate = true,
+        },
+        new("a fence agent without meta-data", OneIn: 6, draft => AddDeviceFaults(
+            draft, isWatchdog: false, $"at: {draft.OneOf("0s", "3s..15s")}, for: 5s..25s",
+            $"no-meta-data{draft.OneOf("", ", takes: 10s")}"))
+        {
+            IsLate = true,
+
+            // Below protocol level 4 a node cannot learn from a peer that its agent unfences, so the file must specify
+            // 'cuts'.
+            Fits = draft => draft.File.Find("protocol-levels") is null || !draft.Cluster.ItemsOf("fencing")
+                .Any(each => (each as YamlMapping)?.TextOf("agent") == SimulatedCluster.UnfencingAgent),
+        },
+        new("a node that starts without the disk of its pill", OneIn: 3, draft =>
+        {
+            var node = draft.OneOf(draft.Members);
+            draft.AddStep($"at: 5s, for: 10s..25s, fail-device: {{device: pill, from: {node}}}");
+            draft.AddStep($"at: 6s, restart: {{node: {node}, join-timeout: 10s}}");
+        })
+        {
+            IsLate = true, Excludes = ["a node that never starts", "storage fencing", "fencing by reboot"],
+            Fits = draft => draft.Cluster.ItemsOf("fencing").Any(each => (each as YamlMapping)?.TextOf("id") == "pill"),
+        },
+        new("a faulty driver of a watchdog", OneIn: 3, draft => AddDeviceFaults(
+            draft, isWatchdog: true, $"at: {draft.OneOf("0s", "3s..25s", "3s..25s")}, for: 1s..15s",
+            draft.OneOf("driver-error", "driver-slow, takes: 20ms..2s", "driver-slow, takes: 1s..8s")))
+        {
+            IsLate = true,
+        },
+    ];
+
+    /// <summary>Picks where a fault applies: any one node, one member, or all nodes.</summary>
+    private static string PickFaultyNodes(ScenarioDraft draft) =>
+        draft.OneOf(draft.OneOf(draft.Nodes), draft.OneOf(draft.Members), "all");
+
+    /// <summary>Adds a fault to each fence device that uses a watchdog, or to each that does not.</summary>
+    private static void AddDeviceFaults(ScenarioDraft draft, bool isWatchdog, string timing, string fault)
+    {
+        var from = PickFaultyNodes(draft);
+        foreach (var device in draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>())
+        {
+            var usesWatchdog = device.TextOf("agent") is WatchdogAgent or PoisonPillAgent;
+            if (usesWatchdog == isWatchdog)
+                draft.AddStep($"{timing}, fail-device: {{device: {device.TextOf("id")}, from: {from}, how: {fault}}}");
+        }
+    }
+
+    /// <summary>
+    /// Adds a period in which an agent cannot be started. Often several actions fail together, as on a node that is out
+    /// of memory.
+    /// </summary>
+    private static void AddUnstartableAgent(ScenarioDraft draft)
+    {
+        // The ids of single resources and of group members, except those in clones and bundles.
+        string[] resources =
+        [
+            .. from each in draft.Cluster.ItemsOf("resources").OfType<YamlMapping>()
+               from member in each.ItemsOf("group").OfType<YamlMapping>().Append(each)
+               where member.Find("agent") is not null && (each.Find("clone") ?? each.Find("bundle")) is null
+               select member.TextOf("id"),
+        ];
+        if (resources.Length == 0) return;
+        var id = draft.OneOf(resources);
+        var node = draft.OneOf(draft.Nodes);
+        var timing = $"at: {draft.OneOf("1s", "5s", "12s", "20s")}, for: {draft.OneOf("2s", "6s", "15s")}";
+        foreach (var action in draft.OneOf("monitor", "start", "monitor start stop").Split(' '))
+            draft.AddStep($"{timing}, fail-resource: {{id: {id}, node: {node}, action: {action}, how: cannot-run}}");
+    }
+}

@@ -1,0 +1,116 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks S4, the agreement on views. Nodes that install the same view id install the same members in the same order.
+/// A view contains the node that installs it. The view ids that a node installs only grow, even across crashes.
+/// </summary>
+/// <remarks>
+/// <para>
+/// A node with an empty disk starts counting again, so a view is identified by its id together with its founder's disk.
+/// A view contains each member in an incarnation that the members have agreed on, which invalidates what was known
+/// about earlier incarnations.
+/// </para>
+/// <para>
+/// The protocol level of a node's views never decreases, and every configured node that has shared quorum with the
+/// members supports it.
+/// </para>
+/// </remarks>
+internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
+{
+    /// <summary>
+    /// The maximum number of views remembered. An old view that is installed again fails the check for growing ids
+    /// anyway.
+    /// </summary>
+    private const int MaxViews = 10_000;
+
+    private readonly Dictionary<(ViewId Id, int Disk), View> _views = [];
+
+    // By node: its last view, and its incarnation, disk and protocol level at that time.
+    private readonly ViewId[] _lastViewIds = new ViewId[truth.Cluster.Nodes.Count];
+    private readonly int[] _incarnations = new int[truth.Cluster.Nodes.Count];
+    private readonly int[] _disks = new int[truth.Cluster.Nodes.Count];
+    private readonly int[] _levels = new int[truth.Cluster.Nodes.Count];
+
+    // The level and members of the last quorate view whose members all had empty disks.
+    private (int Level, NodeSet By) _lastFounding;
+
+    public Aspect Judges => Aspect.Views;
+
+    public bool IsExercised => _views.Count > 0;
+
+    public string? Look()
+    {
+        for (var i = 0; i < truth.NewlyInstalled.Count; i++)
+            if (CheckView(truth.NewlyInstalled[i]) is { } violation)
+                return violation;
+        return null;
+    }
+
+    private string? CheckView(InstalledView installed)
+    {
+        var (node, incarnation, view) = installed;
+        var name = truth.Cluster.NameOf(node);
+        if (!view.Contains(node)) return $"{name} installs {view}, of which it is no member";
+
+        ref var lastViewId = ref _lastViewIds[node.Index];
+        var disk = DiskOf(node, view);
+        if (_disks[node.Index] != disk)
+        {
+            // The node's disk was replaced, so it cannot remember its earlier views.
+            lastViewId = ViewId.None;
+            _levels[node.Index] = 0;
+        }
+        _disks[node.Index] = disk;
+        var order = view.Id.CompareTo(lastViewId);
+        if (order < 0 || (order == 0 && _incarnations[node.Index] != incarnation))
+            return $"{name} installs {view} after view {lastViewId}";
+        lastViewId = view.Id;
+        _incarnations[node.Index] = incarnation;
+        if (CheckProtocolLevel(node, view) is { } violation) return violation;
+        for (var i = 0; i < view.Members.Count; i++)
+        {
+            // LastLifeOf is the latest incarnation of that node on which the members have agreed.
+            var member = view.Members[i];
+            if (view.LastLifeOf(member.Node) < member.Incarnation)
+                return $"{name} installs {view} with an incarnation of {truth.Cluster.NameOf(member.Node)} "
+                    + "that none agreed to";
+        }
+
+        var id = (view.Id, DiskOf(view.Id.Founder, view));
+        if (!_views.TryGetValue(id, out var known))
+        {
+            if (_views.Count < MaxViews) _views.Add(id, view);
+            return null;
+        }
+
+        return known.Level == view.Level && WireList.AreEqual(known.Members, view.Members)
+            ? null
+            : $"{name} installs {view}, another installed {known}";
+    }
+
+    /// <summary>Checks that the node's protocol level has not decreased, and that the other nodes support it.</summary>
+    private string? CheckProtocolLevel(NodeId node, View view)
+    {
+        ref var lastLevel = ref _levels[node.Index];
+        if (view.Level < lastLevel)
+            return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level} after level {lastLevel}";
+        lastLevel = view.Level;
+        if (view.Newcomers == view.Nodes && truth.Quorate(node)) _lastFounding = (view.Level, view.Nodes);
+        foreach (var other in truth.Exemptions.Quorums.Joined | view.Nodes)
+            if (view.LastLifeOf(other) > 0 && truth.NewestLevelOf(other) < view.Level && !IsExemptFromLevel(other, view))
+                return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level}, which "
+                    + $"{truth.Cluster.NameOf(other)} does not speak";
+        return null;
+    }
+
+    /// <summary>Whether the node is outside the view, and an exemption lets the view exceed its level.</summary>
+    private bool IsExemptFromLevel(NodeId node, View view) => !view.Nodes.Contains(node)
+        && (BeforeLevel3Exemption.ExcusesUnsupportedLevel(truth, view)
+            || FoundedAnewExemption.ExcusesUnsupportedLevel(truth, view, node, _lastFounding));
+
+    /// <summary>Returns the number of the disk that the member had in its incarnation in this view.</summary>
+    private int DiskOf(NodeId member, View view) => truth.DiskOf(member, view.IncarnationOf(member));
+}

@@ -1,0 +1,106 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks S5 by passing what is sent and delivered in each view to <c>GroupJudge</c>. That judge forgets finished
+/// views, so this checker itself verifies that no message is delivered again in a later view, or after a later message
+/// of the same sender.
+/// </summary>
+internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
+{
+    private readonly GroupJudge _judge = new();
+
+    // By node: the name of its current incarnation, by which the judge knows it.
+    private readonly string[] _names = new string[truth.Cluster.Nodes.Count];
+
+    // By the incarnations of a receiver and a sender: the number of the last delivered message.
+    private readonly Dictionary<(string Hearer, NodeId Sender, ulong Incarnation), ulong> _lastDelivered = [];
+
+    // A cache of recently formatted items, indexed by sender and number. It is allocated on first use, because most
+    // runs have no groups, and a short run allocates little else.
+    private (GroupItem? Item, string Name, string Content)[] FormatCache =>
+        field ??= new (GroupItem?, string, string)[1024];
+
+    public Aspect Judges => Aspect.Raised;
+
+    public bool IsExercised { get; private set; }
+
+    public string? Look()
+    {
+        for (var i = 0; i < truth.NewlyRaised.Count; i++)
+        {
+            var (node, raised) = truth.NewlyRaised[i];
+            switch (raised)
+            {
+                case OrderBegun begun:
+                    RecordView(node, begun);
+                    break;
+                case ItemsSent sent:
+                    foreach (var item in sent.Items)
+                    {
+                        var level = item.IsSafe ? GroupLevel.Safe : GroupLevel.Agreed;
+                        var (name, content) = Format(item);
+                        _judge.Add(new GroupSentEntry(_names[node.Index], name, level, content));
+                    }
+
+                    break;
+                case ItemDelivered delivered:
+                    IsExercised = true;
+                    if (CheckDelivery(_names[node.Index], delivered.Item) is { } violation) return violation;
+                    if (delivered.IsEnding) _judge.Add(new GroupEndingEntry(_names[node.Index]));
+                    var formatted = Format(delivered.Item);
+                    _judge.Add(new GroupDeliveredEntry(_names[node.Index], formatted.Name, formatted.Content));
+                    break;
+            }
+        }
+
+        return _judge.Offences is [var firstOffence, ..] ? $"{firstOffence.Sentence} ({firstOffence.Rule})" : null;
+    }
+
+    /// <summary>Records a delivery, and returns a violation unless its number is its sender's highest yet.</summary>
+    private string? CheckDelivery(string receiver, GroupItem item)
+    {
+        if (item.Kind is not (GroupItemKind.Said or GroupItemKind.Replied)) return null;
+        var key = (receiver, item.From.Node, item.From.Life);
+        var last = _lastDelivered.GetValueOrDefault(key);
+        _lastDelivered[key] = item.Number;
+        return item.Number > last
+            ? null
+            : $"{receiver} is told message {item.Number} of {NameOf(item.From.Node, item.From.Life)}, and has heard up "
+                + $"to {last} before ({DeliveryRules.NoDuplication})";
+    }
+
+    /// <summary>Reports a node's new view to the judge, after the end of its previous incarnation, if any.</summary>
+    private void RecordView(NodeId node, OrderBegun begun)
+    {
+        var view = begun.View;
+        var name = NameOf(node, view.IncarnationOf(node));
+        if (_names[node.Index] is { } last && last != name) _judge.Add(new GroupOverEntry(last));
+        _names[node.Index] = name;
+        _judge.Add(new GroupViewEntry(
+            name, $"{view.Id.Packed}.{view.IncarnationOf(view.Id.Founder)}", NamesOf(view.Nodes, view),
+            NamesOf(begun.Together, view)));
+    }
+
+    private string[] NamesOf(NodeSet nodes, View view) =>
+        nodes.Select(node => NameOf(node, view.IncarnationOf(node)));
+
+    private string NameOf(NodeId node, ulong incarnation) => $"{truth.Cluster.NameOf(node)}/{incarnation}";
+
+    /// <summary>
+    /// Formats an item for the judge. The text is cached, because every node reports the same item and formatting costs
+    /// more than judging.
+    /// </summary>
+    private (string Name, string Content) Format(GroupItem item)
+    {
+        // Each item has one slot in the cache, and a collision only replaces the entry.
+        ref var cached = ref FormatCache[(item.Number * 8 + item.From.Node.Index) % (ulong)FormatCache.Length];
+        if (cached.Item != item)
+            cached = (item, $"{NameOf(item.From.Node, item.From.Life)}/{item.Number}",
+                $"{item.Kind} {item.Group} {item.From.Number} {Convert.ToHexString(item.Content.Bytes.Span)}");
+        return (cached.Name, cached.Content);
+    }
+}

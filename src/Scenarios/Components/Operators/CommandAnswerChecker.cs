@@ -1,0 +1,87 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks L3: every operator command is answered exactly once, within its timeout, and is executed only once, however
+/// often it is repeated with the same key. No resource starts against a completed command. Clients receive the true
+/// membership, and either every change of the replicated state or a notice that they have missed some. If the daemon
+/// that received a command ends, so does the connection, which the client notices. While a daemon is not working, its
+/// time to answer is extended.
+/// </summary>
+internal sealed class CommandAnswerChecker(ITruth truth) : IChecker
+{
+    /// <summary>By command key: the last view in which the command was executed or confirmed.</summary>
+    private readonly Dictionary<string, ulong> _lastViewByCommand = [];
+
+    // The keys of the commands that were executed, but not yet reported as done.
+    private readonly List<string> _unconfirmed = [];
+
+    private VacantEntryChecker? _vacantEntries;
+
+    public Aspect Judges => Aspect.Operators | Aspect.Raised;
+
+    public bool IsExercised => truth.HasRequests || _vacantEntries is { IsExercised: true };
+
+    public string? Look()
+    {
+        // Only the simulator can check this part of the invariant. Other worlds report just the wrong answers.
+        const string SimulatorOnlyPart = "that no command is carried out twice, and that each election ends";
+        if (truth.GetSimulatorTruthOrSkip(SimulatorOnlyPart, isNeeded: truth.HasRequests) is not { } exact) return truth.WrongAnswer;
+        _vacantEntries ??= new VacantEntryChecker(exact);
+        _vacantEntries.TrackCandidates();
+        return truth.WrongAnswer ?? FindRepeatedCommand(exact);
+    }
+
+    public string? Missing() => _vacantEntries?.FindUnservedClient();
+
+    /// <summary>
+    /// Finds a command that was executed again after it was reported as done. A decision of an outdated coordinator has
+    /// no effect, and is harmless.
+    /// </summary>
+    private string? FindRepeatedCommand(IExactTruth exact)
+    {
+        RecordConfirmations(exact);
+        for (var i = 0; i < exact.NewlyRaised.Count; i++)
+        {
+            // OrderTaken reports that a coordinator executes a command. Once is the command's key.
+            if (exact.NewlyRaised[i].Raised is not OrderTaken execution) continue;
+            var isFromEarlierView = execution.Epoch < _lastViewByCommand.GetValueOrDefault(execution.Once);
+            if (exact.OrdersDone.Contains(execution.Once) && !MayRepeat(exact.NewlyRaised[i].Node, isFromEarlierView))
+                return "an order is carried out again, although its client was told that it is done";
+            if (!_lastViewByCommand.ContainsKey(execution.Once)) _unconfirmed.Add(execution.Once);
+            if (!isFromEarlierView) _lastViewByCommand[execution.Once] = execution.Epoch;
+        }
+
+        return null;
+    }
+
+    /// <summary>Whether an exemption allows this coordinator to execute a completed command again.</summary>
+    private bool MayRepeat(NodeId coordinator, bool isFromEarlierView)
+    {
+        if (isFromEarlierView) return StaleDecisionExemption.ExcusesEarlierView(truth, isInEarlierView: true);
+        if (ReplicatedStateLostExemption.Excuses(truth)) return true;
+        return truth.Quorate(coordinator)
+            ? UnfencedPairExemption.ExcusesRepetition(truth, coordinator)
+            : QuorumIgnoredExemption.Excuses(truth);
+    }
+
+    /// <summary>
+    /// Records the view in which each command was confirmed. A view may adopt a command from a member's log and confirm
+    /// it without executing it. An intermediate view never had the key, and its coordinator counts as outdated.
+    /// </summary>
+    private void RecordConfirmations(IExactTruth exact)
+    {
+        for (var i = _unconfirmed.Count - 1; i >= 0; i--)
+        {
+            var key = _unconfirmed[i];
+            if (!exact.OrdersDone.Contains(key)) continue;
+            _unconfirmed.RemoveAt(i);
+            foreach (var node in truth.Nodes)
+                if (truth.Quorate(node) && truth.ViewOf(node) is { } view)
+                    _lastViewByCommand[key] = Math.Max(_lastViewByCommand[key], view.Id.Packed);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks L3 for elections: a healthy majority that has no node left to fence must give a vacant exclusive entry to a
+/// client that waits for it.
+/// </summary>
+internal sealed class VacantEntryChecker(IExactTruth truth)
+{
+    // By client: its node, and the key that it has asked to hold. Includes the clients that hold their key already.
+    private readonly OrderedDictionary<object, (NodeId Node, string Key)> _candidates = [];
+
+    public bool IsExercised { get; private set; }
+
+    public void TrackCandidates()
+    {
+        for (var i = 0; i < truth.NewlyRaised.Count; i++)
+        {
+            if (truth.NewlyRaised[i] is not (var node, ProgramTalked(var client, var message))) continue;
+            var key = message switch
+            {
+                HoldPermit permit => HolderKeys.GetKey(permit),
+                HoldEntry { IsExclusive: true } hold => hold.Key,
+                _ => null,
+            };
+            if (key is not null)
+            {
+                _candidates[client] = (node, key);
+                IsExercised = true;
+            }
+            else if (message is null) _candidates.Remove(client); // The client has ended.
+        }
+    }
+
+    public string? FindUnservedClient()
+    {
+        foreach (var (node, key) in _candidates.Values)
+            if (IsWaitingForVacantEntry(node, key) && !IsExcused(node))
+                return $"a client on {truth.Cluster.NameOf(node)} still waits for '{key}', which "
+                    + (HolderKeys.GetMaxHolders(key) == 1 ? "no client holds" : "has a free permit");
+        return null;
+    }
+
+    private bool IsExcused(NodeId node) => NoDeciderExemption.ExcusesVacancy(truth, node)
+        || (truth.ViewOf(node) is { Nodes: var members }
+            && (ClientOfDegradedNodeExemption.ExcusesVacancy(truth, members)
+                || FencingUnavailableExemption.ExcusesVacancy(truth, members)));
+
+    private bool IsWaitingForVacantEntry(NodeId node, string key)
+    {
+        var holders = truth.Holders.GetValueOrDefault(key) ?? [];
+        return holders.Count < HolderKeys.GetMaxHolders(key)
+            && holders.Count(each => each.Node == node) < _candidates.Values.Count(each => each == (node, key));
+    }
+}

@@ -1,0 +1,91 @@
+using Ocf.Groups;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks the part of S12 about messages that leave a queue unfinished: each gets exactly its allowed number of
+/// attempts, and none is delivered after its removal. Messages are identified by their text, and by their number once a
+/// client has seen it.
+/// </summary>
+internal sealed class FailedMessageChecker
+{
+    private readonly Dictionary<string, ulong> _attemptLimitByText = [];
+    private readonly Dictionary<ulong, ulong> _retryCountByNumber = [];
+    private readonly Dictionary<ulong, ulong> _removalRevisionByNumber = [];
+    private readonly HashSet<string> _unlimitedTexts = [];
+    private readonly HashSet<ulong> _failedNumbers = [];
+    private readonly HashSet<ulong> _mayBeRemoved = [];
+
+    /// <summary>Whether the message must still be delivered.</summary>
+    public bool MustBeDelivered(ulong number) => !_failedNumbers.Contains(number) && !_mayBeRemoved.Contains(number);
+
+    public void OnPut(PutWithLimit put) => _attemptLimitByText[put.Text] = (ulong)put.Attempts;
+
+    public void OnPut(PutWithOrder put)
+    {
+        if (put.Attempts is { } limit) _attemptLimitByText[put.Text] = (ulong)limit;
+        else _unlimitedTexts.Add(put.Text);
+    }
+
+    public void OnEditRequested(EditQueue edit)
+    {
+        if (edit.Retries) _retryCountByNumber[edit.Number] = _retryCountByNumber.GetValueOrDefault(edit.Number) + 1;
+        else _mayBeRemoved.Add(edit.Number);
+    }
+
+    /// <summary>Records a committed retry or removal of a message. Returns the violation, or null.</summary>
+    public string? OnEditCommitted(EditQueue edit, ulong revision)
+    {
+        if (edit.Retries)
+        {
+            _failedNumbers.Remove(edit.Number);
+            return null;
+        }
+
+        var isFirstRemoval = _removalRevisionByNumber.TryAdd(edit.Number, revision);
+        return isFirstRemoval ? null : $"removes message {edit.Number} again";
+    }
+
+    /// <summary>Checks a delivery to a worker. Returns the violation, or null.</summary>
+    public string? Check(QueuedMessage message)
+    {
+        var (number, text, _, attempt, token) = message;
+        if (token > _removalRevisionByNumber.GetValueOrDefault(number, ulong.MaxValue)) return $"gets the removed message {number}";
+        if (_unlimitedTexts.Contains(text)) return null;
+        // The limit of a plain put is not checked, because it holds only at protocol level 4.
+        var hasLimit = _attemptLimitByText.TryGetValue(text, out var limit);
+        // Each retry by an operator grants the limit anew, so every multiple of the limit may be the last attempt.
+        var mayBeLastAttempt = hasLimit ? attempt % limit == 0 : attempt >= QueuedEntry.AttemptsBeforeBackoff;
+        if (mayBeLastAttempt) _failedNumbers.Add(number);
+        return hasLimit && attempt > limit * (1 + _retryCountByNumber.GetValueOrDefault(number))
+            ? $"gets attempt {attempt} at message {number}, whose limit is {limit}"
+            : null;
+    }
+
+    /// <summary>Checks the failure marks in a listing of the queue. Returns the violation, or null.</summary>
+    public string? Check(QueueListed listed)
+    {
+        foreach (var (number, text, _, attempts, hasFailed, _) in listed.Messages)
+        {
+            if (_unlimitedTexts.Contains(text))
+            {
+                // A message without a limit is still due for delivery even if marked as failed, because it is still
+                // retried.
+                var isWronglyMarked = hasFailed
+                    ? attempts < QueuedEntry.AttemptsBeforeBackoff
+                    : attempts > QueuedEntry.AttemptsBeforeBackoff && !_retryCountByNumber.ContainsKey(number);
+                if (isWronglyMarked)
+                    return $"lists message {number} as {(hasFailed ? "" : "not ")}failed after {attempts} attempts";
+                continue;
+            }
+
+            if (!_attemptLimitByText.TryGetValue(text, out var limit)) return $"lists '{text}', which was not put";
+            if (!hasFailed) continue;
+            if (attempts == 0 || attempts % limit != 0)
+                return $"lists message {number} as failed after {attempts} attempts, and its limit is {limit}";
+            _failedNumbers.Add(number);
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,128 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks S12: each attempt at a message goes to one worker, only the latest attempt can finish the message, and no
+/// worker waits while a message is available. The checker relies on clients giving each message a unique text, and
+/// having one open request at a time.
+/// </summary>
+internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<QueueDeliveryChecker.User>(truth)
+{
+    private readonly Dictionary<string, string> _queueByText = [];
+    private readonly Dictionary<string, ulong> _numberByText = [];
+    private readonly HashSet<(ulong Number, ulong Attempt)> _deliveredAttempts = [];
+    private readonly Dictionary<ulong, ulong> _lastAttempts = [];
+    private readonly HashSet<ulong> _finished = [];
+    private readonly FailedMessageChecker _failureChecker = new();
+    private readonly StrictOrderChecker _orderChecker = new();
+
+    // A worker that is lost may never learn that it has finished its message.
+    private readonly HashSet<ulong> _mayBeFinished = [];
+
+    protected override User? CreateClientState(Message firstMessage) => firstMessage switch
+    {
+        PutInQueue put => new User(put.Queue),
+        PutWithLimit put => new User(put.Queue),
+        PutWithOrder put => new User(put.Queue),
+        ListQueue list => new User(list.Queue),
+        JoinQueue join => new User(join.Queue),
+        _ => null,
+    };
+
+    protected override bool WaitsForQuorum => true;
+
+    protected override string? DescribeAwaitedAnswer(User client)
+    {
+        if (client.OpenRequest is not TakeFromQueue) return null;
+        var availableMessages =
+            from message in _numberByText
+            where _queueByText[message.Key] == client.Queue && !_mayBeFinished.Contains(message.Value)
+            where _failureChecker.MustBeDelivered(message.Value) && Clients.All(worker => worker.CurrentMessage?.Number != message.Value)
+            orderby message.Value
+            select $"message {message.Value} of '{client.Queue}'";
+        return availableMessages.FirstOrDefault();
+    }
+
+    protected override string? CheckMessage(User client, Message what)
+    {
+        var openRequest = client.OpenRequest;
+        client.OpenRequest = what as ClientRequest;
+        switch (what)
+        {
+            case PutInQueue put:
+                _queueByText[put.Text] = put.Queue;
+                return null;
+            case StateChanged { Result: (StateOutcome.Done, var number, _) } when openRequest is PutInQueue put:
+                return CheckMessageNumber(put.Text, number);
+            case PutWithLimit put:
+                _queueByText[put.Text] = put.Queue;
+                _failureChecker.OnPut(put);
+                return null;
+            case StateChanged { Result: (StateOutcome.Done, var number, _) } when openRequest is PutWithLimit put:
+                return CheckMessageNumber(put.Text, number);
+            case PutWithOrder put:
+                _queueByText[put.Text] = put.Queue;
+                _failureChecker.OnPut(put);
+                _orderChecker.OnPut(put);
+                return null;
+            case StateChanged { Result: (StateOutcome.Done, var number, _) } when openRequest is PutWithOrder put:
+                return CheckMessageNumber(put.Text, number);
+            case ReturnToQueue when client.CurrentMessage is { } returned:
+                _deliveredAttempts.Remove((returned.Number, returned.Attempt));
+                client.CurrentMessage = null;
+                return null;
+            case EditQueue edit:
+                _orderChecker.OnEditRequested(edit);
+                _failureChecker.OnEditRequested(edit);
+                return null;
+            case StateChanged { Result: (StateOutcome.Done, var revision, _) } when openRequest is EditQueue edit:
+                return _failureChecker.OnEditCommitted(edit, revision);
+            case QueueListed listed:
+                return _failureChecker.Check(listed);
+            case TakeFromQueue:
+                client.CurrentMessage = null;
+                return null;
+            case QueuedMessage message:
+                return Judge(client, message) ?? _failureChecker.Check(message) ?? _orderChecker.CheckDelivery(client.Queue, message);
+            case FinishInQueue when client.CurrentMessage is { } message:
+                _mayBeFinished.Add(message.Number);
+                return null;
+            case QueueTold when openRequest is FinishInQueue && client.CurrentMessage is { } message:
+                var isFirstFinish = _finished.Add(message.Number);
+                return isFirstFinish && _lastAttempts[message.Number] == message.Attempt
+                    ? null
+                    : $"finishes message {message.Number}, which another worker has got after it";
+            default:
+                return null;
+        }
+    }
+
+    private string? CheckMessageNumber(string text, ulong number) =>
+        MatchesFirstSeen(_numberByText, text, number) ? null : $"is told that '{text}' is message {number}, and {_numberByText[text]} too";
+
+    private string? Judge(User client, QueuedMessage message)
+    {
+        client.CurrentMessage = message;
+        var (number, text, _, attempt, _) = message;
+        if (_queueByText.GetValueOrDefault(text) != client.Queue) return $"gets '{text}', which was not put into its queue";
+        var isFirstDelivery = _deliveredAttempts.Add((number, attempt));
+        if (!isFirstDelivery) return $"gets message {number}, and another worker does too";
+        // A slow node may deliver an earlier attempt late.
+        if (attempt < _lastAttempts.GetValueOrDefault(number)) return CheckMessageNumber(text, number);
+        _lastAttempts[number] = attempt;
+        return _finished.Contains(number) ? $"gets message {number} after it was finished" : CheckMessageNumber(text, number);
+    }
+
+    internal sealed class User(string queue)
+    {
+        public string Queue => queue;
+
+        /// <summary>The request that has no answer yet.</summary>
+        public ClientRequest? OpenRequest { get; set; }
+
+        /// <summary>The message that this worker is processing; null if it has none.</summary>
+        public QueuedMessage? CurrentMessage { get; set; }
+    }
+}

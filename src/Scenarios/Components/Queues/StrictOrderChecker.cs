@@ -1,0 +1,46 @@
+using Ocf.Groups;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks the part of S12 about strict order: no message queued behind a strict message is delivered before it.
+/// </summary>
+internal sealed class StrictOrderChecker
+{
+    private readonly HashSet<string> _strictTexts = [];
+    private readonly HashSet<ulong> _retried = [];
+    private readonly List<(string Queue, QueuedMessage Message)> _deliveries = [];
+
+    public void OnPut(PutWithOrder put)
+    {
+        if (put.Order == QueueOrder.Strict) _strictTexts.Add(put.Text);
+    }
+
+    /// <summary>
+    /// Exempts a retried message from the check, because it lost its position when it was set aside, and the retry
+    /// gives it a new one.
+    /// </summary>
+    public void OnEditRequested(EditQueue edit)
+    {
+        if (edit.Retries) _retried.Add(edit.Number);
+    }
+
+    /// <summary>
+    /// Checks a delivery against the earlier ones. It compares tokens, which give the order in the log, because a slow
+    /// node may deliver late.
+    /// </summary>
+    public string? CheckDelivery(string queue, QueuedMessage message)
+    {
+        if (_strictTexts.Count == 0) return null;
+        foreach (var (otherQueue, other) in _deliveries)
+            if (otherQueue == queue && (Overtakes(message, other) || Overtakes(other, message)))
+                return $"gets message {message.Number} out of strict order with message {other.Number}";
+        _deliveries.Add((queue, message));
+        return null;
+    }
+
+    /// <summary>Whether a message that was queued behind a strict message was delivered no later than it.</summary>
+    private bool Overtakes(QueuedMessage later, QueuedMessage earlier) =>
+        later.Number > earlier.Number && later.Priority >= earlier.Priority && later.Token <= earlier.Token
+        && _strictTexts.Contains(earlier.Text) && !_retried.Contains(earlier.Number);
+}

@@ -1,0 +1,150 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks S3 for rules that can move quorum from one half of the cluster to the other. A frozen node may still believe
+/// in a view that is disjoint from the current winner, so this checks the whole history instead of one instant. In
+/// order of id, each quorate view must share a member with the next. That member has left the earlier view, and knows
+/// what was committed in it. Each new quorate view must also be entitled to quorum by some rule.
+/// </summary>
+internal sealed class QuorumSuccessionChecker(ITruth truth)
+{
+    private const int MaxViews = 10_000;
+
+    // The quorate views in order of id, and for each the number of recoveries and restores that came before it.
+    private readonly List<View> _views = [];
+    private readonly Dictionary<ViewId, int> _recoveriesBefore = [];
+    private readonly View?[] _lastViewByNode = new View?[truth.Cluster.Nodes.Count];
+
+    // True if the cluster had quorum below protocol level 4, or if its founders have no majority when counted by zones.
+    private bool _wasFoundedWithoutZones;
+
+    private QuorumHistory History => truth.Exemptions.Quorums;
+
+    /// <summary>
+    /// Records and checks each new quorate view. Outside the simulator it only records them, because only the simulator
+    /// sees every view.
+    /// </summary>
+    public string? Check()
+    {
+        foreach (var node in truth.Cluster.MemberNodes)
+        {
+            if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) continue;
+            if (ReferenceEquals(_lastViewByNode[node.Index], view)) continue;
+            _lastViewByNode[node.Index] = view;
+            _wasFoundedWithoutZones |= view.Level < FeatureLevel.FoundingZones
+                || (view.Newcomers == view.Nodes && !VoteMajority.IsHeldBy(view.Nodes, truth.Cluster));
+            var exact = History.HasQuorumRules ? truth.GetSimulatorTruthOrSkip("that quorum moves only as its rules allow") : null;
+            if (exact is not null && IndexOf(view) < 0
+                && _views.Find(each => IsForgotten(each, view)) is { } forgotten && !IsForgettingExcused())
+                return $"{Describe(view)} has quorum, and no disk in it remembers {Describe(forgotten)}";
+            if (InsertIfNew(view) is not { } index || exact is null) continue;
+            var isQuorumJustified = IsEntitledToQuorum(index, truth.Cluster, exact.Witness)
+                || VotesInTransitionExemption.ExcusesQuorum(exact, view, file => IsEntitledToQuorum(index, file, exact.Witness))
+                || ZonesNotStoredExemption.Excuses(exact, view, _wasFoundedWithoutZones);
+            if (!isQuorumJustified) return $"{Describe(view)} has quorum, which no rule gives it";
+            if ((FindGap(index - 1) ?? FindGap(index)) is { } gap && !FoundedAnewExemption.Excuses(truth)) return gap;
+        }
+
+        return null;
+    }
+
+    /// <summary>Whether quorum has passed from one of the two views to the other, through common members.</summary>
+    public bool AreConnected(View first, View second)
+    {
+        if (!History.HasQuorumRules) return false;
+        var from = IndexOf(first);
+        var to = IndexOf(second);
+        for (var i = Math.Min(from, to); i < Math.Max(from, to); i++)
+            if (i < 0 || !_views[i].Nodes.Overlaps(_views[i + 1].Nodes))
+                return FoundedAnewExemption.Excuses(truth);
+        return from >= 0;
+    }
+
+    /// <summary>
+    /// Returns the view's index in the history, or -1. Members and disks are compared too, because a reinstalled
+    /// cluster reuses view ids.
+    /// </summary>
+    private int IndexOf(View view) => _views.FindLastIndex(each => each.Id == view.Id && each.Nodes == view.Nodes
+        && view.Nodes.Where(node => GetDiskNumber(each, node) != GetDiskNumber(view, node)).IsEmpty);
+
+    /// <returns>The index at which the view was inserted; null if it was already known.</returns>
+    private int? InsertIfNew(View view)
+    {
+        if (IndexOf(view) >= 0) return null;
+        if (_views.Count == MaxViews) _views.RemoveAt(0);
+        if (History.WasRecovered) _recoveriesBefore[view.Id] = History.RecoveryCount;
+
+        _views.RemoveAll(each => IsForgotten(each, view));
+        var index = _views.FindLastIndex(each => each.Id.Packed <= view.Id.Packed) + 1;
+        _views.Insert(index, view);
+        return index;
+    }
+
+    /// <summary>
+    /// Returns whether a known view has been forgotten: the new view's id is not higher, and a common member has a
+    /// newer disk. Ids restart below a view that no remaining disk remembers.
+    /// </summary>
+    private bool IsForgotten(View known, View view) => known.Id.Packed >= view.Id.Packed
+        && !(known.Nodes & view.Nodes).Where(node => GetDiskNumber(known, node) < GetDiskNumber(view, node)).IsEmpty;
+
+    private bool IsForgettingExcused() => FoundedAnewExemption.Excuses(truth)
+        || SurvivorGivenUpExemption.ExcusesForgottenView(truth) || ReplicatedStateLostExemption.Excuses(truth);
+
+    private int GetDiskNumber(View view, NodeId node) => truth.DiskOf(node, view.IncarnationOf(node));
+
+    /// <summary>Returns a violation if the view at that index and the next one have no common member.</summary>
+    private string? FindGap(int index)
+    {
+        if (index < 0 || index + 1 == _views.Count) return null;
+        var earlier = _views[index];
+        var later = _views[index + 1];
+        if (earlier.Nodes.Overlaps(later.Nodes)) return null;
+
+        var isRecoveryBetween =
+            _recoveriesBefore.GetValueOrDefault(earlier.Id) != _recoveriesBefore.GetValueOrDefault(later.Id);
+        if (SurvivorGivenUpExemption.ExcusesGap(truth, earlier, later, isRecoveryBetween)) return null;
+        var isPair = (earlier.Nodes | later.Nodes).Count == 2 && History.ExpectedWinners is { MayBeTwoNode: true };
+        return SplitPairExemption.Excuses(truth, isPair)
+            ? null
+            : $"quorum passes from {Describe(earlier)} to {Describe(later)}, which have no member in common";
+    }
+
+    /// <summary>Whether a quorum rule of the given cluster file gives quorum to the view at that index.</summary>
+    private bool IsEntitledToQuorum(int index, ClusterConfiguration file, IWitnessTruth witness)
+    {
+        var view = _views[index];
+        var rules = file.Quorum;
+        // Positive for a majority of the votes, and zero for a tie.
+        var voteMargin = VoteMajority.CompareToRest(view.Nodes, file);
+        if (voteMargin > 0 || rules.TwoNode) return true;
+        if (rules.LastManStanding is null)
+        {
+            var plugInMargin = VoteMajority.GetPlugInTiePreference(view.Nodes, file.MemberNodes, file);
+            if (plugInMargin != 0) return plugInMargin > 0;
+        }
+        var wasHandedOver = History.ExpectedWinners?.Handovers.HoldsHandedOverVote(view, file) == true;
+        if (rules.Witness is not null)
+        {
+            var witnessDecides = voteMargin == 0 || rules.Device is { Algorithm: DeviceAlgorithm.Lms };
+            if (!witnessDecides) return false;
+            var containsPreviousView = index > 0 && view.Nodes.Contains(_views[index - 1].Nodes);
+            if (wasHandedOver || containsPreviousView) return true;
+            return witness.Grants.Exists(
+                grant => view.Nodes.Contains(grant.Members) && grant.View.Packed <= view.Id.Packed);
+        }
+
+        // The most favourable electorate possible is the members of an earlier view plus the current members.
+        var earlierElectorates = _views.Take(index).Select(each => each.Nodes).Append(file.MemberNodes).ToList();
+        if (rules.LastManStanding is not null)
+            voteMargin = earlierElectorates.Max(each => VoteMajority.CountVoteMargin(view.Nodes, each | view.Nodes, file)
+                + VoteMajority.GetPlugInTiePreference(view.Nodes, each | view.Nodes, file));
+        return voteMargin > 0
+            || (voteMargin == 0 && (wasHandedOver || earlierElectorates.Exists(each => view.Nodes.Overlaps(VoteMajority.FindAutoTieBreaker(each, file)))));
+    }
+
+    private string Describe(View view) => $"view {view.Id} of {truth.Cluster.NamesOf(view.Nodes)}";
+}

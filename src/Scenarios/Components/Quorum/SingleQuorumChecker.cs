@@ -1,0 +1,169 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks S3: at most one partition has quorum (<see cref="DisjointPartitionsChecker"/>), and a node without quorum starts
+/// nothing. A two-node cluster guarantees wait-for-all instead: a node that has just started is not quorate until it,
+/// or a member of its view, has seen every other node. It need not have seen nodes that are off, or that were fenced or
+/// left and have had no quorum since, because those must wait themselves.
+/// </summary>
+internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
+{
+    // The incarnation in which each node, or a member of its view, saw all others; 0 for none.
+    private readonly int[] _seenAllInIncarnation = new int[truth.Cluster.Nodes.Count];
+
+    // The last incarnation in which each node had seen all others, and since which view. The node may have reported
+    // that to its peers and then crashed.
+    private readonly (ulong Incarnation, ViewId Since)[] _lastSeenAll = new (ulong, ViewId)[truth.Cluster.Nodes.Count];
+
+    // The nodes that were fenced or have left, and have had no quorum since.
+    private NodeSet _departed;
+
+    // The last incarnation of each node that was fenced while it had quorum. It keeps its quorum for a moment after
+    // unfencing, until it restarts.
+    private readonly int[] _fencedIncarnation = new int[truth.Cluster.Nodes.Count];
+
+    // When each node last had quorum, in any incarnation; null for never.
+    private readonly long?[] _lastQuorateAt = new long?[truth.Cluster.Nodes.Count];
+    private NodeSet _quorate;
+
+    private readonly DisjointPartitionsChecker _partitions = new(truth);
+    private readonly ZoneStartChecker _scopedStarts = new(truth);
+    private readonly SeparateHistoriesChecker _histories = new(truth);
+
+    public Aspect Judges => Aspect.Views | Aspect.Fencing | Aspect.Resources;
+
+    public bool IsExercised => _partitions.IsExercised;
+
+    public string? Look()
+    {
+        TrackWhoHasSeenAll();
+        var mayNeedWaitForAll = truth.Cluster.Quorum.Waits || truth.Exemptions.Quorums.HasQuorumRules;
+        if (mayNeedWaitForAll && FindWaitForAllViolation() is { } violation) return violation;
+        if (_scopedStarts.Check() is { } start) return start;
+        return FindStartWithoutQuorum() ?? _histories.Check() ?? _partitions.Look();
+    }
+
+    /// <summary>
+    /// Finds a start or promotion without quorum. A recent loss of quorum is tolerated, because a slow disk may delay a
+    /// start for up to a token.
+    /// </summary>
+    private string? FindStartWithoutQuorum()
+    {
+        foreach (var node in truth.Cluster.AllNodes)
+        {
+            if (_quorate.Contains(node) || truth.Quorate(node)) _lastQuorateAt[node.Index] = truth.Now;
+            _quorate = truth.Quorate(node) ? _quorate + node : _quorate - node;
+        }
+
+        foreach (var i in truth.ChangedResources)
+        {
+            var startingNode = FindStartWithoutQuorum(truth.Resource(i));
+            var offender = startingNode ?? FindStartWithoutQuorum(truth.Promotion(i));
+            if (offender is not { } node) continue;
+            if (QuorumIgnoredExemption.Excuses(truth)) continue;
+            var verb = startingNode is null ? "promotes" : "starts";
+            return $"{truth.Cluster.NameOf(node)} {verb} {truth.Cluster.Resources[i].Id} without quorum";
+        }
+
+        return null;
+    }
+
+    private NodeId? FindStartWithoutQuorum(ResourceTruth resource)
+    {
+        foreach (var (node, _) in resource.Starting)
+            if (!truth.Quorate(node)
+                && !StaleDecisionExemption.ExcusesStartWithoutQuorum(truth, _lastQuorateAt[node.Index]))
+                return node;
+        return null;
+    }
+
+    /// <summary>
+    /// Tracks which nodes have seen all others. This is needed even without wait-for-all, because a single node has
+    /// seen the whole cluster, which may then become a pair.
+    /// </summary>
+    private void TrackWhoHasSeenAll()
+    {
+        foreach (var node in truth.Cluster.AllNodes)
+        {
+            TrackDeparture(node);
+            if (truth.ViewOf(node) is not { } view) _seenAllInIncarnation[node.Index] = 0;
+            else if (HasSeenAll(view) || RunsWithoutWaitForAll(node)) RecordSeenAll(node, view);
+        }
+    }
+
+    private string? FindWaitForAllViolation()
+    {
+        foreach (var node in truth.Cluster.AllNodes)
+        {
+            if (!truth.Quorate(node) || _seenAllInIncarnation[node.Index] == truth.LifeOf(node)) continue;
+            if (truth.ViewOf(node) is not { } view) continue;
+            // A node that has not applied a change of the quorum options follows its old ones.
+            if (!truth.FileOn(node).Quorum.Waits) continue;
+            if (AreOff(GetAbsentNodes(view)))
+            {
+                // The node may keep its quorum when the missing nodes come back.
+                RecordSeenAll(node, view);
+                continue;
+            }
+
+            return $"{truth.Cluster.NameOf(node)} is quorate and has not seen "
+                + $"{truth.Cluster.NamesOf(GetAbsentNodes(view))} since it started";
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Returns whether the node runs without <c>wait-for-all</c>. If a change of the rules adds it, it applies from the
+    /// node's next start.
+    /// </summary>
+    private bool RunsWithoutWaitForAll(NodeId node) => truth.Exemptions.Quorums.HasQuorumRules && !truth.FileOn(node).Quorum.Waits;
+
+    private NodeSet GetAbsentNodes(View view) => truth.Cluster.MemberNodes - truth.RemovedNodes - view.Nodes;
+
+    private void RecordSeenAll(NodeId node, View view)
+    {
+        _seenAllInIncarnation[node.Index] = truth.LifeOf(node);
+        var incarnation = view.IncarnationOf(node);
+        if (_lastSeenAll[node.Index].Incarnation != incarnation) _lastSeenAll[node.Index] = (incarnation, view.Id);
+    }
+
+    private void TrackDeparture(NodeId node)
+    {
+        // A node that was allowed to leave counts as gone, even if it freezes or loses power before learning so.
+        if (truth.IsLetGo(node) || truth.Fencing.IsConfirmed(node)) _departed += node;
+        else if (truth.Quorate(node) && _fencedIncarnation[node.Index] != truth.LifeOf(node)) _departed -= node;
+        if (truth.Fencing.IsConfirmed(node) && truth.Quorate(node)) _fencedIncarnation[node.Index] = truth.LifeOf(node);
+    }
+
+    /// <summary>
+    /// Returns whether the view satisfies wait-for-all. A view that lacks only nodes known to be off may do so before
+    /// it has quorum, because a member with an empty disk has no vote.
+    /// </summary>
+    private bool HasSeenAll(View view)
+    {
+        if (_departed.Contains(GetAbsentNodes(view))) return true;
+        foreach (var member in view.Nodes)
+            if (_seenAllInIncarnation[member.Index] == truth.LifeOf(member) || HadSeenAllBeforeView(member, view))
+                return true;
+        return false;
+    }
+
+    private bool HadSeenAllBeforeView(NodeId member, View view)
+    {
+        var (incarnation, since) = _lastSeenAll[member.Index];
+        return view.IncarnationOf(member) == incarnation && view.Id.CompareTo(since) >= 0;
+    }
+
+    private bool AreOff(NodeSet nodes)
+    {
+        foreach (var node in nodes - _departed)
+            if (truth.HasPower(node))
+                return false;
+        return true;
+    }
+}

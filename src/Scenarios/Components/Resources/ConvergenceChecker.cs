@@ -1,0 +1,224 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks L1: after the last fault, a core that should have quorum forms one view and runs every resource that can run.
+/// The core is the largest group of healthy, mutually connected nodes that has a majority or wins by a quorum rule
+/// (<see cref="QuorumOracle"/>). In a two-node cluster, one quorate node is enough. One degraded node may or may not stay
+/// in the view, and the others must continue either way. Running resources must have their configured parameters, and
+/// deleted ones must have stopped. <see cref="RunnableNodes"/> decides what can run, and <see cref="RecoveryExemptions"/>
+/// what is exempt.
+/// </summary>
+internal sealed class ConvergenceChecker(ITruth truth) : IChecker
+{
+    private readonly WorkingCoreFinder _core = new(truth);
+    private readonly RecoveryDeadlineExtension _recovery = new(truth);
+
+    // With shutdown-lock: the nodes that may have left cleanly at some time, and so may hold a lock.
+    private NodeSet _mayHoldLock;
+
+    public Aspect Judges => truth.Cluster.Properties.ShutdownLock ? Aspect.Views : Aspect.None;
+
+    public bool IsExercised { get; private set; }
+
+    public string? Look()
+    {
+        if (!truth.Cluster.Properties.ShutdownLock) return null;
+        var exact = truth.GetSimulatorTruthOrSkip("which nodes hold a shutdown lock");
+        _mayHoldLock |= truth.Cluster.AllNodes.Where(node => exact?.IsLetGo(node) != false);
+        return null;
+    }
+
+    public string? Missing()
+    {
+        var missing = FindUnmetCondition(truth.Cluster.Groups);
+        IsExercised = missing is null && _core.IsQuorumPossible() && !IsHeldByMaintenance();
+        return missing;
+    }
+
+    public string? Overdue(TimeSpan waited) => _recovery.FindOverdue(waited, FindUnmetCondition);
+
+    /// <summary>
+    /// Returns whether maintenance limits this check: it covers the whole cluster, or a node with an instance that
+    /// should stop.
+    /// </summary>
+    private bool IsHeldByMaintenance()
+    {
+        if (truth.Cluster.Properties.MaintenanceMode) return true;
+        var nodes = truth.InMaintenance;
+        return !nodes.IsEmpty
+            && truth.Cluster.Groups.Any(group => FindInstanceThatShouldStop(group, nodes, nodes.Lowest) is not null);
+    }
+
+    private string? FindUnmetCondition(IEnumerable<ResourceGroup> groups)
+    {
+        if (!_core.IsQuorumPossible()) return null;
+        var core = _core.Find();
+        if (!core.IsEmpty && _core.TryFindDegraded(core, out var degraded)) return FindUnmetCondition(core, degraded, groups);
+
+        // Several views could be right, so the cluster's own choice is judged.
+        var actualMembers = truth.Members();
+        var missing = actualMembers.Where(truth.Quorate).IsEmpty
+            ? "the nodes have not come together in one view with quorum"
+            : FindUnmetCondition(actualMembers | truth.RemoteNodes.Where(truth.Quorate), NodeSet.Empty, groups);
+        return missing is null || UnclearCoreExemption.Excuses(truth, _core) ? null : missing;
+    }
+
+    private string? FindUnmetCondition(NodeSet core, NodeSet degraded, IEnumerable<ResourceGroup> groups)
+    {
+        var members = core - truth.RemoteNodes;
+        if (!truth.HaveOneView(members, degraded | truth.RemoteNodes))
+        {
+            var isExcused = EmptyDisksExemption.ExcusesAbsence(truth, members, degraded)
+                || DivergedHistoriesExemption.ExcusesAbsence(truth);
+            return isExcused ? null : $"{truth.Cluster.NamesOf(members)} have not come together in one view";
+        }
+
+        if (MayLackQuorum(members)) return null;
+        foreach (var node in core)
+            if (!truth.Quorate(node))
+                return $"{truth.Cluster.NameOf(node)} does not take {truth.Cluster.NamesOf(core)} for quorate";
+        if (truth.Cluster.Properties.MaintenanceMode) return null;
+        var coordinator = truth.ViewOf(members.Lowest)?.Coordinator ?? members.Lowest;
+        var exact = truth.GetSimulatorTruthOrSkip("what rules and tickets allow", isNeeded: groups.Any(DependsOnAttributes));
+        var rules = new PlacementRuleEvaluator(truth.Cluster, exact?.AttributesOn(members.Lowest), exact?.DateOn(coordinator));
+        var runnable = new RunnableNodes(truth, core, rules);
+        var doubts = new RecoveryExemptions(new RecoveryContext(truth, core, rules, runnable, _mayHoldLock));
+        return groups.Select(group => FindGroupThatShouldRun(group, runnable, doubts))
+            .Concat(groups.Select(group => FindInstanceThatShouldStop(group, core, doubts)))
+            .Concat(groups.Select(group => FindUnfinishedPlan(group, members, doubts)))
+            .FirstOrDefault(missing => missing is not null);
+    }
+
+    private bool MayLackQuorum(NodeSet members) =>
+        MissedChangeExemption.Excuses(truth, members) || WaitsForAllExemption.Excuses(truth, members)
+        || EmptyDisksExemption.Excuses(truth, members) || QuorumMovedExemption.Excuses(truth, members);
+
+    private bool DependsOnAttributes(ResourceGroup group) =>
+        (PlacementInfluences.GetFactors(truth.Cluster, group) & (PlacementFactors.Ticket | PlacementFactors.Attributes)) != 0;
+
+    private bool IsConstrained(ResourceGroup group) => RelatedGroups.Find(group, truth.Cluster).Count > 1
+        || !truth.Nodes.Where(node => NodeLocationRules.Forbids(truth.Cluster, group, node)).IsEmpty;
+
+    /// <summary>
+    /// Reports a group whose plan never finishes. A plan may be stuck or loop while everything runs, so that a
+    /// requested move never happens (two-rivals-that-migrate-swap-their-nodes).
+    /// </summary>
+    private string? FindUnfinishedPlan(ResourceGroup group, NodeSet members, RecoveryExemptions doubts)
+    {
+        if (truth.GetSimulatorTruthOrSkip("that each plan comes to its end", truth.HasRequests) is not { } exact) return null;
+        foreach (var node in members)
+            if (exact.IsChanging(group.Index, node) && !doubts.ExcusesPlan(group))
+                return $"{truth.Cluster.NameOf(node)} does not come to the end of its plan for {group.Id}";
+        return null;
+    }
+
+    private string? FindInstanceThatShouldStop(ResourceGroup group, NodeSet core, RecoveryExemptions doubts)
+    {
+        var nodes = core - truth.InMaintenance;
+        // Demand runs a check on these nodes, and tolerates a violation that the given doubts explain.
+        var outdated = doubts.CheckWithExemptions(
+            nodes, doubts.ForStop(group, nodes), nodesToCheck => FindInstanceThatShouldStop(group, nodesToCheck, core.Lowest));
+        if (outdated is not null) return outdated;
+        return truth.GetSimulatorTruthOrSkip("that nothing runs against a constraint", IsConstrained(group)) is { } exact
+            ? doubts.CheckWithExemptions(nodes, doubts.ForTiedStops(group, nodes), nodesToCheck => MisplacedGroupFinder.Find(exact, group, nodesToCheck))
+            : null;
+    }
+
+    /// <summary>
+    /// Reports a member of the group that runs on the given nodes although it is deleted, has outdated parameters, or
+    /// contradicts its target role or quorum scope.
+    /// </summary>
+    /// <param name="viewer">The node whose view counts for a <c>quorum-scope</c>.</param>
+    private string? FindInstanceThatShouldStop(ResourceGroup group, NodeSet nodesToCheck, NodeId viewer)
+    {
+        return group.Members.Select(CheckMember).FirstOrDefault(found => found is not null);
+
+        string? CheckMember(Resource member)
+        {
+            var orphaned = truth.OrphanedOn(member.Index) & nodesToCheck;
+            if (!orphaned.IsEmpty)
+                return $"{member.Id} is deleted, and still runs on {truth.Cluster.NamesOf(orphaned)}";
+            if (!truth.IsWanted(group.Index)) return null;
+            var outdated = truth.OutdatedOn(member.Index) & nodesToCheck;
+            if (!outdated.IsEmpty)
+                return $"{member.Id} runs with former parameters on {truth.Cluster.NamesOf(outdated)}";
+            if (!member.Started && truth.ActiveOn(member.Index).Overlaps(nodesToCheck))
+                return $"{member.Id} runs, although its target-role is Stopped";
+            if (group.StaysUnpromoted && truth.PromotedOn(member.Index).Overlaps(nodesToCheck))
+                return $"{member.Id} is promoted, although its target-role is Unpromoted";
+            if (!group.IsScoped || truth.ViewOf(viewer) is not { } view) return null;
+            var notAdmitted = nodesToCheck - ZoneVotes.FindAllowedNodes(group, view.Nodes, isQuorate: true, truth.Cluster);
+            return truth.ActiveOn(member.Index).Overlaps(notAdmitted)
+                ? $"{member.Id} runs outside the zone {group.QuorumScope}, or without its quorum"
+                : null;
+        }
+    }
+
+    private string? FindGroupThatShouldRun(ResourceGroup group, RunnableNodes runnable, RecoveryExemptions doubts)
+    {
+        var nodes = runnable.FindForGroup(group);
+        var notStarted = doubts.CheckWithExemptions(
+            nodes, doubts.ForRole(group, nodes, Role.Started), nodesToCheck => FindIncompleteGroup(group, nodesToCheck, runnable));
+        if (notStarted is not null) return notStarted;
+
+        var notPromoted = doubts.CheckWithExemptions(
+            runnable.FindForPromotion(group, nodes), doubts.ForRole(group, nodes, Role.Promoted),
+            nodesToCheck => FindMissingPromotion(group, nodesToCheck));
+        if (notPromoted is not null) return notPromoted;
+
+        return doubts.CheckWithExemptions(
+            nodes, doubts.ForRole(group, nodes, Role.Promoted), nodesToCheck => FindReplicationProblem(group.Members[0], nodesToCheck));
+    }
+
+    /// <summary>
+    /// Checks a database that has a primary: each other copy must stream from it, and commits must be acknowledged
+    /// unless they have to wait for a standby. A procedure must end once the copies that it needs are running.
+    /// </summary>
+    private string? FindReplicationProblem(Resource resource, NodeSet nodes)
+    {
+        var exact = truth.GetSimulatorTruthOrSkip("that each copy of a database streams", resource.IsDatabase);
+        if (exact?.FindDatabase(resource.Index) is not { } database) return null;
+        var primary = truth.PromotedOn(resource.Index) & nodes;
+        var standbys = (truth.ActiveOn(resource.Index) & nodes) - primary;
+        if (primary.IsEmpty) return null;
+        if (standbys - database.Streaming is { IsEmpty: false } notStreaming)
+            return $"{resource.Id} does not stream to {truth.Cluster.NamesOf(notStreaming)}";
+        if (database.NodesInOpenProcedure is { IsEmpty: false } needed && (primary | standbys).Contains(needed))
+            return $"the procedure of {resource.Id} does not end";
+        var settings = DatabaseSettings.FromResource(resource);
+        var mustWait = standbys.Where(node => !settings.IsNeverSync(truth.Cluster.NameOf(node))).IsEmpty
+            && settings.Mode == ReplicationMode.Strict;
+        return mustWait || database.Acknowledging.Overlaps(primary) ? null : $"{resource.Id} acknowledges no write";
+    }
+
+    /// <summary>
+    /// Reports a group that does not run completely on enough nodes. A clone may also run on nodes where it is not
+    /// required.
+    /// </summary>
+    private string? FindIncompleteGroup(ResourceGroup group, NodeSet nodes, RunnableNodes runnable)
+    {
+        var first = group.Members[0];
+        var activeNodes = truth.ActiveOn(first.Index);
+        var requiredCount = Math.Min(nodes.Count, first.MaxActive);
+        var runsCompletely = runnable.GetRequiredMembers(activeNodes, group).All(member => truth.ActiveOn(member.Index) == activeNodes);
+        if (runsCompletely && activeNodes.Count >= requiredCount && activeNodes.Count <= first.MaxActive) return null;
+        var placementText = requiredCount == 1 ? "exactly one node" : $"{requiredCount} nodes";
+        return $"{group.Id} does not run as a whole on {placementText}, although it can";
+    }
+
+    private string? FindMissingPromotion(ResourceGroup group, NodeSet nodes)
+    {
+        if (group.Instance is not null)
+            return group.SiblingsIn(truth.Cluster.Groups).All(each => truth.PromotedOn(each.Members[0].Index).IsEmpty)
+                ? $"no instance beside {group.Id} is promoted, although one can be"
+                : null;
+        var requiredCount = Math.Min(nodes.Count, group.Members[0].MaxPromoted);
+        return truth.PromotedOn(group.Members[0].Index).Count < requiredCount
+            ? $"{group.Id} has fewer than {requiredCount} promoted instances, although it can"
+            : null;
+    }
+}

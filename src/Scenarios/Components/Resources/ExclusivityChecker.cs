@@ -1,0 +1,67 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks S1: a resource is never active, or promoted, on more nodes than allowed, whatever the nodes believe. The
+/// limit is one node, except for a clone. Nor may a node have more instances of a globally unique clone than allowed,
+/// in any role.
+/// </summary>
+internal sealed class ExclusivityChecker(ITruth truth) : IChecker
+{
+    public Aspect Judges => Aspect.Resources;
+
+    public bool IsExercised { get; private set; }
+
+    public string? Look()
+    {
+        foreach (var index in truth.ChangedResources)
+            if (Check(index) is { } violation)
+                return violation;
+        return null;
+    }
+
+    /// <summary>Checks one resource, and returns the violation or null.</summary>
+    public string? Check(int index)
+    {
+        var resource = truth.Cluster.Resources[index];
+        var active = truth.ActiveOn(resource.Index);
+        IsExercised |= !active.IsEmpty;
+        if (ExceedsLimit(active, resource.MaxActive, truth.Resource(index)))
+            return Describe(resource.Id, "active", active);
+        var promoted = truth.PromotedOn(resource.Index);
+        if (ExceedsLimit(promoted, resource.MaxPromoted, truth.Promotion(index))
+            && !SwitchoverWithoutStopExemption.Excuses(truth, resource, promoted))
+            return Describe(resource.Id, "promoted", promoted);
+        if (resource.Instance is not { Owner: var clone, Number: var number }) return null;
+
+        // The instances of a globally unique clone are consecutive groups.
+        var firstInstanceIndex = truth.Cluster.FindGroupWith(resource.Id) - number;
+        return CheckUniqueClone(clone, truth.Cluster.Groups[firstInstanceIndex]);
+    }
+
+    private bool ExceedsLimit(NodeSet nodes, int limit, ResourceTruth resourceTruth) => 
+        nodes.Count > limit && !ByHandExemption.Excuses(truth, resourceTruth, nodes, limit);
+
+    private string? CheckUniqueClone(UniqueClone clone, ResourceGroup firstInstance)
+    {
+        var promoted = 0;
+        foreach (var node in truth.Cluster.AllNodes)
+        {
+            if (PlacementInfluences.CountInstancesOn(node, firstInstance, truth) > clone.NodeMax)
+                return $"{clone.Id} has more than {clone.NodeMax} instances on {truth.Cluster.NameOf(node)}";
+            if (!firstInstance.IsPromotable) continue;
+            var promotedOnNode = firstInstance.SiblingsIn(truth.Cluster.Groups)
+                .Count(each => each.Members.Any(member => truth.PromotedOn(member.Index).Contains(node)));
+            if (promotedOnNode > clone.PromotedNodeMax)
+                return $"{clone.Id} has {promotedOnNode} promoted instances on {truth.Cluster.NameOf(node)}";
+            promoted += promotedOnNode;
+        }
+
+        return promoted > clone.PromotedMax ? $"{clone.Id} has {promoted} promoted instances" : null;
+    }
+
+    private string Describe(string id, string role, NodeSet nodes) =>
+        $"{id} is {role} on {truth.Cluster.NamesOf(nodes)}";
+}

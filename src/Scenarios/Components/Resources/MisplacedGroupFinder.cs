@@ -1,0 +1,40 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks the part of L1 about constraints. At rest, no resource runs on a node that it is banned from, apart from a
+/// resource that it is colocated with, beside one that it must avoid, or without one that it is ordered after.
+/// </summary>
+internal static class MisplacedGroupFinder
+{
+    /// <summary>
+    /// Describes the first member of the group that breaks a constraint on one of the nodes; null if none does.
+    /// </summary>
+    public static string? Find(IServiceTruth truth, ResourceGroup group, NodeSet nodes)
+    {
+        foreach (var member in group.Members)
+        foreach (var node in truth.ActiveOn(member.Index) & nodes)
+            if (!truth.MayBeUnmanagedOn(group.Index, node) && DescribeBrokenConstraint(truth, group, member.Index, node) is { } reason
+                && !LeftAloneExemption.ExcusesPlacement(truth, group))
+                return $"{member.Id} runs on {truth.Cluster.NameOf(node)}, {reason}";
+        return null;
+    }
+
+    private static string? DescribeBrokenConstraint(IServiceTruth truth, ResourceGroup group, int resource, NodeId node)
+    {
+        var cluster = truth.Cluster;
+        var constraints = PlacementRequirements.ForCluster(truth.Cluster);
+        if (NodeLocationRules.Forbids(cluster, group, node)) return "from which the file bans it";
+        foreach (var (dependent, primary, isTogether) in constraints.ColocationsByResource[resource])
+            if (dependent.Resource == resource && IsPresentOnNode(dependent) && IsPresentOnNode(primary) != isTogether)
+                return $"{(isTogether ? "apart from" : "beside its rival")} {primary.Describe(cluster)}";
+        foreach (var dependency in constraints.PrerequisitesByResource[resource])
+            if (dependency.IsSymmetrical && IsPresentOnNode(dependency.Then) && dependency.First.GetTruth(truth).PresentOn.IsEmpty)
+                return $"without {dependency.First.Describe(cluster)}";
+        return null;
+
+        bool IsPresentOnNode(InRole each) => (each.GetTruth(truth).PresentOn - each.GetTruth(truth).DemotedOnRecord).Contains(node);
+    }
+}

@@ -1,0 +1,191 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks the part of L2 about resources: a healthy resource is not stopped or migrated without a recent cause. The
+/// cause may concern its node, the resource itself (<see cref="StopCauseTracker"/>), or another resource that affects its
+/// placement.
+/// </summary>
+internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker causes)
+{
+    private readonly long?[] _unquorateSince = new long?[truth.Cluster.Nodes.Count];
+
+    // By node: the last of its incarnations in which it had quorum; zero if there is none.
+    private readonly int[] _quorateIncarnation = new int[truth.Cluster.Nodes.Count];
+
+    // By node: the last of its disks with which it had quorum. The vote of a newer disk does not count yet.
+    private readonly int[] _countedDisk = new int[truth.Cluster.Nodes.Count];
+
+    private readonly QuorumLossExemptions _doubts = new(truth);
+
+    // Nodes whose loss of quorum is not clearly legitimate, but may be explained by an exemption.
+    private readonly RecentCauseTracker _quorumLossInDoubt = new(truth.Exemptions.Settling);
+
+    // Nodes that had a reason to stop everything.
+    private readonly RecentCauseTracker _mayStopAll = new(truth.Exemptions.Settling);
+
+    private readonly RoundTripDetector _roundTrips = new(truth.Exemptions.Settling);
+
+    // How often the weighed-placement exemption has been granted.
+    private int _weighedExemptionCount;
+
+    public string? Check()
+    {
+        foreach (var node in truth.Cluster.MemberNodes)
+            if (GetCurrentDisk(node) != _countedDisk[node.Index] && truth.Quorate(node))
+                _countedDisk[node.Index] = GetCurrentDisk(node);
+        var healthy = FindHealthyNodes();
+        var lagging = causes.Nodes.Lagging;
+        _doubts.RecordBrokenLinks(healthy);
+        var mayStopAll = NodeSet.Empty;
+        var inDoubt = NodeSet.Empty;
+        foreach (var node in truth.Cluster.AllNodes)
+        {
+            var hasLostQuorum = HasLostQuorum(node);
+            if (HasReasonToStopAll(node, hasLostQuorum, healthy, lagging)) mayStopAll += node;
+            else if (hasLostQuorum && _doubts.TryExplain(node, HasRestarted(node), healthy)) inDoubt += node;
+        }
+
+        _mayStopAll.SetActive(mayStopAll);
+        _quorumLossInDoubt.SetActive(inDoubt);
+        _roundTrips.RecordChange(causes.ChangedAt);
+        for (var i = 0; i < truth.ResourceCount; i++)
+            if (Check(truth.Cluster.Resources[i]) is { } violation) return violation;
+        return null;
+    }
+
+    /// <summary>
+    /// Whether the node lacks its storage, or has lost or may lose its quorum for a legitimate reason.
+    /// </summary>
+    private bool HasReasonToStopAll(NodeId node, bool hasLostQuorum, NodeSet healthy, NodeSet lagging)
+    {
+        if (!truth.HasStorage(node)) return true;
+        if (hasLostQuorum && _mayStopAll.Active.Contains(node)) return true;
+        if (!lagging.IsEmpty && MayLoseQuorum(node, healthy - lagging)) return true;
+        if (hasLostQuorum && MayLoseQuorum(node, healthy)) return true;
+        return causes.Nodes.FindRemainingMembers(node) is { } staying && MayLoseQuorum(node, staying);
+    }
+
+    private string? Check(Resource resource)
+    {
+        var resourceTruth = truth.Resource(resource.Index);
+        foreach (var node in resourceTruth.Stopping - _mayStopAll.Nodes)
+        {
+            var exemptionsBefore = _weighedExemptionCount;
+            if (!MayStop(GetGroup(resource), node))
+                return $"{truth.Cluster.NameOf(node)} stops {resource.Id}, which is well, without a reason";
+            if (_weighedExemptionCount != exemptionsBefore) _roundTrips.RecordExcusedStop(resource.Index, node, truth.Now);
+        }
+
+        for (var i = 0; i < resourceTruth.Starting.Count; i++)
+        {
+            var node = resourceTruth.Starting[i].Node;
+            var isRoundTrip = _roundTrips.CompletesRoundTrip(resource.Index, node, resource.MaxActive);
+            if (isRoundTrip)
+                return $"{resource.Id} has moved from {truth.Cluster.NameOf(node)} and back for one change";
+        }
+        return null;
+    }
+
+    /// <summary>
+    /// Returns whether there is a cause to stop the group on that node, in the group itself or in one that affects its
+    /// placement.
+    /// </summary>
+    public bool MayStop(ResourceGroup group, NodeId node)
+    {
+        if (causes.HasStopCause(group, node)) return true;
+        var placementFactors = PlacementInfluences.GetFactors(truth.Cluster, group);
+        IReadOnlyList<ResourceGroup> influencingGroups = [];
+        if (placementFactors.HasFlag(PlacementFactors.Load)) influencingGroups = truth.Cluster.Groups;
+        else if (placementFactors.HasFlag(PlacementFactors.OtherResources)) influencingGroups = RelatedGroups.Find(group, truth.Cluster);
+        if (influencingGroups.Any(each => each.Index != group.Index && HadReasonToMove(each))) return true;
+        if (influencingGroups.Any(IsLongStopped) && HasAnythingChanged()) return true;
+        var involvedNodes = influencingGroups.Aggregate(NodeSet.Of(node), (all, each) => all | causes.GetGroupTracker(each).RecentLocations);
+        foreach (var involvedNode in involvedNodes & _quorumLossInDoubt.Nodes)
+            if (_doubts.ExcusesStop(involvedNode))
+                return true;
+        if (!WeighedPlacementExemption.ExcusesStop(truth, causes, influencingGroups.Append(group))) return false;
+        _weighedExemptionCount++;
+        return true;
+    }
+
+    /// <summary>
+    /// Returns whether the group should run but has long been stopped. After a change, a resource that it depends on
+    /// may then move to a node where both can run (a-disk-moves-so-that-its-waiting-user-can-run).
+    /// </summary>
+    private bool IsLongStopped(ResourceGroup group) => group.StartedMembers > 0 && truth.IsWanted(group.Index)
+        && truth.Resource(group.Members[group.StartedMembers - 1].Index) is { PresentOn.IsEmpty: true } resourceTruth
+        && !resourceTruth.Intervals.Any(each => truth.Exemptions.Settling.IsRecent(each.Until));
+
+    private bool HasAnythingChanged() => causes.MayCauseMove || truth.Exemptions.Settling.IsRecent(causes.ChangedAt);
+
+    private bool HadReasonToMove(ResourceGroup group) => causes.MayHaveMoved(group)
+        || !causes.GetGroupTracker(group).RecentLocations.Where(node => causes.HasStopCause(group, node)).IsEmpty;
+
+    private NodeSet FindHealthyNodes()
+    {
+        var healthy = NodeSet.Empty;
+        foreach (var node in truth.Cluster.AllNodes)
+            if (truth.HasLastedLongEnough(truth.WellSince(node)) && !truth.IsLetGo(node))
+                healthy += node;
+        return healthy;
+    }
+
+    private bool HasRestarted(NodeId node) => _quorateIncarnation[node.Index] != truth.LifeOf(node);
+
+    private int GetCurrentDisk(NodeId node) => truth.DiskOf(node, (ulong)truth.LifeOf(node));
+
+    private ResourceGroup GetGroup(Resource resource) => truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id)];
+
+    /// <summary>
+    /// Returns whether a node that once had quorum has lost it. A node that restarts while its resources are running
+    /// must first wait a while for its first view.
+    /// </summary>
+    private bool HasLostQuorum(NodeId node)
+    {
+        ref var unquorateSince = ref _unquorateSince[node.Index];
+        var hasWaited = truth.Now - unquorateSince > truth.Cluster.Timing.Patience.Ticks;
+        if (truth.Quorate(node))
+        {
+            _quorateIncarnation[node.Index] = truth.LifeOf(node);
+            unquorateSince = null;
+        }
+        else if (_quorateIncarnation[node.Index] > 0) unquorateSince ??= truth.Now;
+        if (hasWaited) return true;
+        return unquorateSince is not null && (truth.ViewOf(node) is not null || truth.RemoteNodes.Contains(node));
+    }
+
+    /// <summary>
+    /// Returns whether the node may legitimately lose quorum. A healthy node must keep it while the healthy nodes are a
+    /// majority or win by a rule.
+    /// </summary>
+    private bool MayLoseQuorum(NodeId node, NodeSet healthy)
+    {
+        var quorums = truth.Exemptions.Quorums;
+        if (quorums.ExpectedWinners is { } winners)
+        {
+            var survivors = winners.Survivors.Where(each => !truth.IsLetGo(each));
+            if (survivors.Contains(node) && winners.MustGetQuorum(survivors)) return IsBeingFenced(node);
+        }
+        var counted = healthy.Where(each => GetCurrentDisk(each) == _countedDisk[each.Index]);
+        return !healthy.Contains(node) || !VoteMajority.IsHeldBy(counted, truth.Cluster)
+            || quorums.ExpectedWinners?.MustGetQuorum(counted) == false || IsBeingFenced(node);
+    }
+
+    /// <summary>
+    /// Returns whether the node's fencing is in progress or recent. The request was judged when it was made, and keeps
+    /// the node out even if it has recovered (a-healed-node-may-lose-its-quorum-while-it-is-being-fenced).
+    /// </summary>
+    private bool IsBeingFenced(NodeId node)
+    {
+        if (truth.Fencing.Entries.LastOrDefault(entry => entry.Target == node) is not { } last) return false;
+
+        // An unanswered request may stay in progress until the fencing timeout.
+        var pendingTicks = last.Kind == FencingKind.Asked ? truth.Cluster.Properties.FencingTimeout.Ticks : 0;
+        return !truth.HasLastedLongEnough(last.Time + pendingTicks);
+    }
+}

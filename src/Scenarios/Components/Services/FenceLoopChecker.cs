@@ -1,0 +1,90 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks L6: without a new fault, fencing cuts a node's power or storage at most twice. The second time allows for a
+/// request that was in progress when the node came back. A fault of another machine allows one more, because it may
+/// make a coordinator forget what it has fenced. An agent failure on another node allows no more.
+/// </summary>
+internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
+{
+    private const int MaxFencings = 2;
+
+    // By node, since its last fault: how often it was fenced, and how often no device confirmed that.
+    private readonly (int All, int Unconfirmed, long Since)[] _fencingCounts = new (int, int, long)[truth.Cluster.Nodes.Count];
+
+    // The nodes that fencing has cut off and that are not yet restored, and those of them that no device confirmed.
+    private NodeSet _cutOff;
+    private NodeSet _unconfirmed;
+
+    // The time of the last machine fault that the counts already allow for.
+    private long _machineFaultAt;
+    private long _processedEntryCount;
+
+    public Aspect Judges => Aspect.Fencing | Aspect.Machines;
+
+    public bool IsExercised { get; private set; }
+
+    public string? Look()
+    {
+        AdjustCountsForNewFaults();
+        var entries = truth.Fencing.Entries;
+        var newEntryCount = (int)Math.Min(entries.Count, truth.Fencing.Count - _processedEntryCount);
+        _processedEntryCount = truth.Fencing.Count;
+        for (var i = entries.Count - newEntryCount; i < entries.Count; i++)
+        {
+            var node = entries[i].Target;
+            TrackConfirmation(entries[i]);
+            if (!ShowsEffectiveFencing(entries[i]) || _cutOff.Contains(node)) continue;
+            _cutOff += node;
+            IsExercised = true;
+            ref var counts = ref _fencingCounts[node.Index];
+            counts.All++;
+            if (counts.All > MaxFencings && !UnconfirmedFencingExemption.Excuses(truth, counts.All - counts.Unconfirmed, MaxFencings))
+                return $"{truth.Cluster.NameOf(node)} is fenced {counts.All} times without a new fault";
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Resets the counts of a node that has had a new fault. A fault of another machine lowers its count by one.
+    /// </summary>
+    private void AdjustCountsForNewFaults()
+    {
+        foreach (var node in truth.Cluster.AllNodes)
+        {
+            ref var counts = ref _fencingCounts[node.Index];
+            if (truth.LastFaultAffecting(node) > counts.Since) counts = (0, 0, truth.LastFaultAffecting(node));
+            else if (truth.LastMachineFaultAt != _machineFaultAt) counts.All = Math.Max(0, counts.All - 1);
+        }
+
+        _machineFaultAt = truth.LastMachineFaultAt;
+    }
+
+    /// <summary>
+    /// Records whether the fencing of a node was confirmed, and counts an unconfirmed one when the node is restored.
+    /// </summary>
+    private void TrackConfirmation(FencingEntry entry)
+    {
+        var node = entry.Target;
+        if (entry.Kind == FencingKind.Told && _cutOff.Contains(node))
+            _unconfirmed = entry.Outcome is PowerOutcome.Failed or PowerOutcome.Unknown
+                ? _unconfirmed + node
+                : _unconfirmed - node;
+        if (entry.Kind != FencingKind.Restored) return;
+        if (_unconfirmed.Contains(node)) _fencingCounts[node.Index].Unconfirmed++;
+        _cutOff -= node;
+        _unconfirmed -= node;
+    }
+
+    /// <summary>
+    /// Returns whether the entry shows that the target was really fenced, after its last fault. A watchdog reset is
+    /// recorded as the node's answer about itself.
+    /// </summary>
+    private bool ShowsEffectiveFencing(FencingEntry entry) => entry.Time > truth.LastFaultAffecting(entry.Target)
+        && (entry.Kind == FencingKind.Cut
+            || (entry.Kind == FencingKind.Answered && entry.By == entry.Target && !truth.HasPower(entry.Target)));
+}

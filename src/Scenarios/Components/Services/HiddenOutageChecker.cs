@@ -1,0 +1,121 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks L8: no coordinator reports its health as OK while a wanted resource has run nowhere, or has had no primary,
+/// for longer than the cluster needs to notice. It does not matter whether the resource could run.
+/// </summary>
+internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecker
+{
+    /// <summary>The time allowed for a command or a report to arrive, in addition to the time for a new view.</summary>
+    private static readonly TimeSpan Slack = TimeSpan.FromSeconds(5);
+
+    // By resource: since when it is down, and when its agent was last faulty.
+    private readonly long?[] _downSince = new long?[truth.ResourceCount];
+    private readonly long[] _brokenAt = new long[truth.ResourceCount];
+
+    // By group: the arbitrated tickets that it may need.
+    private readonly Dictionary<int, string[]> _tickets = [];
+
+    public Aspect Judges => Aspect.Resources;
+
+    public bool IsExercised { get; private set; }
+
+    /// <summary>
+    /// Ends the recorded outage of a resource that is up again, because it may be up only between two polls.
+    /// </summary>
+    public string? Look()
+    {
+        for (var i = 0; i < truth.ChangedResources.Count; i++)
+        {
+            var index = truth.ChangedResources[i];
+            if (_downSince[index] is null) continue;
+            var resource = truth.Cluster.Resources[index];
+            if (!IsDown(truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id)], resource))
+                _downSince[index] = null;
+        }
+
+        return null;
+    }
+
+    public string? Poll()
+    {
+        NodeSet? nodesReportingOk = null;
+        string? violation = null;
+        for (var i = 0; i < truth.Cluster.Groups.Count; i++)
+        for (var memberIndex = 0; memberIndex < truth.Cluster.Groups[i].Members.Count; memberIndex++)
+        {
+            var group = truth.Cluster.Groups[i];
+            var resource = group.Members[memberIndex];
+            var isDown = memberIndex < group.StartedMembers && IsDown(group, resource);
+            _downSince[resource.Index] = isDown ? _downSince[resource.Index] ?? truth.Now : null;
+            if (_downSince[resource.Index] is not { } downSince) continue;
+            if (truth.IsAgentBroken(resource.Index)) _brokenAt[resource.Index] = truth.Now;
+            // An outage that began before this time should have been noticed by now.
+            var noticeCutoff = truth.Now - GetTimeToNotice(group, resource).Ticks;
+            if (downSince > noticeCutoff) continue;
+            IsExercised = true;
+            nodesReportingOk ??= truth.Nodes.Where(node => truth.HealthOn(node) == HealthLevel.Ok);
+            foreach (var node in nodesReportingOk.Value) violation ??= CheckReportedHealth(node, resource, downSince, noticeCutoff);
+        }
+
+        return violation;
+    }
+
+    private string? CheckReportedHealth(NodeId node, Resource resource, long downSince, long noticeCutoff)
+    {
+        // A frozen node reports no status, and a node that has just resumed also needs time to notice.
+        var hasBeenRunningLongEnough = truth.SoundSince(node) <= noticeCutoff;
+        if (!hasBeenRunningLongEnough || truth.FileOn(node).FindResource(resource.Id) < 0) return null;
+        if (BrokenAgentExemption.ExcusesHealth(truth, _brokenAt[resource.Index], noticeCutoff)) return null;
+        if (UnnoticedDeathExemption.ExcusesHealth(truth, resource)) return null;
+        return $"the health on {truth.Cluster.NameOf(node)} is OK, although {resource.Id} has "
+            + $"{(truth.ActiveOn(resource.Index).IsEmpty ? "run nowhere" : "had no primary")} for "
+            + $"{(truth.Now - downSince) / TimeSpan.TicksPerSecond} s";
+    }
+
+    private bool IsDown(ResourceGroup group, Resource resource) =>
+        (truth.ActiveOn(resource.Index).IsEmpty || LacksPrimary(group, resource)) && truth.IsWanted(group.Index)
+        && !truth.IsEnablePending(group.Index) && !IsAtOtherSite(group);
+
+    private bool LacksPrimary(ResourceGroup group, Resource resource) =>
+        group is { IsPromotable: true, StaysUnpromoted: false } && resource.MaxPromoted > 0
+        && truth.PromotedOn(resource.Index).IsEmpty
+        && group.SiblingsIn(truth.Cluster.Groups).All(each => truth.PromotedOn(each.Members[0].Index).IsEmpty);
+
+    private bool IsAtOtherSite(ResourceGroup group) =>
+        truth.Tickets?.OtherSites.Any(site => site.IsActive && GetTickets(group).Contains(site.Ticket)) == true;
+
+    private string[] GetTickets(ResourceGroup group)
+    {
+        if (_tickets.TryGetValue(group.Index, out var cached)) return cached;
+        string[] tickets =
+        [
+            .. from tied in RelatedGroups.Find(@group, truth.Cluster)
+               from each in truth.Cluster.Tickets
+               where tied.Has(each.Resource)
+               select each.Ticket,
+        ];
+        _tickets[group.Index] = tickets;
+        return tickets;
+    }
+
+    /// <summary>
+    /// Returns how long the cluster may take to notice an outage. It includes the time for a monitor to detect a dead
+    /// resource, and for the ticket reservation of a lost site to expire.
+    /// </summary>
+    private TimeSpan GetTimeToNotice(ResourceGroup group, Resource resource)
+    {
+        var time = Slack + 3 * truth.Configurations.Max(each => each.Timing.Token);
+        var watch = resource.Watch;
+        if (truth.Resource(resource.Index).IsDisturbed)
+            time += watch.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max() + watch.Jitter
+                + watch.HeartbeatTimeout + resource.MonitorTimeout;
+        var longestTicketExpiry = truth.Configurations.SelectMany(each => each.ArbitratedTickets)
+            .Where(each => GetTickets(group).Contains(each.Id))
+            .Select(each => each.ReservationTime + each.RenewalFreq).DefaultIfEmpty().Max();
+        return time + longestTicketExpiry;
+    }
+}

@@ -1,0 +1,125 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks L11: during a fault that the architecture claims to survive (<see cref="SurvivableFaultTracker"/>), a service serves
+/// its clients again within its <see cref="RecoveryBound"/>. L1 checks only after the last fault, with the nodes in
+/// whatever state they are then. Here, a node that the cluster itself has fenced or excluded still counts as a
+/// survivor.
+/// </summary>
+internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodicChecker
+{
+    private readonly SurvivableFaultTracker _faults = new(truth);
+    private bool _hasReportedViolation;
+    private bool _hasSeenSurvivableFault;
+    // Whether the last poll found an outage during a fault that the architecture claims to survive.
+    private bool _wasDown;
+    private bool _hasNeededOperator;
+
+    // By service: when its constraints last kept it from the survivors during an outage.
+    private readonly Dictionary<string, long> _confinedAt = [];
+
+    // By service: when an exemption last excused an outage that had outlasted its bound.
+    private readonly Dictionary<string, long> _excusedAt = [];
+
+    public Aspect Judges => Aspect.None;
+
+    /// <summary>The invariant has not been shown if an outage was excused, or an operator has ended one.</summary>
+    public bool IsExercised => _hasSeenSurvivableFault && !_wasDown && _confinedAt.Count == 0 && !_hasNeededOperator;
+
+    public string? Look() => null;
+
+    public string? Poll()
+    {
+        _faults.Update();
+        var partitions = _faults.FindSurvivors();
+        // The simulated operator may intervene before the bound, and end an outage that the cluster would not have
+        // ended.
+        _hasNeededOperator |= _wasDown && truth.Exemptions.InvariantServedByOperator is not null;
+        _wasDown = partitions.Count > 0 && FindOutages().Any();
+        if (_hasReportedViolation || partitions.Count == 0) return null;
+        _hasSeenSurvivableFault = true;
+        foreach (var (service, downSince) in FindOutages())
+        {
+            if (!IsAllowedToRun(service, partitions)) _confinedAt[service.Id] = truth.Now;
+            var dueSince = Math.Max(Math.Max(downSince, _faults.LastFaultAt), _confinedAt.GetValueOrDefault(service.Id));
+            var waited = new TimeSpan(truth.Now - dueSince);
+            var bound = RecoveryBound.ForService(service, truth, _faults.LongestSyncTime);
+            if (waited <= bound) continue;
+            // The bound restarts once the cluster can act (a-dead-board-delays-recovery-until-the-power-returns).
+            if (!IsRecoveryRequired(service, Union(partitions))) _excusedAt[service.Id] = truth.Now;
+            if (truth.Now - _excusedAt.GetValueOrDefault(service.Id) <= bound.Ticks) continue;
+            _hasReportedViolation = true;
+            return $"{service.Id} has served no client for {(truth.Now - downSince) / TimeSpan.TicksPerSecond} s, "
+                + $"although {truth.Cluster.NamesOf(Union(partitions))} could run it "
+                + $"(the bound is {(long)bound.TotalSeconds} s)";
+        }
+
+        return null;
+    }
+
+    /// <summary>Keeps the run going until the service is back, or <see cref="Poll"/> has reported it.</summary>
+    public string? Missing()
+    {
+        _faults.Update();
+        var partitions = _faults.FindSurvivors();
+        if (_hasReportedViolation || partitions.Count == 0) return null;
+        return FindOutages().Where(each => IsAllowedToRun(each.Service, partitions) && IsRecoveryRequired(each.Service, Union(partitions)))
+            .Select(each => $"{each.Service.Id} serves no client").FirstOrDefault();
+    }
+
+    public string? Overdue(TimeSpan waited) => null;
+
+    private static NodeSet Union(IReadOnlyList<NodeSet> partitions) => partitions.Aggregate((all, partition) => all | partition);
+
+    private IEnumerable<(ClientService Service, long Since)> FindOutages() =>
+        from service in truth.Availability.Services
+        let since = truth.Availability.GetHistory(service.Id).DownSince
+        where since is not null
+        select (service, since.Value);
+
+    private PlacementRuleEvaluator CreateAttributeRules(NodeSet survivors)
+    {
+        var viewer = (survivors - truth.RemoteNodes).Lowest;
+        return new PlacementRuleEvaluator(truth.Cluster, truth.AttributesOn(viewer), truth.DateOn(viewer));
+    }
+
+    /// <summary>Returns whether the constraints allow the service to run, whichever partition wins.</summary>
+    /// <param name="partitions">The partitions that may win.</param>
+    private bool IsAllowedToRun(ClientService service, IReadOnlyList<NodeSet> partitions) => partitions.All(partition =>
+    {
+        var runnable = new RunnableNodes(truth, partition, CreateAttributeRules(partition));
+        return service.Parts.All(part => !runnable.FindAcceptingNodes(part.Group).IsEmpty);
+    });
+
+    /// <summary>
+    /// Returns whether the survivors could take the next step towards running the service, and no exemption applies.
+    /// </summary>
+    private bool IsRecoveryRequired(ClientService service, NodeSet survivors)
+    {
+        var rules = CreateAttributeRules(survivors);
+        var runnable = new RunnableNodes(truth, survivors, rules);
+        var doubts = new RecoveryExemptions(new RecoveryContext(truth, survivors, rules, runnable, NodeSet.Empty));
+        var missingParts = service.Parts.Where(part => !truth.Availability.GetServingNodes(part).Overlaps(survivors)).ToList();
+        return missingParts.Count == 0
+            ? !doubts.ExcusesOutage(service.Parts[0].Group, survivors, service.Parts[0].Role)
+            : missingParts.Exists(part => !doubts.ExcusesOutage(part.Group, GetEligibleNodes(part, runnable), part.Role));
+    }
+
+    /// <summary>
+    /// Returns the nodes on which the part could take its role now. Its dependencies are judged separately.
+    /// </summary>
+    private NodeSet GetEligibleNodes(GroupPrefix part, RunnableNodes runnable)
+    {
+        var nodes = runnable.FindForGroup(part.Group);
+        var last = part.Group.Members[part.MemberCount - 1];
+        var running = nodes & truth.ActiveOn(last.Index);
+        if (part.Role == Role.Started || running.IsEmpty) return nodes;
+        if (part.Role == Role.Unpromoted) return nodes - truth.PromotedOn(last.Index);
+        var needsStandby = last.IsDatabase && DatabaseSettings.FromResource(last).Mode == ReplicationMode.Strict;
+        return needsStandby && running.Count < 2 ? NodeSet.Empty : runnable.FindForPromotion(part.Group, nodes);
+    }
+}

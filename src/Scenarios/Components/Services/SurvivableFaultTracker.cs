@@ -1,0 +1,118 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Decides whether the architecture claims to survive the faults injected since the cluster was last fully healthy. It
+/// claims to survive faults of nodes if the other nodes have quorum, and a single network fault that leaves a quorum.
+/// Either may be combined with slow disks.
+/// </summary>
+internal sealed class SurvivableFaultTracker(IServiceTruth truth)
+{
+    /// <summary>
+    /// The number of tokens for which a cluster must have been fully healthy to count as ready for a fault.
+    /// </summary>
+    private const int RequiredHealthyTokens = 3;
+
+    // The faults with a failure domain that were injected since the cluster was last ready for a fault.
+    private readonly List<InjectedFault> _currentFaults = [];
+    private long? _healthySince;
+
+    // When the cluster was last ready for a fault; negative if it never was.
+    private long _lastReadyAt = -1;
+    private int _processedFaultCount;
+
+    /// <summary>When the last of the current faults was injected; zero if there is none.</summary>
+    public long LastFaultAt => _currentFaults.Count == 0 ? 0 : _currentFaults[^1].At;
+
+    /// <summary>The longest disk write time that any fault has set.</summary>
+    public TimeSpan LongestSyncTime { get; private set; }
+
+    /// <summary>
+    /// Records new faults, and forgets them once the cluster is ready again. Call it about once a second.
+    /// </summary>
+    public void Update()
+    {
+        for (; _processedFaultCount < truth.InjectedFaults.Count; _processedFaultCount++)
+        {
+            var fault = truth.InjectedFaults[_processedFaultCount];
+            if (fault.Domain.SyncTime > LongestSyncTime) LongestSyncTime = fault.Domain.SyncTime;
+            if (fault.Domain.Kind == FailureDomainKind.None) continue;
+            _currentFaults.Add(fault);
+            _healthySince = null;
+        }
+
+        _healthySince = IsFullyHealthy() ? _healthySince ?? truth.Now : null;
+        var isReadyForFault = truth.Now - _healthySince >= RequiredHealthyTokens * truth.Cluster.Timing.Token.Ticks;
+        if (!isReadyForFault) return;
+        _lastReadyAt = truth.Now;
+        _currentFaults.Clear();
+    }
+
+    /// <summary>
+    /// Returns the sets of nodes of which one must keep the services running. Returns none if the architecture does not
+    /// claim to survive the current faults.
+    /// </summary>
+    public IReadOnlyList<NodeSet> FindSurvivors()
+    {
+        var hasFaultsSinceReady = _lastReadyAt >= 0 && _currentFaults.Count > 0;
+        if (!hasFaultsSinceReady) return [];
+        var hasCommandSinceReady = truth.Exemptions.Commands.ChangedAt > _lastReadyAt;
+        if (hasCommandSinceReady || !truth.Cluster.Properties.FencingEnabled || truth.IsClusterInMaintenance) return [];
+        var nodes = truth.Nodes - truth.RemovedNodes;
+        if (_currentFaults is [{ Domain.Kind: FailureDomainKind.Network }])
+            return [.. FindPartitions(nodes - truth.RemoteNodes).Where(HaveQuorum)];
+        if (_currentFaults.Exists(each => each.Domain.Kind != FailureDomainKind.Nodes)) return [];
+        var survivors = _currentFaults.Aggregate(nodes, (remaining, each) => remaining - each.Domain.Nodes);
+        return HaveQuorum(survivors) ? [survivors] : [];
+    }
+
+    /// <summary>Returns, for each member, a group of nodes around it whose links to each other have no fault.</summary>
+    private IEnumerable<NodeSet> FindPartitions(NodeSet members) => members.Select(first =>
+    {
+        var partition = NodeSet.Of(first);
+        foreach (var node in members - first)
+            if (partition.Where(other => truth.AreInContact(node, other)) == partition)
+                partition += node;
+        return partition;
+    }).Distinct();
+
+    private bool HaveQuorum(NodeSet nodes) => nodes - truth.RemoteNodes is { IsEmpty: false } members
+        && default(QuorumForecast).WouldHaveQuorum(truth.Cluster, members);
+
+    private bool IsFullyHealthy()
+    {
+        var nodes = truth.Nodes - truth.RemovedNodes;
+        if (!truth.Availability.Responsive.Contains(nodes)) return false;
+        foreach (var node in nodes)
+            if (!IsNodeHealthy(node, nodes))
+                return false;
+        return !truth.IsAnyAgentBroken() && !truth.Exemptions.Commands.IsAnyUnmanaged && !truth.IsClusterInMaintenance
+            && truth.HaveOneView(nodes - truth.RemoteNodes, truth.RemoteNodes)
+            && truth.Availability.Services.All(IsRedundant);
+    }
+
+    private bool IsNodeHealthy(NodeId node, NodeSet nodes)
+    {
+        if (truth.FaultlessSince(node) is null || !truth.Quorate(node) || !truth.HasStorage(node)) return false;
+        if (truth.IsInMaintenance(node) || truth.FencingDecidedAt(node) is not null) return false;
+        if (truth.Cluster.Quorum.Witness is not null && !truth.Witness.IsReachableFrom(node)) return false;
+        foreach (var device in truth.Cluster.Fencing)
+            if (truth.FailsRequest(device.Index, node, nodes.Lowest))
+                return false;
+        return true;
+    }
+
+    /// <summary>
+    /// Returns whether the service is up and able to fail over. A database is able only once its standbys have caught
+    /// up.
+    /// </summary>
+    private bool IsRedundant(ClientService service)
+    {
+        if (truth.Availability.GetHistory(service.Id).DownSince is not null) return false;
+        var resource = service.Replicas[0].OwnMembers.Group.Members[0].Index;
+        return truth.FindDatabase(resource) is not { } database
+            || database.Streaming.Contains(truth.ActiveOn(resource) - truth.PromotedOn(resource));
+    }
+}

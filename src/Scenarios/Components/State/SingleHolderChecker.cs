@@ -1,0 +1,43 @@
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks that no two clients hold an exclusive entry at once, and that no semaphore has more holders than its limit. A
+/// client holds an entry from when it receives the grant until it releases the entry, learns that it has lost it, or
+/// can no longer run. <see cref="HolderExemptions"/> lists the cases in which only their fencing tokens tell two
+/// holders apart.
+/// </summary>
+internal sealed class SingleHolderChecker(IProgramTruth truth)
+{
+    // By key: the highest fencing token that a holder has had.
+    private readonly Dictionary<string, ulong> _highestTokens = [];
+
+    public string? Check()
+    {
+        foreach (var (key, allHolders) in truth.Holders)
+        {
+            var unfrozenHolders = allHolders.FindAll(each => !truth.MayRevokeLate(each.Node));
+            var limit = HolderKeys.GetMaxHolders(key);
+            // Check token order only for exclusive entries, because holders of concurrent permits learn of them in any
+            // order.
+            foreach (var (node, token) in limit == 1 ? allHolders : [])
+            {
+                var highestToken = _highestTokens.GetValueOrDefault(key);
+                var isFrozen = truth.MayRevokeLate(node);
+                var isOutOfOrder = token < highestToken && !unfrozenHolders.Exists(each => each.Token == highestToken);
+                if (isOutOfOrder && !(isFrozen && FrozenNodeExemption.ExcusesLateHolder(truth)))
+                    return $"a client on {truth.Cluster.NameOf(node)} holds '{key}' with token {token} after {highestToken}";
+                if (!isFrozen) _highestTokens[key] = Math.Max(highestToken, token);
+            }
+
+            if (allHolders.Count <= limit) continue;
+            var isExempt = unfrozenHolders.Count <= limit
+                ? FrozenNodeExemption.ExcusesLateHolder(truth)
+                : UnfencedPairExemption.ExcusesHolder(truth, truth.Cluster);
+            if (!isExempt)
+                return $"clients on {string.Join(" and ", allHolders.Select(each => truth.Cluster.NameOf(each.Node)))} "
+                    + $"hold '{key}' at once";
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,66 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Decides whether a site can run the resources of a ticket, by what L1 would demand of the site if it held the ticket.
+/// </summary>
+internal sealed class SiteCapability
+{
+    private readonly IServiceTruth _site;
+    private readonly NodeSet _quorateNodes;
+    private readonly List<ResourceGroup> _ticketGroups;
+    private readonly RunnableNodes _runnable;
+    private readonly RecoveryExemptions _doubts;
+
+    public SiteCapability(ArbitratedTicket ticket, IServiceTruth site)
+    {
+        var cluster = site.Cluster;
+        _site = site;
+        _quorateNodes = site.Nodes.Where(site.Quorate);
+        var member = HasQuorum ? (_quorateNodes & cluster.MemberNodes).Lowest : cluster.MemberNodes.Lowest;
+        // Evaluate the site's rules as if the ticket were granted to it.
+        var granted = new AttributeValue(AttributeName.Ticket(ticket.Id), AttributeName.Granted);
+        var rules = new PlacementRuleEvaluator(
+            cluster, [.. (site.AttributesOn(member) ?? []).Union([granted])], site.DateOn(member));
+        _ticketGroups =
+        [
+            .. from each in cluster.Tickets
+               where each.Ticket == ticket.Id
+               select cluster.Groups[cluster.FindGroupWith(each.Resource)],
+        ];
+        _runnable = new RunnableNodes(site, _quorateNodes, rules);
+        _doubts = new RecoveryExemptions(new RecoveryContext(site, _quorateNodes, rules, _runnable, NodeSet.Empty));
+    }
+
+    public bool CanStart => HasQuorum && !_site.Cluster.Properties.MaintenanceMode
+        && (_ticketGroups.Count == 0 || _ticketGroups.Exists(each => !_runnable.FindForGroup(each).IsEmpty));
+
+    /// <summary>
+    /// Whether an operator has put the site or one of its quorate nodes into maintenance, in which case it keeps the
+    /// ticket too.
+    /// </summary>
+    public bool IsUnderMaintenance =>
+        _site.Cluster.Properties.MaintenanceMode || !_quorateNodes.Where(_site.IsInMaintenance).IsEmpty;
+
+    /// <summary>
+    /// The id of a wanted resource that runs nowhere because failures, bans or standby exclude every node; null if
+    /// there is none.
+    /// </summary>
+    public string? StrandedResourceId => (
+        from owner in _ticketGroups
+        from member in owner.Members.Take(owner.StartedMembers)
+        where _site.IsWanted(owner.Index) && _site.ActiveOn(member.Index).IsEmpty
+        where _quorateNodes == _quorateNodes.Where(node =>
+            _site.IsBarred(member.Index, node) || _site.IsBanned(member.Index, node) || _site.IsStandby(node))
+        select member.Id).FirstOrDefault();
+
+    /// <inheritdoc cref="RecoveryExemptions.ExcusesSite"/>
+    public bool IsExcused(ITruth home) => HasQuorum && _doubts.ExcusesSite(home, _ticketGroups);
+
+    private bool HasQuorum => _quorateNodes.Overlaps(_site.Cluster.MemberNodes);
+}

@@ -1,0 +1,52 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Checks S16: at most one site holds an arbitrated ticket, or runs the resources that need it.</summary>
+internal sealed class SiteExclusionChecker(ITruth truth) : IChecker
+{
+    private readonly TicketUsageTracker _uses = new(truth);
+
+    public Aspect Judges => truth.Cluster.ArbitratedTickets.Count > 0 ? Aspect.All : Aspect.None;
+
+    public bool IsExercised { get; private set; }
+
+    public string? Look()
+    {
+        var hasTickets = truth.Cluster.ArbitratedTickets.Count > 0;
+        if (truth.GetSimulatorTruthOrSkip("which site holds a ticket", hasTickets) is not { Tickets: { } sites } home) return null;
+        foreach (var site in sites.OtherSites.Select(each => each.Cluster).OfType<IServiceTruth>().Append(home))
+            _uses.Observe(site);
+        return truth.Cluster.ArbitratedTickets.Select(each => CheckTicket(each, home, sites)).OfType<string>()
+            .FirstOrDefault();
+    }
+
+    /// <summary>
+    /// Reports two sites that use the ticket at once, unless exemptions excuse all uses at one of them. The home site
+    /// is the scenario's own cluster, and the rivals are the other sites.
+    /// </summary>
+    private string? CheckTicket(ArbitratedTicket ticket, IServiceTruth home, ITicketTruth sites)
+    {
+        var homeUses = _uses.ListUses(home, ticket);
+        var rivals = sites.OtherSites.Where(each => each.Ticket == ticket.Id && each.IsActive).ToList();
+        IsExercised |= rivals.Count > 0 || homeUses.Count > 0;
+        foreach (var (index, rival) in rivals.Index())
+        {
+            if (_uses.FindUnexcusedUse(homeUses) is { } use && !AreAllUsesExempt(rival))
+                return $"{use}, while {rival.Name} uses the ticket {ticket.Id}{DescribeUse(rival)}";
+            if (rivals.Skip(index + 1).FirstOrDefault(each => !AreAllUsesExempt(each) && !AreAllUsesExempt(rival)) is { } other)
+                return $"{rival.Name} and {other.Name} both use the ticket {ticket.Id}";
+        }
+
+        return null;
+
+        bool AreAllUsesExempt(IRivalSite rival) =>
+            rival.Cluster is { } site && _uses.FindUnexcusedUse(_uses.ListUses(site, ticket)) is null;
+
+        string DescribeUse(IRivalSite rival) =>
+            rival.Cluster is { } site ? $": {_uses.FindUnexcusedUse(_uses.ListUses(site, ticket))}" : "";
+    }
+}

@@ -1,0 +1,102 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks L7: the service of a granted ticket does not stay down at every site. Some site must acquire a vacant ticket,
+/// and a site must not keep a ticket if none of its nodes may run one of the ticket's resources. L1 checks whether the
+/// holder runs what it can.
+/// </summary>
+internal sealed class VacantTicketChecker(ITruth truth) : IChecker
+{
+    public Aspect Judges => Aspect.None;
+
+    public bool IsExercised { get; private set; }
+
+    public string? Look() => null;
+
+    public string? Missing() => Overdue(TimeSpan.MaxValue);
+
+    /// <summary>
+    /// Checks each ticket once four reservation periods have passed, which allows for a quarantine, the chosen site's
+    /// turn and a reservation in sequence.
+    /// </summary>
+    public string? Overdue(TimeSpan waited)
+    {
+        var hasTickets = truth.Cluster.ArbitratedTickets.Count > 0;
+        if (truth.GetSimulatorTruthOrSkip("which site holds a ticket", hasTickets) is not { Tickets: { } sites } home) return null;
+        return truth.Cluster.ArbitratedTickets.Where(each => waited > 4 * each.ReservationTime)
+            .Select(each => CheckTicket(each, sites, home)).FirstOrDefault(missing => missing is not null);
+    }
+
+    /// <summary>
+    /// Returns whether the site could acquire the ticket: it can start the resources, and has a quorate view whose
+    /// members are all healthy. One of them must reach the arbiters; at protocol levels without ticket relays, that
+    /// must be the coordinator.
+    /// </summary>
+    public static bool IsCandidate(ArbitratedTicket ticket, IServiceTruth site) =>
+        !site.Cluster.MemberNodes.Where(node => CanAcquireThrough(node, ticket, site)).IsEmpty
+        && new SiteCapability(ticket, site).CanStart;
+
+    private static bool CanAcquireThrough(NodeId node, ArbitratedTicket ticket, IServiceTruth site)
+    {
+        if (site.ViewOf(node) is not { } view || !site.HaveOneView(view.Nodes)) return false;
+        var mayAskArbiters = view.Level >= FeatureLevel.TicketRelays || node == view.Coordinator;
+        if (!mayAskArbiters || site.Tickets?.CanAcquire(ticket, node) != true) return false;
+        var healthy = view.Nodes.Where(each => site.Quorate(each) && site.OwesAnswers(each) && !site.IsLetGo(each));
+        return healthy == view.Nodes;
+    }
+
+    /// <summary>
+    /// Checks one ticket. The home site is the scenario's own cluster, and the rivals are the other sites.
+    /// </summary>
+    private string? CheckTicket(ArbitratedTicket ticket, ITicketTruth sites, IServiceTruth home)
+    {
+        var rivals = sites.OtherSites.Where(each => each.Ticket == ticket.Id).ToList();
+        var candidate = rivals.Find(each => each.IsCandidate);
+        if ((candidate is null && !IsCandidate(ticket, home)) || HasUnmanagedResource(ticket, home)) return null;
+        IsExercised = true;
+
+        // A rival holds the ticket.
+        if (rivals.Find(each => each.IsActive) is { } active)
+            return active.Cluster is { } holder && IsCandidate(ticket, home)
+                ? CheckHolder(ticket, holder, truth.Cluster.Name, home)
+                : null;
+
+        // The home site holds the ticket.
+        if (!sites.GetHolders(ticket.Id).IsEmpty)
+            return candidate is null ? null : CheckHolder(ticket, home, candidate.Name, candidate.Cluster);
+
+        // The ticket is vacant, but a site may have an excuse for keeping its revoked lease.
+        var mayHoldRevoked = rivals.Select(each => each.Cluster).OfType<IServiceTruth>().Append(home)
+            .Where(site => candidate is null || candidate.AwaitedSite == site.Cluster.Name);
+        var isRevokedLeaseExcused = mayHoldRevoked.Any(site => FailedStopExemption.ExcusesRevokedLease(truth, site)
+            || FencingUnavailableExemption.ExcusesRevokedLease(truth, site));
+        if (isRevokedLeaseExcused || IsSiteExcused(ticket, candidate is null ? home : candidate.Cluster)) return null;
+        return $"no site holds the ticket {ticket.Id}, although {candidate?.Name ?? truth.Cluster.Name} could";
+    }
+
+    /// <summary>
+    /// Reports a holder that keeps the ticket although it cannot run a resource that another site could run.
+    /// </summary>
+    /// <param name="other">The site that could acquire the ticket; null if it is only a simplified model.</param>
+    private string? CheckHolder(ArbitratedTicket ticket, IServiceTruth holder, string otherName, IServiceTruth? other)
+    {
+        if (new SiteCapability(ticket, holder) is not { IsUnderMaintenance: false, StrandedResourceId: { } stranded }) return null;
+        var canOtherServe = other is null || new SiteCapability(ticket, other).StrandedResourceId is null;
+        if (!canOtherServe || IsSiteExcused(ticket, holder) || IsSiteExcused(ticket, other)) return null;
+        return $"{holder.Cluster.Name} keeps the ticket {ticket.Id}, although none of its nodes may run {stranded}, "
+            + $"and {otherName} could take it";
+    }
+
+    private bool IsSiteExcused(ArbitratedTicket ticket, IServiceTruth? site) =>
+        site is not null && new SiteCapability(ticket, site).IsExcused(truth);
+
+    /// <summary>
+    /// Returns whether an operator has told the cluster not to manage a resource that uses the ticket.
+    /// </summary>
+    private bool HasUnmanagedResource(ArbitratedTicket ticket, IExactTruth home) => TicketUsageTracker.FindRunningInstances(truth, ticket.Id).Any(
+        each => truth.Cluster.Properties.MaintenanceMode || home.IsInMaintenance(each.Node)
+            || !truth.IsWanted(truth.Cluster.FindGroupWith(each.Resource.Id)));
+}

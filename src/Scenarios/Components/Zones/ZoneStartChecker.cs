@@ -1,0 +1,42 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Checks the part of S3 about <c>quorum-scope</c>: a resource is started only in its zone, and only while that zone
+/// has quorum.
+/// </summary>
+internal sealed class ZoneStartChecker(IServiceTruth truth)
+{
+    private readonly Dictionary<ViewId, NodeSet> _membersByView = [];
+
+    public string? Check()
+    {
+        for (var i = 0; i < truth.NewlyInstalled.Count; i++)
+        {
+            var (installer, _, view) = truth.NewlyInstalled[i];
+            if (installer == view.Coordinator) _membersByView[view.Id] = view.Nodes;
+        }
+        for (var i = 0; i < truth.NewlyStartedActions.Count; i++)
+        {
+            var (node, resource, action, order, _) = truth.NewlyStartedActions[i];
+            if (action is not (AgentAction.Start or AgentAction.Promote or AgentAction.MigrateTo)) continue;
+            var id = truth.Cluster.Resources[resource].Id;
+            if (order.Configuration is not { } file) continue;
+            var index = file.FindGroupWith(id);
+            if (index < 0) continue;
+            // Use the view in which the action was ordered, because a slow disk may delay it until the sender has
+            // another view.
+            if (file.Groups[index] is not { IsScoped: true } group) continue;
+            if (!_membersByView.TryGetValue(order.View, out var members)) continue;
+            var admitted = ZoneVotes.FindAllowedNodes(group, members | truth.RemoteNodes, isQuorate: true, file);
+            if (!admitted.Contains(node))
+                return $"{truth.Cluster.NameOf(node)} activates {id} outside the zone {group.QuorumScope}, or without "
+                    + "its quorum";
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,58 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// The context in which the exemptions of L1, L7 and L11 judge why a resource group is not running. The core is the set
+/// of healthy nodes that is expected to run it.
+/// </summary>
+/// <param name="mayHoldLock">The nodes that may have left under <c>shutdown-lock</c>.</param>
+internal sealed class RecoveryContext(
+    ITruth truth, NodeSet core, PlacementRuleEvaluator rules, RunnableNodes runnable, NodeSet mayHoldLock)
+{
+    public ITruth Truth => truth;
+
+    public NodeSet Core => core;
+
+    public PlacementRuleEvaluator Rules => rules;
+
+    public RunnableNodes Runnable => runnable;
+
+    public NodeSet MayHoldLock => mayHoldLock;
+
+    /// <summary>A node of the core that is not remote.</summary>
+    public NodeId FirstMember => (core - truth.RemoteNodes).Lowest;
+
+    public bool IsAnyActiveOutside(List<Resource> resources) =>
+        resources.Exists(each => !core.Contains(truth.ActiveOn(each.Index)));
+
+    /// <summary>
+    /// Returns the nodes outside the core, and those that a failed stop or another failure may require to be fenced.
+    /// </summary>
+    public NodeSet FindNodesToFence() =>
+        (truth.Cluster.AllNodes - truth.RemovedNodes - core) | FindNodesWithFailedStop(truth.Cluster.Resources)
+        | FindNodesWithFailure(truth.Cluster.Resources.Where(StopCauseTracker.FencesOnFailure), OnFail.Fence);
+
+    /// <summary>Returns the nodes that some device can fence.</summary>
+    /// <param name="unreachableTargets">Returns, for a device, the targets that it cannot reach.</param>
+    public NodeSet FindFenceableNodes(Func<int, NodeSet> unreachableTargets) => truth.Cluster.Fencing
+        .Where(device => !device.IsKdump && !device.IsHeuristic)
+        .Aggregate(NodeSet.Empty, (all, device) => all | (device.Targets - unreachableTargets(device.Index)));
+
+    public bool IsConfirmedByOperator(NodeId node) => truth.Fenced(node) && truth.Fencing.ConfirmedByOperator.Contains(node);
+
+    /// <summary>
+    /// Returns the nodes on which a resource with that <c>on-fail</c> response has failed. In the lab this is the whole
+    /// core, because the lab knows only that an agent was faulty at some time, and not where it failed.
+    /// </summary>
+    public NodeSet FindNodesWithFailure(IEnumerable<Resource> resources, OnFail response) => resources
+        .Where(each => each.OnFail.Has(response) && truth.FailCount(each.Index) > 0)
+        .Aggregate(NodeSet.Empty, (all, each) =>
+            all | (truth is IExactTruth ? truth.Resource(each.Index).FailedOn : core));
+
+    /// <summary>Returns the nodes of the core on which the stop of one of these resources may have failed.</summary>
+    public NodeSet FindNodesWithFailedStop(IEnumerable<Resource> resources) =>
+        core.Where(node => resources.Any(each => truth.MayBeStuck(each.Index, node)));
+}

@@ -1,0 +1,156 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Applies the exemptions for a resource group that is not running although it could, in a fixed order. Each exemption
+/// names some nodes on which the group is then not required to run. Used by the checkers of L1, L7 and L11.
+/// </summary>
+internal sealed class RecoveryExemptions(RecoveryContext recovery)
+{
+    private readonly ITruth _truth = recovery.Truth;
+
+    /// <summary>All exemptions that <see cref="ForRole"/> may return.</summary>
+    public static IReadOnlyList<Exemption> Exemptions { get; } =
+    [
+        FencingUnavailableExemption.Definition, PillNotRegisteredExemption.Definition, DetachedNodeExemption.Definition,
+        FencingDisabledExemption.Definition, SurplusCopyExemption.Definition, DivergedHistoriesExemption.Definition,
+        StateNotCurrentExemption.Definition, AwaitsCleanupExemption.Definition, FailedStopExemption.Definition,
+        UnnoticedDeathExemption.Definition, BrokenAgentExemption.Definition, FrozenByTicketExemption.Definition,
+        ShutdownLockExemption.Definition, CommandInDoubtExemption.Definition, WaitsInPlaceExemption.Definition,
+        UnevaluatedRuleExemption.Definition,
+    ];
+
+    /// <summary>The exemptions that also keep a site from taking a ticket, or from handing it over.</summary>
+    public static IReadOnlyList<Exemption> SiteExemptions { get; } =
+    [
+        FailedStopExemption.Definition, FencingUnavailableExemption.Definition, PillNotRegisteredExemption.Definition,
+        DetachedNodeExemption.Definition, StateNotCurrentExemption.Definition, AwaitsCleanupExemption.Definition,
+        CommandInDoubtExemption.Definition,
+    ];
+
+    /// <summary>
+    /// Returns each exemption with the nodes on which it releases the group from having to take the role.
+    /// </summary>
+    public IEnumerable<(Exemption Why, NodeSet Nodes)> ForRole(ResourceGroup group, NodeSet nodes, Role role)
+    {
+        foreach (var exemption in FindBlockingExemptions(group)) yield return (exemption, nodes);
+        if (role == Role.Promoted)
+            yield return (
+                StateNotCurrentExemption.Definition, StateNotCurrentExemption.FindExemptNodes(recovery, group, nodes));
+        foreach (var exemption in FindGroupExemptions(group)) yield return (exemption, nodes);
+        yield return (AwaitsCleanupExemption.Definition, AwaitsCleanupExemption.FindExemptNodes(recovery));
+        yield return (FailedStopExemption.Definition, FailedStopExemption.FindExemptNodes(recovery));
+        yield return (PillNotRegisteredExemption.Definition, PillNotRegisteredExemption.FindExemptNodes(_truth));
+        yield return (
+            UnevaluatedRuleExemption.Definition, UnevaluatedRuleExemption.FindExemptNodes(recovery, group, nodes, role));
+        yield return (WaitsInPlaceExemption.Definition, WaitsInPlaceExemption.FindNodesWithUncertainCapacity(recovery, group, nodes));
+        yield return (CommandInDoubtExemption.Definition, CommandInDoubtExemption.FindExemptNodes(_truth, group, nodes));
+    }
+
+    /// <summary>The exemptions, with their nodes, for the stop of a changed or deleted instance.</summary>
+    public IEnumerable<(Exemption Why, NodeSet Nodes)> ForStop(ResourceGroup group, NodeSet nodes)
+    {
+        foreach (var exemption in FindBlockingExemptions(group)) yield return (exemption, nodes);
+        if (BrokenAgentExemption.Covers(recovery, group)) yield return (BrokenAgentExemption.Definition, nodes);
+        yield return (CommandInDoubtExemption.Definition, CommandInDoubtExemption.FindExemptNodes(_truth, nodes));
+        yield return (
+            ReplicatedStateLostExemption.Definition, ReplicatedStateLostExemption.FindExemptNodes(_truth, nodes));
+    }
+
+    /// <summary>The exemptions, with their nodes, for a stop that depends on the state of other groups.</summary>
+    public IEnumerable<(Exemption Why, NodeSet Nodes)> ForTiedStops(ResourceGroup group, NodeSet nodes) =>
+        RelatedGroups.Find(group, _truth.Cluster).SelectMany(each => ForStop(each, nodes));
+
+    /// <summary>
+    /// Removes exempt nodes from a requirement until it is met, and counts only the exemptions used for that. Returns
+    /// what is still missing, or null.
+    /// </summary>
+    public string? CheckWithExemptions(
+        NodeSet nodes, IEnumerable<(Exemption Why, NodeSet Nodes)> exemptions, Func<NodeSet, string?> findMissing)
+    {
+        if (nodes.IsEmpty || findMissing(nodes) is null) return null;
+        var usedExemptions = new List<Exemption>();
+        foreach (var (exemption, exemptNodes) in exemptions)
+        {
+            if (!nodes.Overlaps(exemptNodes) || !_truth.Exemptions.Allows(exemption)) continue;
+            nodes -= exemptNodes;
+            usedExemptions.Add(exemption);
+            var isMet = nodes.IsEmpty || findMissing(nodes) is null;
+            if (isMet && usedExemptions.TrueForAll(_truth.Exemptions.Grant)) return null;
+        }
+
+        return findMissing(nodes);
+    }
+
+    /// <summary>Excuses, for L1, a plan for the group that does not finish.</summary>
+    public bool ExcusesPlan(ResourceGroup group) => FindBlockingExemptions(group).Any(_truth.Exemptions.Grant);
+
+    /// <summary>Excuses, for L11, an outage if the exemptions release all these nodes from taking the role.</summary>
+    public bool ExcusesOutage(ResourceGroup group, NodeSet nodes, Role role)
+    {
+        var usedExemptions = new List<Exemption>();
+        foreach (var (exemption, exemptNodes) in ForRole(group, nodes, role))
+        {
+            // L11 claims to survive a faulty agent, unless its start is retried on the same node forever.
+            var mustSurvive = exemption == BrokenAgentExemption.Definition && _truth.Cluster.Properties.StartFailureIsFatal;
+            if (mustSurvive || !nodes.Overlaps(exemptNodes) || !_truth.Exemptions.Allows(exemption)) continue;
+            nodes -= exemptNodes;
+            usedExemptions.Add(exemption);
+        }
+
+        return nodes.IsEmpty && usedExemptions.TrueForAll(_truth.Exemptions.Grant);
+    }
+
+    /// <summary>Excuses, for L7, a site that may be unable to start these groups or to release their ticket.</summary>
+    /// <param name="home">The site whose run is judged, and which counts the exemption.</param>
+    public bool ExcusesSite(ITruth home, IEnumerable<ResourceGroup> groups)
+    {
+        // An exemption must cover every node that could run the group, or the whole core if there is no such node.
+        var applicable =
+            from owner in groups
+            let nodes = recovery.Runnable.FindForGroup(owner)
+            from each in ForRole(owner, recovery.Core, Role.Started)
+            where SiteExemptions.Contains(each.Why)
+            where nodes.IsEmpty
+                ? each.Nodes == recovery.Core && each.Why != CommandInDoubtExemption.Definition
+                : each.Nodes.Contains(nodes)
+            select each.Why;
+        return home.Exempts(applicable.FirstOrDefault());
+    }
+
+    /// <summary>
+    /// Returns the exemptions under which the cluster may be unable to act on the group, or on a group tied to it.
+    /// </summary>
+    private IEnumerable<Exemption> FindBlockingExemptions(ResourceGroup group)
+    {
+        var tiedGroups = RelatedGroups.Find(group, _truth.Cluster);
+        var resources = tiedGroups.SelectMany(each => each.Members).ToList();
+        if (FencingUnavailableExemption.BlocksRecovery(recovery)) yield return FencingUnavailableExemption.Definition;
+        if (PillNotRegisteredExemption.BlocksRecovery(recovery)) yield return PillNotRegisteredExemption.Definition;
+        if (DetachedNodeExemption.BlocksRecovery(recovery)) yield return DetachedNodeExemption.Definition;
+        if (FencingDisabledExemption.BlocksRecovery(recovery, resources)) yield return FencingDisabledExemption.Definition;
+        if (SurplusCopyExemption.BlocksRecovery(recovery, resources)) yield return SurplusCopyExemption.Definition;
+        if (StateNotCurrentExemption.BlocksRecovery(recovery, tiedGroups)) yield return StateNotCurrentExemption.Definition;
+        if (FailedStopExemption.BlocksRecovery(recovery, resources)) yield return FailedStopExemption.Definition;
+        if (AwaitsCleanupExemption.BlocksRecovery(recovery, resources)) yield return AwaitsCleanupExemption.Definition;
+        if (UnnoticedDeathExemption.Covers(_truth, tiedGroups)) yield return UnnoticedDeathExemption.Definition;
+        if (FrozenByTicketExemption.BlocksRecovery(recovery, tiedGroups)) yield return FrozenByTicketExemption.Definition;
+        if (DivergedHistoriesExemption.BlocksRecovery(_truth)) yield return DivergedHistoriesExemption.Definition;
+    }
+
+    /// <summary>Returns the exemptions under which the group itself may not start on any node.</summary>
+    private IEnumerable<Exemption> FindGroupExemptions(ResourceGroup group)
+    {
+        if (AwaitsCleanupExemption.Covers(recovery, group)) yield return AwaitsCleanupExemption.Definition;
+        // A dead instance that is believed to be running keeps its place on the node, and its role.
+        if (UnnoticedDeathExemption.Covers(_truth, group.SiblingsIn(_truth.Cluster.Groups)))
+            yield return UnnoticedDeathExemption.Definition;
+        if (BrokenAgentExemption.Covers(recovery, group)) yield return BrokenAgentExemption.Definition;
+        if (ShutdownLockExemption.Covers(recovery, group)) yield return ShutdownLockExemption.Definition;
+        if (CommandInDoubtExemption.Covers(_truth, group)) yield return CommandInDoubtExemption.Definition;
+        if (WaitsInPlaceExemption.Covers(recovery, group)) yield return WaitsInPlaceExemption.Definition;
+    }
+}

@@ -1,0 +1,35 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Tries, in a fixed order, the exemptions under which a node's status may differ from the ground truth (L10).
+/// </summary>
+internal static class StatusExemptions
+{
+    public static bool Excuses(IServiceTruth truth, StatusAnswer answer) =>
+        FindApplicable(truth, answer).Any(exemption => truth.Exempts(exemption, "L10"));
+
+    private static IEnumerable<Exemption> FindApplicable(IServiceTruth truth, StatusAnswer answer)
+    {
+        if (SplitPairExemption.Covers(truth)) yield return SplitPairExemption.Definition;
+        if (CommandInDoubtExemption.Covers(truth, answer)) yield return CommandInDoubtExemption.Definition;
+        if (UnheardDeviceExemption.Covers(truth, answer)) yield return UnheardDeviceExemption.Definition;
+        if (UnheardNodeExemption.Covers(truth, answer)) yield return UnheardNodeExemption.Definition;
+        if (answer.Resource < 0) yield break;
+        if (SwitchoverWithoutStopExemption.Covers(truth, answer))
+            yield return SwitchoverWithoutStopExemption.Definition;
+        if (BrokenAgentExemption.Covers(truth, answer.Resource)) yield return BrokenAgentExemption.Definition;
+        if (UnmonitoredResourceExemption.Covers(truth, answer.Resource))
+            yield return UnmonitoredResourceExemption.Definition;
+    }
+}
+
+/// <summary>A fact for which a node's snapshot gives a different value than the ground truth.</summary>
+/// <param name="Resource">The index of the resource that the fact is about; negative for none.</param>
+/// <param name="Absent">The nodes outside the view of the node that was asked.</param>
+/// <param name="HasAbandonedFenceCall">Whether a fence device is working on a call for which no node waits.</param>
+internal sealed record StatusAnswer(
+    string Fact, NodeId? Node, int Resource, ClusterSnapshot Snapshot, NodeSet Absent, bool HasAbandonedFenceCall);

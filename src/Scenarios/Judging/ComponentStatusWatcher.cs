@@ -1,0 +1,33 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Watches numbers in the status of the components that testbed slices add, and reports a timeline event whenever one
+/// changes. Works in both the simulator and the lab.
+/// </summary>
+internal sealed class ComponentStatusWatcher(
+    IFacts facts, IReadOnlyList<Telling> watchedValues, Action<NodeId?, Happening> report)
+{
+    // By watched value and node: the number that was last seen.
+    private readonly long[][] _lastValues = [.. watchedValues.Select(_ => new long[NodeSet.Capacity])];
+
+    /// <summary>Reports each watched value that has changed. Called after a change in the cluster.</summary>
+    public void Check()
+    {
+        for (var i = 0; i < watchedValues.Count; i++)
+            foreach (var node in facts.Nodes)
+                Check(watchedValues[i], node, ref _lastValues[i][node.Index]);
+    }
+
+    /// <summary>
+    /// Reports one value of one node if it has changed. Nothing is reported for a node that is down, and a new
+    /// incarnation starts from zero.
+    /// </summary>
+    private void Check(Telling watchedValue, NodeId node, ref long last)
+    {
+        var value = facts.StatusOf(node, watchedValue.Component)?.NumberOf(watchedValue.Value);
+        if (value is { } number && number != last) report(node, new Told(watchedValue.Kind, watchedValue.Say(number)));
+        last = value ?? 0;
+    }
+}

@@ -1,0 +1,61 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// MODEL: the Linux kernel's distributed lock manager (DLM), for judging the availability of services that use it. It
+/// grants nothing without quorum, or between the loss of one of its nodes and the confirmed fencing. A node that does
+/// not run the DLM holds no locks, so its loss blocks nothing.
+/// </summary>
+internal sealed class KernelDlmModel(ITruth truth)
+{
+    private readonly Resource[] _dlmDaemons = [.. truth.Cluster.Resources.Where(IsDlmDaemon)];
+
+    // By observing node: the lost nodes that it knows to be fenced.
+    private readonly NodeSet[] _fenced = new NodeSet[NodeSet.Capacity];
+    private NodeSet _joined;
+
+    public static bool IsClusterFileSystem(KeyValuePair<string, string> parameter) =>
+        parameter is { Key: "fstype", Value: "gfs2" or "ocfs2" };
+
+    /// <summary>
+    /// Returns whether the resources need the DLM while they run. A local file system on shared LVM needs it only to
+    /// activate its volume.
+    /// </summary>
+    public static bool IsUsedBy(IReadOnlyList<Resource> resources)
+    {
+        var fileSystems = resources.Where(each => each.AgentType == "Filesystem").ToList();
+        return fileSystems.Count == 0
+            ? resources.Any(IsDlmDaemon)
+            : fileSystems.Exists(each => each.Parameters.Any(IsClusterFileSystem));
+    }
+
+    /// <summary>
+    /// Updates the set of nodes that have joined the DLM. Only a healthy node can leave it. If no resource runs the
+    /// DLM, all members are assumed to.
+    /// </summary>
+    public void UpdateJoinedNodes()
+    {
+        _joined = _dlmDaemons is []
+            ? truth.Cluster.MemberNodes
+            : _joined.Where(node => !IsResponsive(node) || !truth.Quorate(node));
+        foreach (var each in _dlmDaemons) _joined |= truth.ActiveOn(each.Index);
+    }
+
+    /// <summary>
+    /// Returns whether the DLM grants locks on the node: it has quorum, and all lost nodes are fenced. A fenced node
+    /// holds no locks until it is a member again.
+    /// </summary>
+    public bool GrantsLocksOn(NodeId node)
+    {
+        var lost = _joined.Where(other => !IsResponsive(other) || (other != node && truth.AreCutForGood(node, other)));
+        var knownOff = truth is IServiceTruth exact ? exact.KnownOffOn(node) : lost.Where(truth.Fenced);
+        _fenced[node.Index] = (_fenced[node.Index] | knownOff) & lost;
+        return _fenced[node.Index] == lost && truth.Quorate(node);
+    }
+
+    private static bool IsDlmDaemon(Resource resource) => resource.AgentType == "controld";
+
+    private bool IsResponsive(NodeId node) => truth.IsUp(node) && !truth.FrozenNodes.Contains(node);
+}

@@ -1,0 +1,153 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Tracks what has happened to one group since the cluster last settled, so that invariants L2 and L5 can tell whether
+/// a stop or move had a cause.
+/// </summary>
+internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
+{
+    private readonly SettlingTracker _settling = truth.Exemptions.Settling;
+    private readonly RecentCauseTracker _locations = new(truth.Exemptions.Settling);
+    private readonly RecentCauseTracker _failedOn = new(truth.Exemptions.Settling);
+    private readonly RecentCauseTracker _outOfScope = new(truth.Exemptions.Settling);
+    private readonly RecentCauseTracker _bannedPrimaries = new(truth.Exemptions.Settling);
+
+    // The date conditions of the group's rules, and the cluster file from which they were taken.
+    private ClusterConfiguration? _datesSource;
+    private List<DateCondition> _dateConditions = [];
+
+    // The values at the last check, to detect changes. The group is broken if a member has too many instances, or is
+    // missing on a node where it may count as running.
+    private int _disturbanceCount;
+    private bool _isBroken;
+    private bool _isExpiryPaused;
+    private int _dateResultsHash;
+
+    // Times in ticks; -1 for never.
+    private long _disturbedUntil = -1;
+    private long _expiringUntil = -1;
+    private long _dateChangedAt = -1;
+
+    /// <summary>The nodes on which the group may have run, or has failed.</summary>
+    public NodeSet RecentLocations => _locations.Nodes | FailedOn;
+
+    public NodeSet FailedOn => _failedOn.Nodes;
+
+    /// <summary>The nodes on which the group ran without the quorum of its <c>quorum-scope</c>.</summary>
+    public NodeSet OutOfScope => _outOfScope.Nodes;
+
+    public bool HadBannedPrimary => !_bannedPrimaries.Nodes.IsEmpty;
+
+    /// <summary>
+    /// Whether a member has failed, died, migrated or had too many instances, or its agent has misbehaved.
+    /// </summary>
+    public bool IsDisturbed => _isBroken || _settling.IsRecent(_disturbedUntil);
+
+    /// <summary>Whether a failure may have expired, which lets the group return to a node.</summary>
+    public bool MayHaveExpiredFailure => _settling.IsRecent(_expiringUntil);
+
+    /// <summary>Whether the result of a date rule has changed, or differs between the nodes' clocks.</summary>
+    public bool HasDateChanged => _settling.IsRecent(_dateChangedAt);
+
+    /// <summary>Whether a rule uses a part of the date that the checker does not evaluate.</summary>
+    public bool HasUnknownDate { get; private set; }
+
+    public void Update(NodeChangeTracker nodes)
+    {
+        var group = truth.Cluster.Groups[groupIndex];
+        var locations = NodeSet.Empty;
+        var disturbances = 0;
+        var isBroken = false;
+        var banned = NodeSet.Empty;
+        for (var i = 0; i < group.Members.Count; i++)
+        {
+            var member = group.Members[i];
+            var resource = truth.Resource(group.Members[i].Index);
+            locations |= resource.MayRunOn | resource.PresentOn;
+            disturbances += resource.DisturbanceCount;
+            isBroken |= resource.PresentOn.Count > member.MaxActive
+                || (resource.IsDisturbed && !resource.PresentOn.Contains(resource.MayRunOn));
+            if (member.IsPromotable)
+                banned |= truth.BannedFromPromotion(member.Index) & truth.Promotion(member.Index).MayRunOn;
+            if (resource.NewlyFailedOn.IsEmpty) continue;
+            _failedOn.Mark(resource.NewlyFailedOn);
+            _expiringUntil = Math.Max(_expiringUntil, truth.Now + member.FailureTimeout.Ticks);
+            if (member.OnFail.Has(OnFail.Standby)) nodes.MarkArrival(resource.NewlyFailedOn, member.FailureTimeout);
+        }
+
+        // If an agent has reported a false result, the cluster only finds out at the next monitor.
+        if (disturbances != _disturbanceCount || (_isBroken && !isBroken))
+            _disturbedUntil = truth.Now + group.Members.Max(each => GetLongestMonitorInterval(each).Ticks);
+        _disturbanceCount = disturbances;
+        _isBroken = isBroken;
+        _locations.SetActive(locations);
+        _bannedPrimaries.SetActive(banned);
+        _outOfScope.SetActive(group.IsScoped ? FindOutOfScope(group, locations) : NodeSet.Empty);
+        UpdateDateRules(group);
+        UpdateExpiry(group);
+    }
+
+    /// <summary>
+    /// Extends the time in which a failure may expire. A restarted daemon waits for the whole <c>failure-timeout</c>
+    /// again, because it cannot trust any date.
+    /// </summary>
+    private void UpdateExpiry(ResourceGroup group)
+    {
+        if (_isExpiryPaused) _expiringUntil = truth.Now + group.Members.Max(each => each.FailureTimeout.Ticks);
+        _isExpiryPaused = truth.Now < _expiringUntil && group.Members.Any(
+            each => !truth.Resource(each.Index).FailedOn.Where(node => truth.HasPower(node) && !truth.Quorate(node))
+                .IsEmpty);
+    }
+
+    private static TimeSpan GetLongestMonitorInterval(Resource resource) =>
+        resource.Watch.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max();
+
+    private NodeSet FindOutOfScope(ResourceGroup group, NodeSet locations) => locations.Where(node =>
+        truth.ViewOf(node) is { } view
+        && !ZoneVotes.FindAllowedNodes(group, view.Nodes, truth.Quorate(node), truth.FileOn(node)).Contains(node));
+
+    private void UpdateDateRules(ResourceGroup group)
+    {
+        if (!ReferenceEquals(_datesSource, truth.Cluster))
+        {
+            _datesSource = truth.Cluster;
+            _dateConditions = FindDateConditions(group, truth.Cluster);
+        }
+        var resultsHash = 0;
+        foreach (var date in _dateConditions)
+        {
+            var matchingNodes = NodeSet.Empty;
+            foreach (var node in truth.Cluster.MemberNodes)
+            {
+                var isMet = truth.DateOn(node) is { } now ? PlacementRuleEvaluator.Evaluate(date, now) : null;
+                if (isMet is null) HasUnknownDate = true;
+                else if (isMet == true) matchingNodes += node;
+            }
+
+            var doNodesDisagree = !matchingNodes.IsEmpty && matchingNodes != truth.Cluster.MemberNodes;
+            if (doNodesDisagree) _dateChangedAt = truth.Now;
+
+            // Each condition adds a base-3 digit: 0 if it holds on no node, 1 if on all, and 2 if on some.
+            var digit = matchingNodes.IsEmpty ? 0 : 1;
+            if (doNodesDisagree) digit = 2;
+            resultsHash = unchecked(resultsHash * 3 + digit);
+        }
+
+        if (resultsHash != _dateResultsHash)
+        {
+            _dateResultsHash = resultsHash;
+            _dateChangedAt = truth.Now;
+        }
+    }
+
+    private static List<DateCondition> FindDateConditions(ResourceGroup group, ClusterConfiguration cluster) =>
+    [
+        .. cluster.Locations.Where(each => each.Resources.Any(group.Has)).SelectMany(each => each.Rules)
+            .SelectMany(PlacementRuleEvaluator.FlattenConditions).OfType<DateCondition>(),
+    ];
+}

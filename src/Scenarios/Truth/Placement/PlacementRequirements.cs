@@ -1,0 +1,114 @@
+using System.Runtime.CompilerServices;
+using Ocf.Configuration;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>A resource in any role, or in the promoted one.</summary>
+internal readonly record struct InRole(int Resource, bool IsPromoted = false)
+{
+    public ResourceTruth GetTruth(ITruth truth) => IsPromoted ? truth.Promotion(Resource) : truth.Resource(Resource);
+
+    public string Describe(ClusterConfiguration cluster) =>
+        (IsPromoted ? "the promoted " : "") + cluster.Resources[Resource].Id;
+}
+
+/// <summary>An ordering requirement: one resource starts only after another.</summary>
+/// <param name="IsSymmetrical">True if the dependent resource must also stop before the other.</param>
+/// <param name="IsLocal">True if it needs the instance on its own node.</param>
+/// <param name="MinInstances">The number of instances that it needs (<c>clone-min</c>).</param>
+internal readonly record struct OrderRequirement(
+    InRole First, InRole Then, bool IsSymmetrical, bool IsLocal, int MinInstances = 1);
+
+/// <summary>A colocation requirement: one resource must, or must not, be on the same node as another.</summary>
+internal readonly record struct ColocationRequirement(InRole Dependent, InRole Primary, bool IsTogether);
+
+/// <summary>
+/// Translates the groups and the mandatory order and colocation constraints of a cluster file into requirements between
+/// primitive resources. Checkers use this so that they share no code with the planner. It omits orders after one of
+/// several resources, orders between a stop and a start, colocations by attribute or with the unpromoted role, and the
+/// roles of globally unique clones.
+/// </summary>
+internal sealed class PlacementRequirements
+{
+    private static readonly ConditionalWeakTable<ClusterConfiguration, PlacementRequirements> Cache = [];
+
+    private readonly ClusterConfiguration _cluster;
+    private readonly HashSet<(int Dependent, int Primary)> _colocatedPairs;
+
+    private PlacementRequirements(ClusterConfiguration cluster)
+    {
+        _cluster = cluster;
+        var colocations = cluster.Colocations.SelectMany(TranslateColocation).ToList();
+        ColocationsByResource =
+            colocations.Select(tie => (tie.Dependent.Resource, tie)).Concat(colocations.Select(tie => (tie.Primary.Resource, tie)))
+            .ToLookup(each => each.Resource, each => each.tie);
+        _colocatedPairs = [.. from tie in colocations where tie.IsTogether select (GetGroupRoleKey(tie.Dependent), GetGroupRoleKey(tie.Primary))];
+        var prerequisites = cluster.Groups.SelectMany(GetGroupPrerequisites)
+            .Concat(cluster.Orders.Select(PlacementInfluences.ToStartOrder).SelectMany(TranslateOrder)).ToList();
+        PrerequisitesByResource = prerequisites.ToLookup(prerequisite => prerequisite.Then.Resource);
+        DependentsByResource = prerequisites.Where(prerequisite => prerequisite.IsSymmetrical).ToLookup(prerequisite => prerequisite.First.Resource);
+    }
+
+    /// <summary>The prerequisites of each resource. Like the other lookups, this is keyed by resource index.</summary>
+    public ILookup<int, OrderRequirement> PrerequisitesByResource { get; }
+
+    /// <summary>
+    /// The symmetrical prerequisites in which each resource comes first, so that its dependents must stop before it.
+    /// </summary>
+    public ILookup<int, OrderRequirement> DependentsByResource { get; }
+
+    /// <summary>The colocations in which each resource takes part, on either side.</summary>
+    public ILookup<int, ColocationRequirement> ColocationsByResource { get; }
+
+    public static PlacementRequirements ForCluster(ClusterConfiguration cluster) => Cache.GetValue(cluster, static each => new(each));
+
+    private static IEnumerable<OrderRequirement> GetGroupPrerequisites(ResourceGroup group) =>
+        from member in @group.Members.Skip(1)
+        from isPromoted in @group.IsPromotable ? (bool[])[false, true] : [false]
+        select new OrderRequirement(
+            new(member.Index - 1, isPromoted), new(member.Index, isPromoted), IsSymmetrical: true, IsLocal: true);
+
+    private IEnumerable<OrderRequirement> TranslateOrder(OrderConstraint order)
+    {
+        if (order is not { Kind: OrderKind.Mandatory, Sets: [], FirstAction: "start" or "promote",
+            ThenAction: "start" or "promote" })
+            yield break;
+        var first = ResolveMembers(order.First)[^1];
+        var then = ResolveMembers(order.Then)[0];
+        var earlier = new InRole(first.Index, order.FirstAction == "promote");
+        var later = new InRole(then.Index, order.ThenAction == "promote");
+        if (IsUniqueClonePromotion(earlier) || IsUniqueClonePromotion(later)) yield break;
+        var isLocal = _colocatedPairs.Contains((GetGroupRoleKey(new(then.Index)), GetGroupRoleKey(earlier)))
+            || _colocatedPairs.Contains((GetGroupRoleKey(later), GetGroupRoleKey(earlier)))
+            || (first.CloneOptions is { Min: 0 } && then.CloneOptions is { IsInterleaved: true } && order.RequireAll);
+        var minInstances = Math.Clamp(first.CloneOptions?.Min ?? 1, 1, Math.Max(1, first.MaxActive));
+        yield return new OrderRequirement(earlier, later, order.Symmetrical, isLocal, minInstances);
+    }
+
+    private IEnumerable<ColocationRequirement> TranslateColocation(ColocationConstraint colocation)
+    {
+        if (Math.Abs(colocation.Score) < Score.Infinity || colocation.NodeAttribute is not null
+            || colocation.DependentRole == Role.Unpromoted || colocation.PrimaryRole == Role.Unpromoted) yield break;
+        var dependent = new InRole(ResolveMembers(colocation.Dependent)[0].Index, colocation.DependentRole == Role.Promoted);
+        var primary = new InRole(ResolveMembers(colocation.Primary)[0].Index, colocation.PrimaryRole == Role.Promoted);
+        if (!IsUniqueClonePromotion(dependent) && !IsUniqueClonePromotion(primary)) yield return new ColocationRequirement(dependent, primary, colocation.Score > 0);
+    }
+
+    /// <summary>
+    /// Returns whether this is the promoted role of a globally unique clone, which any of its instances may hold.
+    /// </summary>
+    private bool IsUniqueClonePromotion(InRole role) => role.IsPromoted && _cluster.Resources[role.Resource].Instance is not null;
+
+    /// <summary>Returns a key that is equal for all members of a group in the same role.</summary>
+    private int GetGroupRoleKey(InRole role) =>
+        2 * _cluster.FindGroupWith(_cluster.Resources[role.Resource].Id) + (role.IsPromoted ? 1 : 0);
+
+    private IReadOnlyList<Resource> ResolveMembers(string id)
+    {
+        var group = _cluster.FindGroup(id);
+        if (group >= 0) return _cluster.Groups[group].Members;
+        return [_cluster.Resources[_cluster.FindResource(id)]];
+    }
+}

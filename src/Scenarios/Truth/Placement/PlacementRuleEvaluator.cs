@@ -1,0 +1,127 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+using RuleCondition = Ocf.Resources.Scheduling.Condition;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Evaluates which placements are forbidden by tickets, node health, promotion bans and location constraints. This is
+/// independent of the scheduler, which must not be checked against itself. Results are null where the checker cannot
+/// tell, and are combined in three-valued logic by the operators <c>|</c> and <c>&amp;</c>.
+/// </summary>
+/// <param name="attributes">
+/// The attributes in the replicated state, or null if the test environment cannot see them.
+/// </param>
+/// <param name="nowUnixSeconds">The coordinator's date, in seconds since 1970.</param>
+internal sealed class PlacementRuleEvaluator(ClusterConfiguration cluster, IReadOnlyList<AttributeValue>? attributes, long? nowUnixSeconds)
+{
+    public const string HealthAttributePrefix = "#health";
+
+    /// <summary>How long the cluster may take to start a resource after a date rule stops forbidding it.</summary>
+    private const int GraceSeconds = 10;
+
+    public bool? IsTicketMissing(TicketConstraint ticket) =>
+        !attributes?.Contains(new AttributeValue(AttributeName.Ticket(ticket.Ticket), AttributeName.Granted));
+
+    /// <summary>
+    /// Returns whether the group may be forbidden on the node in that role. Any negative score counts, even if another
+    /// score may outweigh it.
+    /// </summary>
+    public bool? MayForbid(ResourceGroup group, NodeId node, Role role)
+    {
+        var isForbidden = IsUnhealthy(node) | (role == Role.Promoted && HasPromotionBan(group, node));
+        foreach (var ticket in cluster.Tickets.Where(each => group.Has(each.Resource) && AppliesToRole(each.Role)))
+            isForbidden |= IsTicketMissing(ticket);
+        foreach (var location in cluster.Locations.Where(each => each.Resources.Any(group.Has) && AppliesToRole(each.Role)))
+        {
+            isForbidden |= location.Node == cluster.NameOf(node) && location.Score < 0;
+            foreach (var rule in location.Rules.Where(each => AppliesToRole(each.Role)))
+                isForbidden |= Evaluate(rule, node) & (rule.ScoreAttribute is null ? rule.Score < 0 : null);
+        }
+
+        var isColocatedByAttribute = cluster.Colocations.Any(
+            each => each.NodeAttribute is not null && group.Has(each.Dependent));
+        return isColocatedByAttribute && isForbidden == false ? null : isForbidden;
+
+        bool AppliesToRole(Role constraintRole) => constraintRole != Role.Promoted || role == Role.Promoted;
+    }
+
+    /// <summary>Returns the conditions of a rule, including those of nested rules.</summary>
+    public static IEnumerable<RuleCondition> FlattenConditions(Rule rule) =>
+        rule.Conditions.SelectMany(each => each is NestedCondition nested ? FlattenConditions(nested.Rule) : [each]);
+
+    private bool HasPromotionBan(ResourceGroup group, NodeId node) => (attributes ?? []).Any(each =>
+        each.Name.Owner == group.Id && PromotionBan.Parse(each.Name, each.Value)?.BansNode(cluster.NameOf(node)) == true);
+
+    private bool? IsUnhealthy(NodeId node) => cluster.Properties.NodeHealthStrategy == NodeHealthStrategy.None
+        ? false
+        : GetNodeAttributes(node)?.Any(each => each.Name.Name.StartsWith(HealthAttributePrefix, StringComparison.Ordinal) && each.Value != "green");
+
+    /// <summary>Returns whether the rule holds on the node, or null if the checker cannot tell.</summary>
+    public bool? Evaluate(Rule rule, NodeId node) => rule.Conditions
+        .Select(each => each switch
+        {
+            NestedCondition nested => Evaluate(nested.Rule, node),
+            AttributeCondition condition => Evaluate(condition, node),
+            DateCondition date when nowUnixSeconds is { } unixSeconds => Evaluate(date, unixSeconds) | Evaluate(date, unixSeconds - GraceSeconds),
+            _ => null,
+        })
+        .Aggregate((bool?)!rule.Any, (result, each) => rule.Any ? result | each : result & each);
+
+    /// <summary>Returns whether the date condition holds at that time, or null if it uses an unknown part.</summary>
+    public static bool? Evaluate(DateCondition date, long unixSeconds)
+    {
+        if (date.Specification is not { } parts) return !(unixSeconds < date.Start) && !(unixSeconds > date.End);
+        var time = DateTimeOffset.FromUnixTimeSeconds(unixSeconds);
+        return parts.Ranges.Aggregate((bool?)true, (result, each) =>
+            result & (GetDatePart(time, each.Key) is { } part ? part >= each.Value.Least && part <= each.Value.Most : null));
+    }
+
+    private static int? GetDatePart(DateTimeOffset time, string name) => name switch
+    {
+        "years" => time.Year,
+        "months" => time.Month,
+        "monthdays" => time.Day,
+        "yeardays" => time.DayOfYear,
+        // Weekdays count from 1 for Monday, but DayOfWeek from 0 for Sunday.
+        "weekdays" => ((int)time.DayOfWeek + 6) % 7 + 1,
+        "hours" => time.Hour,
+        "minutes" => time.Minute,
+        "seconds" => time.Second,
+        _ => null,
+    };
+
+    private bool? Evaluate(AttributeCondition condition, NodeId node)
+    {
+        if (GetNodeAttributes(node) is not { } nodeAttributes || condition.Attribute is "#id" or "#kind") return null;
+        var value = condition.Attribute == "#uname"
+            ? cluster.NameOf(node)
+            : nodeAttributes.FirstOrDefault(each => each.Name.Name == condition.Attribute).Value;
+        if (condition.Operation == "defined") return value is not null;
+        if (condition.Operation == "not_defined") return value is null;
+        if (value is null) return condition.Operation == "ne";
+        if (condition.Type == "version" || condition.Source is "param" or "meta") return null;
+        if (condition.Operation is "eq" or "ne")
+            return string.Equals(value, condition.Value, StringComparison.OrdinalIgnoreCase) == (condition.Operation == "eq");
+        if (condition.Type == "string" || !long.TryParse(value, out var left) || !long.TryParse(condition.Value, out var right))
+            return null;
+        return condition.Operation switch
+        {
+            "lt" => left < right,
+            "lte" => left <= right,
+            "gt" => left > right,
+            "gte" => left >= right,
+            _ => null,
+        };
+    }
+
+    /// <summary>Returns the node's attributes, with permanent ones first because they take precedence.</summary>
+    private IEnumerable<AttributeValue>? GetNodeAttributes(NodeId node) => attributes
+        ?.Where(each => each.Name.Owner == cluster.NameOf(node))
+        .OrderBy(each => each.Name.Scope != AttributeName.Permanent)
+        .Concat(cluster.Nodes[node.Index].Attributes.Select(
+            each => new AttributeValue(new(AttributeName.Permanent, cluster.NameOf(node), each.Key), each.Value)));
+}

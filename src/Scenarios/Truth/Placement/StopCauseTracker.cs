@@ -1,0 +1,230 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Tracks the legitimate reasons to stop a group, other than its node's loss of quorum, so that checkers can report a
+/// stop without a cause. A cause counts while it is in force, and afterwards until the cluster has settled
+/// (<see cref="SettlingTracker"/>).
+/// </summary>
+internal sealed class StopCauseTracker(IServiceTruth truth)
+{
+    private readonly SettlingTracker _settling = truth.Exemptions.Settling;
+    private readonly GroupChangeTracker[] _groups =
+        [.. truth.Cluster.Groups.Select(each => new GroupChangeTracker(truth, each.Index))];
+
+    // When each attribute was last set, and each ticket last changed or revoked.
+    private readonly SortedDictionary<string, long> _attributeSetAt = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, long> _ticketChangedAt = [];
+    private readonly Dictionary<string, long> _ticketRevokedAt = [];
+
+    // The arbitrated tickets whose lease some node has ever held.
+    private readonly HashSet<string> _everLeasedTickets = [];
+
+    // The tickets that are revoked now.
+    private readonly HashSet<string> _revokedTickets = [];
+    private readonly RecentCauseTracker _failedStopNodes = new(truth.Exemptions.Settling);
+
+    public NodeChangeTracker Nodes { get; } = new(truth);
+
+    /// <summary>Whether anything has happened that a scheduler may answer with a move.</summary>
+    public bool MayCauseMove => Nodes.HasChanged || _attributeSetAt.Values.Any(_settling.IsRecent)
+        || truth.Cluster.Groups.Any(each => IsChanged(each) || GetGroupTracker(each).HasUnknownDate);
+
+    /// <summary>
+    /// The last time at which something happened that may cause a move. A cause with an unknown end counts for as long
+    /// as it lasts.
+    /// </summary>
+    public long ChangedAt { get; private set; }
+
+    /// <summary>Returns whether the failure of an action other than a stop gets the node fenced.</summary>
+    public static bool FencesOnFailure(Resource resource) =>
+        (resource.OnFail with { Stop = OnFail.Block }).Has(OnFail.Fence);
+
+    public GroupChangeTracker GetGroupTracker(ResourceGroup group) => _groups[group.Index];
+
+    public void Update()
+    {
+        Nodes.Update();
+        foreach (var group in _groups) group.Update(Nodes);
+        // The nodes with power on which a failed stop may have left a resource running.
+        var stuck = NodeSet.Empty;
+        foreach (var node in truth.Cluster.AllNodes)
+            for (var i = 0; i < truth.ResourceCount && truth.HasFailedStop(node); i++)
+                if (truth.MayBeStuck(i, node) && truth.HasPower(node))
+                    stuck += node;
+        _failedStopNodes.SetActive(stuck);
+        for (var i = 0; i < truth.NewlyRaised.Count; i++)
+            if (truth.NewlyRaised[i].Raised is AttributesChanged changed)
+                Apply(changed);
+            else if (truth.NewlyRaised[i].Raised is TicketLeasesChanged leases) Apply(leases);
+        UpdateChangedAt();
+    }
+
+    /// <summary>
+    /// Returns whether the configuration requires fencing the node because of a failure or a lost ticket. A lost ticket
+    /// counts while the resource keeps running, for example during a delay. See the scenario
+    /// a-lost-ticket-has-its-node-fenced-after-a-delay.
+    /// </summary>
+    public bool RequiresFencing(NodeId node) => _failedStopNodes.Nodes.Contains(node)
+        || truth.Cluster.Resources.Any(each => FencesOnFailure(each) && HasFailed(each, node))
+        || truth.Cluster.Tickets.Any(each => each.LossPolicy == TicketConstraint.Fences
+            && (WasRevokedRecently(each) || _revokedTickets.Contains(each.Ticket))
+            && _groups[truth.Cluster.FindGroupWith(each.Resource)].RecentLocations.Contains(node));
+
+    /// <summary>Whether all resources may leave the node, because of its failures.</summary>
+    public bool MayBeEvacuated(NodeId node) => (Nodes.Degraded | Nodes.Lagging).Contains(node) || RequiresFencing(node)
+        || (Nodes.Unsteady.Contains(node) && MayCauseMove)
+        || truth.Cluster.Resources.Any(each => each.OnFail.Has(OnFail.Standby) && HasFailed(each, node));
+
+    /// <summary>Returns whether the cluster has a legitimate reason to stop the group on the node.</summary>
+    public bool HasStopCause(ResourceGroup group, NodeId node) => HasDirectStopCause(group, node) || MayLoseToOtherNode(group, node);
+
+    /// <summary>
+    /// Returns whether the group may have had to start, stop or move, which affects the placement of other groups.
+    /// </summary>
+    public bool MayHaveMoved(ResourceGroup group) => IsChanged(group) || GetGroupTracker(group).HadBannedPrimary
+        || !GetGroupTracker(group).RecentLocations.Where(node => Nodes.Lost.Contains(node) || HasDirectStopCause(group, node)).IsEmpty;
+
+    /// <summary>
+    /// Returns whether a command, an edit, a failure, a ticket or a rule has changed where the group can run.
+    /// </summary>
+    public bool IsChanged(ResourceGroup group) => truth.Exemptions.Commands.WasRecentlyChanged(group.Index)
+        || GetGroupTracker(group).IsDisturbed || GetGroupTracker(group).MayHaveExpiredFailure || HasChangedRule(group)
+        || truth.Cluster.Tickets.Any(each => group.Has(each.Resource) && IsRecent(_ticketChangedAt, each.Ticket));
+
+    private void UpdateChangedAt()
+    {
+        var hasOngoingCause = !(Nodes.Degraded | Nodes.Lagging | Nodes.Unsteady | Nodes.Unfenceable | Nodes.StorageUnverified).IsEmpty;
+        foreach (var group in _groups)
+            hasOngoingCause |= group.MayHaveExpiredFailure || group.HasDateChanged || group.HasUnknownDate || group.IsDisturbed;
+        var lastCommandOrFaultAt = Math.Max(truth.Exemptions.Commands.ChangedAt, truth.LastFaultAt);
+        ChangedAt = hasOngoingCause || truth.NewlyInstalled.Count > 0 ? truth.Now : Math.Max(ChangedAt, lastCommandOrFaultAt);
+    }
+
+    private bool HasDirectStopCause(ResourceGroup group, NodeId node) =>
+        truth.OrderedOff(group.Index).Contains(node) || GetGroupTracker(group).IsDisturbed || GetGroupTracker(group).OutOfScope.Contains(node)
+        || MayBeEvacuated(node) || HasChangedRule(group) || IsHalfStarted(group, node)
+        || truth.Cluster.Tickets.Any(each => group.Has(each.Resource) && (WasRevokedRecently(each) || HasExpired(each, node)));
+
+    /// <summary>
+    /// Returns whether the ticket's lease has expired by the node's own clock. A slow node may act on that before it
+    /// reports it. See the scenario a-slow-node-stops-a-resource-when-its-lease-ends.
+    /// </summary>
+    private bool HasExpired(TicketConstraint ticket, NodeId node) =>
+        _everLeasedTickets.Contains(ticket.Ticket) && !_revokedTickets.Contains(ticket.Ticket) && !truth.RemoteNodes.Contains(node)
+        && truth.IsUp(node) && truth.Tickets?.GetHolders(ticket.Ticket).Contains(node) == false;
+
+    /// <summary>
+    /// Returns whether the group is stuck half started, because the node does not know whether it has its storage and
+    /// so starts nothing. A group runs only as a whole. See the scenario
+    /// a-half-started-group-leaves-a-node-whose-fence-device-errs.
+    /// </summary>
+    private bool IsHalfStarted(ResourceGroup group, NodeId node) => Nodes.StorageUnverified.Contains(node)
+        && group.StartedMembers > 1 && !truth.ActiveOn(group.Members[group.StartedMembers - 1].Index).Contains(node);
+
+    /// <summary>
+    /// Returns whether another node may take the group over: one that has just become available, and scores more than
+    /// this node plus the stickiness. A node with an equal score takes it only to spread the load, which requires other
+    /// groups and a change among them.
+    /// </summary>
+    private bool MayLoseToOtherNode(ResourceGroup group, NodeId node)
+    {
+        if (group.Members[0].MaxActive >= truth.Cluster.AllNodes.Count) return false;
+        var currentScore = Math.Min(ComputeScore(group, node) + group.TotalStickiness, Score.Infinity);
+        var candidates = (Nodes.Present - node).Where(other => ComputeScore(group, other) >= currentScore);
+        var newCandidates = IsChanged(group) ? candidates : candidates & Nodes.Arrived;
+        if (!newCandidates.Where(other => ComputeScore(group, other) > currentScore || currentScore == Score.Infinity).IsEmpty) return true;
+        var otherGroups = truth.Cluster.Groups.Where(each => each.Index != group.Index).ToList();
+        return !candidates.IsEmpty && otherGroups.Count > 0
+            && (!newCandidates.IsEmpty || !Nodes.Arrived.IsEmpty || otherGroups.Exists(MayHaveMoved));
+    }
+
+    private void Apply(AttributesChanged changed)
+    {
+        ChangedAt = truth.Now;
+        // A complete snapshot of the attributes shows a removal only as a missing name, so all count as set now.
+        foreach (var name in changed.IsWhole ? _attributeSetAt.Keys.ToArray() : []) _attributeSetAt[name] = truth.Now;
+        foreach (var (name, value) in changed.Changes)
+        {
+            var isTicket = name == AttributeName.Ticket(name.Owner);
+            if (isTicket) RecordTicketChange(name.Owner, isRevoked: value != AttributeName.Granted);
+            else _attributeSetAt[name.Name] = truth.Now;
+        }
+
+        if (changed is not { IsWhole: true, IsCurrent: true }) return;
+
+        // A ticket that the current snapshot lacks counts as revoked, if its group may have run somewhere.
+        foreach (var ticket in truth.Cluster.Tickets.Where(each => truth.Cluster.FindArbitratedTicket(each.Ticket) is null))
+        {
+            var name = AttributeName.Ticket(ticket.Ticket);
+            var isMissing = changed.Changes.All(each => each.Name != name);
+            if (isMissing && !_groups[truth.Cluster.FindGroupWith(ticket.Resource)].RecentLocations.IsEmpty)
+                RecordTicketChange(ticket.Ticket, isRevoked: true);
+        }
+    }
+
+    private void Apply(TicketLeasesChanged changed)
+    {
+        foreach (var (ticket, state, until) in changed.Leases)
+            if (state == LeaseState.Held)
+            {
+                _revokedTickets.Remove(ticket);
+
+                // A mere renewal of the lease is not a change.
+                if (_everLeasedTickets.Add(ticket) || IsRecent(_ticketRevokedAt, ticket)) RecordTicketChange(ticket, isRevoked: false);
+            }
+            else if (_everLeasedTickets.Contains(ticket))
+            {
+                RecordTicketChange(ticket, isRevoked: state == LeaseState.Draining || until == default);
+            }
+    }
+
+    private void RecordTicketChange(string ticket, bool isRevoked)
+    {
+        _ticketChangedAt[ticket] = truth.Now;
+        ChangedAt = truth.Now;
+        if (isRevoked) _ticketRevokedAt[ticket] = truth.Now;
+        if (isRevoked) _revokedTickets.Add(ticket);
+        else _revokedTickets.Remove(ticket);
+    }
+
+    private bool IsRecent(IDictionary<string, long> times, string? name) =>
+        name is not null && times.TryGetValue(name, out var time) && _settling.IsRecent(time);
+
+    private bool WasRevokedRecently(TicketConstraint ticket) => IsRecent(_ticketRevokedAt, ticket.Ticket);
+
+    /// <summary>
+    /// Returns whether the resource has failed on the node recently or in its current incarnation. The cluster may be
+    /// unable to react until another node returns.
+    /// </summary>
+    private bool HasFailed(Resource resource, NodeId node)
+    {
+        var state = truth.Resource(resource.Index);
+        if (!state.FailedOn.Contains(node)) return false;
+        return state.HasFailedIn(node, truth.LifeOf(node))
+            || _groups[truth.Cluster.FindGroupWith(resource.Id)].FailedOn.Contains(node);
+    }
+
+    /// <summary>
+    /// Returns whether the group's placement depends on a date rule or an attribute that has recently changed.
+    /// </summary>
+    private bool HasChangedRule(ResourceGroup group) => GetGroupTracker(group).HasDateChanged
+        || (truth.Cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None
+            && _attributeSetAt.Keys.Any(name => name.StartsWith(PlacementRuleEvaluator.HealthAttributePrefix, StringComparison.Ordinal) && WasSetRecently(name)))
+        || truth.Cluster.Colocations.Any(each => group.Has(each.Dependent) && WasSetRecently(each.NodeAttribute))
+        || FindLocationConstraints(group).SelectMany(each => each.Rules).Any(rule => WasSetRecently(rule.ScoreAttribute)
+            || PlacementRuleEvaluator.FlattenConditions(rule).Any(each => WasSetRecently((each as AttributeCondition)?.Attribute)));
+
+    private bool WasSetRecently(string? attribute) => IsRecent(_attributeSetAt, attribute);
+
+    private IEnumerable<LocationConstraint> FindLocationConstraints(ResourceGroup group) =>
+        truth.Cluster.Locations.Where(each => each.Resources.Any(group.Has));
+
+    private long ComputeScore(ResourceGroup group, NodeId node) => group.Scores[node.Index]
+        + FindLocationConstraints(group).Where(each => each.Node == truth.Cluster.NameOf(node)).Sum(each => (long)each.Score);
+}

@@ -1,0 +1,154 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Finds the working core: the healthy, fully connected nodes that should have quorum, and that <see cref="ConvergenceChecker"/>
+/// therefore requires to work together.
+/// </summary>
+internal sealed class WorkingCoreFinder(ITruth truth)
+{
+    /// <summary>Why some nodes should have quorum, the weakest reason first.</summary>
+    private enum Claim
+    {
+        /// <summary>The nodes need not have quorum.</summary>
+        None,
+
+        /// <summary>The nodes have a majority of the votes.</summary>
+        Votes,
+
+        /// <summary>The cluster's quorum rules make the nodes the winners.</summary>
+        Rule,
+
+        /// <summary>The cluster has quorum rules, and the nodes already share a view with quorum.</summary>
+        Quorate,
+    }
+
+    /// <summary>
+    /// Predicts which nodes the quorum rules favour. Null with <c>two-node</c>, or if only the majority counts.
+    /// </summary>
+    private QuorumOracle? ExpectedWinners => truth.Cluster.Quorum.TwoNode ? null : truth.Exemptions.Quorums.ExpectedWinners;
+
+    /// <summary>
+    /// Returns whether some running node can have quorum together with the nodes that it is not disconnected from.
+    /// </summary>
+    public bool IsQuorumPossible()
+    {
+        var up = (truth.Cluster.MemberNodes - truth.RemovedNodes).Where(truth.IsUp);
+        foreach (var node in up)
+            if (GetQuorumBasis(up.Where(other => other == node || !truth.AreCutForGood(node, other))) != Claim.None)
+                return true;
+        return !Find().IsEmpty;
+    }
+
+    /// <summary>Returns the working core, or the empty set if there is none or it is ambiguous.</summary>
+    public NodeSet Find()
+    {
+        var healthy = NodeSet.Empty;
+        foreach (var node in truth.Cluster.MemberNodes - truth.RemovedNodes)
+            if (truth.IsWell(node))
+                healthy += node;
+        var core = NodeSet.Empty;
+        foreach (var node in healthy)
+        {
+            var group = NodeSet.Of(node);
+            foreach (var other in healthy)
+                if (other != node && truth.AreInContact(node, other))
+                    group += other;
+            if (!IsClique(group) || GetQuorumBasis(group) == Claim.None) continue;
+            // Two different candidates make the core ambiguous, unless they are disjoint and a quorum rule must choose
+            // between them. One of them is then returned, so that a run in which neither side wins is reported.
+            var isSecondCandidate = !core.IsEmpty && core != group;
+            if (isSecondCandidate && (ExpectedWinners is null || core.Overlaps(group))) return NodeSet.Empty;
+            if (GetQuorumBasis(group) > GetQuorumBasis(core)) core = group;
+        }
+
+        // Remote nodes need not be in contact with each other.
+        var members = core;
+        foreach (var remote in members.IsEmpty ? NodeSet.Empty : truth.Cluster.RemoteNodes - truth.RemovedNodes)
+            if (truth.IsWell(remote) && IsClique(members + remote))
+                core += remote;
+        return core;
+    }
+
+    /// <summary>
+    /// Finds the degraded node outside the core, if any: one that is up, but neither healthy nor disconnected until
+    /// repaired. Returns false if there are several, or if that node has good links to a part of the core, because
+    /// several views could then be correct.
+    /// </summary>
+    public bool TryFindDegraded(NodeSet core, out NodeSet degraded)
+    {
+        degraded = NodeSet.Empty;
+        foreach (var outsider in truth.Cluster.AllNodes - truth.RemovedNodes - core)
+        {
+            // The members of the core to which the outsider is neither well connected nor disconnected.
+            var poorlyConnected = NodeSet.Empty;
+            foreach (var node in core - truth.RemoteNodes)
+                if (truth.IsUp(outsider) && !truth.AreCutForGood(outsider, node)
+                    && !(truth.IsWell(outsider) && truth.AreInContact(outsider, node)))
+                    poorlyConnected += node;
+            if (poorlyConnected.IsEmpty) continue;
+            if (poorlyConnected != core - truth.RemoteNodes || !degraded.IsEmpty) return false;
+            degraded += outsider;
+        }
+
+        return true;
+    }
+
+    /// <summary>
+    /// Returns whether no view has a majority although every link is either good or cut, and some majority is fully
+    /// connected. Several views may be correct in that case, but one of them must have a majority.
+    /// </summary>
+    public bool LacksExpectedMajorityView()
+    {
+        NodeId[] up = [.. (truth.Cluster.MemberNodes - truth.RemovedNodes).Where(truth.IsUp).Select(node => node)];
+        var isUnambiguous =
+            up.All(node => truth.IsWell(node) && up.All(other => other == node || IsLinkGoodOrCut(node, other)));
+        return isUnambiguous
+            && up.Any(node => HasMajority(GrowClique(node)))
+            && !up.Any(node => truth.ViewOf(node) is { } view && HasMajority(view.Nodes));
+
+        NodeSet GrowClique(NodeId first) =>
+            up.Aggregate(NodeSet.Of(first), (group, other) => IsClique(group + other) ? group + other : group);
+
+        bool IsLinkGoodOrCut(NodeId one, NodeId other) => truth.AreInContact(one, other) || truth.AreCutForGood(one, other);
+    }
+
+    private Claim GetQuorumBasis(NodeSet group)
+    {
+        if (group.IsEmpty) return Claim.None;
+        if (ExpectedWinners is not null && truth.Quorate(group.Lowest) && truth.HaveOneView(group)) return Claim.Quorate;
+        if (ExpectedWinners?.MustGetQuorum(group) == true) return Claim.Rule;
+        return HasMajority(group) ? Claim.Votes : Claim.None;
+    }
+
+    private bool IsClique(NodeSet group)
+    {
+        foreach (var left in group)
+        foreach (var right in group)
+            if (left.Index < right.Index && !truth.AreInContact(left, right))
+                return false;
+        return true;
+    }
+
+    /// <summary>
+    /// Returns whether the nodes have a majority of the votes. With <c>two-node</c>, one node is enough if the other is
+    /// off, or if it has quorum already.
+    /// </summary>
+    public bool HasMajority(NodeSet group)
+    {
+        group -= truth.RemoteNodes;
+        if (group.IsEmpty) return false;
+        if (truth.Cluster.Quorum.TwoNode)
+            return group.Count == 2 || AreAllOthersOff(group) || truth.Quorate(group.Lowest);
+        return VoteMajority.IsHeldBy(group, truth.Cluster);
+    }
+
+    private bool AreAllOthersOff(NodeSet group)
+    {
+        foreach (var node in truth.Cluster.MemberNodes - truth.RemovedNodes - group)
+            if (truth.HasPower(node))
+                return false;
+        return true;
+    }
+}

@@ -1,0 +1,251 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// An oracle that decides which sets of nodes must get quorum under the quorum rules that depend on history, such as
+/// last man standing, tie-breakers and witnesses. It uses only the observed views and the injected faults. A view is
+/// <em>settled</em> once it has had quorum without a fault for long enough that its members have caught up and adapted
+/// the electorate. Each later view or cluster file may or may not have changed the electorate again. A set of nodes is
+/// therefore an expected winner only if it wins under all of these possible electorates.
+/// </summary>
+internal sealed class QuorumOracle(ITruth truth)
+{
+    /// <summary>
+    /// The time for a link to recover, in multiples of <c>join</c>. A link that was faulty may back off twice, for 32
+    /// times <c>join</c> each.
+    /// </summary>
+    private const int LinkRecoveryJoinIntervals = 64;
+
+    // The last settled view and the quorate views after it, and the cluster files in force since then.
+    private readonly List<View> _views = [];
+    private readonly List<ClusterConfiguration> _files =
+        [.. (truth as IServiceTruth)?.Configurations.SkipLast(1) ?? [], truth.Cluster];
+
+    // For each node, the disk that it had when it was last in a settled view.
+    private readonly int?[] _settledDisks = new int?[truth.Cluster.Nodes.Count];
+
+    // The current quorate view, if no fault affects it ("calm"). It settles once it has stayed calm for long enough.
+    private (View View, long Since)? _faultFreeView;
+    private (View View, long Since)? _settledView;
+
+    // The revision of the cluster file at the last check.
+    private ulong _revision;
+
+    // How many votes the witness had given when the cluster was last reinstalled; null if it never was.
+    private int? _grantCountAtReinstall;
+
+    /// <summary>The members of the quorate view, if no fault affects them.</summary>
+    public NodeSet FaultFreeMembers => _faultFreeView?.View.Nodes ?? NodeSet.Empty;
+
+    /// <summary>
+    /// The remaining members of the settled view, provided that nothing has happened since except that the others died.
+    /// </summary>
+    public NodeSet Survivors { get; private set; }
+
+    /// <summary>
+    /// Whether a set of nodes that could commit by itself has lost all its disks before a later view settled.
+    /// </summary>
+    public bool HasLostWriteQuorum { get; private set; }
+
+    /// <summary>
+    /// Whether the cluster is new. It then counts a plain majority, until a view has put its zones in force.
+    /// </summary>
+    public bool IsFounding { get; private set; } = true;
+
+    /// <summary>Whether <c>two-node</c> may still be in force on some node.</summary>
+    public bool MayBeTwoNode => _files.Exists(file => file.Quorum.TwoNode);
+
+    /// <summary>The cluster files whose quorum rules some member may still be using.</summary>
+    public IReadOnlyList<ClusterConfiguration> Files => _files;
+
+    public VoteHandoverTracker Handovers { get; } = new();
+
+    private IWitnessTruth? Witness => (truth as IServiceTruth)?.Witness;
+
+    private NodeSet Members => truth.Cluster.MemberNodes - truth.RemovedNodes;
+
+    /// <summary>Updates the history of views and cluster files from the current state of the run.</summary>
+    public void Update()
+    {
+        if (_faultFreeView is { } calm && truth.Now - calm.Since >= GetSettlingTime(_files[^1]).Ticks) Settle(calm);
+        if (_files[^1].Agreed != truth.Cluster.Agreed) _files.Add(truth.Cluster);
+        if (_settledView is not null && IsReinstalled()) ResetAfterReinstall();
+        foreach (var node in Members)
+            if (truth.Quorate(node) && truth.ViewOf(node) is { } view && IsNewView(view))
+                _views.Add(view);
+        HasLostWriteQuorum |= _grantCountAtReinstall is not null || _views.Exists(HasLostQuorumOfDisks);
+
+        var faultFreeView = _views.FindLast(view => IsQuorateOnAllMembers(view) && IsHealthy(view.Nodes));
+        if (faultFreeView is null) _faultFreeView = null;
+        else if (!ReferenceEquals(faultFreeView, _faultFreeView?.View) || HasFileOrWitnessChanged()) _faultFreeView = (faultFreeView, truth.Now);
+        var up = Members.Where(truth.IsUp);
+        Survivors = Survivors.Contains(up) && IsHealthy(up) && !HasFileOrWitnessChanged() ? up : NodeSet.Empty;
+        _revision = truth.Cluster.Agreed.Number;
+    }
+
+    /// <summary>
+    /// Records that an operator has recovered the cluster without these nodes, and so has given up their disks.
+    /// </summary>
+    public void OnRecovered(NodeSet lost) => HasLostWriteQuorum |= _views.Exists(view => lost.Contains(view.Nodes));
+
+    public void OnLogIntact() => HasLostWriteQuorum = _grantCountAtReinstall is not null;
+
+    /// <summary>Whether these nodes must get quorum in a view of their own, unless a rival gets it first.</summary>
+    public bool MustGetQuorum(NodeSet nodes) => nodes.Contains(Members) || _files.TrueForAll(file => WinsUnderFile(nodes, file));
+
+    /// <summary>Returns the given nodes that have been in a settled view with their current disks.</summary>
+    public NodeSet GetNodesWithSettledDisks(NodeSet nodes) => nodes.Where(node => _settledDisks[node.Index] == GetCurrentDisk(node));
+
+    private static TimeSpan GetSettlingTime(ClusterConfiguration file) =>
+        LinkRecoveryJoinIntervals * file.Timing.Join + file.Timing.Token + file.Timing.Consensus
+        + (file.Quorum.LastManStanding?.Window ?? file.Quorum.Witness?.Timeout ?? TimeSpan.Zero);
+
+    private bool IsQuorateOnAllMembers(View view) =>
+        view.Nodes.Where(node => truth.Quorate(node) && truth.ViewOf(node)?.Id == view.Id) == view.Nodes;
+
+    /// <summary>Returns whether the view is not recorded yet, and is no older than the settled view.</summary>
+    private bool IsNewView(View view) => !(view.Id.Packed < _settledView?.View.Id.Packed)
+        && !_views.Exists(each => each.Id == view.Id && each.Nodes == view.Nodes);
+
+    private bool HasFileOrWitnessChanged() => _revision != truth.Cluster.Agreed.Number || Witness?.LastFaultChangeAt == truth.Now;
+
+    /// <summary>
+    /// Detects a reinstalled cluster: no disk of any known view is left, and new disks have quorum with view ids that
+    /// start over.
+    /// </summary>
+    private bool IsReinstalled()
+    {
+        foreach (var node in Members)
+            if (truth.Quorate(node) && truth.ViewOf(node) is { } view && view.Newcomers == view.Nodes
+                && view.Id.Packed < _settledView?.View.Id.Packed)
+                return _views.TrueForAll(each => GetNodesWithReplacedDisks(each) == each.Nodes);
+        return false;
+    }
+
+    /// <summary>
+    /// Resets the history after a reinstall. The previous cluster's views and votes no longer restrict anything, but
+    /// its commits remain lost.
+    /// </summary>
+    private void ResetAfterReinstall()
+    {
+        _views.Clear();
+        _settledView = null;
+        _faultFreeView = null;
+        Survivors = NodeSet.Empty;
+        _grantCountAtReinstall = Witness?.Grants.Count ?? 0;
+    }
+
+    private void Settle((View View, long Since) calm)
+    {
+        _settledView = calm;
+        Survivors = calm.View.Nodes;
+        _views.RemoveAll(each => !ReferenceEquals(each, calm.View));
+        foreach (var member in calm.View.Members)
+            _settledDisks[member.Node.Index] = truth.DiskOf(member.Node, member.Incarnation);
+
+        Handovers.OnSettled(calm.View, _files[^1]);
+
+        // If the members would lose quorum under a new file, they keep the old electorate.
+        if (!VoteMajority.IsHeldBy(calm.View.Nodes, _files[^1])) return;
+        _files.RemoveRange(0, _files.Count - 1);
+        IsFounding = false;
+    }
+
+    private bool IsHealthy(NodeSet nodes)
+    {
+        if (truth is not IServiceTruth exact) return false;
+        foreach (var node in nodes)
+        {
+            if (!truth.IsWell(node) || exact.SoundSince(node) is null) return false;
+            var hasCurrentRevision = exact.ChangeOn(node) == (int)truth.Cluster.Agreed.Number;
+            if (!hasCurrentRevision) return false;
+            if (truth.Cluster.Quorum.Witness is not null && !exact.Witness.IsReachableFrom(node)) return false;
+            foreach (var other in nodes - node)
+                if (!truth.AreInContact(node, other))
+                    return false;
+        }
+
+        return true;
+    }
+
+    /// <summary>Returns the number of the node's current disk.</summary>
+    private int GetCurrentDisk(NodeId node) => truth.DiskOf(node, ulong.MaxValue);
+
+    private NodeSet GetNodesWithReplacedDisks(View view) =>
+        view.Nodes.Where(node => GetCurrentDisk(node) != truth.DiskOf(node, view.IncarnationOf(node)));
+
+    /// <summary>
+    /// Returns whether the members whose disks were replaced since the view could have committed by themselves.
+    /// </summary>
+    private bool HasLostQuorumOfDisks(View view)
+    {
+        var replaced = GetNodesWithReplacedDisks(view);
+        if (replaced.IsEmpty) return false;
+        if (replaced == view.Nodes) return true;
+        return _files.Exists(file => VoteMajority.IsHeldBy(replaced, file)
+            || (file.Quorum.LastManStanding is not null && VoteMajority.CountVoteMargin(replaced, view.Nodes, file) > 0));
+    }
+
+    /// <summary>Returns whether the nodes must get quorum under the rules of one cluster file.</summary>
+    private bool WinsUnderFile(NodeSet nodes, ClusterConfiguration file)
+    {
+        var rules = file.Quorum;
+        var nodesWithSettledDisks = GetNodesWithSettledDisks(nodes);
+        if (rules.TwoNode) return nodes.Contains(file.MemberNodes);
+        if (IsFounding && VoteMajority.HasZones(file) && VoteMajority.CountVoteMargin(nodes, file.AllNodes, file) <= 0) return false;
+        if (rules.LastManStanding is not null) return WinsLastManStanding(_settledView is null ? nodes : nodesWithSettledDisks, file);
+        if (rules.Device is { Algorithm: DeviceAlgorithm.Lms }) return WinsWitnessVote(nodes, file);
+        if (VoteMajority.IsHeldBy(nodes, file)) return true;
+        var isTie = VoteMajority.CompareToRest(nodesWithSettledDisks, file) == 0;
+        if (!isTie) return false;
+        var plugInLead = GetPlugInMargin(nodesWithSettledDisks, file.MemberNodes, file);
+        if (plugInLead != 0) return plugInLead > 0;
+        return rules.Witness is null ? WinsTieBreak(nodesWithSettledDisks, file) : WinsWitnessVote(nodes, file);
+    }
+
+    /// <summary>
+    /// Returns whether the nodes win under last man standing, for every possible electorate. An electorate contains the
+    /// members of one of the views, and perhaps those of the others.
+    /// </summary>
+    private bool WinsLastManStanding(NodeSet nodes, ClusterConfiguration file)
+    {
+        var possibleVoters = _settledView is null || _files.Count > 1 ? file.MemberNodes : NodeSet.Empty;
+        foreach (var view in _views) possibleVoters |= view.Nodes;
+
+        // Without a tie-breaker, two members keep an absent third voter.
+        if (_settledView is { View.Nodes: var settled } && file.Quorum.AutoTieBreaker is null && !nodes.Contains(possibleVoters)
+            && VoteMajority.CountVoteMargin(settled, settled, file) <= 2) possibleVoters |= file.MemberNodes;
+        // Assume the worst case, in which every possible voter outside these nodes counts against them.
+        var electorates = _views.Select(view => view.Nodes).Append(possibleVoters).Select(voters => voters | (possibleVoters - nodes));
+        var voteMargin = electorates.Min(voters => VoteMajority.CountVoteMargin(nodes, voters, file) + GetPlugInMargin(nodes, voters, file));
+        return voteMargin > 0 || (voteMargin == 0 && WinsTieBreak(nodes, file));
+    }
+
+    /// <summary>
+    /// Returns the tie-breaking result of a quorum plug-in. Like <c>auto-tie-breaker</c>, a plug-in is certain to count
+    /// in favour only after a view has settled.
+    /// </summary>
+    private int GetPlugInMargin(NodeSet nodes, NodeSet voters, ClusterConfiguration file) =>
+        Math.Min(VoteMajority.GetPlugInTiePreference(nodes, voters, file), _settledView is null ? 0 : 1);
+
+    private bool WinsTieBreak(NodeSet nodes, ClusterConfiguration file) => _settledView is not null
+        && Handovers.AllowsToWin(nodes, file)
+        && _views.TrueForAll(view => (nodes - GetNodesWithReplacedDisks(view)).Overlaps(VoteMajority.FindAutoTieBreaker(view.Nodes, file)));
+
+    /// <summary>Returns whether the witness must give its vote to these nodes.</summary>
+    private bool WinsWitnessVote(NodeSet nodes, ClusterConfiguration file)
+    {
+        if (_settledView is not var (settled, since) || Witness is not { } witness) return false;
+        var nodesWithSettledDisks = GetNodesWithSettledDisks(nodes).Where(node => file.MemberNodes.Contains(node) && file.Nodes[node.Index].Votes > 0);
+        var isWitnessUnchanged = witness.WipedAt <= since && file.Quorum.Witness == _files[0].Quorum.Witness;
+        if (!isWitnessUnchanged || !Handovers.AllowsToWin(nodesWithSettledDisks, file)) return false;
+        if (nodes.Where(witness.IsReachableFrom) != nodes) return false;
+        if (!_views.TrueForAll(view => view.Nodes.Overlaps(nodesWithSettledDisks))) return false;
+        // Each vote that the witness has given since the settled view must have gone to a view with one of these nodes.
+        return witness.Grants.Skip(_grantCountAtReinstall ?? 0).Except(witness.StolenGrants).All(
+            grant => grant.View.Packed <= settled.Id.Packed || grant.Members.Overlaps(nodesWithSettledDisks));
+    }
+}

@@ -1,0 +1,53 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Tracks the nodes on which some cause is in force, or has been since the cluster last settled.</summary>
+internal sealed class RecentCauseTracker(SettlingTracker settling)
+{
+    // By node index: when the cause last ended there, including the time for which it lingers, in ticks.
+    private long[] _endedAt = [];
+
+    // The nodes on which the cause has ended, and may still count.
+    private NodeSet _ended;
+
+    public NodeSet Active { get; private set; }
+
+    /// <summary>
+    /// The nodes on which the cause still counts. Reading this drops those on which it ended before the cluster last
+    /// settled.
+    /// </summary>
+    public NodeSet Nodes
+    {
+        get
+        {
+            foreach (var node in _ended)
+                if (!settling.IsRecent(_endedAt[node.Index]))
+                    _ended -= node;
+            return Active | _ended;
+        }
+    }
+
+    /// <summary>Sets the nodes on which the cause is in force.</summary>
+    /// <param name="lingerTime">How long the cause still counts on the nodes where it ends now.</param>
+    public void SetActive(NodeSet active, TimeSpan lingerTime = default)
+    {
+        Mark(Active - active, lingerTime);
+        Active = active;
+    }
+
+    /// <summary>Records a momentary cause on these nodes.</summary>
+    public void Mark(NodeSet nodes, TimeSpan lingerTime = default)
+    {
+        if (nodes.IsEmpty) return;
+        if (_endedAt.Length < nodes.IndexLimit) Array.Resize(ref _endedAt, nodes.IndexLimit);
+        foreach (var node in nodes) _endedAt[node.Index] = Math.Max(_endedAt[node.Index], settling.Now + lingerTime.Ticks);
+        _ended |= nodes;
+    }
+
+    public void Forget(NodeId node)
+    {
+        Active -= node;
+        _ended -= node;
+    }
+}

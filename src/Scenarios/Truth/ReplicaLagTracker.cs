@@ -1,0 +1,163 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Tracks which nodes may lack part of the replicated state, based on their disks, their views and the entries that
+/// they have applied. A node's own report is ignored, because a node that waits for no reason would report the same.
+/// </summary>
+internal sealed class ReplicaLagTracker(SettlingTracker settling)
+{
+    private const int MaxNodes = 64;
+
+    // For each node, the last incarnation in which it applied an entry of its own view.
+    private readonly int[] _caughtUpIncarnation = new int[MaxNodes];
+
+    // For each node, since when its disk has been able to persist that it has caught up.
+    private readonly long?[] _persistingSince = new long?[MaxNodes];
+
+    // The nodes that would be behind after a restart, because their disks may not yet record that they caught up.
+    private NodeSet _behind;
+
+    // The nodes whose disk was replaced since the last check.
+    private NodeSet _justReplaced;
+
+    // The horizon at the last check. It moves each time that the whole cluster has settled.
+    private long _lastHorizon;
+
+    /// <summary>The nodes whose disk was replaced since the whole cluster last settled.</summary>
+    public NodeSet Replaced { get; private set; }
+
+    /// <summary>The nodes that have had quorum alone since the whole cluster last settled.</summary>
+    public NodeSet HadQuorumAlone { get; private set; }
+
+    /// <summary>
+    /// Whether, since the whole cluster last settled, all members have met and those with replaced disks had a
+    /// majority.
+    /// </summary>
+    public bool HasLostMajority { get; set; }
+
+    /// <summary>
+    /// Whether, since the whole cluster last settled, a node has voted from a rolled-back disk before any peer could
+    /// detect that.
+    /// </summary>
+    public bool HasUnnoticedRollback { get; set; }
+
+    /// <summary>
+    /// Whether no node has ever applied a later entry than the one applied last, so that invariant S6 has seen any lost
+    /// commit.
+    /// </summary>
+    public bool IsLogComplete { get; set; }
+
+    /// <summary>
+    /// Whether a commit is lost, or an invariant was violated under an exemption. Settling does not reset this.
+    /// </summary>
+    public bool IsDamaged { get; set; }
+
+    public void OnNewDisk(NodeId node)
+    {
+        Replaced += node;
+        _justReplaced += node;
+    }
+
+    public void OnQuorateAlone(NodeId node) => HadQuorumAlone += node;
+
+    /// <summary>
+    /// Returns whether the node has yet to apply an entry of its own view, or its disk has not had time to persist
+    /// that.
+    /// </summary>
+    public bool MayBeBehind(NodeId node) => _behind.Contains(node);
+
+    /// <returns>
+    /// True if the whole cluster has settled with an intact log, so that no earlier disk replacement has lost anything.
+    /// </returns>
+    public bool Update(ITruth truth)
+    {
+        var hasSettled = _lastHorizon != settling.FullyHealthyHorizon;
+        if (hasSettled && truth is not IExactTruth) _behind = NodeSet.Empty;
+        var isIntact = hasSettled && IsLogComplete && !IsDamaged;
+        if (isIntact)
+        {
+            Replaced = _justReplaced;
+            HadQuorumAlone = default;
+            HasLostMajority = false;
+            HasUnnoticedRollback = false;
+        }
+        _lastHorizon = settling.FullyHealthyHorizon;
+        _justReplaced = NodeSet.Empty;
+        for (var i = 0; i < truth.NewlyInstalled.Count; i++) OnViewInstalled(truth.NewlyInstalled[i], truth);
+        if (truth is IExactTruth exact) TrackCatchUps(exact);
+        return isIntact;
+    }
+
+    /// <summary>
+    /// Returns whether the node is the last of a pair, and has not caught up since it met the other one. See the
+    /// scenario the-last-of-two-nodes-waits-for-changes-that-it-lacks.
+    /// </summary>
+    public bool IsLastAndBehind(ITruth truth, NodeId node) => truth.ViewOf(node) is { Members.Count: 1 }
+        && truth.Exemptions.Quorums.MayUseTwoNodeRule(truth.Cluster) && IsBehind(truth, node);
+
+    /// <summary>
+    /// Returns whether the node may rightly wait, because possibly only an absent node has the last commits. That
+    /// happens in a pair, or in a majority that depends on a new data directory. A partition gets no such exemption if
+    /// its nodes that have kept their disks are enough to win by the quorum rules.
+    /// </summary>
+    public bool MayWaitForAbsentNode(ITruth truth, NodeId node)
+    {
+        if (truth.ViewOf(node) is not { } view) return false;
+        var nodes = view.Nodes;
+        var expectedWinners = truth.Exemptions.Quorums.ExpectedWinners;
+        if (nodes.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes) || expectedWinners?.MustGetQuorum(expectedWinners.GetNodesWithSettledDisks(nodes)) == true)
+            return false;
+        var behind = nodes.Where(each => IsBehind(truth, each));
+        return !nodes.Contains(view.Required) || HasStartedAlone(truth, node)
+            || (!behind.IsEmpty && (expectedWinners is not null || !VoteMajority.IsHeldBy(nodes - behind, truth.Cluster)));
+    }
+
+    /// <summary>
+    /// Returns whether the node has started as half of a pair without fencing. It cannot tell a dead peer from a split,
+    /// so it commits nothing until an operator confirms. See the scenario
+    /// a-pair-without-fencing-promotes-nothing-on-one-node.
+    /// </summary>
+    private bool HasStartedAlone(ITruth truth, NodeId node) =>
+        (truth.Cluster is { Quorum.TwoNode: true, Properties.FencingEnabled: false } || IsPairWithoutStartupFencing(truth))
+        && truth is IExactTruth exact && _caughtUpIncarnation[node.Index] != exact.LifeOf(node)
+        && (truth.Cluster.MemberNodes & truth.Fencing.ConfirmedByOperator).Where(truth.Fenced).IsEmpty;
+
+    /// <summary>
+    /// Returns whether a pair runs without <c>startup-fencing</c> and no node is fenced. A lone node then waits as it
+    /// does without fencing, until the peer that it never saw is fenced.
+    /// </summary>
+    private static bool IsPairWithoutStartupFencing(ITruth truth) =>
+        truth.Cluster is { Quorum.TwoNode: true, Properties.StartupFencing: false }
+        && truth.Cluster.MemberNodes.Where(truth.Fenced).IsEmpty;
+
+    private bool IsBehind(ITruth truth, NodeId node) =>
+        _behind.Contains(node) && _caughtUpIncarnation[node.Index] != (truth as IExactTruth)?.LifeOf(node);
+
+    private void OnViewInstalled(InstalledView installed, ITruth truth)
+    {
+        var (node, incarnation, view) = installed;
+        var hasCaughtUp = truth is IExactTruth && _caughtUpIncarnation[node.Index] == incarnation;
+        if (hasCaughtUp || view.Newcomers == view.Nodes) return;
+        var meetsPeer = view.Members.Count > 1 && truth.Exemptions.Quorums.MayUseTwoNodeRule(truth.Cluster);
+        if (meetsPeer || view.Newcomers.Contains(node)) _behind += node;
+    }
+
+    private void TrackCatchUps(IExactTruth truth)
+    {
+        for (var i = 0; i < truth.NewlyRaised.Count; i++)
+            if (truth.NewlyRaised[i] is (var node, StateApplied { IsFetched: false } applied)
+                && applied.At.Term == truth.ViewOf(node)?.Id.Packed)
+                _caughtUpIncarnation[node.Index] = truth.LifeOf(node);
+        // A node that has caught up stays behind until its disk has been healthy for a token timeout.
+        foreach (var node in _behind)
+        {
+            ref var since = ref _persistingSince[node.Index];
+            if (truth.Now - since > truth.Cluster.Timing.Token.Ticks) _behind -= node;
+            var isPersisting = _behind.Contains(node) && !IsBehind(truth, node) && truth.SoundSince(node) is not null;
+            since = isPersisting ? since ?? truth.Now : null;
+        }
+    }
+}

@@ -1,0 +1,93 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Tracks when a quorate partition last assumed that a running node was off because of <c>startup-fencing: false</c>.
+/// That option lets a cluster start after a power failure without waiting for an absent node. A member cannot
+/// distinguish that case from its own reboot while the absent node is merely disconnected, so both then run the
+/// resources.
+/// </summary>
+internal sealed class UnseenNodeTracker
+{
+    /// <summary>The time within which a healthy member has persisted the nodes of its view.</summary>
+    private const long PersistDelayTicks = TimeSpan.TicksPerSecond;
+
+    private readonly Memory?[] _memories = new Memory?[NodeSet.Capacity];
+
+    /// <summary>When a node with power was last assumed to be off, or -1 for never.</summary>
+    public long WronglyAssumedOffAt { get; private set; } = -1;
+
+    public void Update(ITruth truth, Aspect changed)
+    {
+        if ((changed & (Aspect.Views | Aspect.Machines)) == 0 || truth is not IExactTruth exact
+            || truth.Cluster.Properties is not { StartupFencing: false, FencingEnabled: true }) return;
+        var members = truth.Nodes - truth.RemoteNodes;
+        foreach (var node in members)
+        {
+            // The largest incarnation number selects the node's current disk. A new disk remembers nothing.
+            var disk = truth.DiskOf(node, ulong.MaxValue);
+            if (_memories[node.Index] is not { } memory || memory.Disk != disk)
+            {
+                memory = new Memory(disk);
+                _memories[node.Index] = memory;
+            }
+            memory.Update(exact, node);
+        }
+
+        foreach (var node in members)
+        {
+            if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) continue;
+            var unseen = truth.Nodes - view.Nodes - view.Remotes;
+            foreach (var member in view.Nodes) unseen -= _memories[member.Index]?.Seen ?? NodeSet.Empty;
+            if (!unseen.Where(truth.HasPower).IsEmpty) WronglyAssumedOffAt = truth.Now;
+        }
+    }
+
+    /// <summary>
+    /// Models which nodes a member must remember: those seen since its boot, and those that it had lost before.
+    /// </summary>
+    private sealed class Memory(int disk)
+    {
+        private NodeSet _view;
+
+        // The value that Seen will have after a restart of the daemon, and after a reboot or a clean leave.
+        private NodeSet _seenAfterRestart;
+        private NodeSet _seenAfterReboot;
+        private long _viewChangedAt;
+
+        // Since when the member has been free of faults in its current view. Null if it is faulty or has no view.
+        private long? _healthySince;
+
+        public int Disk => disk;
+
+        public NodeSet Seen { get; private set; }
+
+        public void Update(IExactTruth truth, NodeId node)
+        {
+            if (truth.Now - _healthySince > PersistDelayTicks)
+            {
+                _seenAfterRestart = Seen;
+                _seenAfterReboot = Seen - _view;
+            }
+            if (!truth.HasPower(node) || truth.IsLetGo(node)) _seenAfterRestart = _seenAfterReboot;
+            if (truth.ViewOf(node) is not { } view)
+            {
+                Seen = _seenAfterRestart;
+                _view = NodeSet.Empty;
+                _healthySince = null;
+                return;
+            }
+
+            var nodes = view.Nodes | view.Remotes;
+            if (nodes != _view)
+            {
+                _view = nodes;
+                _viewChangedAt = truth.Now;
+            }
+            Seen |= nodes;
+            _seenAfterReboot -= nodes;
+            _healthySince = truth.SoundSince(node) is { } since ? Math.Max(since, _viewChangedAt) : null;
+        }
+    }
+}

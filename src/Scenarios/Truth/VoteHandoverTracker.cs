@@ -1,0 +1,71 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Tracks the deciding votes that nodes may have handed over when they left cleanly, and that no later view has
+/// cancelled. The nodes that receive such a vote are called heirs.
+/// </summary>
+internal sealed class VoteHandoverTracker
+{
+    private readonly List<HandoverWanted> _activeHandovers = [];
+
+    /// <summary>
+    /// Records new handovers. One counts only if it comes from a quorate view in which another member was allowed to
+    /// leave or has detached.
+    /// </summary>
+    public void Update(IExactTruth truth)
+    {
+        for (var i = 0; i < truth.NewlyRaised.Count; i++)
+        {
+            if (truth.NewlyRaised[i] is not (var node, HandoverWanted handover)) continue;
+            if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) continue;
+            var others = view.Nodes - handover.Heirs;
+            var isAnyLeaving = others.Overlaps(truth.Detached) || !others.Where(truth.IsLetGo).IsEmpty;
+            if (isAnyLeaving) _activeHandovers.Add(handover);
+        }
+    }
+
+    /// <summary>
+    /// Discards the handovers from before a settled view. They are kept if the view is a half that the file's
+    /// tie-breaker does not favour, and there is no witness.
+    /// </summary>
+    public void OnSettled(View view, ClusterConfiguration file)
+    {
+        var cancelsHandovers = file.Quorum.Witness is not null || VoteMajority.IsHeldBy(view.Nodes, file)
+            || view.Nodes.Overlaps(VoteMajority.FindAutoTieBreaker(view.Nodes, file));
+        if (cancelsHandovers) _activeHandovers.RemoveAll(each => each.View.Packed < view.Id.Packed);
+    }
+
+    /// <summary>
+    /// Returns whether the view holds a vote that an earlier view handed over. It needs one heir to win a tie, and all
+    /// heirs under the lms algorithm.
+    /// </summary>
+    public bool HoldsHandedOverVote(View view, ClusterConfiguration file) =>
+        (file.Quorum.AutoTieBreaker is not null || file.Quorum.Witness is not null)
+        && _activeHandovers.Exists(each => each.View.Packed < view.Id.Packed && HoldsVoteOfHeirs(view.Nodes, each.Heirs, file));
+
+    /// <summary>Whether no handover keeps these nodes from winning.</summary>
+    public bool AllowsToWin(NodeSet nodes, ClusterConfiguration file) => _activeHandovers.TrueForAll(each =>
+        IsLms(file) ? nodes.Overlaps(GetVoters(each.Heirs, file)) : HoldsVoteOfHeirs(nodes, each.Heirs, file));
+
+    private static bool IsLms(ClusterConfiguration file) => file.Quorum.Device is { Algorithm: DeviceAlgorithm.Lms };
+
+    private static NodeSet GetVoters(NodeSet nodes, ClusterConfiguration file) =>
+        (nodes & file.MemberNodes).Where(node => file.Nodes[node.Index].Votes > 0);
+
+    /// <summary>
+    /// Returns whether the nodes hold the vote that was handed to the heirs. Under the lms (last man standing)
+    /// algorithm that takes all voting heirs. Otherwise it takes the heir that breaks ties, or else the lowest voter.
+    /// </summary>
+    private static bool HoldsVoteOfHeirs(NodeSet nodes, NodeSet heirs, ClusterConfiguration file)
+    {
+        var voters = GetVoters(heirs, file);
+        var tieBreakerHeirs = VoteMajority.FindAutoTieBreaker(heirs, file) & heirs;
+        if (voters.IsEmpty) return false;
+        if (IsLms(file)) return nodes.Contains(voters);
+        return nodes.Contains(tieBreakerHeirs.IsEmpty ? NodeSet.Of(voters.Lowest) : tieBreakerHeirs);
+    }
+}

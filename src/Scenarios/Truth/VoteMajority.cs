@@ -1,0 +1,63 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Decides whether a set of nodes has a majority of the votes. This deliberately duplicates Core's rule, so that the
+/// rule is not checked against itself.
+/// </summary>
+internal static class VoteMajority
+{
+    public static bool IsHeldBy(NodeSet nodes, ClusterConfiguration cluster) => CompareToRest(nodes, cluster) > 0;
+
+    /// <summary>
+    /// Returns a positive number for a majority, zero for a tie, and a negative number for a minority.
+    /// </summary>
+    public static int CompareToRest(NodeSet nodes, ClusterConfiguration cluster) =>
+        HasZones(cluster) ? ZoneVotes.CompareToRest(nodes, cluster) : CountVoteMargin(nodes, cluster.AllNodes, cluster);
+
+    /// <summary>How many more votes these nodes have than the other voters, whatever their zones.</summary>
+    public static int CountVoteMargin(NodeSet nodes, NodeSet voters, ClusterConfiguration cluster)
+    {
+        var margin = 0;
+        foreach (var node in voters & cluster.AllNodes)
+            margin += cluster.Nodes[node.Index].Votes * (nodes.Contains(node) ? 1 : -1);
+        return margin;
+    }
+
+    /// <summary>
+    /// Returns a positive number if plug-ins break a tie in favour of the nodes, and a negative one if against them.
+    /// Zero if there is no tie or no preference.
+    /// </summary>
+    public static int GetPlugInTiePreference(NodeSet nodes, NodeSet voters, ClusterConfiguration cluster) =>
+        cluster.Components.OfType<ComponentKind>().Sum(kind =>
+            kind.TieBreaker is { } rule && CountVoteMargin(nodes, voters, cluster) == 0
+                ? rule.Decide(nodes & voters, voters - nodes) - rule.Decide(voters - nodes, nodes & voters)
+                : 0);
+
+    public static bool HasZones(ClusterConfiguration cluster)
+    {
+        for (var i = 0; i < cluster.Nodes.Count; i++)
+            if (cluster.Nodes[i].Zone != "")
+                return true;
+        return false;
+    }
+
+    /// <summary>The node that <c>auto-tie-breaker</c> names after a view of these members; empty for none.</summary>
+    public static NodeSet FindAutoTieBreaker(NodeSet members, ClusterConfiguration cluster)
+    {
+        var voters = (members & cluster.MemberNodes).Where(node => cluster.Nodes[node.Index].Votes > 0)
+            .Select(NodeSet.Of);
+        return cluster.Quorum.AutoTieBreaker?.Nodes switch
+        {
+            null => NodeSet.Empty,
+            [WitnessOptions.Lowest] => voters.FirstOrDefault(),
+            [WitnessOptions.Highest] => voters.LastOrDefault(),
+            // The first named node that is a voting member, or else the first named node.
+            var names => names.SelectMany(name => voters.Where(each => cluster.NameOf(each.Lowest) == name))
+                .FirstOrDefault(cluster.MemberNodes.Where(node => cluster.NameOf(node) == names[0])),
+        };
+    }
+}

@@ -1,0 +1,54 @@
+using Ocf.Configuration;
+
+namespace Ocf.Scenarios;
+
+/// <summary>The form of <see cref="OtherSite"/> that applies an arbitrary verb to <c>other-cluster</c>.</summary>
+/// <param name="TargetCluster">That cluster, whose nodes and resources the verb names.</param>
+internal sealed record OtherClusterVerb(Verb Inner, ClusterConfiguration TargetCluster) : Verb
+{
+    public override VerbKind Kind => OtherSite.Definition;
+
+    public override Lasting Lasts => Inner.Lasts;
+
+    internal override IReadOnlyList<Act> RequiredOperations => [Act.OtherSites];
+
+    public override bool IsEndedBy(Verb later) => later is OtherClusterVerb other && Inner.IsEndedBy(other.Inner);
+
+    internal override YamlNode Write(StepWriter steps) =>
+        new MappingBuilder().Add(Inner.Kind.Name, Inner.Write(new StepWriter(TargetCluster, steps: []))).Mapping;
+
+    internal override void Run(StepExecution run, Action onDone) =>
+        run.Stage.RunOnOtherCluster(stage => run.ExecuteOn(stage, Inner, onDone));
+
+    internal static Verb? Read(VerbParseContext reading, YamlMapping value)
+    {
+        if (reading.Context.OtherCluster is not { } otherContext)
+            return Refuse(Codes.MissingKey, "a verb in 'other-site' needs 'other-cluster'; add or correct that key");
+        if (value.Entries is not [var (key, arguments)])
+            return Refuse(Codes.NotOneVerb, "'other-site' takes one verb, such as crash; 'for' stands beside it");
+        if (otherContext.Verbs.Find(key.Value) is not { } kind)
+            return Refuse(
+                Codes.NotOneVerb,
+                $"'other-site' takes one verb, and '{key.Value}' is none."
+                + Suggestion.Hint(key.Value, otherContext.Verbs.Kinds.Select(each => each.Name), "verbs"));
+        var innerReading = new VerbParseContext(otherContext, kind.Name, inRolling: false, reading.Duration);
+        if (kind.Read(innerReading, arguments) is not { } verb) return null;
+        reading.Duration = innerReading.Duration;
+        if (innerReading.Duration is not null && kind.For is UseOfFor.Refused or UseOfFor.DownFor)
+            return Refuse(Codes.Contradiction, $"'{kind}' takes no 'for'");
+        if (innerReading.Duration is null && kind.For == UseOfFor.Needed)
+            return Refuse(Codes.MissingKey, $"'{kind}' lacks 'for': {kind.ForSays}");
+        return verb.GetParts(otherContext.Cluster).FirstOrDefault(AffectsWholeRun) is { } part
+            ? Refuse(Codes.Contradiction, $"this '{part.Kind}' cannot stand inside 'other-site'")
+            : new OtherClusterVerb(verb, otherContext.Cluster);
+
+        Verb? Refuse(string code, string message)
+        {
+            reading.ReportError(value.Place, code, message);
+            return null;
+        }
+    }
+
+    private static bool AffectsWholeRun(Verb verb) =>
+        verb is OtherSite or CopyCluster or Upgrade or Wait or Stop or FaultBudget;
+}

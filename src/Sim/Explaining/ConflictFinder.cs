@@ -1,0 +1,45 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Finds the other side of a conflict: another node that runs the same resource, or another partition that has quorum.
+/// </summary>
+internal static class ConflictFinder
+{
+    /// <summary>Returns a clue for each other node that runs a resource when this node is told to start it.</summary>
+    public static IEnumerable<Clue> FindOtherActiveNodes(RecordedRun run, long eventNumber, NodeId startingNode, int resource)
+    {
+        var now = run.EventAt(eventNumber).Time;
+        foreach (var active in run.Recording.Active[resource])
+        {
+            // An interval that has not ended has a negative end time.
+            var hasEnded = active.Until >= 0 && active.Until <= now;
+            if (active.Node == startingNode || active.From > now || hasEnded) continue;
+            var started = run.FindLastKeyEvent(
+                eventNumber, keyEvent => keyEvent.Node == active.Node && keyEvent.Time == active.From
+                    && keyEvent.What is ResourceChanged { How: ResourceChange.Start });
+            if (started is null) continue;
+            yield return Clue.FromKeyEvent(started, ClueWeights.Action);
+        }
+    }
+
+    /// <summary>
+    /// Returns a clue for each node that is quorate in a view which shares no member with the given quorate view.
+    /// </summary>
+    public static IEnumerable<Clue> FindOtherQuorateNodes(RecordedRun run, long eventNumber, NodeId node, QuorumDecided decided)
+    {
+        foreach (var other in run.Scenario.Cluster.AllNodes)
+        {
+            var last = run.StepsUpTo(eventNumber, other)
+                .Select(step => step.Happened).OfType<QuorumDecided>().FirstOrDefault();
+            if (other == node || last is not { Quorate: true }) continue;
+            if (last.View.Nodes.Overlaps(decided.View.Nodes)) continue;
+            var keyEvent = run.FindLastKeyEvent(eventNumber, each => each.Node == other && each.What is ViewChanged);
+            if (keyEvent is null) continue;
+            yield return Clue.FromKeyEvent(keyEvent, ClueWeights.WrongBelief);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>A node of a YAML file, with its path from the root as positions and as keys.</summary>
+internal sealed record YamlLocation(IReadOnlyList<int> Path, IReadOnlyList<string> Keys, YamlNode Node)
+{
+    public string Key => Keys.Count == 0 ? "" : Keys[^1];
+
+    public YamlLocation CreateChild(int position, string key, YamlNode node) =>
+        new([.. Path, position], [.. Keys, key], node);
+}
+
+/// <summary>Finds and replaces nodes of a YAML file. Every edit returns a new file.</summary>
+internal static class YamlTreeEditor
+{
+    /// <summary>
+    /// Returns every node below the root in breadth-first order, so that containers come before their contents.
+    /// </summary>
+    public static IReadOnlyList<YamlLocation> ListLocations(YamlMapping root)
+    {
+        var places = new List<YamlLocation> { new(Path: [], Keys: [], root) };
+        for (var next = 0; next < places.Count; next++)
+        {
+            var place = places[next];
+            if (place.Node is YamlMapping mapping)
+                for (var i = 0; i < mapping.Entries.Count; i++)
+                    places.Add(place.CreateChild(i, mapping.Entries[i].Key.Value, mapping.Entries[i].Value));
+            else if (place.Node is YamlSequence list)
+                for (var i = 0; i < list.Items.Count; i++)
+                    places.Add(place.CreateChild(i, place.Key, list.Items[i]));
+        }
+
+        places.RemoveAt(0);
+        return places;
+    }
+
+    /// <param name="replacement">Null removes the node.</param>
+    public static YamlMapping Replace(YamlMapping root, YamlLocation place, YamlNode? replacement) =>
+        (YamlMapping)Replace(root, place.Path, depth: 0, replacement);
+
+    private static YamlNode Replace(YamlNode node, IReadOnlyList<int> path, int depth, YamlNode? replacement)
+    {
+        var position = path[depth];
+        var isLast = depth == path.Count - 1;
+        if (node is YamlMapping mapping)
+        {
+            var entries = new List<YamlEntry>(mapping.Entries);
+            var value = isLast ? replacement : Replace(entries[position].Value, path, depth + 1, replacement);
+            if (value is null) entries.RemoveAt(position);
+            else entries[position] = entries[position] with { Value = value };
+            return mapping with { Entries = entries };
+        }
+
+        var items = new List<YamlNode>(((YamlSequence)node).Items);
+        var item = isLast ? replacement : Replace(items[position], path, depth + 1, replacement);
+        if (item is null) items.RemoveAt(position);
+        else items[position] = item;
+        return (YamlSequence)node with { Items = items };
+    }
+}

@@ -1,0 +1,105 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Holds the node inputs that are due at the end of the current slot, and releases them in the order that an
+/// <c>IDeliveryOrder</c> chooses.
+/// </summary>
+internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
+{
+    // The waiting inputs, as parallel lists: the events, their descriptions, and their causes.
+    private readonly List<ScheduledEvent> _events = [];
+    private readonly List<DueInput> _inputs = [];
+    private readonly List<long> _causes = [];
+
+    // The waiting inputs that may be next.
+    private readonly List<DueInput> _enabled = [];
+    private long _lastId;
+
+    // Whether an event for a part that no single node owns has been scheduled since the last choice.
+    private bool _touchedSharedState;
+
+    public int Count => _events.Count;
+
+    /// <summary>
+    /// Returns the time at which an event is delivered: the end of its slot if it is for a node, and else its due time.
+    /// </summary>
+    public long GetDeliveryTime(long time, in ScheduledEvent occurrence)
+    {
+        _touchedSharedState |= occurrence.Part.Owner is null;
+        if (!occurrence.Part.IsNode) return time;
+        var offsetInSlot = time % slotTicks;
+        return offsetInSlot == 0 ? time : time + slotTicks - offsetInSlot;
+    }
+
+    public void Add(in ScheduledEvent occurrence, long cause)
+    {
+        _events.Add(occurrence);
+        _causes.Add(cause);
+        _inputs.Add(DescribeInput(occurrence, _lastId++));
+    }
+
+    public ScheduledEvent DequeueChosen(long now, out long cause)
+    {
+        FindEnabled();
+        var chosen = order.Next(_enabled, now, _touchedSharedState);
+        Invariant.That(chosen >= 0 && chosen < _enabled.Count);
+        var index = 0;
+        while (_inputs[index].Id != _enabled[chosen].Id) index++;
+        _touchedSharedState = false;
+        var occurrence = _events[index];
+        cause = _causes[index];
+        RemoveAt(index);
+        return occurrence;
+    }
+
+    public List<ScheduledEvent> Remove(Predicate<ScheduledEvent> matches)
+    {
+        var removed = new List<ScheduledEvent>();
+        for (var i = 0; i < _events.Count; i++)
+        {
+            if (!matches(_events[i])) continue;
+            removed.Add(_events[i]);
+            RemoveAt(i--);
+        }
+
+        return removed;
+    }
+
+    private void RemoveAt(int index)
+    {
+        _events.RemoveAt(index);
+        _inputs.RemoveAt(index);
+        _causes.RemoveAt(index);
+    }
+
+    // Lists the inputs that may be next. Packets may overtake each other, but of a node's timers, writes and replies
+    // only the first of each kind is enabled. The list is sorted by lane so that it does not depend on the order of
+    // sending; otherwise orders that differ only in independent inputs would continue differently.
+    private void FindEnabled()
+    {
+        _enabled.Clear();
+        for (var i = 0; i < _events.Count; i++)
+        {
+            var input = _inputs[i];
+            var index = _enabled.Count;
+            while (index > 0 && input.Lane < _enabled[index - 1].Lane) index--;
+            var hasEarlierInLane = index > 0 && _enabled[index - 1].Lane == input.Lane;
+            if (_events[i].Code == NodeInput.Message || !hasEarlierInLane) _enabled.Insert(index, input);
+        }
+    }
+
+    private static DueInput DescribeInput(in ScheduledEvent occurrence, long id)
+    {
+        // A lane packs the node, the kind of input, and the sender, which is 0xff for a local input.
+        var node = occurrence.Part.Owner is { } owner ? owner.Index : -1;
+        var from = occurrence.Code == NodeInput.Message ? (int)occurrence.Number : 0xff;
+        return new DueInput(id, node, node << 16 | occurrence.Code << 8 | from)
+        {
+            IsRoutine = occurrence.Code == NodeInput.Timer
+                || occurrence.Content is Heartbeat or NetworkBeat or KeepAlive or SizeProbe,
+        };
+    }
+}

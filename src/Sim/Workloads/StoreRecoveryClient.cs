@@ -1,0 +1,71 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// A recovery client. It resolves the branches that other clients left prepared in a store, until none is left or it
+/// dies.
+/// </summary>
+internal sealed class StoreRecoveryClient(TransactionWorkload workload, SimNode node, RandomSource random, SimTransactionStore store)
+    : ITimedClient
+{
+    private readonly Queue<BranchOrder> _orders = [];
+    private readonly List<BranchReport> _reports = [];
+    private long _stepsUntilDeath = random.Below(30);
+    private ClientCall _call;
+    private bool _isOver;
+
+    /// <summary>Whether the workload starts another client when this one ends.</summary>
+    public bool HasSuccessor { get; init; } = true;
+
+    public void Begin()
+    {
+        _call = node.Clients.Connect(this);
+        RequestRecoveryOrders();
+    }
+
+    public void OnAnswer(ClientAnswer answer, bool isLast)
+    {
+        if (_isOver || answer is not TransactionTold response) return;
+        foreach (var order in response.Orders) _orders.Enqueue(order);
+        if (_orders.Count == 0) OnEnded();
+        else workload.WakeAfterThinkTime(this, random);
+    }
+
+    public void OnWake()
+    {
+        if (_isOver) return;
+        // Do not die while settling: clients that always die within 30 steps would never finish a longer list of
+        // branches.
+        var dies = _stepsUntilDeath == 0 && !workload.IsSettling;
+        _stepsUntilDeath--;
+        if (dies || !node.IsRunning)
+        {
+            OnEnded();
+            return;
+        }
+
+        _reports.Add(store.Execute(_orders.Dequeue(), random));
+        if (_orders.Count > 0) workload.WakeAfterThinkTime(this, random);
+        else RequestRecoveryOrders();
+    }
+
+    public void OnEnded()
+    {
+        if (_isOver) return;
+        _isOver = true;
+        node.Clients.Disconnect(_call);
+        if (HasSuccessor) workload.StartReplacementClient(random);
+    }
+
+    private void RequestRecoveryOrders()
+    {
+        _call = _call with { Number = _call.Number + 1 };
+        var prepared = store.PreparedBranches.Select(branch => new BranchReport(store.Name, branch, BranchState.Prepared));
+        node.Schedule(delay: 0, NodeInput.Command, number: 0, new RecoverBranches(
+            store.Name, [.. _reports.Concat(prepared).Take(TransactionLimits.Branches)]) { Call = _call });
+        _reports.Clear();
+    }
+}

@@ -1,0 +1,99 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>Records the operators' commands and configuration edits in the <see cref="CommandHistory"/>.</summary>
+internal sealed class CommandRecorder(World world)
+{
+    /// <summary>The incarnations that operators wanted fenced.</summary>
+    public HashSet<(NodeId Node, int Incarnation)> Fenced { get; } = [];
+
+    /// <summary>The groups that an operator has ever unmanaged.</summary>
+    public HashSet<int> Unmanaged { get; } = [];
+
+    /// <summary>The history, after the settling periods have been advanced to the current time.</summary>
+    private CommandHistory History
+    {
+        get
+        {
+            world.Exemptions.Settling.Advance(world.Simulation.Now);
+            return world.Exemptions.Commands;
+        }
+    }
+
+    private NodeSet AllNodes => world.Configuration.AllNodes;
+
+    /// <inheritdoc cref="CommandHistory.GetNodesToVacate"/>
+    public NodeSet ExcludedNodesOf(int group) => History.GetNodesToVacate(group);
+
+    /// <summary>Records that the node's disk is full, until the next change of that disk.</summary>
+    public void OnDiskFull(NodeId node) => History.OnDiskSpaceChanged(node, isFull: true);
+
+    public void OnDiskChanged(NodeId node) => History.OnDiskSpaceChanged(node, isFull: false);
+
+    /// <summary>Records that the cluster file replaces a group's preference for a node.</summary>
+    public void RecordPreferenceChange((int Group, NodeId Node)? previous, (int Group, NodeId Node)? next)
+    {
+        if (previous == next) return;
+        if (previous is var (group, node))
+        {
+            History.OnPreference(group, NodeSet.Empty);
+
+            // The preference may have been all that admitted the group to its node.
+            History.OnEdited(group, NodeSet.Of(node));
+        }
+
+        if (next is var (nextGroup, nextNode)) History.OnPreference(nextGroup, AllNodes - nextNode);
+    }
+
+    /// <summary>
+    /// Records an edit of the configuration, which may restart a group or move the groups whose placement it affects.
+    /// </summary>
+    public void Record(ClusterConfiguration current, ClusterConfiguration next)
+    {
+        world.Truth.DryRuns.OnDisturbed();
+        History.OnFileChanged(AllNodes);
+        foreach (var (oldGroup, newGroup) in current.Groups.Zip(next.Groups))
+        {
+            var mayMove = next.Properties.StopAllResources || PlacementInfluences.GetFactors(current, oldGroup) != PlacementInfluences.GetFactors(next, newGroup)
+                || DifferInPlacement(oldGroup, newGroup) || DifferInRoles(oldGroup, newGroup);
+            var isEdited = mayMove
+                || !oldGroup.Members.Zip(newGroup.Members, RunningCopyTracker.HaveEqualSettings).All(isEqual => isEqual)
+                || !ConstraintsOn(oldGroup, current).SequenceEqual(ConstraintsOn(newGroup, next));
+            if (isEdited) History.OnEdited(oldGroup.Index, AllNodes);
+        }
+    }
+
+    /// <summary>Records an operator's command about a node, a group or a resource.</summary>
+    /// <param name="subject">The index of a group or a resource, depending on the action.</param>
+    /// <param name="until">The date at which a move or a ban ends; zero for none.</param>
+    public void Record(OperatorAction action, NodeId node, int subject, long until = 0)
+    {
+        world.Truth.DryRuns.OnDisturbed();
+        var cluster = world.Configuration;
+        var subjectKind = OperatorActionKind.Of(action).Subject;
+        if (subjectKind == OperatorSubject.Resource) subject = cluster.FindGroupWith(cluster.Resources[subject].Id);
+        if (action == OperatorAction.Unmanage) Unmanaged.Add(subject);
+        if (subjectKind == OperatorSubject.Node)
+            History.OnNodeCommand(action, node, world.Nodes[node.Index].IncarnationCount);
+        else History.OnGroupCommand(action, subject, node, AllNodes, until);
+    }
+
+    private static bool DifferInPlacement(ResourceGroup first, ResourceGroup second) =>
+        first.Stickiness != second.Stickiness || !first.Scores.SequenceEqual(second.Scores)
+        || first.StartedMembers != second.StartedMembers || first.QuorumScope != second.QuorumScope;
+
+    private static bool DifferInRoles(ResourceGroup first, ResourceGroup second) =>
+        first.StaysUnpromoted != second.StaysUnpromoted || first.CriticalMemberCount != second.CriticalMemberCount;
+
+    private static IEnumerable<string> ConstraintsOn(ResourceGroup group, ClusterConfiguration file) =>
+    [
+        .. from each in file.Locations where each.Resources.Any(@group.Has) select each.Id,
+        .. from each in file.Tickets where @group.Has(each.Resource) select each.Id,
+        .. from each in file.Colocations where @group.Has(each.Dependent) || @group.Has(each.Primary) select each.Id,
+        .. PlacementInfluences.FindPrerequisiteOrders(group, file).Select(each => each.Id),
+    ];
+}

@@ -1,0 +1,122 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Checks that confirmed commands stay in force. Once an operator has been answered "done", no agent may start a
+/// disabled resource, or start one on a node that is in standby, locked or banned, until an operator asks for the
+/// opposite.
+/// </summary>
+internal sealed class ConfirmedCommandChecker(World world)
+{
+    // The confirmed commands, each with the view of its answer and the last commit before that.
+    private readonly List<(OperatorCommand Command, ViewId View, Commit Commit)> _inForce = [];
+
+    // Commands that no command given so far can undo, and undoing commands that may still take effect.
+    private readonly List<SentCommand> _unopposed = [];
+    private readonly List<SentCommand> _pendingUndos = [];
+
+    public void OnCommandSent(SentCommand sent)
+    {
+        var command = sent.Command;
+        _pendingUndos.RemoveAll(each => each.Outcome is OperatorOutcome.Done or OperatorOutcome.Refused);
+        _inForce.RemoveAll(each => Undoes(command, each.Command));
+        _unopposed.RemoveAll(each => Undoes(command, each.Command));
+        // A command with a lifetime can undo a decision too, because it replaces a lasting one and then expires.
+        var mayUndo = command.Until != 0 || OperatorActionKind.Of(command.Action).Undoes != command.Action;
+        if (mayUndo) _pendingUndos.Add(sent);
+        else if (!_pendingUndos.Exists(each => Undoes(each.Command, command))) _unopposed.Add(sent);
+    }
+
+    public void OnAnswered(SentCommand sent)
+    {
+        var isUnopposed = _unopposed.RemoveAll(each => ReferenceEquals(each, sent)) > 0;
+        if (isUnopposed && sent.Outcome == OperatorOutcome.Done && ViewOf(sent.Receiver.Id) is { } view)
+            _inForce.Add((sent.Command, view, world.Truth.Prohibitions.LastCommit));
+    }
+
+    /// <summary>Forgets the commands about nodes and groups that the file no longer contains.</summary>
+    public void ForgetDeleted(ClusterConfiguration file)
+    {
+        _inForce.RemoveAll(each => TargetsDeletedSubject(each.Command, file));
+        _unopposed.RemoveAll(each => TargetsDeletedSubject(each.Command, file));
+    }
+
+    /// <summary>Whether a command that undoes a decision about the group was given, and has no outcome yet.</summary>
+    public bool MayTakeEffect(OperatorAction action, int group) => _pendingUndos.Exists(each =>
+        each.Command.Action == action && each.Command.Resource == group
+        && each.Outcome is not (OperatorOutcome.Done or OperatorOutcome.Refused));
+
+    /// <summary>
+    /// Whether a pending ban, whose lifetime may be over by now, could replace the group's ban on this node.
+    /// </summary>
+    public bool MayEndBan(int group, NodeId node) => _pendingUndos.Exists(each =>
+        each.Command is { Action: OperatorAction.Ban } ban && (ban.Resource, ban.Node) == (group, node)
+        && world.Truth.Lifetimes.MayHaveExpired(group, ban.Until)
+        && each.Outcome is not (OperatorOutcome.Done or OperatorOutcome.Refused));
+
+    /// <summary>
+    /// Reports a start that violates a confirmed command. A node that is still in an earlier view is exempt: it cannot
+    /// know of the command, and fencing deals with it.
+    /// </summary>
+    public void OnStart(NodeId node, int resource)
+    {
+        if (_inForce.Count == 0) return;
+        var cluster = world.Configuration;
+        var id = cluster.Resources[resource].Id;
+        var group = cluster.FindGroupWith(id);
+        foreach (var (command, view, commit) in _inForce)
+        {
+            var isForbidden = command.Action switch
+            {
+                OperatorAction.Standby or OperatorAction.Lock => command.Node == node,
+                OperatorAction.Disable => command.Resource == group,
+                OperatorAction.Ban => command.Node == node && command.Resource == group,
+                _ => false,
+            };
+            if (!isForbidden || StaleDecisionExemption.ExcusesEarlierView(world.Facts, MayBeInEarlierView(node, view))) continue;
+            if (!IsExempt(cluster, commit))
+                world.ReportWrongAnswer($"{cluster.NameOf(node)} starts {id}, although an operator was told that "
+                    + $"'{OperatorActionKind.Of(command.Action).Word}' is done");
+        }
+    }
+
+    private bool TargetsDeletedSubject(OperatorCommand command, ClusterConfiguration file) =>
+        (command.Subject is { } id
+            && file.FindGroupWith(ResourceAliases.FindCurrentId(file, ResourceAliases.GetOriginalId(id, world.Configuration))) < 0)
+        || (command.Action != OperatorAction.Disable && !file.AllNodes.Contains(command.Node));
+
+    private static bool Undoes(OperatorCommand later, OperatorCommand earlier) => (later.Action, earlier.Action) switch
+    {
+        (OperatorAction.Unstandby, OperatorAction.Standby) or (OperatorAction.Unlock, OperatorAction.Lock) =>
+            later.Node == earlier.Node,
+        (OperatorAction.Enable, OperatorAction.Disable) or (OperatorAction.Unmove, OperatorAction.Ban) =>
+            later.Resource == earlier.Resource,
+        (OperatorAction.Ban, OperatorAction.Ban) => later.Resource == earlier.Resource && later.Until != 0,
+        _ => false,
+    };
+
+    /// <summary>Whether a partition can act without a member that knows the command.</summary>
+    private bool IsExempt(ClusterConfiguration cluster, Commit commit)
+    {
+        var invariant = OperatorsTestbed.Answered.Id;
+        var isGivenUp = world.Truth.Prohibitions.AbandonedCommits.Contains(commit);
+        return QuorumIgnoredExemption.Excuses(world.Facts, invariant)
+            || UnfencedPairExemption.ExcusesStart(world.Facts, cluster, invariant)
+            || ReplicatedStateLostExemption.Excuses(world.Facts, invariant)
+            || SurvivorGivenUpExemption.ExcusesTakeover(world.Facts, cluster)
+            || SurvivorGivenUpExemption.Excuses(world.Facts, isGivenUp, invariant);
+    }
+
+    /// <summary>
+    /// Whether the node may be in an earlier view. That is always true of a remote node, which has no view and may get
+    /// an action from any coordinator.
+    /// </summary>
+    private bool MayBeInEarlierView(NodeId node, ViewId view) => !(ViewOf(node)?.CompareTo(view) >= 0);
+
+    private ViewId? ViewOf(NodeId node) => world.Truth.Beliefs.ViewOf(node)?.Id;
+}

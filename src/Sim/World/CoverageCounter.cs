@@ -1,0 +1,102 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Measures coverage: maps each event in the simulated world to the <see cref="Probe"/> that it reaches, and counts it.
+/// </summary>
+internal sealed class CoverageCounter(World world)
+{
+    // By fencing target: the device and the requester of the last attempt.
+    private readonly int[] _lastDevice = new int[world.Configuration.Nodes.Count];
+    private readonly NodeId?[] _lastRequester = new NodeId?[world.Configuration.Nodes.Count];
+
+    public Coverage Coverage { get; } = new(world.Options.Testbed);
+
+    public void OnViewInstalled(View? previous, View view, bool wasQuorate, bool isQuorate)
+    {
+        if (previous?.Id == view.Id)
+        {
+            Coverage.Count(isQuorate ? QuorumProbes.Later : QuorumProbes.Lost);
+            return;
+        }
+
+        var partialView = view.Members.Count == 1 ? MembershipProbes.ViewOfOne : MembershipProbes.ViewOfMany;
+        Coverage.Count(view.Nodes == world.Configuration.MemberNodes ? MembershipProbes.ViewOfAll : partialView);
+        if (previous?.Nodes == view.Nodes) Coverage.Count(MembershipProbes.ViewOfSameMembers);
+        if (!isQuorate) Coverage.Count(wasQuorate ? QuorumProbes.Lost : QuorumProbes.None);
+        else if (!wasQuorate) Coverage.Count(QuorumProbes.Gained);
+    }
+
+    public void OnKnownOffChanged(NodeSet previous, NodeSet current, NodeSet inView)
+    {
+        if (!(current - previous).IsEmpty) Coverage.Count(FencingProbes.KnownOff);
+        if (!(previous - current - inView).IsEmpty) Coverage.Count(FencingProbes.KnownOffVoid);
+    }
+
+    public void OnFenceRequested(NodeId requester, NodeId target, int device)
+    {
+        Coverage.Count(FencingProbes.Asked);
+        if (_lastRequester[requester.Index] == target) Coverage.Count(FencingProbes.ByTarget);
+        if (_lastRequester[target.Index] is { } lastRequester && !world.Truth.Fencing.IsConfirmed(target))
+        {
+            Coverage.Count(FencingProbes.AskedAgain);
+            if (_lastDevice[target.Index] != device) Coverage.Count(FencingProbes.OtherDevice);
+            if (lastRequester != requester) Coverage.Count(FencingProbes.OtherMember);
+        }
+
+        _lastRequester[target.Index] = requester;
+        _lastDevice[target.Index] = device;
+    }
+
+    public void OnFenceAnswered(PowerOutcome outcome)
+    {
+        if (outcome == PowerOutcome.Failed) Coverage.Count(FencingProbes.Failed);
+        else if (outcome == PowerOutcome.Unknown) Coverage.Count(FencingProbes.Unknown);
+    }
+
+    public void OnPowerStateReported(NodeId target, PowerOutcome outcome)
+    {
+        if (outcome == PowerOutcome.On) Coverage.Count(FencingProbes.ShownOn);
+        if (outcome == PowerOutcome.Off)
+        {
+            Coverage.Count(FencingProbes.Confirmed);
+            _lastRequester[target.Index] = null;
+        }
+        else
+        {
+            OnFenceAnswered(outcome);
+        }
+    }
+
+    public void OnActionEnded(NodeId node, AgentCall call, AgentOutcome outcome, bool isExpected, bool isActive)
+    {
+        if (isExpected) world.Truth.OnActionSucceeded(call, node);
+        var timedOut = outcome == AgentOutcome.TimedOut;
+        Coverage.Count((call.Action, timedOut, isExpected) switch
+        {
+            (AgentAction.Notify, _, _) => AgentProbes.ToldOfPeers,
+            (AgentAction.Reload, _, _) => isExpected ? AgentProbes.Reloaded : AgentProbes.ReloadFailed,
+            (AgentAction.Start, true, _) => AgentProbes.StartTimedOut,
+            (AgentAction.Start, _, true) => AgentProbes.StartSucceeded,
+            (AgentAction.Start, _, false) => AgentProbes.StartFailed,
+            (AgentAction.Stop, true, _) => AgentProbes.StopTimedOut,
+            (AgentAction.Stop, _, true) => AgentProbes.StopSucceeded,
+            (AgentAction.Stop, _, false) => AgentProbes.StopFailed,
+            (AgentAction.MigrateTo or AgentAction.MigrateFrom, _, false) => AgentProbes.MigrationFailed,
+            (AgentAction.MigrateTo or AgentAction.MigrateFrom, _, true) => null,
+            (AgentAction.Promote, _, true) => AgentProbes.Promoted,
+            (AgentAction.Demote, _, true) => AgentProbes.Demoted,
+            (AgentAction.Promote or AgentAction.Demote, _, false) => AgentProbes.RoleChangeFailed,
+            (_, true, _) => AgentProbes.MonitorTimedOut,
+            (_, _, false) => AgentProbes.MonitorFailed,
+            _ when call.Interval > TimeSpan.Zero => null,
+            _ => isActive ? AgentProbes.ProbeFoundRunning : AgentProbes.ProbeFoundStopped,
+        });
+        if (call.Action == AgentAction.Stop && !world.Truth.Beliefs.IsQuorate(node))
+            Coverage.Count(AgentProbes.StopWithoutQuorum);
+    }
+}

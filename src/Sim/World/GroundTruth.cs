@@ -1,0 +1,472 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The ground truth of the simulation, regardless of what the nodes believe: which machines have power, which daemons
+/// run, what is active where, and what the power switches did. The world writes it, checkers and claims read it, and no
+/// node ever sees it.
+/// </summary>
+internal sealed class GroundTruth
+{
+    private readonly World _world;
+
+    // These arrays are indexed by resource.
+    private readonly ResourceTruth[] _resources;
+    private readonly ResourceTruth[] _promotions;
+    private readonly CloneNotificationChecker?[] _notifications;
+    private readonly NodeSet[] _outdated;
+    private readonly SimDatabase?[] _databases;
+    private readonly SimReplication?[] _replications;
+
+    public GroundTruth(World world)
+    {
+        _world = world;
+        var count = world.Configuration.Nodes.Count;
+        Machines = new MachineTruth[count];
+        for (var i = 0; i < count; i++) Machines[i] = new MachineTruth();
+        _resources = new ResourceTruth[world.Configuration.Resources.Count];
+        _outdated = new NodeSet[_resources.Length];
+        for (var i = 0; i < _resources.Length; i++) _resources[i] = new ResourceTruth(count);
+        _promotions = [.. _resources.Select(_ => new ResourceTruth(count))];
+        _notifications = [.. world.Configuration.Resources.Select(
+            each => each.CloneOptions is { Notifies: true } ? new CloneNotificationChecker(world, each.Index) : null)];
+        _databases = [.. world.Configuration.Resources.Select(each => SimDatabase.TryCreate(world, each))];
+        _replications = [.. world.Configuration.Resources.Select(
+            each => each.IsDatabase ? new SimReplication(world, each.Index) : null)];
+        Prohibitions = new ProhibitionTracker(world);
+        Demotions = new RecordedDemotionTracker(world);
+        Copies = new RunningCopyTracker(this, world.Configuration);
+        Beliefs = new Beliefs(world);
+        Fencing = new FencingHistory(count);
+        Faults = new FaultTimeTracker(count);
+        CommandRecorder = new CommandRecorder(world);
+        Lifetimes = new CommandLifetimeTracker(world);
+        DryRuns = new DryRunChecker(world);
+    }
+
+    /// <summary>The aspects that have changed since the flags were last cleared.</summary>
+    public Aspect ChangedAspects { get; set; }
+
+    /// <summary>The state of each machine, by node index.</summary>
+    public MachineTruth[] Machines { get; }
+
+    public RunningCopyTracker Copies { get; }
+
+    public Beliefs Beliefs { get; }
+
+    public FencingHistory Fencing { get; }
+
+    public CommandRecorder CommandRecorder { get; }
+
+    public CommandLifetimeTracker Lifetimes { get; }
+
+    public DryRunChecker DryRuns { get; }
+
+    public ProhibitionTracker Prohibitions { get; }
+
+    public RecordedDemotionTracker Demotions { get; }
+
+    public List<StartedAction> NewlyBegunActions { get; } = [];
+
+    public List<DataPromotion> NewlyPromoted { get; } = [];
+
+    public FaultTimeTracker Faults { get; }
+
+    public long LastFaultAt => Faults.LastFaultAt;
+
+    /// <summary>Whether committed state may be gone, because the disks that had it were replaced or given up.</summary>
+    public bool MayHaveLostState
+    {
+        get
+        {
+            var quorums = _world.Exemptions.Quorums;
+            var copies = _world.Exemptions.Copies;
+            var cluster = _world.Configuration;
+            if (quorums.WasFoundedAgain || quorums.HasLostWriteQuorum(cluster)) return true;
+            if (quorums is { HasQuorumRules: true, WasRecovered: false } && !_world.Files.Exists(file => file.Quorum.TwoNode))
+                return false;
+
+            // A commit is on a majority, or on a node that was alone. A recovery gives up the other disks.
+            return copies.Replaced.Overlaps(copies.HadQuorumAlone)
+                || (quorums.WasRecovered && copies.Replaced.Count * 2 >= cluster.MemberNodes.Count)
+                || _world.Files.Exists(file => VoteMajority.IsHeldBy(copies.Replaced, file));
+        }
+    }
+
+    public NodeSet ReplacedDisks =>
+        _world.Configuration.AllNodes.Where(node => _world.Nodes[node.Index].Disk.ReplacementCount > 0);
+
+    public int ResourceCount => _resources.Length;
+
+    public ResourceTruth Resource(int resource) => _resources[resource];
+
+    /// <summary>Where the resource has the promoted role.</summary>
+    public ResourceTruth Promotion(int resource) => _promotions[resource];
+
+    /// <summary>Null for a resource without data.</summary>
+    public SimDatabase? Database(int resource) => _databases[resource];
+
+    /// <summary>Null unless the resource has Ocf's own agent for PostgreSQL.</summary>
+    public SimReplication? Replication(int resource) => _replications[resource];
+
+    public SimKeeper? Keeper(int resource, NodeId node) => _replications[resource]?.Keepers[node.Index];
+
+    public void OnDataChanged(int resource) => MarkChanged(resource);
+
+    public void OnReinstalled(NodeId node)
+    {
+        foreach (var replication in _replications) replication?.Erase(node);
+    }
+
+    public void OnFaultChanged()
+    {
+        DryRuns.OnDisturbed();
+        Faults.OnFault(_world.Simulation.Now);
+    }
+
+    public int CountOutdated(int resource) => ((_outdated[resource] & _resources[resource].ActiveOn)
+        | Copies.OutdatedOn(_world.Configuration.Resources[resource])).Count;
+
+    /// <summary>
+    /// Marks all running instances as outdated, because a setting outside the cluster file has changed.
+    /// </summary>
+    public void OnParameterChanged(int resource) => _outdated[resource] = _resources[resource].ActiveOn;
+
+    public void OnReloaded(int resource, NodeId node)
+    {
+        MarkChanged(resource);
+        _outdated[resource] -= node;
+    }
+
+    public int MissedNotifications(int resource) => _notifications[resource]?.MissedCount ?? 0;
+
+    public bool IsActive(int resource, NodeId node) => _resources[resource].PresentOn.Contains(node);
+
+    public TimeSpan? TroubledSince(NodeId node)
+    {
+        var since = Machines[node.Index].TroubledSince;
+        return since >= 0 ? new TimeSpan(since) : null;
+    }
+
+    public bool MayRevokeLate(NodeId node) =>
+        HolderExemptions.IsFrozenNode(_world.Configuration, _world.Simulation.Now - Machines[node.Index].ImpairedUntil);
+
+    public void OnPowerChanged(NodeId node, bool isOn, string reason)
+    {
+        ChangedAspects |= Aspect.Machines;
+        if (isOn) RecordFencing(new FencingEntry(_world.Simulation.Now, FencingKind.Restored, node, node, PowerOutcome.On));
+        RefreshHealth();
+        _world.Report(node, new PowerChanged(isOn, reason));
+    }
+
+    public void OnFenceRequested(NodeId requester, NodeId target)
+    {
+        RecordFencing(new FencingEntry(_world.Simulation.Now, FencingKind.Asked, requester, target, PowerOutcome.Unknown));
+        _world.Report(requester, new FenceAsked(target));
+    }
+
+    public void OnFenceAnswered(NodeId requester, NodeId target, PowerOutcome outcome)
+    {
+        RecordFencing(new FencingEntry(_world.Simulation.Now, FencingKind.Answered, requester, target, outcome));
+        _world.Report(requester, new FenceAnswered(target, outcome));
+    }
+
+    public void RecordFencing(FencingEntry entry)
+    {
+        Fencing.Add(entry);
+        ChangedAspects |= Aspect.Fencing;
+    }
+
+    public void OnDaemonChanged(NodeId node, bool isRunning, string reason)
+    {
+        ChangedAspects |= Aspect.Machines | Aspect.Views;
+        Beliefs.ClearNode(node);
+        Faults.OnMachineChanged(node, _world.Simulation.Now);
+        DryRuns.OnDaemonChanged(node, isRunning);
+        RefreshHealth();
+        _world.Report(node, new DaemonChanged(isRunning, reason));
+    }
+
+    public void OnFrozenChanged(NodeId node, bool isFrozen)
+    {
+        OnFaultChanged();
+        Faults.OnMachineChanged(node, _world.Simulation.Now);
+        ChangedAspects |= Aspect.Machines;
+        RefreshHealth();
+        _world.Report(node, new DaemonFrozen(isFrozen));
+    }
+
+    /// <summary>Records that a running node has become impaired, or has recovered.</summary>
+    public void OnImpairmentChanged(NodeId node, Happening report)
+    {
+        OnFaultChanged();
+        Faults.OnMachineChanged(node, _world.Simulation.Now);
+        ChangedAspects |= Aspect.Machines;
+        RefreshHealth();
+        _world.Report(node, report);
+    }
+
+    public void OnConnectionsChanged()
+    {
+        OnFaultChanged();
+        Faults.OnLinksChanged();
+        ChangedAspects |= Aspect.Machines;
+        RefreshHealth();
+    }
+
+    public void OnDiskChanged(NodeId node, bool isHealthy)
+    {
+        OnFaultChanged();
+        Faults.OnMachineChanged(node, _world.Simulation.Now);
+        CommandRecorder.OnDiskChanged(node);
+        Machines[node.Index].IsDiskHealthy = isHealthy;
+        Machines[node.Index].DiskFaultyAt = _world.Simulation.Now;
+    }
+
+    /// <inheritdoc cref="ITruth.ChangedResources"/>
+    public List<int> ChangedResources { get; } = [];
+
+    public void OnActionBegins(AgentCall call, NodeId node)
+    {
+        if (CanBlockPlan(call))
+            _world.Exemptions.Settling.OnActionBegins(node, call.Resource, _world.Simulation.Now, call.Timeout);
+        else
+            _world.Exemptions.Settling.OnMonitorBegins(node, call.Resource, _world.Simulation.Now, call.Timeout);
+        if (call is { Action: AgentAction.Notify, News: { } update })
+            _notifications[call.Resource]?.OnNotified(node, call.Definition.Id, update);
+        else if (call.Action.ChangesInstance()) _notifications[call.Resource]?.OnActionStarted(node, call.Action);
+        var isStop = call.Action is AgentAction.Stop or AgentAction.MigrateTo;
+        if (isStop) DryRuns.OnStop(call.Resource, node);
+        var changesState = isStop || call.Action is AgentAction.Start or AgentAction.Promote or AgentAction.Demote;
+        if (!changesState) return;
+
+        MarkChanged(call.Resource);
+        var isUnannounced = _notifications[call.Resource]?.WasAnnounced(node, call) == false;
+        NewlyBegunActions.Add(Prohibitions.RecordActionStart(node, call) with { IsUnannounced = isUnannounced });
+        if (call.Action == AgentAction.Stop) _resources[call.Resource].BeginEnding(node);
+        if (call.Action == AgentAction.Demote)
+        {
+            _promotions[call.Resource].BeginEnding(node);
+            return;
+        }
+
+        if (call.Action == AgentAction.Promote) Demotions.OnPromotionBegins(NewlyBegunActions[^1]);
+        if (isStop) _resources[call.Resource].StopBegins(node);
+        else if (call.Action == AgentAction.Start) _resources[call.Resource].StartBegins(node);
+        else _promotions[call.Resource].StartBegins(node);
+    }
+
+    public void OnActionSucceeded(AgentCall call, NodeId node)
+    {
+        if (CanBlockPlan(call)) _world.Exemptions.Settling.OnActionEnds(node, call.Resource, _world.Simulation.Now);
+        else _world.Exemptions.Settling.OnMonitorEnds(node, call.Resource, _world.Simulation.Now);
+        if (call.Action.ChangesInstance()) _notifications[call.Resource]?.OnActionEnded(node);
+        if (call.Action != AgentAction.Monitor) return;
+        var isEndCancelled = _resources[call.Resource].CancelEnding(node);
+        if (isEndCancelled) MarkChanged(call.Resource);
+    }
+
+    public void OnStarted(int resource, NodeId node)
+    {
+        if (IsActive(resource, node)) return;
+        OnReloaded(resource, node);
+        var owner = _resources[resource].Owner;
+        _resources[resource].Started(node, _world.Simulation.Now);
+        _databases[resource]?.Refresh();
+        Keeper(resource, node)?.Start();
+        if (owner is not null)
+        {
+            var moveProbe = _resources[resource].TakeoverNow ? ManagerProbes.TakenOver : ManagerProbes.MovedInOrder;
+            _world.CoverageCounter.Coverage.Count(owner == node ? ManagerProbes.RestartInPlace : moveProbe);
+        }
+        _world.Report(node, new ResourceChanged(resource, ResourceChange.Start));
+    }
+
+    public void OnMigrationBegins(int resource, NodeId source, NodeId target)
+    {
+        MarkChanged(resource);
+        _resources[resource].MoveBegins(source, target);
+    }
+
+    /// <summary>
+    /// Completes a live migration atomically, so that the resource is never active on both nodes or on neither.
+    /// </summary>
+    public void OnMigrated(int resource, NodeId source, NodeId target)
+    {
+        MarkChanged(resource);
+        var now = _world.Simulation.Now;
+        Copies.Move(_world.Configuration.Resources[resource], source, target);
+        _resources[resource].Stopped(source, now);
+        _resources[resource].Started(target, now);
+        _world.CoverageCounter.Coverage.Count(ManagerProbes.MovedAlive);
+        _world.Report(target, new ResourceChanged(resource, ResourceChange.Arrive));
+    }
+
+    public void OnPromoted(int resource, NodeId node)
+    {
+        _promotions[resource].ForgetDemotion(node);
+        if (!IsActive(resource, node) || _promotions[resource].ActiveOn.Contains(node)) return;
+        MarkChanged(resource);
+        _promotions[resource].Started(node, _world.Simulation.Now);
+        // An instance that is fenced from its storage cannot write, so it does not count as a new primary.
+        if (_databases[resource] is { } database && _promotions[resource].ActiveOn.Contains(node))
+            NewlyPromoted.Add(database.Promote(node));
+        _world.Report(node, new ResourceChanged(resource, ResourceChange.Promote));
+    }
+
+    public void OnDemoted(int resource, NodeId node)
+    {
+        var wasPromoted = _promotions[resource].ActiveOn.Contains(node);
+        _promotions[resource].Stopped(node, _world.Simulation.Now);
+        Keeper(resource, node)?.Demote();
+        if (!wasPromoted) return;
+        _databases[resource]?.Demote(node);
+        MarkChanged(resource);
+        _world.Report(node, new ResourceChanged(resource, ResourceChange.Demote));
+    }
+
+    public void OnStopped(int resource, NodeId node)
+    {
+        OnDemoted(resource, node);
+        var wasActive = IsActive(resource, node);
+        _resources[resource].Stopped(node, _world.Simulation.Now);
+        if (!wasActive) return;
+        Keeper(resource, node)?.Stop(isClean: true);
+        _databases[resource]?.Refresh();
+        MarkChanged(resource);
+        _world.Report(node, new ResourceChanged(resource, ResourceChange.Stop));
+    }
+
+    /// <summary>Records that a monitor found the resource stopped on the node.</summary>
+    public void OnSeenStopped(int resource, NodeId node)
+    {
+        _resources[resource].Released(node);
+        OnSeenUnpromoted(resource, node);
+    }
+
+    /// <summary>Records that the agent found the resource not promoted on the node.</summary>
+    public void OnSeenUnpromoted(int resource, NodeId node) => _promotions[resource].Released(node);
+
+    /// <summary>Records that an agent has reported the true state of the instance to its node.</summary>
+    public void OnStateReported(int resource, NodeId node, bool isProbe)
+    {
+        if (isProbe) _promotions[resource].FoundByProbeOn |= _promotions[resource].StartedExternallyOn & NodeSet.Of(node);
+        _resources[resource].UnnoticedChangeOn -= node;
+        _promotions[resource].UnnoticedChangeOn -= node;
+    }
+
+    public void OnResourceCrashed(int resource, NodeId node)
+    {
+        if (!IsActive(resource, node)) return;
+        MarkChanged(resource);
+        Keeper(resource, node)?.Stop(isClean: false);
+        _resources[resource].UnnoticedChangeOn += node;
+        _resources[resource].IsDisturbed = true;
+        _resources[resource].Lost(node, _world.Simulation.Now);
+        _promotions[resource].Lost(node, _world.Simulation.Now);
+        _databases[resource]?.Refresh();
+        _world.Report(node, new ResourceChanged(resource, ResourceChange.Die));
+    }
+
+    /// <summary>Records that a fence device has revoked or restored a node's access to shared storage.</summary>
+    public void OnStorageAccessChanged(NodeId node, int device, bool hasAccess)
+    {
+        RefreshStoragePaths(node);
+        var deviceId = _world.Configuration.Fencing[device].Id;
+        _world.Report(node, new Told("storage", hasAccess ? $"is let in again by {deviceId}" : $"is fenced by {deviceId}, and runs on"));
+    }
+
+    /// <summary>
+    /// Recomputes which of the node's resources can reach their storage through the paths that the fence devices leave
+    /// open.
+    /// </summary>
+    public void RefreshStoragePaths(NodeId node)
+    {
+        foreach (var resource in _world.Configuration.Resources)
+        {
+            var isCut = PowerSupplies.IsPathCut(
+                _world.Configuration, node, resource, each => _world.FenceDevices[each.Index].HasCut(node));
+            var index = resource.Index;
+            MarkChanged(index);
+            foreach (var truth in (ReadOnlySpan<ResourceTruth>)[_resources[index], _promotions[index]])
+                if (!isCut) truth.GotStorage(node, _world.Simulation.Now);
+                else truth.LostStorage(node, _world.Simulation.Now);
+            _databases[index]?.Refresh();
+        }
+    }
+
+    public void OnPowerLost(NodeId node)
+    {
+        for (var i = 0; i < _replications.Length; i++) Keeper(i, node)?.Stop(isClean: false);
+        for (var i = 0; i < _notifications.Length; i++)
+            if (IsActive(i, node))
+                _notifications[i]?.OnInstanceLost(node);
+        foreach (var resource in (ReadOnlySpan<ResourceTruth>)[.. _resources, .. _promotions])
+        {
+            if (resource.ActiveOn.Contains(node)) ChangedAspects |= Aspect.Resources;
+            resource.Lost(node, _world.Simulation.Now);
+            resource.Released(node);
+        }
+    }
+
+    /// <summary>Records a failure of the resource on the node.</summary>
+    /// <param name="barsRestart">Whether the resource is barred from starting there again, whatever the exit code.</param>
+    /// <param name="exitCode">Zero if the node has noticed the failure without the agent.</param>
+    public void OnResourceFailed(int resource, NodeId node, bool barsRestart, int exitCode = 0)
+    {
+        var machine = _world.Nodes[node.Index];
+        DryRuns.OnDisturbed();
+        var isLasting = machine.Agents.Faults.IsBroken(resource);
+        Faults.OnAgentFailed(node, _world.Simulation.Now, isLasting ? (resource, machine.BootCount) : null);
+        MarkChanged(resource);
+        _resources[resource].Failed(node, machine.IncarnationCount, machine.BootCount, exitCode);
+        if (barsRestart) _resources[resource].Ban(node, machine.BootCount);
+        Machines[node.Index].HasFailedAction = true;
+    }
+
+    public void OnActionFailed(AgentCall call, NodeId node, AgentOutcome outcome, int exitCode)
+    {
+        _world.Exemptions.Settling.OnActionEnds(node, call.Resource, _world.Simulation.Now);
+        if (!CanBlockPlan(call)) _world.Exemptions.Settling.OnMonitorEnds(node, call.Resource, _world.Simulation.Now);
+        var barsRestart = call.Action is AgentAction.Stop or AgentAction.Promote || outcome == AgentOutcome.CouldNotRun
+            || (call.Action == AgentAction.Start && _world.Configuration.Properties.StartFailureIsFatal);
+        OnResourceFailed(call.Resource, node, barsRestart, exitCode);
+        if (call.Action == AgentAction.Stop)
+            Machines[node.Index].IncarnationOfLastFailedStop = _world.Nodes[node.Index].IncarnationCount;
+        _world.Report(node, new AgentFailed(call.Resource, call.Action, outcome, exitCode));
+    }
+
+    /// <summary>Clears the lists of new events, after all checkers have seen them.</summary>
+    public void ClearNewEvents()
+    {
+        Beliefs.ClearNewEvents();
+        foreach (var resource in ChangedResources)
+        {
+            _resources[resource].Observed();
+            _promotions[resource].Observed();
+        }
+
+        ChangedResources.Clear();
+        NewlyBegunActions.Clear();
+        NewlyPromoted.Clear();
+    }
+
+    /// <summary>Whether a plan may wait for this call. That is true of every action but a recurring monitor.</summary>
+    private static bool CanBlockPlan(AgentCall call) => call.Action != AgentAction.Monitor || call.Interval == TimeSpan.Zero;
+
+    private void MarkChanged(int resource)
+    {
+        ChangedAspects |= Aspect.Resources;
+        ChangedResources.Add(resource);
+    }
+
+    private void RefreshHealth()
+    {
+        foreach (var node in _world.Configuration.AllNodes) Machines[node.Index].RefreshHealth(_world, node);
+        foreach (var database in _databases) database?.Refresh();
+        foreach (var replication in _replications) replication?.Refresh();
+    }
+}

@@ -1,0 +1,47 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Finds operator decisions that are in force again because the command that revoked them was lost with all disks that
+/// had it. L1 treats a decision as in doubt only if such a loss came after the last command on its subject, and a
+/// coordinator actually holds the decision.
+/// </summary>
+internal sealed class LostCommandTracker(World world)
+{
+    private readonly Dictionary<(OperatorAction Kind, int Subject), int> _lossCountAtLastCommand = [];
+
+    /// <summary>The recoveries, restores and new disks so far.</summary>
+    private int LossCount => world.Exemptions.Quorums.RecoveryCount + world.Nodes.Sum(node => node.Disk.ReplacementCount);
+
+    private bool MayHaveLostCommits => world.Truth.MayHaveLostState
+        || world.Exemptions.Quorums.WasRecovered || world.Exemptions.Copies.HasUnnoticedRollback;
+
+    public void OnCommandSent((OperatorAction Kind, int Subject) setting) => _lossCountAtLastCommand[setting] = LossCount;
+
+    public bool IsGroupHeldDown(int group) =>
+        IsInForceAgain(OperatorAction.Disable, node: default, group, state => OverrideOf(group, state).IsWanted == false)
+        || IsInForceAgain(
+            OperatorAction.Unmanage, node: default, group, state => OverrideOf(group, state).IsManaged == false);
+
+    public bool IsNodeHeldEmpty(NodeId node) =>
+        IsInForceAgain(OperatorAction.Standby, node, group: 0, state => state.Standby.Contains(node))
+        || IsInForceAgain(OperatorAction.Maintenance, node, group: 0, state => state.Maintenance.Contains(node))
+        || IsInForceAgain(OperatorAction.Lock, node, group: 0, state => state.Locked.Contains(node));
+
+    public bool IsBannedAgain(int resource, NodeId node)
+    {
+        var group = world.Configuration.FindGroupWith(world.Configuration.Resources[resource].Id);
+        return IsInForceAgain(OperatorAction.Ban, node, group, state => OverrideOf(group, state).Banned.Contains(node));
+    }
+
+    private GroupOverride OverrideOf(int group, OperatorState state) =>
+        state.WordOn(ResourceAliases.FindCurrentGroupId(world.Files[^1], world.Configuration.Groups[group].Id));
+
+    private bool IsInForceAgain(OperatorAction action, NodeId node, int group, Func<OperatorState, bool> hasDecision) =>
+        _lossCountAtLastCommand.TryGetValue(OperatorIntent.GetSettingKey(action, node, group), out var lossCountAtCommand)
+        && lossCountAtCommand < LossCount && MayHaveLostCommits
+        && world.Nodes.Any(each => each.Stack?.Of<IManager>() is { IsCoordinator: true } coordinator && hasDecision(coordinator.Decisions));
+}

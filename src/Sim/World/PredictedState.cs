@@ -1,0 +1,112 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The state that a dry run predicts: the actual state before the command, with the dry run's steps applied.
+/// </summary>
+internal sealed class PredictedState
+{
+    private readonly World _world;
+
+    // By resource: the nodes on which it will be active, will be promoted, and will keep running without a stop.
+    private readonly NodeSet[] _active;
+    private readonly NodeSet[] _promoted;
+    private readonly NodeSet[] _untouched;
+    private readonly bool _losesQuorum;
+
+    /// <summary>The state after the steps that wait for <c>shutdown-lock-limit</c>; null if there are none.</summary>
+    private readonly PredictedState? _delayedState;
+    private NodeSet _expectedRunning;
+
+    public PredictedState(World world, IReadOnlyList<Previewed> answer, bool includesDelayedSteps = false)
+    {
+        _world = world;
+        _active = [.. world.Configuration.Resources.Select(each => world.Truth.Resource(each.Index).PresentOn)];
+        _promoted = [.. world.Configuration.Resources.Select(each => world.Truth.Promotion(each.Index).PresentOn)];
+        _untouched = [.. _active];
+        _expectedRunning = ActuallyRunning;
+        IsRefused = answer[0].Objection != "";
+        if (IsRefused) return;
+        _losesQuorum = answer[0].Consequences.Any(each => each.Kind == Consequence.Quorum);
+        foreach (var step in answer.SelectMany(part => part.Steps))
+        {
+            if (world.Configuration.FindNode(step.Node) is not { } node) continue;
+            if (!step.Action.StartsWith(PreviewStep.Later, StringComparison.Ordinal)) ApplyStep(step, node);
+            else if (includesDelayedSteps) ApplyStep(step with { Action = step.Action[PreviewStep.Later.Length..] }, node);
+            else _delayedState ??= new PredictedState(world, answer, includesDelayedSteps: true);
+        }
+    }
+
+    public bool IsRefused { get; }
+
+    /// <summary>The nodes whose daemons end.</summary>
+    public NodeSet EndingNodes { get; private set; }
+
+    /// <summary>The ending nodes that restart by themselves.</summary>
+    public NodeSet RestartingNodes { get; private set; }
+
+    private NodeSet ActuallyRunning => _world.Configuration.AllNodes.Where(node => _world.Nodes[node.Index].IsRunning);
+
+    public bool IsUntouched(int resource, NodeId node) => (_delayedState ?? this)._untouched[resource].Contains(node);
+
+    /// <summary>
+    /// Describes how the actual state differs from the prediction. Returns null if it matches the state either before
+    /// or after the delayed steps.
+    /// </summary>
+    public string? DescribeDifference() => _delayedState is { } delayed && delayed.DescribeDifference() is null ? null : DescribeOwnDifference();
+
+    private string? DescribeOwnDifference()
+    {
+        var cluster = _world.Configuration;
+        if (ActuallyRunning != _expectedRunning) return $"Ocf runs on {FormatNodes(ActuallyRunning)}, not on {FormatNodes(_expectedRunning)}";
+        foreach (var node in _expectedRunning & cluster.MemberNodes)
+            if (_world.Truth.Beliefs.IsQuorate(node) == _losesQuorum)
+                return $"{cluster.NameOf(node)} has {(_losesQuorum ? "kept" : "lost")} its quorum";
+        foreach (var (id, index) in cluster.Resources.Select(each => (each.Id, each.Index)))
+        {
+            var active = _world.Truth.Resource(index).PresentOn;
+            if (active != _active[index]) return $"{id} runs on {FormatNodes(active)}, not on {FormatNodes(_active[index])}";
+            var promoted = _world.Truth.Promotion(index).PresentOn;
+            if (promoted != _promoted[index])
+                return $"{id} is promoted on {FormatNodes(promoted)}, not on {FormatNodes(_promoted[index])}";
+        }
+
+        return null;
+    }
+
+    private void ApplyStep(PreviewStep step, NodeId node)
+    {
+        // A step without a resource ends the node's daemon.
+        if (step.Resource == "")
+        {
+            EndingNodes += node;
+            if (step.Action == PreviewStep.RestartNode) RestartingNodes += node;
+            else _expectedRunning -= node;
+            if (step.Action is PreviewStep.Fence or PreviewStep.ResetNode)
+                for (var i = 0; i < _active.Length; i++)
+                    MarkStopped(i, node);
+            return;
+        }
+
+        var index = _world.IndexOf(step.Resource);
+        if (IsAction(AgentAction.Start) || IsAction(AgentAction.MigrateFrom)) _active[index] += node;
+        else if (IsAction(AgentAction.Stop) || IsAction(AgentAction.MigrateTo)) MarkStopped(index, node);
+        else if (IsAction(AgentAction.Promote)) _promoted[index] += node;
+        else if (IsAction(AgentAction.Demote)) _promoted[index] -= node;
+
+        bool IsAction(AgentAction action) => step.Action == action.Word();
+    }
+
+    private void MarkStopped(int resource, NodeId node)
+    {
+        _active[resource] -= node;
+        _promoted[resource] -= node;
+        _untouched[resource] -= node;
+    }
+
+    private string FormatNodes(NodeSet nodes) =>
+        nodes.IsEmpty ? "no node" : string.Join(", ", nodes.Select(_world.Configuration.NameOf));
+}

@@ -1,0 +1,225 @@
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Tracks the committed tickets, bans and disables, independently of any node's local copy, so that checkers can tell
+/// whether an action is forbidden. A log entry counts from the moment the first node applies it.
+/// </summary>
+internal sealed class ProhibitionTracker(World world)
+{
+    private const string GroupKeyPrefix = ClusterEntry.Decisions + "group/";
+
+    // By ticket: the commit that withdrew it, or null if it is granted.
+    private readonly Dictionary<string, Commit?> _ticketRevocations = [];
+
+    // By group and banned node; a disable has no node. Until is zero without a lifetime.
+    private readonly Dictionary<(string Group, NodeId? Node), (Commit Commit, long Until)> _decisions = [];
+
+    // The newest request that each node has received to activate or deactivate a resource, and all requests sent.
+    private readonly Dictionary<(NodeId Node, string Resource, bool Activates), ActionRequest> _receivedRequests = [];
+    private readonly Dictionary<(ViewId View, long Id, NodeId To), ActionRequest> _sentRequests = [];
+    private readonly List<(AttributeName Name, ResourceGroup Group, NodeSet Nodes, Commit Commit)> _promotionBans = [];
+    private readonly HashSet<ulong> _seenTerms = [];
+    private IReadOnlyList<ClusterEntry> _pendingEntries = [];
+    private NodeSet _committedStandby;
+
+    // The term of the last commit, if its node was alone.
+    private ulong? _loneTerm;
+
+    /// <summary>Whether a ticket, ban or disable has forbidden anything so far.</summary>
+    public bool AreInUse { get => field || world.Configuration.Tickets.Count > 0; private set; }
+
+    public CommittedAttributes Attributes { get; } = new(world);
+
+    public AbandonedCommits AbandonedCommits { get; } = new(world);
+
+    public Commit LastCommit { get; private set; }
+
+    /// <summary>When the <c>disable</c> of the group was committed; null if it is not disabled.</summary>
+    public long? DisabledSince(ResourceGroup group)
+    {
+        if (!_decisions.TryGetValue((group.Id, null), out var disable)) return null;
+        if (world.Operators.ConfirmedCommands.MayTakeEffect(OperatorAction.Enable, group.Index)) return null;
+        return disable.Commit.Time;
+    }
+
+    /// <summary>The nodes with a committed standby that no operator has taken back since.</summary>
+    public NodeSet Standby => _committedStandby & world.Exemptions.Commands.Standby;
+
+    public NodeSet BannedFromPromotion(int resource)
+    {
+        var nodes = NodeSet.Empty;
+        foreach (var ban in _promotionBans)
+            if (ban.Group.Has(world.Configuration.Resources[resource].Id))
+                nodes |= ban.Nodes;
+        return nodes;
+    }
+
+    /// <summary>
+    /// Follows the log through a node's events. A node raises the changes of an entry first, and then its position.
+    /// </summary>
+    public void OnRaised(NodeId node, Event raised)
+    {
+        if (raised is ClusterEntriesChanged { IsWhole: false } changed
+            && !world.Configuration.RemoteNodes.Contains(node)) _pendingEntries = changed.Entries;
+        if (raised is not StateApplied { At: var at }) return;
+        // A second recovery may continue below the positions of a first one that its survivor does not know of
+        // (a-second-recovery-commits-attributes-at-lower-positions).
+        var isNewTerm = _seenTerms.Add(at.Term);
+        var opensView = isNewTerm && at.Term == world.Truth.Beliefs.ViewOf(node)?.Id.Packed;
+        // A lone node applies an entry before it is persisted, and sends nothing until it is. After a crash, a later
+        // term continues without that entry (a-takeover-that-a-crash-undoes-commits-nothing).
+        var undoesLoneEntry = at.Term > _loneTerm && at.Position <= LastCommit.At.Position;
+        if (undoesLoneEntry) AbandonedCommits.OnUndone(at.Position);
+        var mayFork = opensView && world.Exemptions.Quorums.RecoveryCount > 1;
+        if (at.Position > LastCommit.At.Position || undoesLoneEntry || mayFork)
+        {
+            if (at.Position > LastCommit.At.Position + 1 || (mayFork && at.Position <= LastCommit.At.Position))
+                AbandonedCommits.OnGap(at.Position);
+            LastCommit = new Commit(at, world.Simulation.Now);
+            for (var i = 0; i < _pendingEntries.Count; i++) ApplyEntry(_pendingEntries[i], LastCommit);
+            _loneTerm = world.Truth.Beliefs.ViewOf(node)?.Nodes.Count == 1 ? at.Term : null;
+        }
+
+        _pendingEntries = [];
+    }
+
+    public void OnSent(NodeId from, NodeId to, RunAction request)
+    {
+        world.Truth.Demotions.OnSent(to, request);
+        if (!IsChecked(request.Action)) return;
+        var beliefs = world.Truth.Beliefs;
+        var members = beliefs.ViewOf(from)?.Nodes ?? NodeSet.Empty;
+        _sentRequests.TryAdd((request.View, request.ActionId, to), new ActionRequest(
+            from, request.View, request.Token, world.Simulation.Now, members, beliefs.IsQuorate(from),
+            world.Nodes[from.Index].Stack?.Context.Configuration, beliefs.ViewOf(from)?.Remotes ?? NodeSet.Empty));
+    }
+
+    public void OnReceived(NodeId from, NodeId to, RunAction request)
+    {
+        OnSent(from, to, request); // A request from the coordinator to itself does not pass through the network.
+        var key = (to, request.Resource, Activates(request.Action));
+        if (IsChecked(request.Action) && request.Token > _receivedRequests.GetValueOrDefault(key).Token)
+            _receivedRequests[key] = _sentRequests[(request.View, request.ActionId, to)];
+    }
+
+    /// <summary>
+    /// Matches an action that begins with the request that caused it, and returns both together with the prohibitions
+    /// that the action violates.
+    /// </summary>
+    public StartedAction RecordActionStart(NodeId node, AgentCall call)
+    {
+        var key = (node, call.Definition.Id, Activates(call.Action));
+        var request = _receivedRequests.GetValueOrDefault(key);
+        // A node also stops resources by itself, so a request accounts for only one action.
+        if (!Activates(call.Action)) _receivedRequests[key] = new ActionRequest { Token = request.Token };
+        var targetNode = call is { Action: AgentAction.MigrateTo, Peer: { } peer } ? peer : node;
+        var mayBeForbidden = Activates(call.Action) && (AreInUse || world.Configuration.Locations.Count > 0);
+        return new StartedAction(
+            targetNode, call.Resource, call.Action, request, mayBeForbidden ? [.. FindViolatedProhibitions(call, targetNode, request)] : []);
+    }
+
+    private static bool IsChecked(AgentAction action) =>
+        Activates(action) || action is AgentAction.Stop or AgentAction.Demote;
+
+    private static bool Activates(AgentAction action) =>
+        action is AgentAction.Start or AgentAction.Promote or AgentAction.MigrateTo or AgentAction.MigrateFrom;
+
+    /// <summary>
+    /// Lists the prohibitions that an action violates. A pending command that lifts one counts already, because a
+    /// coordinator obeys a command before it is committed.
+    /// </summary>
+    private IEnumerable<Prohibition> FindViolatedProhibitions(AgentCall call, NodeId targetNode, ActionRequest request)
+    {
+        var cluster = world.Configuration;
+        var commands = world.Operators.ConfirmedCommands;
+        var id = cluster.Resources[call.Resource].Id;
+        var group = cluster.Groups[cluster.FindGroupWith(id)];
+        foreach (var ticket in cluster.Tickets)
+        {
+            var isCovered = ticket.Resource == group.Id || ticket.Resource == id;
+            if (!isCovered || cluster.FindArbitratedTicket(ticket.Ticket) is not null) continue;
+            var isKnownToCoordinator = request.Configuration?.Tickets.Any(known => known.Id == ticket.Id) == true;
+            var coversAction = ticket.Role != Role.Promoted || call.Action == AgentAction.Promote;
+            // A ticket that was never granted counts as revoked from the beginning.
+            var revocation = _ticketRevocations.GetValueOrDefault(ticket.Ticket, default(Commit));
+            if (isKnownToCoordinator && coversAction && revocation is { } revoked)
+                yield return CreateProhibition($"the ticket {ticket.Ticket} is not granted", isTicket: true, revoked);
+        }
+        if (_decisions.TryGetValue((group.Id, null), out var disable)
+            && !commands.MayTakeEffect(OperatorAction.Enable, group.Index))
+            yield return CreateProhibition($"{group.Id} is disabled", isTicket: false, disable.Commit);
+        var isBanned = _decisions.TryGetValue((group.Id, targetNode), out var ban)
+            && (ban.Until == 0 || !world.Truth.Lifetimes.MayHaveExpired(group.Index, ban.Until));
+        if (isBanned && !commands.MayTakeEffect(OperatorAction.Unmove, group.Index))
+            yield return CreateProhibition($"{group.Id} is banned there", isTicket: false, ban.Commit) with
+            {
+                MayBeReplaced = commands.MayEndBan(group.Index, targetNode),
+            };
+        foreach (var (_, banned, nodes, commit) in _promotionBans)
+            if (call.Action == AgentAction.Promote && banned.Id == group.Id && nodes.Contains(targetNode))
+                yield return CreateProhibition("its promotion is banned there", isTicket: false, commit);
+        foreach (var location in request.Configuration?.Locations ?? [])
+        foreach (var rule in location.Rules)
+            if (location.Role is Role.Unknown or Role.Started && location.Resources.Contains(group.Id)
+                && Attributes.FindBan(rule, targetNode) is { } byRule)
+                yield return byRule;
+    }
+
+    private Prohibition CreateProhibition(string reason, bool isTicket, Commit commit) =>
+        new(reason, isTicket, commit.View, commit.Time) { IsDiscardedByOperator = AbandonedCommits.Contains(commit) };
+
+    private void ApplyEntry(ClusterEntry entry, Commit commit)
+    {
+        if (AttributeName.Of(entry.Key) is { } attribute) Attributes.RecordWrite(attribute, entry.Value, commit);
+        if (entry.Key == ClusterEntry.Decisions + "head")
+            _committedStandby = Decode(entry.Value).Emptied;
+        else if (entry.Key.StartsWith(GroupKeyPrefix, StringComparison.Ordinal))
+            ApplyDecisions(entry.Key[GroupKeyPrefix.Length..], entry.Value, commit);
+        else if (AttributeName.Of(entry.Key) is { } name && name == AttributeName.Ticket(name.Owner))
+            _ticketRevocations[name.Owner] = entry.Value == AttributeName.Granted ? null : commit;
+        else if (AttributeName.Of(entry.Key) is { Scope: PromotionBan.Scope } ban)
+            ApplyPromotionBan(ban, entry.Value, commit);
+    }
+
+    private void ApplyPromotionBan(AttributeName name, string? value, Commit commit)
+    {
+        var cluster = world.Configuration;
+        _promotionBans.RemoveAll(each => each.Name == name);
+        if (PromotionBan.Parse(name, value) is not { } ban) return;
+        var nodes = cluster.AllNodes.Where(node => ban.BansNode(cluster.NameOf(node)));
+        _promotionBans.Add((name, cluster.Groups[cluster.FindGroup(ban.Group)], nodes, commit));
+        AreInUse = true;
+    }
+
+    private static OperatorState Decode(string? value)
+    {
+        var reader = new WireReader(Convert.FromBase64String(value ?? ""));
+        return value is null ? OperatorState.Initial : OperatorState.Decode(ref reader);
+    }
+
+    private void ApplyDecisions(string group, string? value, Commit commit)
+    {
+        var state = Decode(value);
+        var groupOverride = state.WordOn(group);
+        SetDecision(node: null, groupOverride.IsWanted == false, until: 0);
+        foreach (var node in world.Configuration.AllNodes)
+            SetDecision(node, groupOverride.Banned.Contains(node), state.Lifetimes.FirstOrDefault(each => each.Banned == node).Until);
+
+        void SetDecision(NodeId? node, bool isForbidden, long until)
+        {
+            // A decision that has not changed keeps the commit that introduced it.
+            var existed = _decisions.Remove((group, node), out var old);
+            var isUnchanged = existed && old.Until == until;
+            if (isForbidden) _decisions.Add((group, node), isUnchanged ? old : (commit, until));
+            AreInUse |= isForbidden;
+        }
+    }
+}

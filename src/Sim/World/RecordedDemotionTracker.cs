@@ -1,0 +1,78 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Tracks the demotions of agents with <c>primary-until-stopped</c>. Such a demotion is only recorded: the instance
+/// keeps serving as a primary, while its agent reports it as unpromoted.
+/// </summary>
+internal sealed class RecordedDemotionTracker(World world)
+{
+    // The first request to stop an instance since its demotion.
+    private readonly Dictionary<(NodeId Node, string Resource), (ViewId View, long At)> _stopRequests = [];
+
+    // The last request to demote an instance, if its notification announced that a stop follows.
+    private readonly Dictionary<(NodeId Node, string Resource), (ViewId View, long At)> _announcedStops = [];
+
+    // The instances that were demoted under a committed standby, and the view of their node then.
+    private readonly Dictionary<(NodeId Node, int Resource), ViewId?> _demotedInStandby = [];
+
+    public void RecordDemotion(int resource, NodeId node)
+    {
+        _demotedInStandby[(node, resource)] =
+            world.Truth.Prohibitions.Standby.Contains(node) ? world.Truth.Beliefs.ViewOf(node)?.Id : null;
+        world.Truth.Promotion(resource).RecordDemotion(node);
+        var id = world.Configuration.Resources[resource].Id;
+        _stopRequests.Remove((node, id));
+        world.Report(node, new Told("agent", $"records the demotion of {id}, which serves on as a primary"));
+    }
+
+    public void OnSent(NodeId to, RunAction request)
+    {
+        var instance = (to, ResourceAliases.GetOriginalId(request.Resource, world.Configuration));
+        var sent = (request.View, world.Simulation.Now);
+        if (request.Action == AgentAction.Demote) _announcedStops.Remove(instance);
+        if (request is { Action: AgentAction.Demote, News.Transition.Stop: var stops } && stops.Contains(to))
+            _announcedStops[instance] = sent;
+        if (request.Action != AgentAction.Stop) return;
+        _stopRequests.TryAdd(instance, sent);
+
+        // With notifications, the stop is requested in a separate round. It was planned all along if the demotion
+        // announced it, and no fault, command or view change came in between.
+        var wasAnnounced = _announcedStops.Remove(instance, out var demotion);
+        var wasPlanned = wasAnnounced && demotion.View == request.View && world.Truth.LastFaultAt < demotion.At;
+        if (!wasPlanned) return;
+        var resource = world.IndexOf(request.Resource);
+        if (resource >= 0) world.Truth.Promotion(resource).SwitchedOver -= to;
+    }
+
+    /// <summary>Finds the former primaries that the coordinator of this promotion meant to keep as replicas.</summary>
+    public void OnPromotionBegins(StartedAction promotion)
+    {
+        var role = world.Truth.Promotion(promotion.Resource);
+        var id = world.Configuration.Resources[promotion.Resource].Id;
+        foreach (var node in role.DemotedOnRecord - promotion.Node)
+        {
+            if (WasStopRequired(node, promotion)) continue;
+            var wasStopRequested = _stopRequests.TryGetValue((node, id), out var stop)
+                && stop.View == promotion.Order.View && stop.At <= promotion.Order.At;
+            if (!wasStopRequested) role.SwitchedOver += node;
+        }
+    }
+
+    /// <summary>
+    /// Whether the demoted instance had to be stopped: its node is in standby, and no command, ticket or failure may
+    /// keep another resource from stopping first. Without this check, a coordinator that requests the stop too late
+    /// would excuse its own bug.
+    /// </summary>
+    private bool WasStopRequired(NodeId node, StartedAction promotion) =>
+        _demotedInStandby.GetValueOrDefault((node, promotion.Resource)) == promotion.Order.View
+        && world.Truth.Prohibitions.Standby.Contains(node) && !world.Exemptions.Commands.MayHaveUnmanagedResources
+        && world.Configuration.Groups.All(each => each.IsLookedAfter)
+        && world.Configuration.Tickets.All(each => each.LossPolicy != "freeze")
+        && !world.Truth.Machines.Any(each => each.HasFailedAction);
+}

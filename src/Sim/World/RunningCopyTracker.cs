@@ -1,0 +1,80 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Tracks the parameters with which each resource actually runs. MODEL: an agent sees only the copy that has the
+/// parameters of its call, as with an IP address. A stop with other parameters therefore succeeds and leaves the copy
+/// running, and a start adds a second copy. Parameters whose name begins with "reloadable" do not distinguish copies,
+/// and a reload changes them. Without any parameter the agent identifies its copy by the id, as <c>Dummy</c> does.
+/// </summary>
+internal sealed class RunningCopyTracker(GroundTruth truth, ClusterConfiguration cluster)
+{
+    private readonly Dictionary<(int Resource, NodeId Node), List<Resource>> _copies = [];
+
+    public static bool AreSameCopy(Resource first, Resource second) => ResourceAliases.GetOriginalAgent(first) == ResourceAliases.GetOriginalAgent(second)
+        && (first.Id == second.Id || first.Parameters.Count > 0)
+        && DifferingParameterNames(first, second).All(name => name.StartsWith("reloadable", StringComparison.Ordinal));
+
+    public static bool HaveEqualSettings(Resource first, Resource second) =>
+        ResourceAliases.GetOriginalAgent(first) == ResourceAliases.GetOriginalAgent(second) && !DifferingParameterNames(first, second).Any();
+
+    public bool IsRunning(Resource resource, NodeId node) => CopiesOn(resource, node).Exists(each => AreSameCopy(each, resource));
+
+    public NodeSet OutdatedOn(Resource configured) => truth.Resource(configured.Index).ActiveOn
+        .Where(node => !CopiesOn(configured, node).TrueForAll(each => HaveEqualSettings(each, configured)));
+
+    /// <summary>Whether the node runs a copy of a resource that this file lacks.</summary>
+    public bool RunsDeletedResource(ClusterConfiguration file, NodeId node) => _copies.Any(each => each.Key.Node == node
+        && truth.IsActive(each.Key.Resource, node) && each.Value.Count > 0
+        && file.FindResource(ResourceAliases.FindCurrentId(file, cluster.Resources[each.Key.Resource].Id)) < 0);
+
+    public void Start(Resource resource, NodeId node)
+    {
+        if (!IsRunning(resource, node)) CopiesOn(resource, node).Add(resource);
+        truth.OnStarted(resource.Index, node);
+    }
+
+    public void Reload(Resource resource, NodeId node)
+    {
+        var wasRunning = Remove(resource, node);
+        if (wasRunning) CopiesOn(resource, node).Add(resource);
+        truth.OnReloaded(resource.Index, node);
+    }
+
+    public void Stop(Resource resource, NodeId node)
+    {
+        Remove(resource, node);
+        if (CopiesOn(resource, node).Count == 0) truth.OnStopped(resource.Index, node);
+    }
+
+    public void Move(Resource resource, NodeId source, NodeId target) =>
+        CopiesOn(resource, target).AddRange(CopiesOn(resource, source));
+
+    private static IEnumerable<string> DifferingParameterNames(Resource first, Resource second) =>
+        ReferenceEquals(first.Parameters, second.Parameters)
+            ? []
+            : first.Parameters.Except(second.Parameters).Concat(second.Parameters.Except(first.Parameters))
+                .Select(each => each.Key);
+
+    private bool Remove(Resource resource, NodeId node) =>
+        CopiesOn(resource, node).RemoveAll(each => AreSameCopy(each, resource)) > 0;
+
+    /// <summary>
+    /// Returns the copies on the node. The list is emptied if the resource is inactive, because a crash or a loss of
+    /// power ends all copies.
+    /// </summary>
+    private List<Resource> CopiesOn(Resource resource, NodeId node)
+    {
+        if (!_copies.TryGetValue((resource.Index, node), out var copies))
+        {
+            copies = [];
+            _copies[(resource.Index, node)] = copies;
+        }
+        if (!truth.IsActive(resource.Index, node)) copies.Clear();
+        return copies;
+    }
+}

@@ -1,0 +1,167 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Simulates a copy of the cluster that uses the same arbiter or quorum disks, as one process around the real
+/// <see cref="WitnessClient"/>. MODEL: only one of its nodes polls, and its views follow a script. A cloned copy is a
+/// single node that claims the vote with the electorates of its original. A restored copy alternates between all nodes
+/// and one node.
+/// </summary>
+internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfiguration cluster)
+{
+    private static readonly TimeSpan TimeWithAllNodes = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan TimeAlone = TimeSpan.FromSeconds(5);
+
+    private readonly WitnessClient _client = new(new ComponentContext(self, cluster));
+    private readonly Effects _effects = new();
+    private ViewId _view;
+    // The identity of the witness whose vote the copy claims; zero until it is known.
+    private ulong _witnessIdentity;
+    private bool _isOff;
+
+    // For a restored copy: the disks on which its last read found a sector of another generation. Null for a clone.
+    private HashSet<string>? _occupiedDisks;
+
+    private SimWitnesses Witnesses => world.Witnesses;
+
+    /// <returns>An action that switches the copy off.</returns>
+    public static Action Start(World world, ClusterCopyKind kind)
+    {
+        var cluster = world.Configuration;
+        var stacks = cluster.MemberNodes.Select(node => world.Nodes[node.Index].Stack).OfType<Stack>();
+        if (cluster.Quorum.Witness is null || stacks.FirstOrDefault(HasQuorum) is not { } original) return () => { };
+        var copy = new SimClusterCopy(world, original.Context.Self, cluster);
+        if (kind == ClusterCopyKind.Cloned) copy.StartAsClone(original);
+        else copy.StartAsRestored(original.Of<NodeQuorum>().View?.Id.Epoch ?? 0);
+        var clone = (original.Context.Self, world.Simulation.Now);
+        if (kind == ClusterCopyKind.Cloned) world.Witnesses.Clones.Add(clone);
+        return () =>
+        {
+            world.Witnesses.Clones.Remove(clone);
+            copy._isOff = true;
+            world.Witnesses.OnCopyEnded();
+        };
+    }
+
+    private static bool HasQuorum(Stack stack) => stack.Components.OfType<NodeQuorum>().Any(each => each.IsQuorate);
+
+    private void StartAsClone(Stack original)
+    {
+        var stored = original.Of<WitnessClient>().StoredState;
+        var quorum = original.Of<NodeQuorum>();
+        _view = quorum.View?.Id ?? default;
+        _witnessIdentity = quorum.Quorum?.InForce[0].Identity ?? 0;
+        Step(stored with { Incarnation = stored.Incarnation + 1, Entropy = Witnesses.NewIdentity() });
+        ClaimVoteAlone();
+    }
+
+    private void StartAsRestored(ulong epoch)
+    {
+        _occupiedDisks = [];
+
+        // No generation of the original has this founder.
+        _view = new ViewId(epoch + EpochGaps.Restore, new NodeId(NodeSet.Capacity - 1));
+        Witnesses.CopiedGenerations.Add(_view.Packed);
+        var generation = new ClusterGeneration(
+            _view.Packed, Parent: 0, cluster.MemberNodes, Lost: default, GenerationRole.Founder);
+        Step(new Started(Incarnation: 1, Records: []) { Generation = generation, Entropy = Witnesses.NewIdentity() });
+        RunViewCycle();
+        var identity = new ClusterIdentity(Witnesses.NewIdentity(), Date: 0, IsOriginal: false);
+        Witnesses.Schedule(cluster.Timing.Token.Ticks, () => Step(new ClusterIdentified(identity)));
+    }
+
+    /// <summary>Installs a quorate view of all nodes, later a view of this node alone, and then repeats.</summary>
+    private void RunViewCycle()
+    {
+        if (_isOff) return;
+        Step(new QuorumDecided(InstallView(cluster.MemberNodes), Quorate: true));
+        Witnesses.Schedule(TimeWithAllNodes.Ticks, ClaimVoteAlone);
+        Witnesses.Schedule((TimeWithAllNodes + TimeAlone).Ticks, RunViewCycle);
+    }
+
+    private void ClaimVoteAlone()
+    {
+        var previousView = _view;
+        var view = InstallView(NodeSet.Of(self));
+        if (_witnessIdentity != 0) Step(new VoteWanted(view.Id, [_witnessIdentity], previousView, view.Nodes));
+    }
+
+    private View InstallView(NodeSet nodes)
+    {
+        _view = new ViewId(_view.Epoch + 1, self);
+        var view = new View(
+            _view,
+            [.. nodes.Select(node => new Member(node, Incarnation: 1, Born: 1))],
+            LastSeen: [],
+            ProtocolLevel.Newest);
+        Step(new ViewInstalled(view));
+        var heartbeats = Enumerable.Repeat(
+            new Heartbeat(Incarnation: 1, Configuration: 0, nodes, Beacon: 0), nodes.IndexLimit);
+        Step(new ConnectivityChanged(new Connectivity(self, [.. heartbeats])));
+        return view;
+    }
+
+    /// <summary>Passes an event to the witness client, and carries out its timers and its calls to witnesses.</summary>
+    private void Step(Event @event)
+    {
+        if (_isOff) return;
+        _client.Step(new Input(new Instant(world.Simulation.Now), self, @event), _effects);
+        for (var i = 0; i < _effects.Count; i++)
+        {
+            var (kind, effect, _, delay) = _effects[i];
+            if (kind == EffectKind.After) Witnesses.Schedule(delay.Ticks, () => Step(effect));
+            else if (effect is WitnessSeen { Identity: not 0 } seen) _witnessIdentity = seen.Identity;
+            else if (effect is WitnessCall call) Witnesses.Schedule(Witnesses.DrawDelay(""), () => ServeCall(call));
+        }
+
+        _effects.Clear();
+    }
+
+    private void ServeCall(WitnessCall call)
+    {
+        const string timeoutReason = "no answer in time";
+        if (_isOff) return;
+        switch (call)
+        {
+            case ArbiterCall { Arbiter.Host: var host } typedCall when IsReachable(host):
+                Witnesses.GetArbiter(host).Receive(
+                    new ArbiterCaller(cluster.Name, self), typedCall.Request,
+                    (answer, why) => SendReply(new ArbiterReply(call.Id, answer, why)));
+                break;
+            case ArbiterCall:
+                SendReply(new ArbiterReply(call.Id, Answer: null, timeoutReason));
+                break;
+            case QuorumDiskCall { Device: var path } typedCall:
+                SendReply(IsReachable(path) ? CallQuorumDisk(typedCall) : new QuorumDiskReply(call.Id, Identity: 0, Sectors: [], timeoutReason));
+                break;
+            default:
+                SendReply(new HeuristicsReply(call.Id));
+                break;
+        }
+    }
+
+    /// <summary>
+    /// Performs the copy's call on a quorum disk. A restored copy may take over a disk that it found empty, or erase
+    /// one, but must not overwrite another generation's sectors.
+    /// </summary>
+    private QuorumDiskReply CallQuorumDisk(QuorumDiskCall call)
+    {
+        var disk = Witnesses.GetDisk(call.Device);
+        var reply = disk.AnswerCopy(self, call, mayClaimDisk: call.Erases || _occupiedDisks?.Contains(call.Device) != true);
+        var isOccupied = reply.Sectors.Select(QuorumDiskDevice.DecodeSector).Any(
+            sector => sector is not null && !Witnesses.CopiedGenerations.Contains(sector.Report.Generation));
+        if (isOccupied) _occupiedDisks?.Add(call.Device);
+        else _occupiedDisks?.Remove(call.Device);
+        return reply;
+    }
+
+    private bool IsReachable(string witness) => !Witnesses.HasFault(WitnessFaultKind.Cut, witness)
+        && !Witnesses.HasFault(WitnessFaultKind.Hang, witness) && !Witnesses.HasFault(WitnessFaultKind.Down, witness);
+
+    private void SendReply(Reply reply) => Witnesses.Schedule(Witnesses.DrawDelay(""), () => Step(reply));
+}

@@ -1,0 +1,404 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Simulates one fence device, such as a power switch. It serves its queue of sessions one at a time, subject to
+/// injected faults (see <see cref="DeviceFaultKind"/>).
+/// </summary>
+internal sealed class SimFenceDevice : IWorldPart
+{
+    // The codes of this part's occurrences.
+    private const int CompletedCode = 0;
+    private const int TimeoutCode = 1;
+
+    private static readonly SpanDistribution ReplyLatency =
+        SpanDistribution.Uniform(TimeSpan.FromMilliseconds(1), TimeSpan.FromMilliseconds(20));
+
+    /// <summary>The duration of a check. It is fixed, so that a check consumes no random choices.</summary>
+    private static readonly TimeSpan CheckDuration = TimeSpan.FromMilliseconds(10);
+
+    private readonly World _world;
+    private readonly int _index;
+    private readonly RandomSource _random;
+    private readonly List<FenceSession> _queue = [];
+    private readonly List<DeviceFault> _faults = [];
+    private readonly PoisonPillDisk _pillDisk;
+
+    // The nodes whose power or storage this device has cut, and the nodes for which it has reported a cut.
+    private NodeSet _cutNodes;
+    private NodeSet _reportedCut;
+
+    // The nodes that can still write because the disk has no reservation until the first node registers.
+    private NodeSet _unreserved;
+
+    public SimFenceDevice(World world, int index)
+    {
+        _world = world;
+        _index = index;
+        _random = new RandomSource(world.Choices, "power", world.Configuration.Fencing[index].Id);
+        _pillDisk = new PoisonPillDisk(world, index, _random);
+        if (world.Configuration.Fencing[index] is { Agent: SimulatedCluster.UnfencingAgent } device)
+        {
+            _unreserved = device.Targets;
+            _cutNodes = device.Targets;
+        }
+    }
+
+    /// <summary>
+    /// Whether the device fences without cutting power. As on a disk with reservations, a node that it has fenced
+    /// cannot fence another.
+    /// </summary>
+    public bool LeavesPower => _world.Configuration.Fencing[_index].LeavesPower;
+
+    public string Id => _world.Configuration.Fencing[_index].Id;
+
+    public bool IsHealthy => _faults.Count == 0;
+
+    public NodeSet Unregistered => _pillDisk.UnregisteredNodes;
+
+    public NodeSet Readers => _pillDisk.Readers;
+
+    public bool IsBusy => _queue.Count > 0;
+
+    private DeviceModel? Model => _index < _world.Options.Devices.Count ? _world.Options.Devices[_index] : null;
+
+    public void Add(DeviceFault fault) => _faults.Add(fault);
+
+    public void Remove(DeviceFault fault) => _faults.Remove(fault);
+
+    public bool HasBrokenDriver(NodeId node) =>
+        _faults.Exists(fault => fault is { Kind: DeviceFaultKind.DriverError, Remaining: null } && fault.Affects(node));
+
+    /// <summary>
+    /// Whether a fault keeps the requester from fencing the target. A board that is powered by its machine works as
+    /// long as that machine has power.
+    /// </summary>
+    public bool PreventsFencing(NodeId requester, NodeId target) => _faults.Exists(fault => fault.Affects(requester)
+        && (fault.Kind != DeviceFaultKind.BoardDead || !_world.Nodes[target.Index].HasPower));
+
+    /// <summary>Consumes one occurrence of a fault of that kind; returns null if none applies to the node.</summary>
+    public DeviceFault? ConsumeFault(NodeId node, DeviceFaultKind kind)
+    {
+        foreach (var fault in _faults)
+        {
+            if (fault.Kind != kind || !fault.Affects(node)) continue;
+            CountFaultUse(fault);
+            return fault;
+        }
+
+        return null;
+    }
+
+    public void HandleRequest(FenceSession session)
+    {
+        Invariant.That(_world.Configuration.Fencing[_index].Targets.Contains(session.Call.Target));
+        var call = session.Call;
+        if (call.Action == PowerAction.Check)
+        {
+            AnswerHealthCheck(session);
+            return;
+        }
+
+        // These two actions write and read a poison pill.
+        if (call.Action is PowerAction.Condemn or PowerAction.ReadSentence)
+        {
+            _pillDisk.HandleRequest(session, FindFault(session.Requester.Id));
+            return;
+        }
+
+        if (call.Action == PowerAction.Off && !call.Device.IsHeuristic)
+        {
+            _world.CoverageCounter.OnFenceRequested(session.Requester.Id, call.Target, _index);
+            _world.Truth.OnFenceRequested(session.Requester.Id, call.Target);
+        }
+
+        _queue.Add(session);
+        var timeout = new ScheduledEvent(this, TimeoutCode, Incarnation: 0, Number: 0, session);
+        _world.Simulation.Schedule(session.Delay + session.Call.Timeout.Ticks, timeout);
+        if (_queue.Count == 1) StartSession(session);
+    }
+
+    public void OnRequesterLostPower(NodeId node)
+    {
+        for (var i = _queue.Count - 1; i >= 0; i--)
+        {
+            if (_queue[i].Requester.Id != node) continue;
+            _queue[i].IsAnswered = true;
+            if (!ContinuesWithoutAgent(_queue[i])) RemoveSession(_queue[i]);
+        }
+    }
+
+    /// <summary>A node has power again, so whatever this device did to it is undone.</summary>
+    public void OnPowerRestored(NodeId node)
+    {
+        if (LeavesPower) return;
+        _cutNodes -= node;
+        _reportedCut -= node;
+    }
+
+    public bool HasCut(NodeId node) => _cutNodes.Contains(node);
+
+    public bool HasReportedCut(NodeId node) => _reportedCut.Contains(node);
+
+    public void HandleEvent(in ScheduledEvent occurrence)
+    {
+        if (occurrence.Content is not FenceSession session || !_queue.Contains(session)) return;
+        if (occurrence.Code == CompletedCode) CompleteSession(session);
+        else OnSessionTimeout(session);
+    }
+
+    private DeviceFault? FindFault(NodeId requester) => _faults.FindLast(fault => fault.Affects(requester)
+        && fault.Kind is not (DeviceFaultKind.NoMetaData or DeviceFaultKind.DriverError or DeviceFaultKind.DriverSlow));
+
+    private void CountFaultUse(DeviceFault fault)
+    {
+        if (fault.Remaining is not { } remaining) return;
+        fault.Remaining = remaining - 1;
+        if (fault.Remaining == 0) _faults.Remove(fault);
+    }
+
+    /// <summary>
+    /// Whether the device completes a session although its agent is gone. This is how two nodes with a device each can
+    /// fence each other, unless a delay separates their requests.
+    /// </summary>
+    private bool ContinuesWithoutAgent(FenceSession session) => session.Fault == DeviceFaultKind.Late
+        || (session.SentAt <= _world.Simulation.Now && session.Fault != DeviceFaultKind.Hang && !_random.CoinFlip());
+
+    /// <summary>
+    /// Answers a health check. Nothing depends on the answer, so it neither waits for other sessions nor consumes a
+    /// fault.
+    /// </summary>
+    private void AnswerHealthCheck(FenceSession session)
+    {
+        var id = session.Call.Id;
+        var target = session.Call.Target;
+        var fault = FindFault(session.Requester.Id)?.Kind;
+        var isSilent = fault == DeviceFaultKind.Hang
+            || (fault == DeviceFaultKind.BoardDead && !_world.Nodes[target.Index].HasPower && !HasCut(target));
+        var observedNode = _world.Nodes[(fault == DeviceFaultKind.WrongOutlet ? MiswiredNodeFor(target) : target).Index];
+        var state = fault != DeviceFaultKind.Lie && IsSwitchedOn(observedNode) ? PowerOutcome.On : PowerOutcome.Off;
+        PowerReply reply;
+        if (isSilent) reply = new PowerReply(id, PowerOutcome.Unknown, "the device did not answer in time");
+        else if (fault == DeviceFaultKind.Error)
+            reply = new PowerReply(id, PowerOutcome.Failed, "the device reports an error");
+        else if (session.Step.Refusal is { } refusal) reply = new PowerReply(id, PowerOutcome.Failed, refusal);
+        else reply = new PowerReply(id, state, Reason: "");
+        // MODEL: on every second node, a failing agent exits with 2, which also means "off".
+        var failsOnEvenNode = fault == DeviceFaultKind.Error && session.Requester.Id.Index % 2 == 0;
+        var isPowerSwitch = !LeavesPower && session.Call.Device is { IsHeuristic: false, IsPoisonPill: false };
+        if (failsOnEvenNode && isPowerSwitch && !session.Step.IsStateless)
+            reply = new PowerReply(id, PowerOutcome.Off, Reason: "") { IsBareExitCode = true };
+        if (session.Call.Device.IsHeuristic && reply.Outcome == PowerOutcome.Off)
+            reply = reply with { Outcome = PowerOutcome.On };
+        if (session.Call.Device.IsPoisonPill) reply = reply with { Reader = _pillDisk.GetRegisteredReader(session, fault) };
+        var answer = new ScheduledEvent(
+            session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome);
+        _world.Simulation.Schedule(session.Delay + (isSilent ? session.Call.Timeout : CheckDuration).Ticks, answer);
+    }
+
+    private void StartSession(FenceSession session)
+    {
+        session.Fault = ConsumeSessionFault(session.Requester.Id, session.Call.Target, out var faultDuration);
+        // MODEL: fence_kdump times out, unless the device has the 'slow' fault and the target is dead. Only then does
+        // it receive the crash kernel's message.
+        var isDumping = session.Fault == DeviceFaultKind.Slow && !_world.Nodes[session.Call.Target.Index].HasPower;
+        if (session.Call.Device.IsKdump && !isDumping) session.Fault = DeviceFaultKind.Hang;
+        else if (session.Call is { Device.IsKdump: true, Action: not PowerAction.Off }) session.Fault = null;
+        if (session.Step.Refusal is not null) session.Fault = DeviceFaultKind.Error;
+        if (session.Fault == DeviceFaultKind.Hang) return;
+        var duration = session.Fault switch
+        {
+            DeviceFaultKind.Slow or DeviceFaultKind.Late => _random.Draw(faultDuration),
+            DeviceFaultKind.Error => _random.Draw(ReplyLatency),
+            _ => _random.Draw(
+                (session.Call.Action == PowerAction.Off ? Model?.OffTakes : Model?.StatusTakes) ?? ReplyLatency),
+        };
+        var sendDelay = session.Delay
+            + (session.Call.Action == PowerAction.Off ? session.Call.Device.AgentDelay.Ticks : 0);
+        session.SentAt = _world.Simulation.Now + sendDelay;
+        _world.Simulation.Schedule(
+            sendDelay + duration, new ScheduledEvent(this, CompletedCode, Incarnation: 0, Number: 0, session));
+    }
+
+    private DeviceFaultKind? ConsumeSessionFault(NodeId requester, NodeId target, out SpanDistribution faultDuration)
+    {
+        faultDuration = ReplyLatency;
+        if (FindFault(requester) is not { } fault)
+            return Model is { Fails: { PerMillion: > 0 } fails } && _random.Happens(fails)
+                ? DeviceFaultKind.Error
+                : null;
+        faultDuration = fault.Duration;
+        var isBoardPowered = _world.Nodes[target.Index].HasPower || _cutNodes.Contains(target);
+        if (fault.Kind == DeviceFaultKind.BoardDead && isBoardPowered) return null;
+        CountFaultUse(fault);
+        // A board without power is as silent as one that hangs.
+        return fault.Kind == DeviceFaultKind.BoardDead ? DeviceFaultKind.Hang : fault.Kind;
+    }
+
+    private void CompleteSession(FenceSession session)
+    {
+        if (session.Call.Device.IsHeuristic)
+        {
+            CompleteHeuristic(session);
+            return;
+        }
+
+        var requestedTarget = session.Call.Target;
+        var target = _world.Nodes[session.Fault == DeviceFaultKind.WrongOutlet ? MiswiredNodeFor(requestedTarget).Index : requestedTarget.Index];
+        if (LeavesPower && session.Call.Action == PowerAction.Off && HasCut(session.Requester.Id))
+            session.Fault = DeviceFaultKind.Error;
+        if (session.Fault is not (DeviceFaultKind.Error or DeviceFaultKind.Lie)) ApplyAction(session, target);
+
+        // The requester itself may have lost its power, and then there is no one to answer.
+        if (!_queue.Contains(session)) return;
+        var id = session.Call.Id;
+        SendReply(session, session.Fault switch
+        {
+            DeviceFaultKind.Error =>
+                new PowerReply(id, PowerOutcome.Failed, session.Step.Refusal ?? "the device reports an error"),
+            DeviceFaultKind.Partial => new PowerReply(id, PowerOutcome.Failed, "the connection to the device broke"),
+            DeviceFaultKind.Lie => new PowerReply(id, SuccessOutcomeOf(session.Call.Action), Reason: ""),
+            _ => new PowerReply(id, IsSwitchedOn(target) ? PowerOutcome.On : PowerOutcome.Off, Reason: ""),
+        });
+        RemoveSession(session);
+        if (session.Step.Action == "reboot" && session.Fault != DeviceFaultKind.Error && HasCut(target.Id))
+            target.PowerOn();
+    }
+
+    /// <summary>MODEL: a heuristic pings a router, which only a node with a pulled cable cannot reach.</summary>
+    private void CompleteHeuristic(FenceSession session)
+    {
+        var fails = session.Fault == DeviceFaultKind.Error
+            || _world.Network.Cables.Unplugged.Contains(session.Requester.Id);
+        SendReply(session, fails
+            ? new PowerReply(session.Call.Id, PowerOutcome.Failed, session.Step.Refusal ?? "the heuristic has failed")
+            : new PowerReply(session.Call.Id, SuccessOutcomeOf(session.Call.Action), Reason: ""));
+        RemoveSession(session);
+    }
+
+    private void ApplyAction(FenceSession session, SimNode target)
+    {
+        if (LeavesPower)
+        {
+            ChangeStorage(session, target.Id);
+            return;
+        }
+
+        var requesterName = _world.Configuration.NameOf(session.Requester.Id);
+        switch (session.Call.Action)
+        {
+            case PowerAction.Off:
+                _cutNodes += target.Id;
+                if (!_world.FenceDevices.AreSuppliesCut(target.Id)) break;
+                var kind = target.Id == session.Call.Target ? FencingKind.Cut : FencingKind.CutInstead;
+                RecordFencing(session, kind, target.Id, PowerOutcome.Off);
+                target.PowerOff($"is fenced by {_world.Configuration.Fencing[_index].Id} for {requesterName}");
+                break;
+            case PowerAction.On:
+                target.PowerOn();
+                break;
+        }
+    }
+
+    private void ChangeStorage(FenceSession session, NodeId target)
+    {
+        var hadAccess = !HasCut(target);
+        if (session.Call.Action == PowerAction.Off) _cutNodes += target;
+        if (session.Call.Action == PowerAction.On) _cutNodes -= target;
+        var hasAccess = !HasCut(target);
+        if (hasAccess == hadAccess) return;
+        _world.Truth.OnStorageAccessChanged(target, _index, !hadAccess);
+        foreach (var other in _unreserved - target) _world.Truth.RefreshStoragePaths(other);
+        _unreserved = NodeSet.Empty;
+        var cutKind = target == session.Call.Target ? FencingKind.Cut : FencingKind.CutInstead;
+        var kind = hadAccess ? cutKind : FencingKind.Restored;
+        RecordFencing(session, kind, target, hadAccess ? PowerOutcome.Off : PowerOutcome.On);
+    }
+
+    private bool IsSwitchedOn(SimNode node) => (node.HasPower || LeavesPower) && !_cutNodes.Contains(node.Id);
+
+    // The node on the wrong outlet. It is always the same one, as with a miswired cable.
+    private NodeId MiswiredNodeFor(NodeId requestedTarget)
+    {
+        var targets = _world.Configuration.Fencing[_index].Targets;
+        NodeId? first = null;
+        foreach (var node in targets)
+        {
+            if (node.Index > requestedTarget.Index) return node;
+            first ??= node;
+        }
+
+        return first ?? requestedTarget;
+    }
+
+    private void OnSessionTimeout(FenceSession session)
+    {
+        SendReply(session, new PowerReply(session.Call.Id, PowerOutcome.Unknown, "the device did not answer in time"));
+        if (!ContinuesWithoutAgent(session)) RemoveSession(session);
+    }
+
+    private void SendReply(FenceSession session, PowerReply reply)
+    {
+        if (session.IsAnswered) return;
+        session.IsAnswered = true;
+        reply = reply with { IsStateless = session.Step.IsStateless, ForbidsOn = session.Step.ForbidsOn };
+        if (!session.Call.Device.IsHeuristic) ReportOutcome(session, reply.Outcome);
+        var answer = new ScheduledEvent(
+            session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome);
+        _world.Simulation.Schedule(_random.Draw(ReplyLatency), answer);
+    }
+
+    private void ReportOutcome(FenceSession session, PowerOutcome outcome)
+    {
+        if (session.Call.Action == PowerAction.Off)
+        {
+            if (outcome == PowerOutcome.Off)
+            {
+                // With two power supplies, the node counts as off only once both are reported off.
+                _reportedCut += session.Call.Target;
+                if (!LeavesPower && !_world.FenceDevices.AreSuppliesReportedCut(session.Call.Target)) return;
+            }
+
+            _world.Truth.OnFenceAnswered(session.Requester.Id, session.Call.Target, outcome);
+            _world.CoverageCounter.OnFenceAnswered(outcome);
+        }
+        else
+        {
+            if (outcome == PowerOutcome.Off && ShowsUnconfirmedCut(session))
+                _world.Truth.OnFenceAnswered(session.Requester.Id, session.Call.Target, outcome);
+            RecordFencing(session, FencingKind.Told, session.Call.Target, outcome);
+            _world.CoverageCounter.OnPowerStateReported(session.Call.Target, outcome);
+            var name = _world.Configuration.NameOf(session.Call.Target);
+            // Without this report, the log would show a node that is off being fenced again for no apparent reason.
+            if (session.Call.Action == PowerAction.Status && outcome is PowerOutcome.Failed or PowerOutcome.Unknown)
+                _world.Report(session.Requester.Id, new Told("in-doubt", $"cannot read the fence status of {name}"));
+        }
+    }
+
+    /// <summary>
+    /// Whether a status request reveals a fencing that was never confirmed. A storage device may act and still report
+    /// an error, and the next attempt then only asks for its status.
+    /// </summary>
+    private bool ShowsUnconfirmedCut(FenceSession session) =>
+        LeavesPower && session.Call is { Action: PowerAction.Status, Target: var target }
+        && target != session.Requester.Id && HasCut(target) && !_world.Truth.Fencing.IsConfirmed(target);
+
+    private void RecordFencing(FenceSession session, FencingKind kind, NodeId target, PowerOutcome outcome) => _world.Truth.RecordFencing(
+        new FencingEntry(_world.Simulation.Now, kind, session.Requester.Id, target, outcome)
+        {
+            ByLife = session.Incarnation,
+        });
+
+    private void RemoveSession(FenceSession session)
+    {
+        var wasFirst = _queue[0] == session;
+        _queue.Remove(session);
+        if (wasFirst && _queue.Count > 0) StartSession(_queue[0]);
+    }
+
+    private static PowerOutcome SuccessOutcomeOf(PowerAction action) =>
+        action == PowerAction.On ? PowerOutcome.On : PowerOutcome.Off;
+}

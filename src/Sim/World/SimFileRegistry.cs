@@ -1,0 +1,95 @@
+using System.Globalization;
+using System.Text;
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>A cluster file that an operator or a node of the run has written.</summary>
+/// <param name="OnApplied">Called whenever a node applies it, with its revision.</param>
+internal sealed record SimFile(
+    Payload Content, string Text, ClusterConfiguration Cluster, FileRecipe Recipe,
+    Action<ClusterConfiguration>? OnApplied) : ParsedFile(Content, Text, Cluster);
+
+/// <summary>The ingredients from which a simulated cluster file is built.</summary>
+/// <param name="Edited">The cluster of the scenario with the edits in that file.</param>
+/// <param name="Removed">The nodes that commands have removed since, or before.</param>
+/// <param name="Added">The nodes that the change lacks, and that commands have added since.</param>
+internal sealed record FileRecipe(
+    ClusterConfiguration Edited, ClusterChange Change, IReadOnlyList<string> Keys, NodeSet Removed = default,
+    NodeSet Added = default)
+{
+    /// <summary>
+    /// Builds the configuration. Like the real commands, it sets or clears <c>two-node</c> to suit the number of nodes.
+    /// </summary>
+    public ClusterConfiguration BuildConfiguration()
+    {
+        var change = Change with { Absent = (Change.Absent | Removed) - Added };
+        if (!(Removed | Added).Overlaps(Edited.MemberNodes)) return change.AppliedTo(Edited);
+        var withoutTwoNode = (change with { IsTwoNode = false }).AppliedTo(Edited);
+        var isPair = withoutTwoNode is { MemberNodes.Count: 2, Quorum.HasRules: false, Properties.FencingEnabled: true }
+            && withoutTwoNode.MemberNodes.Where(node => withoutTwoNode.Nodes[node.Index] is not { Votes: 1, Zone: "" }).IsEmpty
+            && withoutTwoNode.Fencing.All(device => device.IsShared);
+        return isPair ? (change with { IsTwoNode = true }).AppliedTo(Edited) : withoutTwoNode;
+    }
+
+    public FileRecipe WithNode(NodeId node) =>
+        this with { Removed = Removed - node, Added = (Added + node) & Change.Absent };
+
+    public FileRecipe WithoutNode(NodeId node) => this with { Removed = Removed + node, Added = Added - node };
+}
+
+/// <summary>
+/// The cluster files of a run. MODEL: the content of a file is its index in this list, so no YAML is written or parsed,
+/// and each file sets all properties.
+/// </summary>
+internal sealed class SimFileRegistry(ClusterConfiguration initialCluster)
+{
+    private readonly List<SimFile> _files = [];
+    private readonly Dictionary<FileRecipe, SimFile> _filesByRecipe = [];
+    private readonly FileRecipe _initialRecipe = new(initialCluster, new ClusterChange(), SimKeys.InitialKeys);
+
+    /// <summary>Called whenever a node applies a file that was made by its recipe alone.</summary>
+    public Action<ClusterConfiguration, FileRecipe>? OnApplied { get; set; }
+
+    public SimFile Add(FileRecipe recipe) =>
+        Add(recipe.BuildConfiguration(), recipe, next => OnApplied?.Invoke(next, recipe), recipe.Change.CommentBytes);
+
+    /// <param name="length">The packed length of the file; zero for a short one.</param>
+    public SimFile Add(
+        ClusterConfiguration cluster, FileRecipe recipe, Action<ClusterConfiguration>? onApplied = null, int length = 0)
+    {
+        var name = _files.Count.ToString("D6", CultureInfo.InvariantCulture);
+        var content = new Payload(Encoding.ASCII.GetBytes(name));
+        _files.Add(new SimFile(content, name.PadRight(length), cluster, recipe, onApplied) { KeyFiles = recipe.Keys });
+        return _files[^1];
+    }
+
+    public FileRecipe RecipeOf(ClusterConfiguration revision) => Find(revision.Agreed.Text)?.Recipe ?? _initialRecipe;
+
+    public FileEdited Edit(EditFile call)
+    {
+        if (Find(call.Content) is not { } file)
+            return new FileEdited(call.Id, Content: default, "that is no cluster file");
+        var recipe = call switch
+        {
+            EditInNode add => file.Recipe.WithNode(add.Node.Id),
+            EditOutNode remove when file.Cluster.FindNode(remove.Node) is { } node => file.Recipe.WithoutNode(node),
+            EditKeys keys =>
+                file.Recipe with { Keys = keys.PreviousKey == "" ? [keys.Key] : [keys.Key, keys.PreviousKey] },
+            _ => throw new InvariantViolation($"a simulated file takes no {call.GetType().Name}"),
+        };
+        if (!_filesByRecipe.TryGetValue(recipe, out var edited))
+        {
+            edited = Add(recipe);
+            _filesByRecipe.Add(recipe, edited);
+        }
+        return new FileEdited(call.Id, edited.Content);
+    }
+
+    public SimFile? Find(Payload content) => _files.Find(file => file.Content == content);
+
+    public SimFile? Find(string text) => _files.Find(file => file.Text == text);
+}

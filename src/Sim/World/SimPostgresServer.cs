@@ -1,0 +1,488 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Simulates the data directory and the PostgreSQL server of one node. MODEL: a primary makes one write per
+/// millisecond, whether or not it can acknowledge it. A standby flushes a few writes behind its primary, and may report
+/// a position that is too low unless the position is final. It considers a broken stream alive until a timeout. A new
+/// synchronous replication rule takes effect after a delay. An interrupted job leaves unusable data.
+/// </summary>
+/// <param name="faults">The database faults of the node, shared by its copies of all major versions.</param>
+internal sealed class SimPostgresServer(
+    SimReplication replication, NodeId node, RandomSource random, int version, List<DatabaseFault> faults)
+{
+    /// <summary>The number of writes that a replication slot retains.</summary>
+    private const int SlotRetainedWrites = 45_000;
+
+    /// <summary>The number of writes that one fetch job gets from the archive.</summary>
+    private const int WritesPerFetch = 30_000;
+
+    /// <summary>The number of writes in a newly created database.</summary>
+    private const int InitialWrites = 1000;
+
+    private const int StreamTimeoutMs = 10_000;
+
+    /// <summary>The number of writes per millisecond that a standby receives while it catches up.</summary>
+    private const int CatchUpWritesPerMs = 50;
+
+    // By the standby's node index: what its WAL sender reports, and when it last received something.
+    private readonly SortedDictionary<int, (WalStream Stream, long AtMs)> _senders = [];
+
+    // The part of the copy's report that is stored. Observe computes the rest.
+    private LocalCopy _report = LocalCopy.Empty;
+
+    // The synchronous replication rule that is in effect, and the server from which this one streams.
+    private SyncRule _rule = SyncRule.Never;
+    private SimPostgresServer? _source;
+
+    // The primary to which a diverged standby reports the end of its own WAL as flushed.
+    private SimPostgresServer? _misledPrimary;
+
+    // The timeline whose history the running server has fetched last.
+    private SimTimeline? _targetTimeline;
+
+    // The data to which the fault RolledBack resets this copy.
+    private SimWal? _backup;
+    private bool _isRolledBack, _wasIncomplete;
+    private bool _wasStoppedCleanlyAsPrimary, _hasRaisedLimit, _isFromBackup, _hasTriedBackup, _hasFetchFailed;
+    private ulong _startRound;
+
+    // True if the server has replayed WAL while a tablespace was missing.
+    private bool _hasGaps;
+    private long _oldestWrite;
+
+    // In writes: how far this standby stays behind its primary, and how much it must replay at its next start.
+    private long _lag;
+    private long _unreplayedWrites;
+    private long _readyAtMs, _replayedAtMs, _progressAtMs, _ruleAtMs, _jobEndsAtMs, _streamEndsAtMs;
+
+    /// <summary>The WAL of this copy; null unless its data is complete.</summary>
+    public SimWal? Wal { get; private set; }
+
+    public int Version => version;
+
+    public SimProcedureWorker Worker { get; } = new(replication, random);
+
+    public SimArchiver Archiver { get; } = new(replication.Archive);
+
+    /// <summary>See <see cref="DatabaseRecord.HoldsArchiving"/>.</summary>
+    public bool HoldsArchiving { get; set; }
+
+    /// <summary>The WAL on the server's disk, including what is queued for archiving.</summary>
+    public SimWalRange[] RetainedWal => Wal is { } wal
+        ? [.. Archiver.Queue, new(wal, IsPrimary ? Archiver.FirstWrite : OldestRetainedWrite)]
+        : [.. Archiver.Queue];
+
+    public CopyName Name => new(node, _report.Id);
+
+    public bool IsPrimary => _report.Server == ServerState.Primary;
+
+    public bool IsDiskFull => HasFault(DatabaseFault.DiskFull);
+
+    public bool IsWriting => IsFlushing && !IsDiskFull;
+
+    public bool IsArchiving => (IsPrimary || IsStreaming) && !HoldsArchiving && !HasFault(DatabaseFault.ArchiveFails);
+
+    public bool IsBroken =>
+        faults.Exists(each => each is not (DatabaseFault.RefusesSessions or DatabaseFault.ArchiveFails));
+
+    public bool IsIncomplete =>
+        _hasGaps || HasFault(DatabaseFault.LosesTablespace) || (IsDown && HasFault(DatabaseFault.CannotFlush));
+
+    /// <summary>
+    /// Whether a fault has changed the data since the server last started, so that its last report may be wrong.
+    /// </summary>
+    public bool HasChangedData => _isRolledBack || _wasIncomplete;
+
+    /// <summary>Whether a state change is imminent. The real keeper then polls faster, or is woken.</summary>
+    public bool IsAboutToChange =>
+        !IsBroken && (_report.Server == ServerState.Starting || Link.IsChecking || Link.HasReceiver != Link.MayConnect);
+
+    public SimUpstreamLink Link { get; } = new(replication, random);
+
+    public CopyDetails Details => Link.BuildDetails(Math.Max(_streamEndsAtMs, _replayedAtMs)) with
+    {
+        History = IsPositionFinal ? Wal?.History : null, HasHistoryWithoutWal = _targetTimeline?.Number > Wal?.Timeline.Number,
+        StallDuration = TimeSpan.FromMilliseconds(Now - _progressAtMs),
+        HasTriedBackup = _hasTriedBackup, HasFetchFailed = _hasFetchFailed, Replacement = Worker.Replacement,
+        Work = Worker.Work,
+    };
+
+    public bool IsRepairing => _report.Job != CopyJob.None;
+
+    /// <summary>Whether the server streams from a primary and has caught up.</summary>
+    public bool IsStreaming => _source is { IsPrimary: true } && Wal?.End + _lag >= _source.Wal?.End;
+
+    public bool IsAcknowledging => IsPrimary && (_rule.IsAlone || AwaitedStandbys.Any(each => each.IsStreaming));
+
+    /// <summary>For a primary: the last write that its synchronous replication rule lets it acknowledge now.</summary>
+    public long LastAcknowledgedWrite => (_rule.IsAlone ? Wal?.End : AwaitedStandbys.Max(each => each.Wal?.End)) ?? 0;
+
+    private IEnumerable<SimPostgresServer> AwaitedStandbys =>
+        replication.Servers.Where(each => (each._source ?? each._misledPrimary) == this && _rule.Awaited.Contains(each.Name));
+
+    private bool IsFlushing => IsPrimary && !HasFault(DatabaseFault.CannotFlush);
+
+    private bool IsDown => _report.Server == ServerState.Down;
+
+    private bool IsInRecovery => !IsDown && !IsPrimary;
+
+    private bool AcceptsSessions => IsPrimary || (_report.Server == ServerState.Standby && !HasFault(DatabaseFault.RefusesSessions));
+
+    private bool IsPositionFinal => IsDown || (IsInRecovery && !Link.HasReceiver && _report.Job != CopyJob.Fetch);
+
+    private bool IsReplayStuck => IsInRecovery
+        && (HasFault(DatabaseFault.ReplayHangs) || HasFault(DatabaseFault.ReplayStalls) || IsDiskFull);
+
+    private bool IsReplaying => IsReplayStuck || (IsInRecovery && Now < _replayedAtMs);
+
+    private long Now => replication.NowMs;
+
+    private long OldestRetainedWrite => Math.Max(_oldestWrite, (Wal?.End ?? 0) - SlotRetainedWrites);
+
+    public LocalCopy BuildReport() => BuildDataReport() with
+    {
+        Version = version, StartedIn = _startRound, Job = Worker.Job == CopyJob.None ? _report.Job : Worker.Job,
+        CanResume = IsDown && _wasStoppedCleanlyAsPrimary && Wal is not null && !IsIncomplete && replication.HasSettings,
+        Facts = AcceptsSessions && replication.HasSettings ? ServerFacts.None with { LowersLimits = _hasRaisedLimit } : null,
+        Level = ProtocolLevel.Newest, Room = IsDiskFull ? DiskRoom.Full : DiskRoom.Enough,
+    };
+
+    /// <summary>Begins a restore or an upgrade by stopping the server and setting its data aside.</summary>
+    public void BeginReplacement(DatabaseRecord record, DatabaseProcedure procedure)
+    {
+        var source = procedure.From is { } from ? replication.GetOrAddServer(node, from.Version) : null;
+        Stop(isClean: false);
+        Worker.BeginJob(record, procedure, (Wal, _report), RetainedWal, source?.Name == record.Primary ? source?.Wal : null);
+        Wal = null;
+        _report = LocalCopy.Empty with { Data = CopyData.Partial };
+        _wasStoppedCleanlyAsPrimary = false;
+    }
+
+    /// <summary>
+    /// Begins the check of a procedure, which fetches the complete WAL segments of the running copies on other nodes.
+    /// </summary>
+    public void BeginProcedureCheck(DatabaseProcedure procedure) => Worker.BeginCheck(
+        procedure,
+        [
+            .. from other in replication.Servers
+               where other != this && FindReachableServer(other.Name.Node) is not null
+               from range in other.RetainedWal
+               select range.CompleteSegments,
+        ]);
+
+    public void AdoptNewData()
+    {
+        var (wal, id) = Worker.AdoptNewData(node);
+        _report = LocalCopy.Empty with { Id = id };
+        _wasStoppedCleanlyAsPrimary = true;
+        InstallData(wal);
+    }
+
+    public void RestoreSetAsideData() => (Wal, _report) = Worker.RestoreSetAsideData();
+
+    /// <summary>Restarts a cleanly stopped primary on its own timeline, without a promotion.</summary>
+    public SimWal Resume(SyncRule rule)
+    {
+        if (Wal is not { } wal || !IsDown || !_wasStoppedCleanlyAsPrimary || IsIncomplete)
+            throw new InvariantViolation("a copy resumes that was not stopped cleanly as a primary");
+        if (replication.Servers.Any(each => each.Wal?.Timeline == wal.Timeline && each.Wal?.End > wal.End))
+            replication.ReportFork(node);
+        _wasStoppedCleanlyAsPrimary = false;
+        _hasRaisedLimit = false;
+        replication.IsLimitLowered = true;
+        return BecomePrimary(wal, rule);
+    }
+
+    public void BeginFetch()
+    {
+        _report = _report with { Job = CopyJob.Fetch };
+        _jobEndsAtMs = Now + random.Between(50, 800);
+    }
+
+    private LocalCopy BuildDataReport()
+    {
+        if (IsIncomplete) return _report with { Data = CopyData.Partial, IsIncomplete = true };
+        if (Wal is not { } wal) return _report;
+        if (!IsPositionFinal && (IsReplaying || _source is { IsPrimary: true })) wal = wal.UpTo(wal.End - _lag);
+        return _report with
+        {
+            System = wal.Timeline.System, Position = wal.Position, Forks = wal.History.LastForks,
+            Server = IsInRecovery && !AcceptsSessions ? ServerState.Starting : _report.Server,
+            IsFinal = IsPositionFinal, IsReplaying = IsReplaying, IsStreaming = Now < _streamEndsAtMs,
+            IgnoresReload = HasFault(DatabaseFault.IgnoresReload),
+            Streams = [.. from each in _senders.Values where Now < each.AtMs + StreamTimeoutMs select each.Stream],
+        };
+    }
+
+    public void InjectFault(DatabaseFault fault)
+    {
+        if (fault != DatabaseFault.RolledBack)
+        {
+            faults.Add(fault);
+            return;
+        }
+
+        if (Wal is null) return;
+        Wal = _backup;
+        _oldestWrite = 0;
+        _isRolledBack = true;
+        replication.OnDataLost();
+    }
+
+    public void RemoveFault(DatabaseFault fault) => faults.Remove(fault);
+
+    public void RenewCopyId()
+    {
+        if (!_isRolledBack || Wal is not { } wal) throw new InvariantViolation("a sound copy counts as rolled back");
+        _report = _report with { Id = replication.NextId() };
+        InstallData(wal);
+    }
+
+    public void RecordFollowObstacle(FollowObstacle obstacle) => _report = _report with { Obstacle = obstacle };
+
+    public void Create()
+    {
+        Erase();
+        InstallData(new SimWal(new SimTimeline(replication.NextId(), number: 1, parent: null), InitialWrites));
+    }
+
+    public void Erase()
+    {
+        Stop(isClean: false);
+        Worker.Erase();
+        Wal = null;
+        _report = LocalCopy.Empty with { Id = replication.NextId() };
+        _wasStoppedCleanlyAsPrimary = false;
+    }
+
+    /// <param name="round">See <see cref="LocalCopy.StartedIn"/>.</param>
+    public void Start(ulong round)
+    {
+        _startRound = round;
+        _wasStoppedCleanlyAsPrimary = false;
+        _hasRaisedLimit = replication.LowersLimit && !replication.IsLimitLowered;
+        Invariant.That(Wal is not null && _report.Server == ServerState.Down);
+        Detach();
+        _report = _report with { Server = ServerState.Starting };
+        _readyAtMs = Now + random.Between(20, 150);
+        _replayedAtMs = _readyAtMs + random.Between(0, _unreplayedWrites / 2);
+    }
+
+    /// <param name="isClean">In a clean stop, a primary writes a checkpoint and sends the rest of its WAL.</param>
+    public void Stop(bool isClean)
+    {
+        foreach (var standby in replication.Servers.Where(each => isClean && each._source == this && each.IsStreaming))
+        {
+            standby.Wal = Wal;
+            standby._streamEndsAtMs = 0;
+        }
+        if (_report.Server != ServerState.Down) _unreplayedWrites = isClean && IsPrimary ? 0 : random.Between(0, 2000);
+        if (!isClean) _source = null;
+        _wasStoppedCleanlyAsPrimary |= isClean && IsPrimary;
+        if (IsPrimary && Wal is { } written) Archiver.OnPrimaryStopped(written);
+        Detach();
+        _senders.Clear();
+        _report = _report with { Server = ServerState.Down, Rule = null, Barrier = null };
+        _targetTimeline = null;
+        RemoveFault(DatabaseFault.ReplayHangs);
+        if (!_hasGaps) return;
+        Wal = null;
+        _hasGaps = false;
+        _report = _report with { Data = CopyData.Partial };
+        replication.OnDataLost();
+    }
+
+    public void Follow(NodeId upstream)
+    {
+        Detach();
+        _report = _report with { Upstream = upstream, Obstacle = FollowObstacle.None };
+        _lag = random.Between(1, 30);
+    }
+
+    public void Detach()
+    {
+        _source?._senders.Remove(node.Index);
+        _source = null;
+        _misledPrimary = null;
+        _streamEndsAtMs = 0;
+        Link.Detach();
+        Worker.Cancel();
+        _report = _report with { Upstream = null, Job = CopyJob.None };
+        _replayedAtMs = Math.Max(_replayedAtMs, Now + random.Between(0, 20));
+    }
+
+    /// <summary>
+    /// Begins a repair job from another node. Returns false if that node is unreachable or has another version, or for
+    /// a rewind between timelines with the same number, where <c>pg_rewind</c> finds nothing to do.
+    /// </summary>
+    public bool TryBeginRepair(CopyJob job, NodeId from, bool isFromBackup)
+    {
+        if (FindReachableServer(from) is not { } source || source.Version != version) return false;
+        _isFromBackup = isFromBackup;
+        _hasTriedBackup = _hasTriedBackup || isFromBackup;
+        _hasFetchFailed = false;
+        if (job == CopyJob.Rewind && source.Wal?.Timeline.Number == Wal?.Timeline.Number) return false;
+        Erase();
+        _report = _report with { Data = CopyData.Partial, Job = job, Upstream = from };
+        _jobEndsAtMs = Now + (job == CopyJob.Rewind ? random.Between(300, 1500) : random.Between(1000, 3000));
+        return true;
+    }
+
+    public void ApplySyncRule(SyncRule rule)
+    {
+        _report = _report with { Rule = rule, Barrier = null };
+        _ruleAtMs = Now + random.Between(1, 50);
+    }
+
+    /// <summary>Promotes the standby to a new timeline, whose first record marks the end of recovery.</summary>
+    public SimWal Promote(int timeline, SyncRule rule)
+    {
+        if (Wal is not { } previousWal || IsIncomplete || IsDown)
+            throw new InvariantViolation("a copy is promoted that is down, or lacks data");
+        return BecomePrimary(new SimWal(new SimTimeline(previousWal.Timeline.System, timeline, previousWal), previousWal.End + 1), rule);
+    }
+
+    public void AppendWrites(long elapsedMs)
+    {
+        if (IsPrimary && Wal is { } wal) Wal = wal with { End = wal.End + elapsedMs };
+    }
+
+    public void ReceiveWal(long elapsedMs)
+    {
+        if (_source is not { Wal: { } sourceWal } source || Wal is not { } ownWal) return;
+        var end = Math.Min(ownWal.End + elapsedMs * CatchUpWritesPerMs, sourceWal.End - (source.IsPrimary ? _lag : 0));
+        if (end > ownWal.End && !HasFault(DatabaseFault.CannotFlush))
+        {
+            ownWal = sourceWal.UpTo(end);
+            Wal = ownWal;
+        }
+        Link.OnStreamed();
+        _hasTriedBackup = false;
+        _hasFetchFailed = false;
+        _streamEndsAtMs = Now + StreamTimeoutMs;
+        if (source.IsPrimary && ownWal.End + SlotRetainedWrites / 10 >= sourceWal.End)
+            source._senders[node.Index] = (new WalStream(Name, ownWal.Position.Lsn), Now);
+    }
+
+    /// <summary>
+    /// Advances the server to the current time, and connects to the upstream or loses the connection.
+    /// </summary>
+    public void Advance()
+    {
+        _wasIncomplete = IsIncomplete || (_wasIncomplete && IsDown);
+        _hasGaps |= IsInRecovery && HasFault(DatabaseFault.LosesTablespace);
+        if (IsFlushing || !(IsPrimary || IsReplayStuck)) _progressAtMs = Now;
+        if (_report.Server == ServerState.Starting && Now >= _readyAtMs && !IsReplayStuck)
+            _report = _report with { Server = ServerState.Standby };
+        if (!HasFault(DatabaseFault.IgnoresReload)) ReloadSettings();
+        Worker.CompleteIfDue();
+        var source = _report.Upstream is { } upstream ? FindReachableServer(upstream) : null;
+        var previousSource = _source;
+        _source = null;
+        _misledPrimary = null;
+        // A server cannot follow another database. A copy without data can use any source.
+        if (source?.Wal?.Timeline.System != (Wal ?? source?.Wal)?.Timeline.System) source = null;
+        if (Link.IsCheckDue) Link.EndCheck(source?.Wal is { } wal ? new(wal.History, source.RetainsWalFrom(Wal)) : null);
+        // The server starts a WAL receiver only when replay has run out of WAL.
+        var mayReceive = !IsReplaying || previousSource == source;
+        if (IsRepairing) CompleteJobIfDue(source);
+        else if (source is not null && Link.MayConnect && mayReceive) Connect(source);
+    }
+
+    private SimWal BecomePrimary(SimWal wal, SyncRule rule)
+    {
+        Detach();
+        ApplySyncRule(rule);
+        _rule = HasFault(DatabaseFault.IgnoresReload) ? SyncRule.Never : rule;
+        _report = _report with
+        {
+            Server = ServerState.Primary, Obstacle = FollowObstacle.None, NewestTimeline = wal.Timeline.Number,
+        };
+        Wal = wal;
+        _unreplayedWrites = 0;
+        Archiver.OnPromoted(OldestRetainedWrite);
+        return wal;
+    }
+
+    private bool HasFault(DatabaseFault fault) => faults.Contains(fault);
+
+    private bool RetainsWalFrom(SimWal? from) => from?.End >= _oldestWrite && from?.End >= Wal?.End - SlotRetainedWrites;
+
+    private void ReloadSettings()
+    {
+        Link.Reload();
+        if (_report is { Rule: { } rule, Barrier: null } && Now >= _ruleAtMs)
+        {
+            _rule = rule;
+            _report = _report with { Barrier = Wal?.Position.Lsn };
+        }
+    }
+
+    private void Connect(SimPostgresServer source)
+    {
+        if (Wal is not { } ownWal || source.Wal is not { } sourceWal) return;
+        if (ownWal.CommonPrefixLength(sourceWal) < ownWal.End)
+        {
+            _misledPrimary = source;
+            _streamEndsAtMs = 0;
+            return;
+        }
+
+        if (_targetTimeline?.Parent is { } fork && sourceWal.UpTo(fork.End + 1).Timeline != _targetTimeline) return;
+        _targetTimeline = sourceWal.Timeline;
+        if (_targetTimeline.Number > _report.NewestTimeline) _report = _report with { NewestTimeline = _targetTimeline.Number };
+        if (source.RetainsWalFrom(ownWal)) _source = source;
+        else _streamEndsAtMs = 0;
+    }
+
+    /// <summary>
+    /// Ends the job if it is due or its source is lost. One in eight rewinds or restores from a backup fails, as
+    /// happens when WAL from before the fork is gone.
+    /// </summary>
+    private void CompleteJobIfDue(SimPostgresServer? source)
+    {
+        if (source is not null && Now < _jobEndsAtMs) return;
+        if (_report.Job == CopyJob.Fetch)
+        {
+            EndFetch(source?.Wal);
+        }
+        else if (source?.Wal is { } wal)
+        {
+            var isDirectCopy = _report.Job == CopyJob.Copy && !_isFromBackup;
+            var succeeds = isDirectCopy || random.Below(8) != 7;
+            if (succeeds) InstallData(_isFromBackup ? wal.UpTo(wal.End / 2) : wal);
+        }
+        Detach();
+    }
+
+    /// <summary>
+    /// Ends a fetch from the archive, which is assumed to hold the primary's history. One fetch in eight fails
+    /// permanently.
+    /// </summary>
+    private void EndFetch(SimWal? archived)
+    {
+        if (Wal is not { } ownWal || archived is not { } history || ownWal.CommonPrefixLength(history) < ownWal.End) return;
+        _hasFetchFailed = random.Below(8) == 7 || HasFault(DatabaseFault.CannotFlush);
+        if (_hasFetchFailed) return;
+        Wal = history.UpTo(ownWal.End + WritesPerFetch);
+        _replayedAtMs = Now + random.Between(0, 500);
+        _report = _report with { NewestTimeline = Math.Max(_report.NewestTimeline, Wal.Value.Timeline.Number) };
+    }
+
+    private void InstallData(SimWal wal)
+    {
+        Wal = wal;
+        _oldestWrite = wal.End;
+        _unreplayedWrites = 0;
+        _backup = wal.UpTo(wal.End * 3 / 4);
+        _isRolledBack = false;
+        _report = _report with { Data = CopyData.Whole, NewestTimeline = wal.Timeline.Number };
+    }
+
+    private SimPostgresServer? FindReachableServer(NodeId other) =>
+        replication.Servers[other.Index] is { AcceptsSessions: true } server && replication.AreConnected(node, other) ? server : null;
+}

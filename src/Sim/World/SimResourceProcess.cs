@@ -1,0 +1,60 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Simulates the process of a resource that one incarnation of a node monitors without calling its agent. MODEL: the
+/// process sends two heartbeats per heartbeat limit, and the kernel reports its exit immediately.
+/// </summary>
+internal sealed class SimResourceProcess(World world, SimNode node, Resource resource) : IWorldPart
+{
+    private readonly int _incarnation = node.IncarnationCount;
+
+    // The id of the last agent call that left the process running; zero if there is none.
+    private long _lastCallId;
+    private bool _isSendingHeartbeats;
+
+    public NodeId? Owner => node.Id;
+
+    public static bool IsNeeded(Resource resource) =>
+        resource.Watch.IsPassive || resource.Watch.HeartbeatLimit > TimeSpan.Zero;
+
+    public void OnAgentEnded(AgentCall call, AgentReply reply)
+    {
+        if (!world.Truth.IsActive(resource.Index, node.Id))
+        {
+            OnProcessExited();
+            return;
+        }
+
+        if (AgentVerdict.LeavesRunning(call.Action, reply)) _lastCallId = call.Id;
+        if (!_isSendingHeartbeats && resource.Watch.HeartbeatLimit > TimeSpan.Zero) HandleEvent(default);
+    }
+
+    /// <summary>
+    /// Reports that the process has exited. The kernel does so even if a stop action caused the exit.
+    /// </summary>
+    public void OnProcessExited()
+    {
+        if (_lastCallId != 0 && resource.Watch.IsPassive)
+            node.Schedule(delay: 0, NodeInput.Command, number: 0, new ResourceProcessEnded(resource.Id, _lastCallId));
+        _lastCallId = 0;
+    }
+
+    /// <summary>Sends a heartbeat and schedules the next one, as long as the process and the daemon run.</summary>
+    public void HandleEvent(in ScheduledEvent occurrence)
+    {
+        _isSendingHeartbeats = _incarnation == node.IncarnationCount && world.Truth.IsActive(resource.Index, node.Id);
+        if (!_isSendingHeartbeats) return;
+        node.Schedule(
+            delay: 0,
+            NodeInput.Command,
+            number: 0,
+            new ReportHealth(resource.Id, Token: 0, ResourceHealth.Ok, Reason: "", Evidence: ""));
+        world.Simulation.Schedule(
+            resource.Watch.HeartbeatLimit.Ticks / 2,
+            new ScheduledEvent(this, Code: 0, _incarnation, Number: 0, Content: null));
+    }
+}

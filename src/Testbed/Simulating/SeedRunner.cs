@@ -1,0 +1,83 @@
+using System.Diagnostics;
+using Ocf.Cli;
+using Ocf.Scenarios;
+using Ocf.Sim;
+
+namespace Ocf.TestbedCli;
+
+/// <summary>Runs a scenario in the simulator with many seeds, and builds its report.</summary>
+/// <param name="Jobs">The number of runs that execute in parallel.</param>
+/// <param name="CollectsMetrics">Whether the report must include every measured value.</param>
+/// <param name="KeepsGoing">Whether a run continues after a claim has failed.</param>
+internal sealed record SeedRunner(int Jobs, bool CollectsMetrics, bool KeepsGoing = false)
+{
+    private RunOptions Options => RunOptions.Default with { StopAtBrokenClaim = !KeepsGoing };
+
+    public ScenarioReport Run(Scenario scenario, SeedSet seeds, ProgressLine progress, CancellationToken stop)
+    {
+        var clock = Stopwatch.StartNew();
+        var command = new CommandText(KeepsGoing ? $"sim run {ReproText.KeepGoing}" : "sim run", scenario.FileName);
+        var builder = new ReportBuilder(scenario, ScenarioReport.Simulated, seeds, command);
+        var metrics = new MetricTable(scenario.Testbed);
+        var groups = new FailureGroups();
+        var failed = 0L;
+        ulong? firstFailed = null;
+        var sweep = SeedSweep.Run(
+            scenario,
+            seeds.All(),
+            Options,
+            Jobs,
+            run =>
+            {
+                builder.Add(SimulatedRun.ToOutcome(scenario, run));
+                if (run.Verdict == Verdict.Failed) firstFailed ??= run.Seed;
+                if (CollectsMetrics || KeepsGoing) metrics.Add(run.Seed, run.Metrics);
+                groups.Add(run);
+                if (scenario.Outcome != Outcome.Pass || FailureGroups.Headline(run) is not { } line) return;
+                Interlocked.Increment(ref failed);
+                progress.NoteFailure($"{scenario.Name}, {line}");
+            },
+            () => progress.Advance($"{scenario.Name}, {HumanFormat.Number(Interlocked.Read(ref failed))} failed"),
+            stop);
+        var difference = sweep.First is { } first ? CheckDeterminism(scenario, first) : "";
+        var report = builder.Finish(clock.Elapsed, sweep.Limits, difference);
+        var shownSeed = ChooseShownSeed(sweep, firstFailed);
+        report = report with
+        {
+            ShownSeed = shownSeed,
+            Story = shownSeed == report.ShownSeed
+                ? report.Story
+                : SimulatedRun.ToOutcome(scenario, ScenarioRunner.Run(scenario, shownSeed, Options)).Story,
+            Metrics = metrics,
+            Groups = groups,
+            Options = Options,
+            Coverage = sweep.Coverage,
+        };
+        return FailureExplainer.Explain(scenario, report);
+    }
+
+    /// <summary>
+    /// Chooses the seed of the run that best shows what is wrong. Prefers a bug in Ocf, then a failed claim, then the
+    /// worst run of a failed limit, then any other run that did not hold, and finally the first run.
+    /// </summary>
+    private static ulong ChooseShownSeed(SweepResult sweep, ulong? firstFailed) =>
+        sweep.Bug?.Seed
+        ?? firstFailed
+        ?? sweep.Limits.FirstOrDefault(limit => limit.Verdict == Verdict.Failed)?.WorstSeed
+        ?? (sweep.Failures.FirstOrDefault() ?? sweep.First)?.Seed
+        ?? 0;
+
+    /// <summary>
+    /// Checks determinism (D1) by repeating the first seed: the same build, scenario and seed must give the same run.
+    /// Returns a description of the difference, or an empty string.
+    /// </summary>
+    private string CheckDeterminism(Scenario scenario, RunResult first)
+    {
+        var repeated = ScenarioRunner.Run(scenario, first.Seed, Options);
+        if (repeated.TraceHash == first.TraceHash) return "";
+        var file = CommandText.Quoted(scenario.FileName);
+        var diff = $"{CommandText.Program} sim diff {file} --seed {first.Seed} --twice";
+        return $"seed {first.Seed} gave two different runs, {SimulatedRun.FormatHash(first.TraceHash)} and " +
+            $"{SimulatedRun.FormatHash(repeated.TraceHash)}: {diff}";
+    }
+}
