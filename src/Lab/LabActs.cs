@@ -167,7 +167,8 @@ internal sealed class LabActs(LabCluster lab) : IFaultInjector
 
     public void ThawClock(NodeId node) => throw Unsupported(Act.FreezeClock);
 
-    public void SetDiskFault(NodeId node, DiskFaultKind kind, SpanDistribution latency) => throw Unsupported(Act.SlowDisk);
+    public void SetDiskFault(NodeId node, DiskFaultKind kind, SpanDistribution latency) =>
+        throw Unsupported(Act.SlowDisk);
 
     public void Upgrade(NodeId node) => lab[node].Installed = lab.UpgradeTarget;
 

@@ -52,7 +52,9 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     /// Returns a comment that pads the file of a long change. It is random, so that compression does not remove it.
     /// </summary>
     private static string CreatePadding(ClusterChange change) =>
-        change.HasLongComment ? $"# {Convert.ToBase64String(RandomNumberGenerator.GetBytes(change.CommentBytes / 4 * 3))}\n" : "";
+        change.HasLongComment
+            ? $"# {Convert.ToBase64String(RandomNumberGenerator.GetBytes(change.CommentBytes / 4 * 3))}\n"
+            : "";
 
     private void StartNextChange()
     {
@@ -102,7 +104,9 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         var isRefused = lab.Pacemaker is not null
             || result.Error.Contains("nothing was changed", StringComparison.Ordinal);
         lab.Report(
-            node: null, isRefused ? CommandTimelineEntries.NoEffect(Command, reason) : CommandTimelineEntries.InDoubt(Command, reason));
+            node: null, isRefused
+                ? CommandTimelineEntries.NoEffect(Command, reason)
+                : CommandTimelineEntries.InDoubt(Command, reason));
         // Retry, unless a newer change is waiting by now.
         if (pending.Attempts + 1 < MaxAttempts) _pending ??= pending with { Attempts = pending.Attempts + 1 };
         else Failure = $"a change of the configuration was not applied: {reason}";
@@ -120,11 +124,13 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
             pending.Change with { Removed = null, IsReversed = false, Devices = [], Alias = null, Groups = [] };
         lab.Cluster = indexPreservingChange.AppliedTo(pending.Edited);
         if (_removedGroup is { } previouslyRemoved && lab.Cluster.Groups[previouslyRemoved].Started)
-            lab.Truth.Intents.RecordCommand(OperatorAction.Enable, node: default, previouslyRemoved, racesEarlierCommand: false);
+            lab.Truth.Intents
+                .RecordCommand(OperatorAction.Enable, node: default, previouslyRemoved, racesEarlierCommand: false);
         _removedGroup = pending.Change.Removed;
         lab.Truth.HasDeletedResource = _removedGroup is not null;
         if (_removedGroup is { } removedGroup)
-            lab.Truth.Intents.RecordCommand(OperatorAction.Disable, node: default, removedGroup, racesEarlierCommand: false);
+            lab.Truth.Intents
+                .RecordCommand(OperatorAction.Disable, node: default, removedGroup, racesEarlierCommand: false);
     }
 
     private static string LastLine(string text) => text.Trim().Split('\n')[^1];

@@ -44,7 +44,8 @@ internal sealed class LabClients(LabCluster lab) : IClientEnvironment, IDisposab
         return link;
     }
 
-    public void RecordExchange(NodeId node, ProgramTalked exchange) => ClientEvents.Add(new RaisedEvent(node, exchange));
+    public void RecordExchange(NodeId node, ProgramTalked exchange) =>
+        ClientEvents.Add(new RaisedEvent(node, exchange));
 
     public List<EntryHolder> HoldersOf(string key)
     {

@@ -36,7 +36,8 @@ public static class LabLimits
         // The lab can only drop packets, so all other properties of a link must have their defaults.
         if (network.Default with { Loss = default, DropLarger = 0 } != LinkQuality.Default)
             refusals.Add($"{scenario.FileName}:{network.Line}: 'default' of 'network' {NotForReal}: {shapingReason}");
-        foreach (var rule in network.Links.Where(rule => ChangeLink.GetRequiredCapability(rule.Change) == Act.ShapeLinks))
+        foreach (var rule in network.Links
+            .Where(rule => ChangeLink.GetRequiredCapability(rule.Change) == Act.ShapeLinks))
             refusals.Add($"{scenario.FileName}:{rule.Line}: this link of 'network' {NotForReal}: {shapingReason}");
         if (scenario.Cluster.AllNodes != NodeSet.FirstNodes(scenario.Cluster.AllNodes.Count))
             refusals.Add($"{scenario.FileName}: a 'number' {NotForReal}: the lab numbers its machines itself");

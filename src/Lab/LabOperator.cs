@@ -26,7 +26,8 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
 
     public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
     {
-        lab.Truth.Intents.RecordCommand(action, node, subject, racesEarlierCommand: _pendingCount > 0, hasLifetime: lifetime != default);
+        lab.Truth.Intents.RecordCommand(
+            action, node, subject, racesEarlierCommand: _pendingCount > 0, hasLifetime: lifetime != default);
         var kind = OperatorActionKind.Of(action);
         var subjectKind = kind.Subject;
         var nodeName =
@@ -77,7 +78,8 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
             void Check() => CheckAnswered(answer, contactNode, text, wasPaused: false);
             lab.Loop.Post(() => lab.Loop.After(Timeout + Grace, Check));
             Report(await answer.ConfigureAwait(false) is { } result
-                ? CommandTimelineEntries.ForOutcome(text, result.Outcome, result.Reason, result.WasSoAlready, result.Shortfall)
+                ? CommandTimelineEntries.ForOutcome(
+                    text, result.Outcome, result.Reason, result.WasSoAlready, result.Shortfall)
                 : CommandTimelineEntries.NoEffect(text, $"{contactNode.Name} does not listen"));
         }
         catch (Exception end) when (end is IOException or OperationCanceledException)

@@ -8,7 +8,8 @@ namespace Ocf.Lab;
 /// Lets a scenario's steps run in the lab, by giving them its clock, its observed facts and its actions.
 /// </summary>
 /// <param name="onDecided">Is called before a verb is carried out.</param>
-internal sealed class LabStage(LabCluster lab, Action<ResolvedVerb> onDecided, Action<string> fail, Action stop) : IScenarioHost
+internal sealed class LabStage(LabCluster lab, Action<ResolvedVerb> onDecided, Action<string> fail, Action stop)
+    : IScenarioHost
 {
     public ClusterConfiguration Cluster => lab.Cluster;
 

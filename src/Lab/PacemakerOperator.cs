@@ -21,7 +21,8 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
 
     public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
     {
-        lab.Truth.Intents.RecordCommand(action, node, subject, racesEarlierCommand: IsBusy, hasLifetime: lifetime != default);
+        lab.Truth.Intents
+            .RecordCommand(action, node, subject, racesEarlierCommand: IsBusy, hasLifetime: lifetime != default);
         var contactNode = action == OperatorAction.Leave ? lab[node] : ChooseContactNode();
         var lifetimeOption = lifetime == default ? "" : $" --lifetime PT{(long)lifetime.TotalSeconds}S";
         Run(contactNode, BuildCommandLine(action, lab[node].Name, subject) + lifetimeOption);
@@ -88,7 +89,8 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
         // A resource that has the id of a group is addressed as that group, which may be a clone.
         var group = lab.Cluster.FindGroup(lab.Cluster.Resources[index].Id);
         if (group >= 0) return GroupCommand(group);
-        return $"crm_resource --resource {ResourceAliases.FindCurrentId(lab.Deployed, lab.Cluster.Resources[index].Id)}";
+        return $"crm_resource --resource "
+            + $"{ResourceAliases.FindCurrentId(lab.Deployed, lab.Cluster.Resources[index].Id)}";
     }
 
     private void StopAll(NodeSet nodes, Action<ClientAnswer?> onDone)

@@ -141,7 +141,8 @@ internal sealed class Keeper : IDisposable
             context.Settings, _self, context.NodesWhere(_ => true),
             context.NodesWhere(name => members.Any(each => each.Name == name)), state, local, details, attempt, age)
         {
-            NeverSyncNodes = context.NodesWhere(context.Settings.IsNeverSync), PromotionTimeout = _goal.PromotionTimeout,
+            NeverSyncNodes = context.NodesWhere(context.Settings.IsNeverSync),
+            PromotionTimeout = _goal.PromotionTimeout,
             WallClockMicroseconds = (DateTime.UtcNow - DateTime.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond,
         };
         var isPublished = Publish(input);

@@ -91,7 +91,8 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         };
         details = details with
         {
-            HasFailedToStream = _hasFailedToStream, KillCount = _kills, HasFetchFailed = _failedFetches >= FetchAttempts,
+            HasFailedToStream = _hasFailedToStream, KillCount = _kills,
+            HasFetchFailed = _failedFetches >= FetchAttempts,
             HasTriedBackup = _hasTriedBackup, Work = Procedures.Work,
         };
         return (copy, _check?.AddTo(details) ?? details);
@@ -261,7 +262,8 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         var history = _wal.ReadHistoryUpTo(new(_wal.NewestTimeline, ulong.MaxValue));
         // The new timeline must have the expected number, and must contain all WAL that the standby had.
         if (history.End.Timeline != timeline || history.Ends is not [.., var fork, _] || fork.Lsn < end.Lsn)
-            throw new IOException($"the server has not begun timeline {timeline} at {DatabaseCopyFormatter.FormatLsn(end.Lsn)}");
+            throw new IOException(
+                $"the server has not begun timeline {timeline} at {DatabaseCopyFormatter.FormatLsn(end.Lsn)}");
         _primary = new PrimaryRole(server, history);
         _obstacle = FollowObstacle.None;
         _jobFault = "";

@@ -105,7 +105,8 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         // Processes that wait for a hung disk still hold the connections of their clients.
         Array.ForEach(hung, HungSession.Disconnect);
         if (_context is { Self: { } self, NodeSocket: { } socket })
-            await ClusterLink.ReportDownAsync(new Cluster(socket), DatabaseKeys.GetReportKey(_context.Resource, self.Id))
+            await ClusterLink.ReportDownAsync(
+                new Cluster(socket), DatabaseKeys.GetReportKey(_context.Resource, self.Id))
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 

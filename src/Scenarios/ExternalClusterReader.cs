@@ -13,10 +13,12 @@ internal static class ExternalClusterReader
     {
         var scenarioFile = values.Source.FileName;
         var path = Path.Combine(Path.GetDirectoryName(scenarioFile) ?? "", pathNode.Value);
-        if (ReadCluster(path, pathNode.Place, values, testbed ?? StandardTestbed.Testbed) is not { } cluster) return null;
+        if (ReadCluster(path, pathNode.Place, values, testbed ?? StandardTestbed.Testbed) is not { } cluster)
+            return null;
         if (InlineCluster(values.Source, pathNode, FormatFlow(cluster)) is not { } text)
         {
-            values.Diagnostics.Error(pathNode.Place, Codes.BadCluster, "write the path of the cluster file in one line");
+            values.Diagnostics
+                .Error(pathNode.Place, Codes.BadCluster, "write the path of the cluster file in one line");
             return null;
         }
 
@@ -24,7 +26,9 @@ internal static class ExternalClusterReader
         // Warnings about the cluster were already reported, with their positions in the cluster file.
         values.Diagnostics.Include(
             result.Diagnostics.Where(each => each.Severity == Severity.Error || each.Line != pathNode.Place.Line));
-        return result.Value is { } scenario ? scenario with { ExternalClusterSource = (values.Source.Text, path) } : null;
+        return result.Value is { } scenario
+            ? scenario with { ExternalClusterSource = (values.Source.Text, path) }
+            : null;
     }
 
     private static YamlMapping? ReadCluster(string path, Place place, ValueReader values, Testbed testbed)
@@ -41,11 +45,13 @@ internal static class ExternalClusterReader
         {
             values.Diagnostics.Error(
                 place, Codes.BadCluster,
-                $"'cluster' is a mapping, or the path of a cluster file from the scenario's folder: {exception.Message}");
+                $"'cluster' is a mapping, or the path of a cluster file from the scenario's folder: "
+                + $"{exception.Message}");
             return null;
         }
 
-        var result = FileReader.Read(bytes.AsSpan(0, length), path, (root, clusterValues) => ValidateAndMask(root, clusterValues, testbed));
+        var result = FileReader.Read(
+            bytes.AsSpan(0, length), path, (root, clusterValues) => ValidateAndMask(root, clusterValues, testbed));
         values.Diagnostics.Include(result.Diagnostics);
         return result.Value;
     }
@@ -86,5 +92,6 @@ internal static class ExternalClusterReader
         _ => "null",
     };
 
-    private static string FormatFlow(YamlEntry entry) => $"{YamlWriter.FormatScalar(entry.Key)}: {FormatFlow(entry.Value)}";
+    private static string FormatFlow(YamlEntry entry) =>
+        $"{YamlWriter.FormatScalar(entry.Key)}: {FormatFlow(entry.Value)}";
 }

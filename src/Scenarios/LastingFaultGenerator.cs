@@ -15,14 +15,16 @@ internal sealed class LastingFaultGenerator(ClusterConfiguration cluster, Random
 
     private static readonly TimeSpan Margin = TimeSpan.FromMinutes(1);
 
-    private readonly string _node = cluster.NameOf(NodeSelectorResolver.PickRandom(cluster.AllNodes, count: 1, random).Lowest);
+    private readonly string _node =
+        cluster.NameOf(NodeSelectorResolver.PickRandom(cluster.AllNodes, count: 1, random).Lowest);
     private readonly string _resource = cluster.Resources[(int)random.Below(cluster.Resources.Count)].Id;
 
     /// <summary>
     /// The duration of the fault. The fence-loop window is not included, because its expiry changes nothing by itself.
     /// </summary>
     private string DurationClause => "for: " + TimeText.Write(
-        RecoveryBound.ForNodeLoss(cluster) + cluster.Resources.Max(each => each.StartTimeout + each.StopTimeout) + Margin);
+        RecoveryBound.ForNodeLoss(cluster) + cluster.Resources.Max(each => each.StartTimeout + each.StopTimeout)
+            + Margin);
 
     /// <summary>The keys of <c>fail-resource</c> that select the resource on its primary or active node.</summary>
     private string TargetClause => $"id: {_resource}, node: "
@@ -47,9 +49,11 @@ internal sealed class LastingFaultGenerator(ClusterConfiguration cluster, Random
         yield return [$"{DurationClause}, slow: {{node: {_node}, takes: {FaultSizes.SlowProcessor}}}"];
         yield return
         [
-            $"{DurationClause}, disk: {{node: all, how: slow, takes: {FaultSizes.SlowDisk}}}", $"{DurationClause}, power-off: {_node}",
+            $"{DurationClause}, disk: {{node: all, how: slow, takes: {FaultSizes.SlowDisk}}}",
+            $"{DurationClause}, power-off: {_node}",
         ];
-        yield return [$"{DurationClause}, fail-resource: {{{TargetClause}, action: start}}", $"fail-resource: {{{TargetClause}, how: die}}"];
+        yield return [$"{DurationClause}, fail-resource: {{{TargetClause}, action: start}}",
+            $"fail-resource: {{{TargetClause}, how: die}}"];
         var action = random.OneOf("start", "stop", "monitor");
         yield return
         [
@@ -57,7 +61,8 @@ internal sealed class LastingFaultGenerator(ClusterConfiguration cluster, Random
             $"fail-resource: {{{TargetClause}, how: die}}",
         ];
         foreach (var device in cluster.Fencing.Where(each => each.IsShared).Take(1))
-            yield return [$"{DurationClause}, fail-device: {{device: {device.Id}, how: hang}}", $"{DurationClause}, pause: {_node}"];
+            yield return [$"{DurationClause}, fail-device: {{device: {device.Id}, how: hang}}",
+                $"{DurationClause}, pause: {_node}"];
     }
 }
 

@@ -15,15 +15,20 @@ internal static class OtherClusterReader
         if (node is YamlMapping otherYaml && (otherYaml.Find("tickets") ?? mainYaml.Find("tickets")) is { } tickets)
             node = otherYaml.Put("tickets", tickets);
         if (values.Mapping(node, "'other-cluster'") is not { } reader) return null;
-        var otherSite = mainCluster.ArbitratedTickets.SelectMany(each => each.Sites).FirstOrDefault(each => each != mainCluster.Name);
-        if (otherSite is null) return ReportError("'other-cluster' is another site of a ticket; give 'cluster' its 'tickets'");
-        if (new ClusterReader(values, testbed.Components).Read(reader, otherSite, addressesNeeded: false) is not { } parts)
+        var otherSite = mainCluster.ArbitratedTickets.SelectMany(each => each.Sites)
+            .FirstOrDefault(each => each != mainCluster.Name);
+        if (otherSite is null)
+            return ReportError("'other-cluster' is another site of a ticket; give 'cluster' its 'tickets'");
+        if (new ClusterReader(values, testbed.Components)
+            .Read(reader, otherSite, addressesNeeded: false) is not { } parts)
             return null;
         var cluster = SimulatedCluster.WithActualFenceScopes(parts.Configuration);
         if (cluster.Name == mainCluster.Name)
-            return ReportError($"both clusters are called '{mainCluster.Name}'; 'copy-cluster' runs a copy of this one");
+            return ReportError(
+                $"both clusters are called '{mainCluster.Name}'; 'copy-cluster' runs a copy of this one");
         if (!mainCluster.ArbitratedTickets.Any(each => each.Sites.Contains(cluster.Name)))
-            return ReportError($"no ticket of 'cluster' has the site '{cluster.Name}'; call 'other-cluster' '{otherSite}'");
+            return ReportError(
+                $"no ticket of 'cluster' has the site '{cluster.Name}'; call 'other-cluster' '{otherSite}'");
         var context = new ScenarioReadContext(
             values, cluster, new ConditionNames(cluster, steps: [], testbed.Facts), testbed.Verbs)
         {

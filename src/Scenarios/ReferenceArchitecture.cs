@@ -41,7 +41,8 @@ internal sealed class ReferenceArchitecture
     /// <summary>
     /// Returns the architecture for a seed. Even seeds cycle through the architectures, and odd seeds get null.
     /// </summary>
-    public static ReferenceArchitecture? ForSeed(ulong seed) => seed % 2 == 0 ? All[seed / 2 % (ulong)All.Length] : null;
+    public static ReferenceArchitecture? ForSeed(ulong seed) =>
+        seed % 2 == 0 ? All[seed / 2 % (ulong)All.Length] : null;
 
     public ScenarioDraft CreateDraft(YamlMapping file, IChoices choices)
     {
@@ -53,9 +54,11 @@ internal sealed class ReferenceArchitecture
         var finalStep = new RandomSource(choices, "architecture", "end").OneOf("heal-all", "heal-core");
         draft.SetOnChaosIfAbsent("then", finalStep);
         foreach (var clone in _cluster.Resources.Where(each => each.IsPromotable))
-            draft.AddStep($"at: 5s..{Scenarios.ScenarioDraft.WorkloadEnd}, switchover: {{resource: {clone.Id}, to: random}}");
+            draft.AddStep(
+                $"at: 5s..{Scenarios.ScenarioDraft.WorkloadEnd}, switchover: {{resource: {clone.Id}, to: random}}");
         if (finalStep == "heal-all" && draft.ExpectsInvariant(ServicesTestbed.ServedDuringFaults.Word))
-            new LastingFaultGenerator(_cluster, new RandomSource(choices, "architecture", "lasting")).AddRandomFault(draft);
+            new LastingFaultGenerator(_cluster, new RandomSource(choices, "architecture", "lasting"))
+                .AddRandomFault(draft);
         return draft;
     }
 }

@@ -28,7 +28,8 @@ internal sealed class LiveCib(string? socket, ReadPolicy readPolicy, Cancellatio
     public async Task SetAsync(AttributesListed view, AttributeName name, string? value, TimeSpan delay = default)
     {
         if (!name.IsValid || Math.Max(ByteCount(name.Name), ByteCount(name.Owner)) > AttributeName.MaxPartLength)
-            throw new CommandFailure(ExitCode.Usage, $"a name has 1 to {AttributeName.MaxPartLength} bytes, and no '/'");
+            throw new CommandFailure(
+                ExitCode.Usage, $"a name has 1 to {AttributeName.MaxPartLength} bytes, and no '/'");
         if (ByteCount(value ?? "") > StateLimits.Value)
             throw new CommandFailure(ExitCode.Usage, $"a value has at most {StateLimits.Value} bytes");
         var outcome = await _node.SetAttributeAsync(new SetAttribute(name, value, delay), cancellation);

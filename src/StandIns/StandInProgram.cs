@@ -120,7 +120,8 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> ge
         {
             var view = await cluster.ReadAttributesAsync("");
             var name = new AttributeName(
-                AttributeName.Transient, view.Node, $"{AttributeName.UnsupportedCallPrefix}-{_caller.Resource ?? tool}");
+                AttributeName.Transient, view.Node,
+                $"{AttributeName.UnsupportedCallPrefix}-{_caller.Resource ?? tool}");
             var text =
                 $"{callerDescription} called '{call[..Math.Min(call.Length, MaxReportedCallLength)]}', which Ocf "
                 + $"does not support";

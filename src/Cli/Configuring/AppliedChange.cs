@@ -59,7 +59,8 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         var findings = status.ToSnapshot().Findings;
         // An orphan is a resource that is no longer configured. This is the message for one that the change has left.
         var leftRunning =
-            findings.FirstOrDefault(each => each.IsOfKind(Orphan.NotStopped) && changed.Contains(each.Subject))?.Sentence;
+            findings.FirstOrDefault(
+                each => each.IsOfKind(Orphan.NotStopped) && changed.Contains(each.Subject))?.Sentence;
         // Any failed stop may be what keeps a deleted resource running.
         var reportsEveryFailedStop = leftRunning is not null && !CompatibilityMode.AcceptsUnreachedState;
         var runFailures =

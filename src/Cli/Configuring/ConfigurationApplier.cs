@@ -173,7 +173,8 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         AddSection("reloads while it runs", [.. submitted.Active.Except(submitted.Stopped)]);
         var renamed = RenameDetector.FindRenames(current.Cluster.Resources, next.Cluster.Resources);
         var renamedWithoutRestart =
-            current.Cluster.Resources.Where(each => renamed.ContainsKey(each.Id) && !RenameDetector.RequiresRestart(each));
+            current.Cluster.Resources
+                .Where(each => renamed.ContainsKey(each.Id) && !RenameDetector.RequiresRestart(each));
         string[] stopped = [.. submitted.Stopped.Except(renamedWithoutRestart.Select(each => each.Id))];
         string[] deleted = [.. stopped.Where(id => next.Cluster.FindResource(id) < 0 && !renamed.ContainsKey(id))];
 

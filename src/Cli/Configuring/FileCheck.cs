@@ -65,7 +65,8 @@ internal static class FileCheck
     {
         const int longestAuthor = 255;
         var packed = new ConfigurationChange(DateTimeOffset.UnixEpoch, new string('x', longestAuthor), bytes);
-        var objections = ChangeRules.CheckSize(file.Cluster, $"{packed}", ProtocolLevel.Newest, currentResourceCount: 0).ToList();
+        var objections =
+            ChangeRules.CheckSize(file.Cluster, $"{packed}", ProtocolLevel.Newest, currentResourceCount: 0).ToList();
         foreach (var each in objections)
             terminal.Error.WriteLine($"{path}: error: {each.Why}; 'ocf config apply' would refuse it, so shorten it");
         return objections.Count == 0;

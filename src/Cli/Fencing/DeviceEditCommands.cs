@@ -99,7 +99,8 @@ internal sealed class DeviceEditCommands(Terminal terminal)
         var agentParameters = (await bench.DescribeAsync(device)).Parameters;
         return from each in new FenceParameters(device).ForAgent
                let parameter = ParameterName.ForAgent(each.Key)
-               where agentParameters.Count > 0 && !agentParameters.Any(name => FenceParameters.IsSameName(name, parameter))
+               where agentParameters.Count > 0
+                   && !agentParameters.Any(name => FenceParameters.IsSameName(name, parameter))
                let hint = Spelling.Nearest(parameter, agentParameters) is { } name ? $"; did you mean '{name}'?" : ""
                select $"{device.Agent} has no parameter '{parameter}'{hint}";
     }

@@ -46,7 +46,8 @@ internal sealed class PowerCycle
     /// <exception cref="CommandFailure">
     /// The node cannot be fenced, or fencing it would cost a service or the quorum.
     /// </exception>
-    public static async Task<PowerCycle> PrepareAsync(DeviceTestContext context, string? id, string? node, TextWriter output)
+    public static async Task<PowerCycle> PrepareAsync(
+        DeviceTestContext context, string? id, string? node, TextWriter output)
     {
         if (id is null || node is null)
             throw new CommandFailure(ExitCode.Usage, "name the device, and with --node the node that it is to switch");

@@ -31,7 +31,8 @@ internal static class ExclusiveCommandRunner
     /// <returns>The exit code of the command.</returns>
     public static Task<int> RunAsync(
         IReadOnlyList<string> command, GuardTimeouts times, LockHold hold, CancellationToken stop) =>
-        RunAsync(command, times, new HeldResource($"the lock '{hold.Name}'", hold.Token, hold.LockConnection, hold.Lost), stop);
+        RunAsync(command, times,
+            new HeldResource($"the lock '{hold.Name}'", hold.Token, hold.LockConnection, hold.Lost), stop);
 
     /// <summary>Runs a command while the lead of an election is held.</summary>
     /// <param name="lease">
@@ -43,7 +44,8 @@ internal static class ExclusiveCommandRunner
     {
         var graceMs = Math.Min(LostGraceMs, (int?)lease?.TotalMilliseconds / 20 ?? LostGraceMs);
         return RunAsync(
-            command, times, new HeldResource("the lead", hold.Token, hold.LockConnection, hold.Lost, hold, graceMs), stop);
+            command, times, new HeldResource("the lead", hold.Token, hold.LockConnection, hold.Lost, hold, graceMs),
+            stop);
     }
 
     /// <summary>Runs a command while a permit or an entry is held.</summary>
@@ -89,7 +91,8 @@ internal static class ExclusiveCommandRunner
     /// loss of the hold, and the expiry of the lease.
     /// </summary>
     private static async Task<int> RunGuardedAsync(
-        IReadOnlyList<string> command, GuardTimeouts times, HeldResource held, CancellationToken leaving, CancellationToken stop)
+        IReadOnlyList<string> command, GuardTimeouts times, HeldResource held, CancellationToken leaving,
+        CancellationToken stop)
     {
         var wasInterrupted = false;
         GuardedCommand? started = null;

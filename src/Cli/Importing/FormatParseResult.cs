@@ -64,7 +64,8 @@ internal readonly partial record struct FormatParseResult(bool IsParsed, int Res
         return new(!hasTextOutside, ResourceCount: 0);
     }
 
-    public static FormatParseResult ParseAsSbd(string text) => new(text.Split('\n').All(SbdLine().IsMatch), ResourceCount: 0);
+    public static FormatParseResult ParseAsSbd(string text) =>
+        new(text.Split('\n').All(SbdLine().IsMatch), ResourceCount: 0);
 
     public static FormatParseResult ParseAsBooth(string text)
     {

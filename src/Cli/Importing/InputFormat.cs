@@ -5,8 +5,8 @@ namespace Ocf.Cli;
 
 /// <summary>
 /// Detects the format of a file. Patterns select the candidate formats. If there are several, each one's parser tries
-/// the text, and the best <see cref="FormatParseResult"/> wins. If none parses, the likeliest format is chosen, so that its
-/// reader reports the error with its position.
+/// the text, and the best <see cref="FormatParseResult"/> wins. If none parses, the likeliest format is chosen, so that
+/// its reader reports the error with its position.
 /// </summary>
 internal static partial class InputFormat
 {
@@ -81,7 +81,8 @@ internal static partial class InputFormat
         if (BoothKey().IsMatch(withoutPrompts))
             yield return new(InputKind.Booth, () => FormatParseResult.ParseAsBooth(withoutPrompts));
         if (!isPcsScript && PcsScript.Recognizes(script, includeCommented: true))
-            yield return new(InputKind.PcsScript, () => FormatParseResult.ParseAsPcsScript(text), TreatsHashAsPrompt: true);
+            yield return new(
+                InputKind.PcsScript, () => FormatParseResult.ParseAsPcsScript(text), TreatsHashAsPrompt: true);
         if (!isWholeOutput && PcsConfig.IsPartialOutput(withoutPrompts))
             yield return new(InputKind.PcsConfig, () => FormatParseResult.ParseAsPcsConfig(text));
     }

@@ -19,7 +19,8 @@ internal static class SemaphoreCommand
         });
         var program = ExclusiveCommandRunner.Argument("What to run with the permit, after '--'");
         var guard = new GuardOptions();
-        var limit = NumberOption.CreateOptional("--limit", "N", "How many may run at a time", max: HoldPermit.MaxQueueLength);
+        var limit =
+            NumberOption.CreateOptional("--limit", "N", "How many may run at a time", max: HoldPermit.MaxQueueLength);
         limit.Required = true;
         var wait = NumberOption.CreateOptional(
             "--wait", "SECONDS", "Give up after so many seconds", min: 0, (int)TakeLock.MaxPatience.TotalSeconds);

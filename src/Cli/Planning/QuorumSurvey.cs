@@ -19,7 +19,8 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
     {
         get
         {
-            var zones = ZoneTree.GetZonePaths(cluster.Nodes).Where(zone => NodesIn(zone) != cluster.MemberNodes).ToList();
+            var zones =
+                ZoneTree.GetZonePaths(cluster.Nodes).Where(zone => NodesIn(zone) != cluster.MemberNodes).ToList();
             // Every zone is within itself, so an outermost zone is within exactly one zone.
             var outermost = zones.Where(zone => zones.Count(outer => ZoneTree.IsWithin(zone, outer)) == 1);
             return [.. outermost.Select(zone => (zone, NodesIn(zone)))];
@@ -79,14 +80,16 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
     }
 
     /// <summary>Whether the remaining members keep quorum when these nodes are lost.</summary>
-    public bool SurvivesLossOf(NodeSet lost) => default(QuorumForecast).WouldHaveQuorum(cluster, cluster.MemberNodes - lost);
+    public bool SurvivesLossOf(NodeSet lost) =>
+        default(QuorumForecast).WouldHaveQuorum(cluster, cluster.MemberNodes - lost);
 
     /// <summary>
     /// Returns the problems of the quorum rules, each with the key in the cluster file at which it is reported.
     /// </summary>
     public IEnumerable<(string Key, string Kind, string Problem, string Remedy)> FindProblems()
     {
-        var sizeText = Sites.Count > 0 ? $"{Sites.Count} sites" : $"{_electorate.CountVotes(cluster.MemberNodes)} votes";
+        var sizeText =
+            Sites.Count > 0 ? $"{Sites.Count} sites" : $"{_electorate.CountVotes(cluster.MemberNodes)} votes";
         var firstCriticalVoter =
             Sites.Where(site => !SurvivesLossOf(site.Nodes)).Select(site => $"the site {site.Name}")
                 .Concat(CriticalNodes).FirstOrDefault();

@@ -104,7 +104,8 @@ internal static class TransitionCommand
     }
 
     /// <summary>Returns the state of the running cluster, and a function that fetches its configuration.</summary>
-    private static (SchedulerInput, Func<HypotheticalCluster>) ReadFromNode(string? socket, long time, Terminal terminal)
+    private static (SchedulerInput, Func<HypotheticalCluster>) ReadFromNode(
+        string? socket, long time, Terminal terminal)
     {
         // The node describes itself in CIB format, but the plan must follow Ocf's behaviour and not Pacemaker's.
         var input = ReadCib([(RunningClusterLabel, FetchCib())], time, terminal) with { IsOfPacemaker = false };

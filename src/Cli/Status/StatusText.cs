@@ -65,7 +65,8 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
             .Select(each => each.Finding.Subject).ToHashSet();
         var findings = verdict.Findings.Where(each => !each.IsReported)
             .Where(each =>
-                isFull || !(each.Finding.IsOfKind(ResourceHealthEvaluator.Failed) && downResources.Contains(each.Finding.Subject)))
+                isFull || !(each.Finding.IsOfKind(ResourceHealthEvaluator.Failed)
+                    && downResources.Contains(each.Finding.Subject)))
             .Select(each => each.Text).Distinct().ToList();
         writer.WriteLine($"Health: {verdict.Level.ToLowerName()}");
         foreach (var finding in findings.Take(MaxListed)) WriteItem(finding);
@@ -161,7 +162,9 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
         foreach (var copy in database.Copies)
         {
             var role = copy.Role == CopyRole.None ? "" : $"{copy.Role.ToDisplayName()}, ";
-            var position = copy.Timeline == 0 ? "" : $", timeline {copy.Timeline} at {DatabaseCopyFormatter.FormatLsn(copy.Position)}";
+            var position = copy.Timeline == 0
+                ? ""
+                : $", timeline {copy.Timeline} at {DatabaseCopyFormatter.FormatLsn(copy.Position)}";
             var lag = copy.Lag is { } bytes ? $", lag {DatabaseCopyFormatter.FormatSize(bytes)}" : "";
             WriteItem($"{copy.Node}: {role}{copy.Activity}{position}{lag}");
             if (copy.Fault != "") WriteDetail(copy.Fault.ReplaceLineEndings(" "));
@@ -244,8 +247,9 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
         if (status.Details.Devices.Count == 0) return;
         writer.WriteLine();
         WriteTitle("Fence Devices");
-        var devicesWithWarning = status.ToSnapshot().Findings.Where(each => each.IsOfKind(DeviceHealthTable.UnreliableDeviceFinding))
-            .Select(each => each.Subject).ToHashSet();
+        var devicesWithWarning =
+            status.ToSnapshot().Findings.Where(each => each.IsOfKind(DeviceHealthTable.UnreliableDeviceFinding))
+                .Select(each => each.Subject).ToHashSet();
         foreach (var device in status.Details.Devices)
             WriteItem(Format(
                 devicesWithWarning.Contains(device.Id) ? device with { Problem = "failing (see WARNINGS)" } : device));

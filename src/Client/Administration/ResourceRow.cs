@@ -32,7 +32,8 @@ internal sealed class ResourceRow(ClusterStatus status, ResourceSummary resource
     public bool IsManaged => resource.IsManaged && !status.Nodes.Any(node => node.IsInMaintenance && node.Name == Node);
 
     private bool IsKnownStopped =>
-        ResourceHealthEvaluator.AreReportsComplete(status.Nodes) && resource.Instances.All(each => each.State == ResourceState.Stopped);
+        ResourceHealthEvaluator.AreReportsComplete(status.Nodes)
+            && resource.Instances.All(each => each.State == ResourceState.Stopped);
 
     /// <summary>Returns a row for each active instance, and one for each resource that has none.</summary>
     public static IReadOnlyList<ResourceRow> ListRows(ClusterStatus status)

@@ -64,7 +64,8 @@ internal sealed class ConstraintsReader(
     public void ReportConflicts(ClusterConfiguration cluster)
     {
         if (values.Diagnostics.HasErrors || ConstraintConflict.FindAll(cluster) is not { Count: > 0 } conflicts) return;
-        var names = _orders.Select(ConstraintConflict.Describe).Concat(_colocations.Select(ConstraintConflict.Describe));
+        var names =
+            _orders.Select(ConstraintConflict.Describe).Concat(_colocations.Select(ConstraintConflict.Describe));
         var places =
             names.Zip(_orderPlaces.Concat(_colocationPlaces)).ToLookup(each => each.First, each => each.Second);
         foreach (var each in conflicts.Take(Diagnostics.MaxReported))

@@ -14,7 +14,8 @@ internal static class OptionText
     {
         foreach (var option in table.Options)
             if (mapping?.Get(option.Name) is { } node)
-                owner = option.WithValue(owner, Read(values, node, $"'{option.Name}'", option.Type, option.GetValue(owner)));
+                owner = option.WithValue(
+                    owner, Read(values, node, $"'{option.Name}'", option.Type, option.GetValue(owner)));
         return owner;
     }
 

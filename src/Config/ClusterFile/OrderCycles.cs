@@ -17,7 +17,8 @@ internal static class OrderCycles
             from first in order.Firsts
             select new ConstraintEdge(first, order.Then));
         return orders.FindIndex(
-            order => IsMandatoryStartOrder(order) && order.Firsts.Any(first => graph.AreStronglyConnected(first, order.Then)));
+            order => IsMandatoryStartOrder(order)
+                && order.Firsts.Any(first => graph.AreStronglyConnected(first, order.Then)));
     }
 
     private static bool IsMandatoryStartOrder(OrderConstraint order) =>

@@ -40,7 +40,8 @@ internal abstract class NumberNode : ConditionNode
     public abstract int? Value(in Scope scope);
 
     /// <summary>The range of the value, which may decide a comparison where the value itself is unknown.</summary>
-    public virtual CountBounds? Bounds(in Scope scope) => Value(scope) is { } value ? CountBounds.FromCount(value) : null;
+    public virtual CountBounds? Bounds(in Scope scope) =>
+        Value(scope) is { } value ? CountBounds.FromCount(value) : null;
 }
 
 /// <summary>An expression whose value is a set of cluster nodes.</summary>

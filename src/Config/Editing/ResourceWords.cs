@@ -11,7 +11,8 @@ internal sealed class ResourceWords(YamlMapping resource)
 {
     /// <summary>The actions that may follow <c>op</c>: all that a timeout option applies to.</summary>
     private static readonly string[] Actions =
-        [.. ResourceOptions.Operations.Options.SelectMany(option => (option.Type as DurationType)?.TimeoutActions ?? [])];
+        [.. ResourceOptions.Operations.Options
+            .SelectMany(option => (option.Type as DurationType)?.TimeoutActions ?? [])];
 
     /// <summary>The section to which the next words belong.</summary>
     private string _section = "params";

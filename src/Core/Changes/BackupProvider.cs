@@ -29,8 +29,10 @@ internal sealed class BackupProvider(ChangeContext context)
         {
             var (snapshot, entries) = request.Host.Stack.Of<ReplicatedState>().Log;
             var date = request.Host.Date;
-            var head = new BackupHead(date, context.EstimateEpochAt(date), context.Revision, view.LastSeen, snapshot.Head);
-            var snapshotParts = SplitIntoBatches(snapshot.Chunks, SizeOf).Select(batch => new BackupPart(head, batch, Entries: []));
+            var head =
+                new BackupHead(date, context.EstimateEpochAt(date), context.Revision, view.LastSeen, snapshot.Head);
+            var snapshotParts =
+                SplitIntoBatches(snapshot.Chunks, SizeOf).Select(batch => new BackupPart(head, batch, Entries: []));
             var logParts = SplitIntoBatches(entries, SizeOf).Select(batch => new BackupPart(head, Pieces: [], batch));
             _remainingParts = new(snapshotParts.Concat(logParts));
         }

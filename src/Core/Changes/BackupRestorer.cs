@@ -60,7 +60,8 @@ internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long date
         var generationNumber = new ViewId(FirstEpoch, Founder: default).Packed;
         var role = cluster.MemberNodes.Contains(node) ? GenerationRole.Founder : GenerationRole.Joiner;
         var incarnation = _head.Incarnations.ElementAtOrDefault(node.Index) + 1;
-        yield return StoreOwnership.CreateBootRecord(lastBoot: null, incarnation, FeatureLevel.Generations, node, cluster);
+        yield return StoreOwnership.CreateBootRecord(
+            lastBoot: null, incarnation, FeatureLevel.Generations, node, cluster);
         yield return new GenerationRecord(
             new ClusterGeneration(generationNumber, Parent: 0, cluster.MemberNodes, NodeSet.Empty, role));
         if (role == GenerationRole.Joiner) yield break;

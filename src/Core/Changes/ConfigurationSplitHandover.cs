@@ -35,7 +35,8 @@ internal sealed class ConfigurationSplitHandover(ChangeContext context, Revision
         var isSelfLagging = lagging.Contains(context.Self);
         // The other nodes will use the previous addresses only for a moment longer.
         var losesContact = isSelfLagging && follower.ChangesAddresses;
-        var otherSide = FindNodesWithOtherSettings(isSelfLagging ? context.PresentNodes - lagging : context.PresentNodes & lagging, losesContact);
+        var otherSide = FindNodesWithOtherSettings(
+            isSelfLagging ? context.PresentNodes - lagging : context.PresentNodes & lagging, losesContact);
         var isSplit = !otherSide.IsEmpty && context is { IsQuorate: true, Level: >= FeatureLevel.MemberTrials };
         if (isSplit) _splitSince ??= now;
         else _splitSince = null;
@@ -43,10 +44,12 @@ internal sealed class ConfigurationSplitHandover(ChangeContext context, Revision
         effects.Raise(new DifferencesExpected());
         if (_isLeaving || (now - since < GracePeriod && !losesContact)) return;
         // If either side could keep quorum, as in a pair, the side with the newer revision stays.
-        if (!WouldHaveQuorum(otherSide) || (!isSelfLagging && WouldHaveQuorum(context.PresentNodes - otherSide))) return;
+        if (!WouldHaveQuorum(otherSide) || (!isSelfLagging && WouldHaveQuorum(context.PresentNodes - otherSide)))
+            return;
         _isLeaving = true;
         effects.Raise(new RevisionProgress(
-            $"{(isSelfLagging ? "this node" : "a quorum")} cannot run change {follower.NewestRevision} of the configuration, so this "
+            $"{(isSelfLagging ? "this node" : "a quorum")} cannot run change {follower.NewestRevision} of the "
+            + $"configuration, so this "
             + "node stops its resources and leaves", IsError: true));
         // Do not restart a node that may start alone, because it would fence the others.
         effects.Raise(new LeaveAloneRequired(Restarts: !Authority.MayStartAlone(cluster)));
@@ -62,10 +65,13 @@ internal sealed class ConfigurationSplitHandover(ChangeContext context, Revision
         var reachable = nodes & connectivity.Hears;
         var ownConfiguration = context.Configuration;
         return inAnySetting
-            ? reachable.Where(node => connectivity.Said[node.Index].Configuration != SettingList.Of(ownConfiguration).Hash)
+            ? reachable.Where(
+                node => connectivity.Said[node.Index].Configuration != SettingList.Of(ownConfiguration).Hash)
             : connectivity.FindDifferingPeers(reachable, ownConfiguration);
     }
 
-    private bool WouldHaveQuorum(NodeSet nodes) => (nodes & context.Configuration.MemberNodes) is { IsEmpty: false } members
-        && new QuorumForecast(context.Quorum, MembersReachingWitness: null).WouldHaveQuorum(context.Configuration, members);
+    private bool WouldHaveQuorum(NodeSet nodes) =>
+        (nodes & context.Configuration.MemberNodes) is { IsEmpty: false } members
+        && new QuorumForecast(context.Quorum, MembersReachingWitness: null)
+            .WouldHaveQuorum(context.Configuration, members);
 }

@@ -50,7 +50,8 @@ internal sealed class EvidenceWriter(ChangeContext context)
         if (_pendingWrite is not var (call, revision) || call.Id != reply.Id) return;
         var error = reply.Error[..Math.Min(reply.Error.Length, MaxErrorLength)];
         Finding? failure = null;
-        if (error != "") failure = call.DropsRevision ? ForeignRevisionFinding.Of($"{revision}", error) : UnwrittenFinding.Of(error);
+        if (error != "")
+            failure = call.DropsRevision ? ForeignRevisionFinding.Of($"{revision}", error) : UnwrittenFinding.Of(error);
         if (failure != Failure)
             effects.Raise(failure is null
                 ? new RevisionProgress("this node has now written the cluster's id beside the cluster file")

@@ -79,7 +79,8 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
         var cluster = context.Configuration;
         var isFileCallHung = _fileCall.Id != 0 && now - _fileCall.Since > cluster.Timing.Token + CallTimeout;
         var ownReport = new RevisionFailed(
-            follower.NewestRevision, isFileCallHung ? "the access to its cluster file or key hangs" : follower.FailureReason ?? "");
+            follower.NewestRevision,
+            isFileCallHung ? "the access to its cluster file or key hangs" : follower.FailureReason ?? "");
         var peersSupportReports = context.Level >= FeatureLevel.MemberTrials;
         if (peersSupportReports && (ownReport.Why != "" || Nodes.Contains(context.Self)))
             effects.Send(cluster.AllNodes - context.Self, ownReport);

@@ -34,6 +34,7 @@ public sealed partial record PreviewChange(
             where index < 0 || !each.HasSameDefinition(next.Resources[index])
             select each.Id;
         var attributes = Host.Stack.Of<IAttributes>().All;
-        return BuildAnswer(Manager.Foresee(next, attributes, Host.Date, [.. outdated.Except(Reloadable)]), cluster, next);
+        return BuildAnswer(
+            Manager.Foresee(next, attributes, Host.Date, [.. outdated.Except(Reloadable)]), cluster, next);
     }
 }

@@ -67,7 +67,8 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
     /// </summary>
     public void Advance(Effects effects)
     {
-        if (_request is not { } request || follower is not { IsIdleOrAwaitingRemoval: true, RunningFile.Cluster: var running }) return;
+        if (_request is not { } request
+            || follower is not { IsIdleOrAwaitingRemoval: true, RunningFile.Cluster: var running }) return;
         // Unless the request is a dry run, which names no lost nodes, wait until its file is parsed.
         if (!request.Lost.IsEmpty && _parsedFile is null) return;
         _request = null;
@@ -86,7 +87,8 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
     }
 
     /// <inheritdoc cref="IRecoveryCheck.AcceptingNodes"/>
-    public NodeSet AcceptingNodes => (context.View?.Nodes ?? NodeSet.Empty).Where(node => CreatePlanFor(node).Refusal == "");
+    public NodeSet AcceptingNodes =>
+        (context.View?.Nodes ?? NodeSet.Empty).Where(node => CreatePlanFor(node).Refusal == "");
 
     private void OnRequest(RecoverCluster request, Effects effects)
     {
@@ -107,8 +109,9 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
         if (context.View is not { } view) return new("this node has just started; try again in a moment");
         if (view.Nodes.Contains(cluster.MemberNodes)) return new("no member is absent");
         if ((context.Rivals.Serving & cluster.AllNodes) is { IsEmpty: false } serving)
-            return new($"the cluster runs on {FormatNames(serving)} with another history, so nothing is lost; if this node "
-                + "has the right data, switch that side off first");
+            return new(
+                $"the cluster runs on {FormatNames(serving)} with another history, so nothing is lost; if this node "
+                    + "has the right data, switch that side off first");
         if (context.IsQuorate && (context.IsStateCurrent || view.Level < FeatureLevel.ReplicatedState))
             return new("this partition has quorum and needs no recovery; for a lost node see 'ocf fence confirm'");
         if (!_supportsGenerations || (view.Level < FeatureLevel.Generations && view.Members.Count > 1))
@@ -148,7 +151,8 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
         Invariant.That(generationNumber > parent);
         effects.Raise(new RevisionProgress(
             $"{file.By} recovers the cluster without {FormatNames(plan.Lost)}, as change {plan.Revision}"));
-        _nextGeneration = new ClusterGeneration(generationNumber, parent, plan.Survivors, plan.Lost, GenerationRole.Founder);
+        _nextGeneration =
+            new ClusterGeneration(generationNumber, parent, plan.Survivors, plan.Lost, GenerationRole.Founder);
         if (context.Level >= FeatureLevel.Ancestry)
             _nextGeneration = _nextGeneration with
             {
@@ -157,7 +161,8 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
                 Date = request.Host.Date,
             };
         effects.Write(new GenerationRecord(_nextGeneration));
-        var nextConfiguration = file.Cluster with { Agreed = new AgreedText(plan.Revision, file.Text) { IsNew = true } };
+        var nextConfiguration =
+            file.Cluster with { Agreed = new AgreedText(plan.Revision, file.Text) { IsNew = true } };
         effects.Ask(new InstallRevision(context.NextId(), file, nextConfiguration, IsLive: false));
     }
 

@@ -16,8 +16,9 @@ namespace Ocf.Changes;
 /// <remarks>
 /// This folder changes and recovers the configuration of a cluster. <c>Reconfiguration</c> serves ordinary changes with
 /// the classes of the subfolders, and <c>LaggingNodeTracker</c> tracks the nodes that cannot apply one.
-/// <see cref="QuorumRecovery"/> starts a new generation after quorum is lost, and <see cref="HistorySelector"/> decides which
-/// history a node follows. <c>BackupProvider</c> makes backups, and <see cref="BackupRestorer"/> builds a store from one.
+/// <see cref="QuorumRecovery"/> starts a new generation after quorum is lost, and <see cref="HistorySelector"/> decides
+/// which history a node follows. <c>BackupProvider</c> makes backups, and <see cref="BackupRestorer"/> builds a store
+/// from one.
 /// </remarks>
 internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, IRecoveryCheck
 {
@@ -70,7 +71,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
         _startHold = new ResourceStartHold(context, _follower, _stages);
         _unknownPeers = new StrangerAdmission(context, _stages, _removalGuard);
         _changeQueue = new ChangeQueue(context, _follower, _stages);
-        _procedureDriver = new ProcedureDriver(new ProcedureDependencies(context, _follower, _changeQueue, _keyRelay, _tombstones));
+        _procedureDriver =
+            new ProcedureDriver(new ProcedureDependencies(context, _follower, _changeQueue, _keyRelay, _tombstones));
         _procedureRequests = new ProcedureRequestHandler(context, _procedureDriver);
         _cancellationRequests = new CancellationRequestHandler(context, _follower, _procedureDriver);
     }
@@ -81,53 +83,60 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     public IEnumerable<Finding> Findings => _lagTracker.Findings
         .Prepend(_historySelector.EvidenceWriteFailure)
         .Append(_procedureDriver.StallWarning)
-        .Append(_fileComparison is null ? null : FileDrift.CreateFinding(_fileComparison, _context.Configuration.Agreed))
+        .Append(
+            _fileComparison is null ? null : FileDrift.CreateFinding(_fileComparison, _context.Configuration.Agreed))
         .OfType<Finding>()
         .Concat(_startHold.Findings);
 
-    public IEnumerable<Finding> Notices => _tombstones.Notices.Prepend(_procedureDriver.ProgressNotice).OfType<Finding>();
+    public IEnumerable<Finding> Notices =>
+        _tombstones.Notices.Prepend(_procedureDriver.ProgressNotice).OfType<Finding>();
 
-    private bool HasPendingWork => _changeQueue.Count + _procedureRequests.Count + _cancellationRequests.Count > 0 || _procedureDriver.IsActive;
+    private bool HasPendingWork =>
+        _changeQueue.Count + _procedureRequests.Count + _cancellationRequests.Count > 0 || _procedureDriver.IsActive;
 
-    public static ComponentKind CreateKind(RestartSettingsFinder findRestartSettings) => new("reconfiguration", "revisions", Family: 40)
-    {
-        RunsOnRemoteNodes = true,
-        Create = node => new Reconfiguration(new ChangeContext(node, findRestartSettings)),
-        Messages =
-        [
-            RunKeyStep.Wire, KeyStepEnded.Wire, KeyStepWanted.Wire, KeyStepDone.Wire,
-            ChangeConfiguration.Wire, ChangeDecided.Wire, GetConfiguration.Wire, ConfigurationTold.Wire,
-            PreviewChange.Wire, RemovalProofWanted.Wire, RemovalProof.Wire, NodeRemoved.Wire, RecoverCluster.Wire,
-            RecoveryPlan.Wire, GenerationStored.Wire, GetBackup.Wire, BackupTold.Wire, TrialPart.Wire,
-            TrialPartWanted.Wire, TrialResult.Wire, RevisionFailed.Wire, StageReport.Wire, LearnerReport.Wire,
-            StageWanted.Wire, StageStored.Wire, RunProcedure.Wire, RemovedNodeActive.Wire, AddedAgain.Wire,
-            GetNodeNumber.Wire, NodeNumberTold.Wire, ClearTombstone.Wire, CancelProcedure.Wire,
-        ],
-        Records = [RemovalRecord.Wire, GenerationRecord.Wire, YieldRecord.Wire, StageRecord.Wire],
-        Hears =
-        [
-            typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(QuorumDecided), typeof(FencingChanged),
-            typeof(ComponentCommandDone), typeof(JoinersPromised), typeof(NewerGenerationSeen), typeof(StateCurrent),
-            typeof(ElectorateEstablished), typeof(DefinitionsStored), typeof(ClusterIdentified), typeof(RivalsChanged),
-            typeof(RivalsGone), typeof(PeerDiffers), typeof(DecisionsLogged), typeof(ConnectivityChanged),
-            typeof(FileCompared), typeof(ClusterEntriesChanged), typeof(OutsiderHeard), typeof(LeaveBegun),
-            typeof(RemovalLeaveEnded), typeof(RemovalForeseen), typeof(StoodDownIdle), typeof(CallEnded),
-        ],
-        Raises =
-        [
-            typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced), typeof(LeaveRequired),
-            typeof(LeaveAloneRequired), typeof(LaggingNodesChanged), typeof(DifferencesExpected),
-            typeof(DevicesCorrected), typeof(RemovalConsidered), typeof(RemovalLeaveWanted), typeof(NodesDraining),
-            typeof(StartsHeld), typeof(StrangerTrusted), typeof(RemovedNodesLost),
-        ],
-        Tells = [typeof(RevisionProgress), typeof(GenerationEnded), typeof(StageChanged)],
-        Commands =
-        [
-            typeof(ChangeConfiguration), typeof(GetConfiguration), typeof(PreviewChange), typeof(RecoverCluster),
-            typeof(GetBackup), typeof(RunKeyStep), typeof(FileCompared), typeof(RunProcedure), typeof(OutsiderHeard),
-            typeof(GetNodeNumber), typeof(ClearTombstone), typeof(CancelProcedure), typeof(CallEnded),
-        ],
-    };
+    public static ComponentKind CreateKind(RestartSettingsFinder findRestartSettings) =>
+        new("reconfiguration", "revisions", Family: 40)
+        {
+            RunsOnRemoteNodes = true,
+            Create = node => new Reconfiguration(new ChangeContext(node, findRestartSettings)),
+            Messages =
+            [
+                RunKeyStep.Wire, KeyStepEnded.Wire, KeyStepWanted.Wire, KeyStepDone.Wire,
+                ChangeConfiguration.Wire, ChangeDecided.Wire, GetConfiguration.Wire, ConfigurationTold.Wire,
+                PreviewChange.Wire, RemovalProofWanted.Wire, RemovalProof.Wire, NodeRemoved.Wire, RecoverCluster.Wire,
+                RecoveryPlan.Wire, GenerationStored.Wire, GetBackup.Wire, BackupTold.Wire, TrialPart.Wire,
+                TrialPartWanted.Wire, TrialResult.Wire, RevisionFailed.Wire, StageReport.Wire, LearnerReport.Wire,
+                StageWanted.Wire, StageStored.Wire, RunProcedure.Wire, RemovedNodeActive.Wire, AddedAgain.Wire,
+                GetNodeNumber.Wire, NodeNumberTold.Wire, ClearTombstone.Wire, CancelProcedure.Wire,
+            ],
+            Records = [RemovalRecord.Wire, GenerationRecord.Wire, YieldRecord.Wire, StageRecord.Wire],
+            Hears =
+            [
+                typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(QuorumDecided), typeof(FencingChanged),
+                typeof(ComponentCommandDone), typeof(JoinersPromised), typeof(NewerGenerationSeen),
+                typeof(StateCurrent),
+                typeof(ElectorateEstablished), typeof(DefinitionsStored), typeof(ClusterIdentified),
+                typeof(RivalsChanged),
+                typeof(RivalsGone), typeof(PeerDiffers), typeof(DecisionsLogged), typeof(ConnectivityChanged),
+                typeof(FileCompared), typeof(ClusterEntriesChanged), typeof(OutsiderHeard), typeof(LeaveBegun),
+                typeof(RemovalLeaveEnded), typeof(RemovalForeseen), typeof(StoodDownIdle), typeof(CallEnded),
+            ],
+            Raises =
+            [
+                typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced), typeof(LeaveRequired),
+                typeof(LeaveAloneRequired), typeof(LaggingNodesChanged), typeof(DifferencesExpected),
+                typeof(DevicesCorrected), typeof(RemovalConsidered), typeof(RemovalLeaveWanted), typeof(NodesDraining),
+                typeof(StartsHeld), typeof(StrangerTrusted), typeof(RemovedNodesLost),
+            ],
+            Tells = [typeof(RevisionProgress), typeof(GenerationEnded), typeof(StageChanged)],
+            Commands =
+            [
+                typeof(ChangeConfiguration), typeof(GetConfiguration), typeof(PreviewChange), typeof(RecoverCluster),
+                typeof(GetBackup), typeof(RunKeyStep), typeof(FileCompared), typeof(RunProcedure),
+                typeof(OutsiderHeard),
+                typeof(GetNodeNumber), typeof(ClearTombstone), typeof(CancelProcedure), typeof(CallEnded),
+            ],
+        };
 
     NodeSet IRecoveryCheck.AcceptingNodes => _recovery.AcceptingNodes;
 
@@ -150,7 +159,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
         _procedureRequests.Step(input, effects);
         _cancellationRequests.Step(input, effects);
         _stages.NodeBeingRemoved = _procedureDriver.NodeBeingRemoved;
-        _ownStage.IsBeingRemoved = _procedureDriver.NodeBeingRemoved == _context.Self && _context.PresentNodes.Count > 1;
+        _ownStage.IsBeingRemoved =
+            _procedureDriver.NodeBeingRemoved == _context.Self && _context.PresentNodes.Count > 1;
         _stages.Step(input, effects);
         _ownStage.Step(input, effects);
         _tombstones.Step(input, effects);
@@ -206,7 +216,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
                 _removalGuard.Step(input, effects);
                 break;
             case GetConfiguration read:
-                _pendingReads.Add((_pendingReads.Count < MaxQueuedRequests ? TrySetTimer(read.Timeout, effects) : null, read));
+                _pendingReads.Add(
+                    (_pendingReads.Count < MaxQueuedRequests ? TrySetTimer(read.Timeout, effects) : null, read));
                 break;
             case PreviewChange preview:
                 OnPreview(preview, effects);
@@ -273,7 +284,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
 
     private void Advance(Instant now, Effects effects)
     {
-        var needsFile = HasPendingWork || _pendingReads.Count > 0 || _recovery.HasPendingRequest || _tombstones.NeedsFile;
+        var needsFile =
+            HasPendingWork || _pendingReads.Count > 0 || _recovery.HasPendingRequest || _tombstones.NeedsFile;
         _follower.Advance(needsFile, effects);
         _removalGuard.ReportLostNodes(now, _follower.IsAwaitingRemoval, effects);
         _changeQueue.Advance(effects);
@@ -308,7 +320,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     {
         if (_pendingPreviews.Count >= MaxQueuedRequests)
         {
-            effects.Answer(preview.Call, Previewed.CreateRefusal($"{MaxQueuedRequests} previews wait at this node; try again")[0]);
+            effects.Answer(
+                preview.Call, Previewed.CreateRefusal($"{MaxQueuedRequests} previews wait at this node; try again")[0]);
             return;
         }
 
@@ -344,7 +357,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
             var isBehind = requestedRevision > runningNumber;
             // An incarnation that could not start with a revision has that revision's number and no text, and runs the
             // previous file.
-            var hasFailed = isBehind ? _follower.HasFailedToApply(requestedRevision) : requestedRevision > 0 && text == "";
+            var hasFailed =
+                isBehind ? _follower.HasFailedToApply(requestedRevision) : requestedRevision > 0 && text == "";
             var isSettled = _follower.IsIdleOrAwaitingRemoval && (!isBehind || hasFailed);
             if (read.Timer is not null && !isSettled) continue;
             var obstacle = "";

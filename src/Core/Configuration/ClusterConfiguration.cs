@@ -11,8 +11,8 @@ namespace Ocf.Configuration;
 /// <remarks>
 /// This folder holds the configuration of a cluster and the rules that follow from it alone.
 /// <c>ClusterConfiguration</c> combines parts such as <c>ClusterProperties</c>, <c>FencingDevice</c> and <c>Votes</c>,
-/// and <c>SettingList</c> lets two nodes compare theirs. <c>OrderConflictFinder</c> and <c>ColocationConflictFinder</c> find
-/// contradictory constraints. <c>PairRules</c> has the consequences of <c>two-node</c>.
+/// and <c>SettingList</c> lets two nodes compare theirs. <c>OrderConflictFinder</c> and <c>ColocationConflictFinder</c>
+/// find contradictory constraints. <c>PairRules</c> has the consequences of <c>two-node</c>.
 /// </remarks>
 /// <param name="Nodes">
 /// The nodes, indexed by number. A node keeps its number for as long as anything remembers it, and a number that is not
@@ -205,11 +205,13 @@ public sealed record ClusterConfiguration(
         if (!level.Devices.Any(device => device.IsWatchdog)) return null;
         if (FindWatchdog(level.Target) is not { } ownWatchdog) return null;
         if (level.Devices.Any(device => device.Id == ownWatchdog.Id)) return null;
-        return $"{NameOf(level.Target)} resets itself only by '{ownWatchdog.Id}'; give each node one watchdog or poison pill";
+        return $"{NameOf(level.Target)} resets itself only by '{ownWatchdog.Id}'; give each node one watchdog "
+            + $"or poison pill";
     }
 
     /// <summary>Returns the arbitrated ticket with that id, or null for a manual ticket.</summary>
-    internal ArbitratedTicket? FindArbitratedTicket(string id) => ArbitratedTickets.FirstOrDefault(each => each.Id == id);
+    internal ArbitratedTicket? FindArbitratedTicket(string id) =>
+        ArbitratedTickets.FirstOrDefault(each => each.Id == id);
 
     /// <summary>
     /// The watchdog or poison pill by which the node resets itself: the first one in its levels. A disarmed one counts

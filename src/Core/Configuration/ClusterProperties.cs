@@ -53,7 +53,8 @@ public sealed record ClusterProperties(
     internal bool IsFencingDisarmed { get; init; }
 
     /// <summary>The command that ends <see cref="MaintenanceMode"/>, or the first one if two are needed.</summary>
-    internal string EndMaintenanceCommand => IsFencingDisarmed ? "ocf fence arm" : "ocf property set maintenance-mode=false";
+    internal string EndMaintenanceCommand =>
+        IsFencingDisarmed ? "ocf fence arm" : "ocf property set maintenance-mode=false";
 
     /// <summary>Further environment variables of resource agents and fence agents, such as a proxy.</summary>
     internal IReadOnlyList<KeyValuePair<string, string>> AgentEnvironment { get; init; } = [];

@@ -30,7 +30,8 @@ internal sealed class ColocationConflictFinder(
             foreach (var (id, role) in new[] { (each.Dependent, each.DependentRole), (each.Primary, each.PrimaryRole) })
             {
                 if (role != Role.Unpromoted || groupsById.GetValueOrDefault(id) is not { Instance: null }) continue;
-                var separation = new ConstraintEdge(GetVertexName(id, role), GetVertexName(id, Role.Promoted), CreateEdge(each).Cause);
+                var separation = new ConstraintEdge(
+                    GetVertexName(id, role), GetVertexName(id, Role.Promoted), CreateEdge(each).Cause);
                 if (Find(separation, NodeNameAttribute) is { } roleConflict) yield return roleConflict;
             }
         }
@@ -40,7 +41,8 @@ internal sealed class ColocationConflictFinder(
     /// Whether the colocation forces both resources to share the attribute's value. Resources on one node share every
     /// attribute.
     /// </summary>
-    private static bool ForcesTogether(ColocationConstraint colocation, string attribute) => colocation.Score >= Score.Infinity
+    private static bool ForcesTogether(ColocationConstraint colocation, string attribute) =>
+        colocation.Score >= Score.Infinity
         && (colocation.NodeAttribute is null or NodeNameAttribute || colocation.NodeAttribute == attribute);
 
     /// <summary>
@@ -66,7 +68,8 @@ internal sealed class ColocationConflictFinder(
             ? [$"the group '{source}'"]
             : graph.GetCausesOnPath(source, separation.From).Concat(graph.GetCausesOnPath(source, separation.To));
         return new(separation.Cause, isCertain, () =>
-            $"{separation.Cause} contradicts {ConstraintConflict.FormatCauses(causes, separation.Cause)}: resources would have to run "
+            $"{separation.Cause} contradicts {ConstraintConflict.FormatCauses(causes, separation.Cause)}: resources "
+            + $"would have to run "
             + $"both together and apart, so {(isCertain ? "one of them could never" : "they could not all")} run; "
             + "remove one colocation, or give it a finite score");
     }
@@ -90,7 +93,8 @@ internal sealed class ColocationConflictFinder(
     }
 
     private ConstraintEdge CreateEdge(ColocationConstraint colocation) => new(
-        GetVertexName(colocation.Dependent, colocation.DependentRole), GetVertexName(colocation.Primary, colocation.PrimaryRole),
+        GetVertexName(colocation.Dependent, colocation.DependentRole),
+        GetVertexName(colocation.Primary, colocation.PrimaryRole),
         ConstraintConflict.Describe(colocation));
 
     /// <summary>

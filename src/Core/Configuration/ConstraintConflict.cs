@@ -32,7 +32,8 @@ internal sealed record ConstraintConflict(string Constraint, bool IsCertain, Fun
     /// Returns the conflicts that a change adds or makes certain. Existing ones are left out, so that a cluster that
     /// has some can still be changed.
     /// </summary>
-    public static IEnumerable<ConstraintConflict> FindAddedByChange(ClusterConfiguration current, ClusterConfiguration next)
+    public static IEnumerable<ConstraintConflict> FindAddedByChange(
+        ClusterConfiguration current, ClusterConfiguration next)
     {
         if (FindAll(next) is not { Count: > 0 } conflicts) return [];
         var existing = new SortedDictionary<string, bool>(StringComparer.Ordinal);
@@ -47,11 +48,13 @@ internal sealed record ConstraintConflict(string Constraint, bool IsCertain, Fun
         $"the colocation '{colocation.Id}'{(colocation.Score < 0 ? " at -INFINITY" : "")}";
 
     /// <summary>
-    /// Lists the causes of a contradiction for a message, leaving out the constraint's <paramref name="ownCause"/> name.
+    /// Lists the causes of a contradiction for a message, leaving out the constraint's <paramref name="ownCause"/>
+    /// name.
     /// </summary>
     public static string FormatCauses(IEnumerable<string> causes, string ownCause)
     {
-        var others = new SortedSet<string>(causes.Where(each => each != "" && each != ownCause), StringComparer.Ordinal);
+        var others =
+            new SortedSet<string>(causes.Where(each => each != "" && each != ownCause), StringComparer.Ordinal);
         var suffix = others.Count > MaxCauses ? $" and {others.Count - MaxCauses} more" : "";
         return others.Count == 0 ? "itself" : string.Join(" and ", others.Take(MaxCauses)) + suffix;
     }

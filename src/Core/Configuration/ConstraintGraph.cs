@@ -35,7 +35,8 @@ internal sealed class ConstraintGraph
     }
 
     /// <summary>Whether each name has a path to the other. An edge between such names is part of a cycle.</summary>
-    public bool AreStronglyConnected(string first, string second) => GetOrAddVertex(first).Root == GetOrAddVertex(second).Root;
+    public bool AreStronglyConnected(string first, string second) =>
+        GetOrAddVertex(first).Root == GetOrAddVertex(second).Root;
 
     /// <summary>Returns a name with paths to both names, which may be one of them; else null.</summary>
     public string? FindCommonSource(string first, string second)
@@ -53,7 +54,8 @@ internal sealed class ConstraintGraph
     public IEnumerable<string> GetCausesOnPath(string from, string to)
     {
         var nextSteps = FindShortestPathsTo(GetOrAddVertex(to));
-        for (var current = from; current != to; current = nextSteps[current].Next.Name) yield return nextSteps[current].Cause;
+        for (var current = from; current != to; current = nextSteps[current].Next.Name)
+            yield return nextSteps[current].Cause;
     }
 
     /// <summary>
@@ -62,7 +64,8 @@ internal sealed class ConstraintGraph
     /// </summary>
     private static SortedDictionary<string, (Vertex Next, string Cause)> FindShortestPathsTo(Vertex end)
     {
-        var nextSteps = new SortedDictionary<string, (Vertex, string)>(StringComparer.Ordinal) { [end.Name] = (end, "") };
+        var nextSteps =
+            new SortedDictionary<string, (Vertex, string)>(StringComparer.Ordinal) { [end.Name] = (end, "") };
         var pending = new Queue<Vertex>();
         pending.Enqueue(end);
         while (pending.TryDequeue(out var vertex))
@@ -74,7 +77,8 @@ internal sealed class ConstraintGraph
 
     /// <summary>Returns the roots of the components that have a path to the name.</summary>
     private SortedSet<string> GetSourceRoots(string name) => GetOrAddVertex(name).Root.Sources ??=
-        new(FindShortestPathsTo(GetOrAddVertex(name)).Keys.Select(each => GetOrAddVertex(each).Root.Name), StringComparer.Ordinal);
+        new(FindShortestPathsTo(GetOrAddVertex(name)).Keys.Select(each => GetOrAddVertex(each).Root.Name),
+            StringComparer.Ordinal);
 
     /// <summary>Returns the vertex with that name, and adds it if it is new.</summary>
     private Vertex GetOrAddVertex(string name)

@@ -37,5 +37,6 @@ internal sealed record FencingGap(Resource Resource, FencingLevel Level)
 
     /// <summary>Whether the cluster recovers the resource after this level, although no device stops it.</summary>
     private static bool IsCoveredButNotStopped(FencingLevel level, Resource resource) =>
-        level.Switches.Any(device => device.Covers(resource)) && !level.Switches.Any(device => device.StopsResource(resource));
+        level.Switches.Any(device => device.Covers(resource))
+            && !level.Switches.Any(device => device.StopsResource(resource));
 }

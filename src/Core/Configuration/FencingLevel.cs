@@ -16,7 +16,8 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
         Devices is [var only] ? only.Id : string.Join('+', Devices.Select(device => device.Id));
 
     /// <summary>The widest fencing scope among the level's devices.</summary>
-    public FencingScope Cuts { get; } = Devices is [var only] ? only.Cuts : SelectSwitches(Devices).Min(each => each.Cuts);
+    public FencingScope Cuts { get; } =
+        Devices is [var only] ? only.Cuts : SelectSwitches(Devices).Min(each => each.Cuts);
 
     /// <summary>The devices that actually fence: all but the <see cref="Heuristics"/>.</summary>
     internal IReadOnlyList<FencingDevice> Switches => SelectSwitches(Devices);
@@ -29,7 +30,8 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     public TimeSpan Timeout => Devices.Max(device => device.Timeout);
 
     /// <summary>How long the heuristics, the fencing action and its confirmation may take together.</summary>
-    internal TimeSpan AttemptTimeout => Heuristics.Select(each => each.Timeout).DefaultIfEmpty().Max() + Timeout + Timeout;
+    internal TimeSpan AttemptTimeout =>
+        Heuristics.Select(each => each.Timeout).DefaultIfEmpty().Max() + Timeout + Timeout;
 
     /// <summary>
     /// Returns the devices that each block one access path of the resource, such as one of two fabrics.

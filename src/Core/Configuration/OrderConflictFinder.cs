@@ -9,7 +9,8 @@ namespace Ocf.Configuration;
 /// actions are due at once.
 /// </summary>
 /// <param name="groupsById">The resource groups, by their own ids and by those of their members.</param>
-internal sealed class OrderConflictFinder(ClusterConfiguration cluster, SortedDictionary<string, ResourceGroup> groupsById)
+internal sealed class OrderConflictFinder(
+    ClusterConfiguration cluster, SortedDictionary<string, ResourceGroup> groupsById)
 {
     public IEnumerable<ConstraintConflict> Find()
     {
@@ -58,11 +59,13 @@ internal sealed class OrderConflictFinder(ClusterConfiguration cluster, SortedDi
     /// <summary>Returns the conflict if an edge of the order lies on a cycle of the graph; else null.</summary>
     private ConstraintConflict? Find(OrderConstraint order, ConstraintGraph graph, bool isCertain)
     {
-        if (BuildEdges(order).FirstOrDefault(each => graph.AreStronglyConnected(each.From, each.To)) is not { } edge) return null;
+        if (BuildEdges(order).FirstOrDefault(each => graph.AreStronglyConnected(each.From, each.To)) is not { } edge)
+            return null;
         var otherCauses = graph.GetCausesOnPath(edge.To, edge.From);
         var condition = isCertain ? "" : " whenever they act together";
         return new(edge.Cause, isCertain, () =>
-            $"{edge.Cause} forms a cycle with {ConstraintConflict.FormatCauses(otherCauses, edge.Cause)}, so its resources would "
+            $"{edge.Cause} forms a cycle with {ConstraintConflict.FormatCauses(otherCauses, edge.Cause)}, so its "
+            + $"resources would "
             + $"wait for each other{condition}, and could not stop or fail over; remove or reverse one order");
     }
 
@@ -80,7 +83,8 @@ internal sealed class OrderConflictFinder(ClusterConfiguration cluster, SortedDi
         foreach (var first in order.Firsts.Where(first => first != order.Then))
         {
             yield return new(
-                GetVertexName(order.FirstAction, first, isEnd: true), GetVertexName(order.ThenAction, order.Then, isEnd: false),
+                GetVertexName(order.FirstAction, first, isEnd: true),
+                GetVertexName(order.ThenAction, order.Then, isEnd: false),
                 cause);
             if (order.Symmetrical)
                 yield return new(

@@ -48,7 +48,8 @@ public sealed class SettingList
         foreach (var ticket in configuration.ArbitratedTickets) AddTicket(ticket);
         foreach (var alert in configuration.Alerts) AddAlert(alert);
         _settings.Sort();
-        Hash = (ComputeHash(isVital: true) << NonVitalHashBits) | (ComputeHash(isVital: false) >> (64 - NonVitalHashBits));
+        Hash =
+            (ComputeHash(isVital: true) << NonVitalHashBits) | (ComputeHash(isVital: false) >> (64 - NonVitalHashBits));
     }
 
     public IReadOnlyList<Setting> All => _settings;
@@ -82,7 +83,8 @@ public sealed class SettingList
         foreach (var setting in _settings)
         {
             while (index < otherSettings.Count && otherSettings[index].CompareTo(setting) < 0) index++;
-            if (index == otherSettings.Count || (otherSettings[index] != setting && !other.Has(setting))) yield return setting;
+            if (index == otherSettings.Count || (otherSettings[index] != setting && !other.Has(setting)))
+                yield return setting;
         }
     }
 
@@ -287,11 +289,13 @@ public sealed class SettingList
 
     private void AddConstraints()
     {
-        foreach (var constraint in _configuration.Tickets) AddVital($"constraints.ticket.{constraint.Id}", constraint.LossPolicy);
+        foreach (var constraint in _configuration.Tickets)
+            AddVital($"constraints.ticket.{constraint.Id}", constraint.LossPolicy);
         foreach (var constraint in _configuration.Locations)
         {
             var path = $"constraints.location.{constraint.Id}";
-            AddVital(path, constraint.Rules is [var rule] ? rule.ScoreAttribute ?? Format(rule.Score) : Format(constraint.Score));
+            AddVital(path,
+                constraint.Rules is [var rule] ? rule.ScoreAttribute ?? Format(rule.Score) : Format(constraint.Score));
             if (constraint.Discovery != Resources.Scheduling.LocationConstraint.Always)
                 AddVital($"{path}.resource-discovery", constraint.Discovery);
         }
@@ -306,7 +310,8 @@ public sealed class SettingList
 
         foreach (var constraint in _configuration.Orders)
         {
-            AddVital($"constraints.order.{constraint.Id}", $"{constraint.Kind} {Format(constraint.Symmetrical)}".ToLowerInvariant());
+            AddVital($"constraints.order.{constraint.Id}",
+                $"{constraint.Kind} {Format(constraint.Symmetrical)}".ToLowerInvariant());
             if (!constraint.RequireAll) AddVital($"constraints.order.{constraint.Id}.require-all", Format(false));
         }
     }
@@ -367,7 +372,8 @@ public sealed class SettingList
             AddNonVital(
                 $"{path}.monitors.{Format(index + 1)}",
                 $"interval={Format(interval)} timeout={Format(timeout)} depth={Format(depth)} role={role}");
-        if (watch.Window > 1) AddNonVital($"{path}.failures", $"{Format(watch.Failures)} out of {Format(watch.Window)}");
+        if (watch.Window > 1)
+            AddNonVital($"{path}.failures", $"{Format(watch.Failures)} out of {Format(watch.Window)}");
         Add(path, ResourceOptions.Watch, watch);
     }
 

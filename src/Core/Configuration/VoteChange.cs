@@ -52,12 +52,15 @@ public static class VoteChange
         {
             for (var oldVotes = totalOld; oldVotes >= 0; oldVotes--)
             {
-                var ifOnNewSide = maxNewVotes[oldVotes] == Impossible ? Impossible : maxNewVotes[oldVotes] + NewVotesOf(i);
-                var ifOnOldSide = oldVotes >= OldVotesOf(i) && OldVotesOf(i) > 0 ? maxNewVotes[oldVotes - OldVotesOf(i)] : Impossible;
+                var ifOnNewSide =
+                    maxNewVotes[oldVotes] == Impossible ? Impossible : maxNewVotes[oldVotes] + NewVotesOf(i);
+                var ifOnOldSide =
+                    oldVotes >= OldVotesOf(i) && OldVotesOf(i) > 0 ? maxNewVotes[oldVotes - OldVotesOf(i)] : Impossible;
                 maxNewVotes[oldVotes] = Math.Max(ifOnNewSide, ifOnOldSide);
             }
         }
         // A split is possible if one side has a majority of the old votes, and the other a majority of the new ones.
-        return Enumerable.Range(0, totalOld + 1).Any(oldVotes => oldVotes * 2 > totalOld && maxNewVotes[oldVotes] * 2L > totalNew);
+        return Enumerable.Range(0, totalOld + 1)
+            .Any(oldVotes => oldVotes * 2 > totalOld && maxNewVotes[oldVotes] * 2L > totalNew);
     }
 }

@@ -30,7 +30,8 @@ internal readonly struct Votes
     public int SumOf(NodeSet members)
     {
         var votes = (members & _singleVoteNodes).Count;
-        foreach (var node in (members - _singleVoteNodes) & NodeSet.FirstNodes(_votesByNode.Length)) votes += _votesByNode[node.Index];
+        foreach (var node in (members - _singleVoteNodes) & NodeSet.FirstNodes(_votesByNode.Length))
+            votes += _votesByNode[node.Index];
         return votes;
     }
 

@@ -21,7 +21,8 @@ internal sealed class ZoneQuorum
         _zones = ZoneTree.GetZoneNodeSets(cluster.Nodes);
         _votesOf = new Votes(cluster.Nodes).SumOf;
         _nodesByZone[""] = cluster.AllNodes;
-        foreach (var path in ZoneTree.GetZonePaths(cluster.Nodes)) _nodesByZone[path] = ZoneTree.NodesIn(path, cluster.Nodes);
+        foreach (var path in ZoneTree.GetZonePaths(cluster.Nodes))
+            _nodesByZone[path] = ZoneTree.NodesIn(path, cluster.Nodes);
         ScopedGroups = [.. cluster.Groups.Where(group => group.IsScoped)];
     }
 

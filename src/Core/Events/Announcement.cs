@@ -34,7 +34,8 @@ internal sealed record Announcement(string Topic, string Subject, string Text)
     /// resource.
     /// </summary>
     public static Announcement CreateForPart(ComponentContext node, string part, string name, string state) =>
-        CreateFromNode(node, Topics.Nodes, part, $"part={part} name={StateTopic.Quote(name)} state={state.ToLowerInvariant()}");
+        CreateFromNode(
+            node, Topics.Nodes, part, $"part={part} name={StateTopic.Quote(name)} state={state.ToLowerInvariant()}");
 
     /// <summary>
     /// Returns the line up to its last equals sign. The last field of a line holds a state and the earlier fields say

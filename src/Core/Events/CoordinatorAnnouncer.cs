@@ -170,7 +170,8 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         foreach (var (id, announcement) in _recentViews)
             if (id.CompareTo(lastViewInTopic) > 0 && id.CompareTo(_lastPublishedView) > 0)
                 _pending.Enqueue(announcement);
-        foreach (var announcement in _groupSizes.GetUnpublished(GetLastLinesByKey(Topics.Groups))) _pending.Enqueue(announcement);
+        foreach (var announcement in _groupSizes.GetUnpublished(GetLastLinesByKey(Topics.Groups)))
+            _pending.Enqueue(announcement);
         if (topics.IsOpen(Topics.Liveness)) QueueChangedLiveness(GetLastLinesByKey(Topics.Liveness));
         _maxPending = _pending.Count + 2 * Topics.MaxEvents;
     }
@@ -200,7 +201,8 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
             var announcement = nodes.CreateLivenessAnnouncement(peer);
             var key = Announcement.KeyOf(announcement.Text);
             // If nothing was published about the node, only a bad condition is worth an event.
-            var wasPublished = _publishedLiveness.TryGetValue(key, out var line) || linesInTopic.TryGetValue(key, out line);
+            var wasPublished =
+                _publishedLiveness.TryGetValue(key, out var line) || linesInTopic.TryGetValue(key, out line);
             var isNew = wasPublished
                 ? line != announcement.Text
                 : nodes.ConditionOf(peer) is not (PeerCondition.Alive or PeerCondition.Unknown);

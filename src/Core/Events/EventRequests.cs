@@ -73,9 +73,10 @@ public sealed partial record UseTopic(
         }
     }
 
-    internal override string? AuditText => Act is TopicAct.Create or TopicAct.Unlink or TopicAct.Clear or TopicAct.Remove
-        ? $"event {Act.ToString().ToLowerInvariant()} {Topic}"
-        : null;
+    internal override string? AuditText =>
+        Act is TopicAct.Create or TopicAct.Unlink or TopicAct.Clear or TopicAct.Remove
+            ? $"event {Act.ToString().ToLowerInvariant()} {Topic}"
+            : null;
 }
 
 /// <summary>The operations of a <c>UseTopic</c> request.</summary>

@@ -15,8 +15,8 @@ namespace Ocf.Events;
 /// <para>
 /// This folder implements topics of events on the replicated state. <c>EventService</c> serves the clients,
 /// <c>TopicProcedure</c> and <c>TopicLog</c> store the events, and <c>TopicReaders</c> delivers them on each node.
-/// <c>ClusterTopic</c> lists the cluster's own topics, to which <c>CoordinatorAnnouncer</c> and <c>StateChangePublisher</c>
-/// publish.
+/// <c>ClusterTopic</c> lists the cluster's own topics, to which <c>CoordinatorAnnouncer</c> and
+/// <c>StateChangePublisher</c> publish.
 /// </para>
 /// </remarks>
 public sealed class EventService(ComponentContext node) : IEvents, IDescribed
@@ -104,7 +104,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 OnPeerJudged(judged);
                 break;
             case GroupSizeChanged(var group, var members) when IsOpen(Topics.Groups):
-                _coordinatorAnnouncer?.Add(new(Topics.Groups, "members", $"group={StateTopic.Quote(group)} members={members}"));
+                _coordinatorAnnouncer?.Add(
+                    new(Topics.Groups, "members", $"group={StateTopic.Quote(group)} members={members}"));
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided, effects);
@@ -171,7 +172,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         UseTopic use => Topics.FindNameError(use.Topic),
         ReadEvents read when read.Places.DistinctBy(place => place.Topic).Count() < read.Places.Count() =>
             "a reader names each topic once",
-        ReadEvents read => read.Places.Select(place => Topics.FindNameError(place.Topic)).OfType<string>().FirstOrDefault(),
+        ReadEvents read =>
+            read.Places.Select(place => Topics.FindNameError(place.Topic)).OfType<string>().FirstOrDefault(),
         _ => null,
     };
 
@@ -236,7 +238,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     {
         // Add two seconds, because the date and the retention are both truncated and the event must not expire early.
         // Zero means that it never expires.
-        var until = publish.Retention is { } retention ? _currentDate + retention.Ticks / TimeSpan.TicksPerSecond + 2 : 0;
+        var until =
+            publish.Retention is { } retention ? _currentDate + retention.Ticks / TimeSpan.TicksPerSecond + 2 : 0;
         var header = new EventHeader(
             publish.Subject, publish.Publisher, publish.Priority, _currentDate, until, Node: null, publish.Generation,
             IsBinary: publish.Bytes is not null, Reference: publish.Reference,
@@ -296,8 +299,9 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         LeaveBegun when IsOpen(Topics.Nodes) => Announcement.CreateForPart(node, "daemon", name: "", "leaving"),
         GroupQuorumDecided(var group, var isQuorate, _) when IsOpen(Topics.Nodes) =>
             Announcement.CreateForPart(node, "group", group, isQuorate ? "quorate" : "inquorate"),
-        ConfigurationDiffers differs when IsOpen(Topics.Nodes) && node.Knows(differs.Node) => Announcement.CreateForPart(
-            node, "peer", node.Configuration.NameOf(differs.Node), differs.IsKeptOut ? "kept-out" : "differs"),
+        ConfigurationDiffers differs when IsOpen(Topics.Nodes) && node.Knows(differs.Node) =>
+            Announcement.CreateForPart(
+                node, "peer", node.Configuration.NameOf(differs.Node), differs.IsKeptOut ? "kept-out" : "differs"),
         _ => null,
     };
 

@@ -35,7 +35,8 @@ internal sealed class NodeAnnouncements(ComponentContext node)
     {
         Invariant.That(node.Knows(peer));
         var conditionName = ConditionOf(peer).ToString().ToLowerInvariant();
-        return new Announcement(Topics.Liveness, conditionName, $"node={node.Configuration.NameOf(peer)} condition={conditionName}");
+        return new Announcement(
+            Topics.Liveness, conditionName, $"node={node.Configuration.NameOf(peer)} condition={conditionName}");
     }
 
     /// <summary>

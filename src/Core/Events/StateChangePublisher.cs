@@ -31,7 +31,8 @@ internal static class StateChangePublisher
         {
             if (topic.Follows is not { } prefix || !HasChangeUnder(state, prefix, changeCount)) continue;
             if (state.Find(topic.Key)?.Data.Unpack<TopicHead>() is not { IsRemoved: false }) continue;
-            if (topic.Name == Topics.Configuration) PublishFileRevisions(state, topic.Key, changeCount, author?.At ?? 0);
+            if (topic.Name == Topics.Configuration)
+                PublishFileRevisions(state, topic.Key, changeCount, author?.At ?? 0);
             else PublishEntryChanges(state, topic.Key, prefix, changeCount);
         }
     }
@@ -67,8 +68,10 @@ internal static class StateChangePublisher
         for (var first = 0; first < keys.Count; first += MaxLinesPerEvent)
         {
             var number = TopicLog.GetLastNumber(state, AuditKey) + 1;
-            var batch = keys.Count <= MaxLinesPerEvent ? keys : keys[first..Math.Min(keys.Count, first + MaxLinesPerEvent)];
-            state.AddAuditRecord(new AuditRecord(number, state.Revision, state.Caller.Node, author, isAdministrative, batch));
+            var batch =
+                keys.Count <= MaxLinesPerEvent ? keys : keys[first..Math.Min(keys.Count, first + MaxLinesPerEvent)];
+            state.AddAuditRecord(
+                new AuditRecord(number, state.Revision, state.Caller.Node, author, isAdministrative, batch));
         }
     }
 
@@ -80,12 +83,15 @@ internal static class StateChangePublisher
     {
         Invariant.That(state.Caller.Life > 0);
         string[] lines =
-            [.. state.Changes.Select(change => new AuditedKey(change.Key, change.After is null).FormatLine(state.Revision))];
+            [.. state.Changes
+                .Select(change => new AuditedKey(change.Key, change.After is null).FormatLine(state.Revision))];
         var isAdministrative = state.Changes.Any(change => ClusterEntry.IsMeant(change.Key));
         PublishLines(state, AuditKey, lines, CreateAuditHeader(author, isAdministrative));
     }
 
-    /// <summary>Publishes a line for each of the first <paramref name="changeCount"/> changes under the prefix.</summary>
+    /// <summary>
+    /// Publishes a line for each of the first <paramref name="changeCount"/> changes under the prefix.
+    /// </summary>
     private static void PublishEntryChanges(StateEditor state, string topicKey, string prefix, int changeCount)
     {
         Invariant.That(!topicKey.StartsWith(prefix, StringComparison.Ordinal));

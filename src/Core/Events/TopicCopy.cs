@@ -85,7 +85,8 @@ internal sealed class TopicCopy(ComponentContext context)
                 || (entryIndex < Events.Count && Events.GetKeyAtIndex(entryIndex) < records[recordIndex].Number);
             if (isEntryFirst)
             {
-                yield return new StoredEvent(Events.GetKeyAtIndex(entryIndex), Events.GetValueAtIndex(entryIndex), Record: null);
+                yield return new StoredEvent(
+                    Events.GetKeyAtIndex(entryIndex), Events.GetValueAtIndex(entryIndex), Record: null);
                 entryIndex++;
             }
             else

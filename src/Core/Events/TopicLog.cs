@@ -38,7 +38,8 @@ internal sealed class TopicLog
         _generation = head.Generation;
         _countByPriority = [.. head.Kept];
         if (!head.Oldest.Bytes.IsEmpty) _searchStartByPriority = [.. head.Oldest.Unpack<OldestEvents>().Numbers];
-        Invariant.That(_countByPriority.Length == Topics.LowestPriority + 1 && (ulong)_countByPriority.Sum() <= _lastNumber);
+        Invariant.That(
+            _countByPriority.Length == Topics.LowestPriority + 1 && (ulong)_countByPriority.Sum() <= _lastNumber);
     }
 
     private IEnumerable<StateEntry> Events => _state.FindByPrefix(StateTopic.PrefixOf(_topicKey));
@@ -56,7 +57,8 @@ internal sealed class TopicLog
     {
         Invariant.That(header.Priority is >= 0 and <= Topics.LowestPriority);
         if (header.Generation > _generation) return new StateResult(StateOutcome.Invalid, Revision: 0);
-        if (header.NeedsTopic && _state.Find(_topicKey) is null) return new StateResult(StateOutcome.Conflict, Revision: 0);
+        if (header.NeedsTopic && _state.Find(_topicKey) is null)
+            return new StateResult(StateOutcome.Conflict, Revision: 0);
         // A lasting event has its id as the publisher, and is stored only once.
         if (header.IsLasting && FindByPublisher(header.Publisher) is { } duplicate)
             return new StateResult(StateOutcome.Done, StateTopic.NumberOf(duplicate.Key));
@@ -88,7 +90,9 @@ internal sealed class TopicLog
         // The request is for an unlinked topic, whose name and cursors now belong to a later one.
         if (call.Generation < _generation && call.Act != TopicAct.Clear) return SaveHead(number);
         // The position of the cursor; null if the cursor does not exist.
-        ulong? cursorPosition = _state.Find(cursorKey) is { } cursorEntry ? ulong.Parse(cursorEntry.Value, CultureInfo.InvariantCulture) : null;
+        ulong? cursorPosition = _state.Find(cursorKey) is { } cursorEntry
+            ? ulong.Parse(cursorEntry.Value, CultureInfo.InvariantCulture)
+            : null;
         Invariant.That(cursorPosition is null || cursorPosition <= _lastNumber);
         switch (call.Act)
         {
@@ -155,7 +159,8 @@ internal sealed class TopicLog
             var lowestPriority = Array.FindLastIndex(_countByPriority, stored => stored > 0);
             if (isChangeRecord && lowestPriority < header.Priority && !isTopicFull) break;
             // Usually all events have the same priority, and then no header has to be decoded.
-            Drop(_countByPriority[lowestPriority] == count ? Events.First() : FindOldest(lowestPriority), lowestPriority);
+            Drop(_countByPriority[lowestPriority] == count ? Events.First() : FindOldest(lowestPriority),
+                lowestPriority);
         }
     }
 
@@ -166,7 +171,8 @@ internal sealed class TopicLog
     private StateEntry FindOldest(int priority)
     {
         var from = StateTopic.KeyOf(_topicKey, _searchStartByPriority?[priority] ?? 0);
-        var oldest = _state.FindByPrefix(StateTopic.PrefixOf(_topicKey), from).First(entry => HeaderOf(entry).Priority == priority);
+        var oldest = _state.FindByPrefix(StateTopic.PrefixOf(_topicKey), from)
+            .First(entry => HeaderOf(entry).Priority == priority);
         if (_state.Level >= FeatureLevel.EvictionHints)
         {
             _searchStartByPriority ??= new ulong[_countByPriority.Length];
@@ -188,7 +194,8 @@ internal sealed class TopicLog
 
     private void RemoveCursors()
     {
-        foreach (var entry in _state.FindByPrefix(_topicKey + Topics.CursorSeparator).ToArray()) _state.Remove(entry.Key);
+        foreach (var entry in _state.FindByPrefix(_topicKey + Topics.CursorSeparator).ToArray())
+            _state.Remove(entry.Key);
     }
 
     private void Drop(StateEntry entry, int? priority = null)
@@ -207,7 +214,8 @@ internal sealed class TopicLog
         // A user who may only read must not be able to fill the state with empty topics.
         var isHeadNeeded = isCreated || _lastNumber > 0 || _generation > 0 || ClusterEntry.IsMeant(_topicKey)
             || _topicKey.StartsWith(Topics.KeyPrefix + ClusterEntry.Prefix, StringComparison.Ordinal);
-        var oldest = _searchStartByPriority is null ? default : new OldestEvents(_searchStartByPriority).Pack(_state.Writer);
+        var oldest =
+            _searchStartByPriority is null ? default : new OldestEvents(_searchStartByPriority).Pack(_state.Writer);
         var head = new TopicHead(_lastNumber, _countByPriority, _isRemoved, _generation, oldest).Pack(_state.Writer);
         if (isHeadNeeded && head != _state.Find(_topicKey)?.Data) PutNumber(_topicKey, _lastNumber, head);
         return new StateResult(StateOutcome.Done, number);

@@ -18,10 +18,12 @@ internal sealed class TopicProcedure : StateProcedure
         // Cursors belong to clients.
         if (key.Contains(Topics.CursorSeparator)) return null;
         var topic = Topics.TopicKeyOf(key);
-        return ClusterTopic.Find(topic.StartsWith(Topics.KeyPrefix) ? topic[Topics.KeyPrefix.Length..] : topic)?.Reserve;
+        return ClusterTopic.Find(
+            topic.StartsWith(Topics.KeyPrefix) ? topic[Topics.KeyPrefix.Length..] : topic)?.Reserve;
     }
 
-    internal override void OnChanged(StateEditor state, StateAuthor? author) => StateChangePublisher.PublishChanges(state, author);
+    internal override void OnChanged(StateEditor state, StateAuthor? author) =>
+        StateChangePublisher.PublishChanges(state, author);
 
     internal override bool IsValidCall(StateAction call)
     {

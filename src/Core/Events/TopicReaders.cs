@@ -96,7 +96,8 @@ internal sealed class TopicReaders(ComponentContext context)
         }
 
         // An answer that only skips events or reports a loss goes before any answer with events.
-        var answer = skipAnswer ?? candidates.Find(each => each.Told.Events is []).Told ?? SelectEarliestAnswer(candidates);
+        var answer =
+            skipAnswer ?? candidates.Find(each => each.Told.Events is []).Told ?? SelectEarliestAnswer(candidates);
         effects.Answer(reader.Request.Call, answer);
     }
 
@@ -108,7 +109,8 @@ internal sealed class TopicReaders(ComponentContext context)
         candidates.Sort((left, right) => CompareEvents(left.Told.Events[0], left.Key, right.Told.Events[0], right.Key));
         var (key, response) = candidates[0];
         if (candidates is not [_, var (nextKey, next), ..]) return response;
-        EventTold[] earlierEvents = [.. response.Events.TakeWhile(each => CompareEvents(each, key, next.Events[0], nextKey) < 0)];
+        EventTold[] earlierEvents =
+            [.. response.Events.TakeWhile(each => CompareEvents(each, key, next.Events[0], nextKey) < 0)];
         Invariant.That(earlierEvents.Length > 0);
         return response with { Events = earlierEvents, Last = earlierEvents[^1].Number };
     }
@@ -144,7 +146,8 @@ internal sealed class TopicReaders(ComponentContext context)
     private void UpdateCopy(StateEntry entry, bool isWritten)
     {
         if (entry.Key.Contains(Topics.CursorSeparator)) return;
-        if (!Topics.TopicKeyOf(entry.Key).SequenceEqual(_lastTopicKey)) _lastTopicKey = Topics.TopicKeyOf(entry.Key).ToString();
+        if (!Topics.TopicKeyOf(entry.Key).SequenceEqual(_lastTopicKey))
+            _lastTopicKey = Topics.TopicKeyOf(entry.Key).ToString();
         var key = _lastTopicKey;
         var topic = GetOrAddTopic(_lastTopicKey);
         // The entry under the topic's own key is its head. All others are events.
@@ -167,7 +170,8 @@ internal sealed class TopicReaders(ComponentContext context)
         else
         {
             topic.Events.Remove(number);
-            if (_topicsByExpiry.Count > 0) _topicsByExpiry.Remove((entry.Data.Unpack<EventHeader>().Until, entry.Created));
+            if (_topicsByExpiry.Count > 0)
+                _topicsByExpiry.Remove((entry.Data.Unpack<EventHeader>().Until, entry.Created));
         }
     }
 

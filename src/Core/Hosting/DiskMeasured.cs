@@ -60,7 +60,8 @@ internal sealed record DiskMeasured(long Bytes, long FreeBytes, long Files, long
 
     private static string FormatBytes(long bytes) => bytes < 10 << 20 ? $"{bytes >> 10} KiB" : $"{bytes >> 20} MiB";
 
-    private bool HasLessFreeThan(long bytes, long files) => FreeBytes < bytes || (Files > 0 && FreeFiles < Math.Max(1, files));
+    private bool HasLessFreeThan(long bytes, long files) =>
+        FreeBytes < bytes || (Files > 0 && FreeFiles < Math.Max(1, files));
 }
 
 /// <summary>Raised when the <see cref="DiskLevel"/> of this node has changed, or its reserve is used up.</summary>

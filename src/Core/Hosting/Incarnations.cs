@@ -34,7 +34,8 @@ internal static class Incarnations
     /// </summary>
     /// <param name="unixMilliseconds">The wall clock in milliseconds since 1970.</param>
     public static ulong FromWallClock(long unixMilliseconds) =>
-        (ulong)Math.Clamp((unixMilliseconds - Year2020UnixMilliseconds) / (ClockUnit.Ticks / TimeSpan.TicksPerMillisecond), 1, MaxReported / 2);
+        (ulong)Math.Clamp((unixMilliseconds - Year2020UnixMilliseconds)
+            / (ClockUnit.Ticks / TimeSpan.TicksPerMillisecond), 1, MaxReported / 2);
 
     /// <summary>
     /// Returns the next incarnation number: the clock's value if that is high enough, and otherwise a random step above
@@ -42,7 +43,9 @@ internal static class Incarnations
     /// no peer could distinguish its incarnations from the lost ones.
     /// </summary>
     /// <param name="last">The highest number that the store or a peer remembers.</param>
-    /// <param name="clockGuess">The result of <see cref="FromWallClock"/>, where 1 means that the clock gives no guess.</param>
+    /// <param name="clockGuess">
+    /// The result of <see cref="FromWallClock"/>, where 1 means that the clock gives no guess.
+    /// </param>
     public static ulong ChooseNext(ulong last, ulong clockGuess, ulong entropy)
     {
         var isClockUsable = clockGuess > 1 && clockGuess >= last;

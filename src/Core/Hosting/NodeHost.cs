@@ -137,7 +137,8 @@ public sealed class NodeHost
         var lastBoot = records.OfType<BootRecord>().SingleOrDefault();
         var configuration = _stack.Context.Configuration;
         var level = records.OfType<ILevelRecord>().Max(record => (int?)record.Level) ?? Speaks.Oldest;
-        if (StoreOwnership.FindRefusalReason(lastBoot, level, Speaks, Self, configuration) is { Length: > 0 } refusalReason)
+        if (StoreOwnership.FindRefusalReason(lastBoot, level, Speaks, Self, configuration)
+            is { Length: > 0 } refusalReason)
         {
             Halt(refusalReason);
             return;
@@ -154,18 +155,21 @@ public sealed class NodeHost
         Write(_bootRecord);
         var generation = records.OfType<GenerationRecord>().SingleOrDefault()?.Generation;
         var generationNumber = generation?.Number ?? 0;
-        var standDownRecord = records.OfType<YieldRecord>().FirstOrDefault(record => record.Generation == generationNumber);
+        var standDownRecord =
+            records.OfType<YieldRecord>().FirstOrDefault(record => record.Generation == generationNumber);
         var started = StoreOwnership.CreateStartedEvent(_bootRecord) with
         {
             Boot = machine, Date = date, Speaks = Speaks, Level = level, BootNotes = _ports.BootNotes?.Recovered ?? [],
-            Generation = generation, StoodDownFor = standDownRecord?.To ?? NodeSet.Empty, Entropy = Entropy, Evidence = Evidence,
+            Generation = generation, StoodDownFor = standDownRecord?.To ?? NodeSet.Empty, Entropy = Entropy,
+            Evidence = Evidence,
             Cluster = records.OfType<IdentityRecord>().SingleOrDefault()?.Cluster,
             History = records.OfType<IViewHistory>().SingleOrDefault(),
             IsRemoved = records.OfType<StageRecord>()
                 .Any(record => record.Stage == NodeStage.Removed && record.Generation == generationNumber),
         };
         foreach (var (component, ownRecords) in _routes.ByOwner(records).Index())
-            EnqueueEvent(component, ownRecords is null ? started : started with { Records = ownRecords }, _lastStartedWrite);
+            EnqueueEvent(
+                component, ownRecords is null ? started : started with { Records = ownRecords }, _lastStartedWrite);
         DrainInbox();
         if (!started.HasStoodDown) return;
 
@@ -329,7 +333,8 @@ public sealed class NodeHost
         if (@event is Started) _hasStarted[component] = true;
         if (cause > _requiredWrite[component]) _requiredWrite[component] = cause;
         if (cause > _requiredWriteIfOvertaking[component]) _requiredWriteIfOvertaking[component] = cause;
-        if (from != Self && @event is Message { IsPlausible: false } implausible) _effects.ReportInvalid(from, implausible);
+        if (from != Self && @event is Message { IsPlausible: false } implausible)
+            _effects.ReportInvalid(from, implausible);
         else _stack.Components[component].Step(input, _effects);
         for (var i = 0; i < _effects.Count && !IsHalted; i++) ExecuteEffect(component, _effects[i]);
         _effects.Clear();
@@ -344,7 +349,8 @@ public sealed class NodeHost
                 Invariant.That(!_routes.Kinds[component].HearsLate);
                 Write((Record)effect.Event);
                 if (effect.Event is GenerationRecord) _onlyActiveComponent = component;
-                if (effect.Event is Record { MayBeOvertaken: false }) _requiredWriteIfOvertaking[component] = _lastStartedWrite;
+                if (effect.Event is Record { MayBeOvertaken: false })
+                    _requiredWriteIfOvertaking[component] = _lastStartedWrite;
                 _requiredWrite[component] = _lastStartedWrite;
                 break;
             case EffectKind.Delete:
@@ -382,10 +388,12 @@ public sealed class NodeHost
                 break;
             case EffectKind.Send when effect.Event is Message { MayOvertake: true }:
             case EffectKind.Answer when effect.Event is Answered { Answer.MayOvertake: true }:
-                if (_requiredWriteIfOvertaking[component] > _lastDurableWrite) HoldEffect(component, _requiredWriteIfOvertaking[component], effect);
+                if (_requiredWriteIfOvertaking[component] > _lastDurableWrite)
+                    HoldEffect(component, _requiredWriteIfOvertaking[component], effect);
                 else EmitEffect(component, effect);
                 break;
-            case EffectKind.Send or EffectKind.Ask or EffectKind.Answer when _requiredWrite[component] > _lastDurableWrite:
+            case EffectKind.Send or EffectKind.Ask or EffectKind.Answer
+                when _requiredWrite[component] > _lastDurableWrite:
                 Invariant.That(!_routes.Kinds[component].HearsLate);
                 HoldEffect(component, _requiredWrite[component], effect);
                 break;
@@ -421,7 +429,8 @@ public sealed class NodeHost
     /// </summary>
     private void HoldEffect(int component, long awaitedWrite, in Effect effect)
     {
-        if (effect.Kind == EffectKind.Answer) _lastWriteAwaitedByAnswers[component] = Math.Max(_lastWriteAwaitedByAnswers[component], awaitedWrite);
+        if (effect.Kind == EffectKind.Answer)
+            _lastWriteAwaitedByAnswers[component] = Math.Max(_lastWriteAwaitedByAnswers[component], awaitedWrite);
         if (_heldEffects.TryAdd(new HeldEffect(component, awaitedWrite, _diskSilentSince, effect))) return;
         if (effect.Event is Answered answered) _ports.Clients.Lose(answered.Call);
         else Halt("the disk has not answered for so long that the node can keep no more promises");
@@ -456,7 +465,8 @@ public sealed class NodeHost
     {
         if (effect.Event is not Message message)
         {
-            if (effect.Event is Answered answered && _auditor.OnAnswer(answered) is { } auditEvent) RaiseAuditEvent(component, auditEvent);
+            if (effect.Event is Answered answered && _auditor.OnAnswer(answered) is { } auditEvent)
+                RaiseAuditEvent(component, auditEvent);
             _ports.RouteToPort(component, effect.Event, _stack.Standing);
             return;
         }
@@ -471,7 +481,8 @@ public sealed class NodeHost
     private void RaiseAuditEvent(int owner, CommandAudited command)
     {
         _observer?.OnRaised(Self, owner, command);
-        foreach (var subscriber in _routes.HearersOf(typeof(CommandAudited))) EnqueueEvent(subscriber, command, cause: 0);
+        foreach (var subscriber in _routes.HearersOf(typeof(CommandAudited)))
+            EnqueueEvent(subscriber, command, cause: 0);
     }
 
     private void RaiseEvent(int component, Event raised)

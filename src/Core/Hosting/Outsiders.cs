@@ -11,7 +11,8 @@ internal sealed partial record NodeContact(
     [Max(ClusterConfiguration.MaxNetworks, 255)] IReadOnlyList<string> Addresses,
     [Max(ushort.MaxValue)] int Port)
 {
-    public static NodeContact FromConfiguration(NodeId id, NodeConfiguration node) => new(id, node.Name, node.Addresses, node.Port);
+    public static NodeContact FromConfiguration(NodeId id, NodeConfiguration node) =>
+        new(id, node.Name, node.Addresses, node.Port);
 }
 
 /// <summary>

@@ -81,7 +81,9 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// </summary>
     internal string LoginSuffix { get; set; } = "";
 
-    /// <summary>The client runs as the monitor's user; see <see cref="ClientRequest.IsUnrestrictedForMonitor"/>.</summary>
+    /// <summary>
+    /// The client runs as the monitor's user; see <see cref="ClientRequest.IsUnrestrictedForMonitor"/>.
+    /// </summary>
     internal bool IsMonitor { get; set; }
 
     /// <summary>
@@ -167,7 +169,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// </summary>
     public ClientTold? Next()
     {
-        if (!_queuedFrames.TryDequeue(out var next)) return _unreportedLosses.TryDequeue(out var lost) ? CreateLossNotice(lost) : null;
+        if (!_queuedFrames.TryDequeue(out var next))
+            return _unreportedLosses.TryDequeue(out var lost) ? CreateLossNotice(lost) : null;
         next.Room.QueuedCount--;
         return next.Told;
     }
@@ -191,7 +194,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
 
     private bool IsQuotaExhausted(Room quota)
     {
-        if (quota == _commonQuota) return quota.QueuedCount >= MaxWaiting + ExtraQuotaPerCall * Math.Max(0, _peakOpenCalls - MaxOpen);
+        if (quota == _commonQuota)
+            return quota.QueuedCount >= MaxWaiting + ExtraQuotaPerCall * Math.Max(0, _peakOpenCalls - MaxOpen);
 
         // The other quotas belong to group memberships, each of which is limited both by itself and with the rest.
         var readOnlyMultiple = quota.QueuedCount < ReadOnlyReserve ? 2 : 1;
@@ -210,7 +214,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     {
         Losses++;
         // Queue this notice in order, because the client's other groups may keep the queue from ever emptying.
-        if (_membershipQuotas.ContainsKey(call) && _lossNoticeQuota.QueuedCount < MaxOpen) Enqueue(CreateLossNotice(call), _lossNoticeQuota);
+        if (_membershipQuotas.ContainsKey(call) && _lossNoticeQuota.QueuedCount < MaxOpen)
+            Enqueue(CreateLossNotice(call), _lossNoticeQuota);
         else _unreportedLosses.Enqueue(call);
         return AbandonCall(call, isLost: true);
     }

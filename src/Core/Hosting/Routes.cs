@@ -96,7 +96,8 @@ public sealed class Routes
     }
 
     private int[] FindSubscribers(Type type) =>
-        [.. Enumerable.Range(0, Kinds.Length).Where(i => Kinds[i].Hears.Any(subscribedType => subscribedType.IsAssignableFrom(type)))];
+        [.. Enumerable.Range(0, Kinds.Length)
+            .Where(i => Kinds[i].Hears.Any(subscribedType => subscribedType.IsAssignableFrom(type)))];
 
     /// <summary>Builds and validates the routes of the events that a kind declares.</summary>
     private Route[] BuildRoutes(ComponentKind kind)
@@ -115,7 +116,8 @@ public sealed class Routes
         foreach (var observedType in kind.Tells)
         {
             if (FindSubscribers(observedType).Length > 0)
-                throw new CompositionFault($"{kind} tells {observedType.Name} to observers only, and a component hears it");
+                throw new CompositionFault(
+                    $"{kind} tells {observedType.Name} to observers only, and a component hears it");
             routes.Add(new Route(observedType, Subscribers: []));
         }
 

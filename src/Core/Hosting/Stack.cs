@@ -23,9 +23,11 @@ public sealed class Stack
             _standingProvider ??= _originalComponents[i] as IStanding;
         }
 
-        Components = replace is null ? _originalComponents : [.. _originalComponents.Select((original, index) => replace(routes.Kinds[index], original))];
+        Components = replace is null ? _originalComponents : [.. _originalComponents.Select(
+            (original, index) => replace(routes.Kinds[index], original))];
         if (context.IsRemote)
-            Components = [.. Components.Select((component, i) => routes.Kinds[i].RunsOnRemoteNodes ? component : new AbsentComponent())];
+            Components = [.. Components.Select(
+                (component, i) => routes.Kinds[i].RunsOnRemoteNodes ? component : new AbsentComponent())];
     }
 
     public Routes Routes { get; }

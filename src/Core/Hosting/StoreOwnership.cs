@@ -53,7 +53,8 @@ internal static class StoreOwnership
                     : "the releases between first");
         if (lastBoot is null) return "";
         if (lastBoot.Self != self && lastBoot.Self.Index < lastBoot.Members.Count)
-            return $"this store belongs to node {lastBoot.Members[lastBoot.Self.Index]}, not to {configuration.NameOf(self)}: "
+            return $"this store belongs to node {lastBoot.Members[lastBoot.Self.Index]}, not to "
+                + $"{configuration.NameOf(self)}: "
                 + "give each node a data directory of its own";
         foreach (var node in configuration.AllNodes)
         {

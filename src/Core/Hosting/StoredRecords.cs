@@ -42,7 +42,8 @@ public sealed class StoredRecords
 
     /// <summary>The writes that would recreate the current records in an empty store.</summary>
     public IEnumerable<StoreChange> Changes =>
-        _entriesByTag.SelectMany(tagEntries => tagEntries.Value, (tagEntries, entry) => StoreChange.Write(tagEntries.Key, entry.Key, entry.Bytes));
+        _entriesByTag.SelectMany(tagEntries => tagEntries.Value, (tagEntries, entry) =>
+            StoreChange.Write(tagEntries.Key, entry.Key, entry.Bytes));
 
     /// <summary>Whether files of that length hold so much obsolete data that they should be compacted.</summary>
     public bool IsOutgrownBy(long length) => length > Math.Max(MinFold, 4 * Length);

@@ -51,7 +51,8 @@ internal sealed partial record Finding(
 
 /// <summary>The value of one placeholder in the text of a finding.</summary>
 [Wire]
-internal readonly partial record struct FindingArgument([Max(100)] string Name, [Max(Finding.MaxValueBytes)] string Value);
+internal readonly partial record struct FindingArgument(
+    [Max(100)] string Name, [Max(Finding.MaxValueBytes)] string Value);
 
 /// <summary>How much attention something needs, least first.</summary>
 internal enum HealthLevel

@@ -4,8 +4,8 @@ namespace Ocf.Kernel;
 
 /// <summary>
 /// The declaration of a <see cref="Finding"/>: a static field beside the code that detects the finding. There is no
-/// central list. Every output of the status shows what an <see cref="IFindingSource"/> component yields, and the manual's
-/// table is generated from these fields.
+/// central list. Every output of the status shows what an <see cref="IFindingSource"/> component yields, and the
+/// manual's table is generated from these fields.
 /// </summary>
 /// <param name="code">
 /// The stable identifier. Alert rules and scripts use it, so it never changes once it is released.
@@ -33,8 +33,10 @@ internal sealed class FindingKind(string code, string template, string remedy)
     public Finding Of(params string[] values)
     {
         // Errors of agents and libraries may quote a password, and every reader of the status can see a finding.
-        FindingArgument[] arguments = [.. ParameterNames.Zip(values, (name, value) => new FindingArgument(name, Secrets.Mask(value)))];
-        return new(code, Level, Form, Node: "", Subject: "", arguments, FillTemplate(Template, arguments), FillTemplate(remedy, arguments));
+        FindingArgument[] arguments =
+            [.. ParameterNames.Zip(values, (name, value) => new FindingArgument(name, Secrets.Mask(value)))];
+        return new(code, Level, Form, Node: "", Subject: "", arguments, FillTemplate(Template, arguments),
+            FillTemplate(remedy, arguments));
     }
 
     /// <summary>Creates a finding whose subject is the first argument.</summary>

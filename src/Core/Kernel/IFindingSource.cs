@@ -21,5 +21,6 @@ internal static class FindingSourceExtensions
     /// <summary>
     /// Returns the texts of the findings, which is the form that the public <see cref="IReported.Warnings"/> needs.
     /// </summary>
-    public static IEnumerable<string> GetFindingTexts(this IFindingSource component) => component.Findings.Select(finding => finding.Text);
+    public static IEnumerable<string> GetFindingTexts(this IFindingSource component) =>
+        component.Findings.Select(finding => finding.Text);
 }

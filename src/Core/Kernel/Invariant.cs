@@ -91,7 +91,8 @@ public static class Invariant
     // first line, and the values change as it shrinks.
     [DoesNotReturn]
     private static void Fail(string text, string member, params (string Name, object? Value)[] values) => Fail(
-        $"{text}\n  with {string.Join(", ", values.Select(argument => $"{argument.Name} = {argument.Value ?? "null"}"))}", member);
+        $"{text}\n  with "
+        + $"{string.Join(", ", values.Select(argument => $"{argument.Name} = {argument.Value ?? "null"}"))}", member);
 }
 
 /// <summary>A bug in Ocf itself. It is never caught: a node that no longer understands its state must stop.</summary>

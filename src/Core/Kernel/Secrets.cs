@@ -17,7 +17,8 @@ internal static class Secrets
     /// <summary>A parameter whose name has this suffix gives the file that contains its value.</summary>
     public const string FileSuffix = "@file";
 
-    private static readonly string[] SuspectWords = ["pass", "pwd", "secret", "key", "token", "community", "credential"];
+    private static readonly string[] SuspectWords =
+        ["pass", "pwd", "secret", "key", "token", "community", "credential"];
 
     private static readonly string[] PasswordSuffixes =
         ["password", "passwd", "passphrase", "_pass", "secret", "secret_key", "api_key", "token", "community"];
@@ -142,7 +143,8 @@ internal static class Secrets
 
     private static bool IsNameCharacter(char letter) => char.IsAsciiLetterOrDigit(letter) || letter is '_' or '-';
 
-    private static bool IsFileName(string text) => text.All(character => IsNameCharacter(character) || character is '.' or ':');
+    private static bool IsFileName(string text) =>
+        text.All(character => IsNameCharacter(character) || character is '.' or ':');
 
     private static bool IsNumber(string text) => text != "" && text.All(char.IsAsciiDigit);
 

@@ -216,7 +216,8 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         foreach (var ownLock in _locks.All)
             state.Add(
                 $"lock {ownLock.Number}{(ownLock.AcquireRequest.Owner == "" ? "" : " of ")}{ownLock.AcquireRequest.Owner}",
-                $"{ownLock.AcquireRequest.Name}: has {ownLock.Mode}, wants {ownLock.Pending?.Mode}, token {ownLock.Token}");
+                $"{ownLock.AcquireRequest.Name}: has {ownLock.Mode}, wants {ownLock.Pending?.Mode}, token "
+                + $"{ownLock.Token}");
     }
 
     private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
@@ -355,7 +356,8 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
                 && brought.Values.All(each => LockMasterSelector.MasterOf(each.Name, view) == _self),
             LocksDecided decided => decided.News.All(
                 decision => decision.Delegated == "" || LockMasterSelector.MasterOf(decision.Delegated, view) == from),
-            NameRecalled recalled => LockKey.IsValidKey(recalled.Name) && LockMasterSelector.MasterOf(recalled.Name, view) == from,
+            NameRecalled recalled =>
+                LockKey.IsValidKey(recalled.Name) && LockMasterSelector.MasterOf(recalled.Name, view) == from,
             MasterOpen => _openMasters.HasAsked(from),
             LockReceipt receipt => _outbox.IsExpectedReceipt(from, receipt),
             LockListTold response => _lists.IsExpectedAnswer(from, response),
@@ -383,7 +385,8 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
     {
         foreach (var decision in decided.News)
         {
-            if (!_pendingRequests.IsValidDecision(from, decision) || (decision.Outcome == LockOutcome.Granted && !viewState.IsConsistent(decision)))
+            if (!_pendingRequests.IsValidDecision(from, decision)
+                || (decision.Outcome == LockOutcome.Granted && !viewState.IsConsistent(decision)))
             {
                 _outbox.Dispute(from, decided, effects);
                 return;

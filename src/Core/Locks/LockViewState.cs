@@ -9,7 +9,8 @@ namespace Ocf.Locks;
 /// </summary>
 /// <param name="inheritedValues">The lock values that this node knows as the master of names in earlier views.</param>
 internal sealed class LockViewState(
-    View view, IReadOnlyList<BroughtValue> inheritedValues, LockOutbox outbox, DelegatedNames delegated, TimeSpan retryInterval)
+    View view, IReadOnlyList<BroughtValue> inheritedValues, LockOutbox outbox, DelegatedNames delegated,
+    TimeSpan retryInterval)
 {
     // Created on first use, because most views of most clusters never see a lock.
     private LockMaster? _master;
@@ -33,7 +34,8 @@ internal sealed class LockViewState(
 
     /// <summary>The lock values to pass on to the masters of the next view.</summary>
     public IReadOnlyList<BroughtValue> ValuesForNextView =>
-        _master is null ? _handover?.UnfetchedValues ?? inheritedValues : [.. Handover.UnfetchedValues, .. _master.ValuesForNextView];
+        _master is null ? _handover?.UnfetchedValues
+            ?? inheritedValues : [.. Handover.UnfetchedValues, .. _master.ValuesForNextView];
 
     private LockMaster Master => _master ??= new LockMaster(view, outbox, delegated);
 
@@ -41,7 +43,8 @@ internal sealed class LockViewState(
 
     private LockHandover Handover => _handover ??= new LockHandover(view, inheritedValues);
 
-    private DeadlockDetector Deadlocks => field ??= new DeadlockDetector(view, PendingLockRequests.DeadlockSuspicionDelay);
+    private DeadlockDetector Deadlocks =>
+        field ??= new DeadlockDetector(view, PendingLockRequests.DeadlockSuspicionDelay);
 
     /// <summary>
     /// Discards the values from earlier views, because other masters may have granted these names since.
@@ -80,7 +83,8 @@ internal sealed class LockViewState(
     /// <summary>Whether a message is consistent with this master's state.</summary>
     public bool IsConsistent(NodeId from, LockMessage message) => message switch
     {
-        LocksBrought report => Collector.HasStarted && (!Collector.IsExpectedPart(from, report) || Master.CanRestore(from, report)),
+        LocksBrought report =>
+            Collector.HasStarted && (!Collector.IsExpectedPart(from, report) || Master.CanRestore(from, report)),
         LocksOrdered ordered => Master.IsValidToken(ordered.Last)
             && (IsOpen || ordered.Orders.All(order => order.Kind != LockOrderKind.Ask)),
         NameReturned returned => Master.HasDelegated(from, returned) && Master.IsValidToken(returned.Last),
@@ -88,7 +92,8 @@ internal sealed class LockViewState(
     };
 
     /// <summary>Whether a grant has a token of this view, and delegates no name that this node already has.</summary>
-    public bool IsConsistent(LockNews grant) => Master.IsValidToken(grant.Token) && !delegated.Contains(grant.Delegated);
+    public bool IsConsistent(LockNews grant) =>
+        Master.IsValidToken(grant.Token) && !delegated.Contains(grant.Delegated);
 
     /// <summary>
     /// Handles a member's message to this node as a master, or its request for this node's locks and waits.
@@ -129,7 +134,8 @@ internal sealed class LockViewState(
                 Deadlocks.OnSuspected(now, effects);
                 break;
             case WaitsWanted request:
-                effects.Send(from, new WaitsTold(view.Id, request.Round, DescribeForDeadlockSearch(locks.All, now), ListWaits()));
+                effects.Send(from,
+                    new WaitsTold(view.Id, request.Round, DescribeForDeadlockSearch(locks.All, now), ListWaits()));
                 break;
             case WaitsTold response:
                 Deadlocks.OnWaitsReported(now, from, response, effects);

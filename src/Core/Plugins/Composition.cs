@@ -93,7 +93,8 @@ public static class Composition
         foreach (var kind in pluginKinds)
             if (kind.Messages.Count + kind.Records.Count > 0 && kind.Family is < firstFamily or > lastFamily)
                 throw new CompositionFault(
-                    $"{kind} has messages or records of family {kind.Family}; those of plug-ins are {firstFamily} to {lastFamily}");
+                    $"{kind} has messages or records of family {kind.Family}; those of plug-ins are {firstFamily} to "
+                    + $"{lastFamily}");
         return new Codec([.. Kinds, .. pluginKinds]);
     }
 
@@ -113,7 +114,8 @@ public static class Composition
             // A replacement must implement the interface of the built-in kind in its role.
             if (Kinds.FirstOrDefault(each => each.Role == kind.Role)?.Interface is { } requiredInterface
                 && !requiredInterface.IsInstanceOfType(stack.Components[i]))
-                throw new CompositionFault($"'{kind}' does not implement {requiredInterface}, as every '{kind.Role}' must");
+                throw new CompositionFault(
+                    $"'{kind}' does not implement {requiredInterface}, as every '{kind.Role}' must");
             var replacesQuorum = kind.Role == NodeQuorum.Majority.Role && kind.Create != NodeQuorum.Majority.Create;
             if (replacesQuorum && !PairRules.HalfHasQuorum(configuration) && Electorate.IsNeededBy(configuration))
                 throw new CompositionFault($"'{kind}' would ignore the zones and the rules under 'quorum'");
@@ -138,7 +140,8 @@ public static class Composition
             .Select(kind => kind.Role).Distinct().ToList();
         return
         [
-            .. roles.Select(role => configuredKinds.Find(kind => kind.Role == role) ?? GetDefaultKind(role, configuration)),
+            .. roles.Select(
+                role => configuredKinds.Find(kind => kind.Role == role) ?? GetDefaultKind(role, configuration)),
             .. configuredKinds.Where(kind => !roles.Contains(kind.Role)),
         ];
     }

@@ -20,14 +20,16 @@ public static class LifeSettings
     /// <summary>
     /// Returns the paths of the settings that differ and need a restart, in a cluster at the given protocol level.
     /// </summary>
-    internal static IReadOnlyList<string> FindRestartSettings(ClusterConfiguration now, ClusterConfiguration next, int level)
+    internal static IReadOnlyList<string> FindRestartSettings(
+        ClusterConfiguration now, ClusterConfiguration next, int level)
     {
         // An earlier release restarts for more settings, and a plug-in may rely on that.
         var paths = FindRestartSettingsAtLevelTwo(now, next);
         var usesStrictRules =
             level < FeatureLevel.ChangesInView || HasPlugin(now) || RenumbersNodes(now, next) || LosesQuorum(now, next);
         if (usesStrictRules) return paths;
-        return [.. paths.Where(path => !CanChangeWithoutRestart(path, now, next) && !CanChangeWithoutRestart(path, next, now))];
+        return [.. paths.Where(
+            path => !CanChangeWithoutRestart(path, now, next) && !CanChangeWithoutRestart(path, next, now))];
     }
 
     /// <summary>
@@ -38,7 +40,8 @@ public static class LifeSettings
     {
         var remainingNodes = first.AllNodes & second.AllNodes;
         if (path == "properties.fencing-disarmed" || path.StartsWith("fencing-topology.", StringComparison.Ordinal))
-            return remainingNodes.Select(node => first.FindWatchdog(node)?.Id == second.FindWatchdog(node)?.Id).All(same => same);
+            return remainingNodes.Select(node => first.FindWatchdog(node)?.Id == second.FindWatchdog(node)?.Id)
+                .All(same => same);
         if (path.Split('.') is ["quorum", _] or ["properties", _] or ["nodes", .., "votes" or "number"]) return true;
         var addedOrRemoved = first.AllNodes - remainingNodes;
         if (addedOrRemoved.Select(first.NameOf).Any(name => path == $"nodes.{name}.remote")) return true;
@@ -73,7 +76,8 @@ public static class LifeSettings
     /// <summary>
     /// Returns the differing settings that need a restart under the stricter rules of protocol level 2.
     /// </summary>
-    private static IReadOnlyList<string> FindRestartSettingsAtLevelTwo(ClusterConfiguration now, ClusterConfiguration next)
+    private static IReadOnlyList<string> FindRestartSettingsAtLevelTwo(
+        ClusterConfiguration now, ClusterConfiguration next)
     {
         var paths = new SortedSet<string>(StringComparer.Ordinal);
         var nodeChangeNeedsRestart = DoesNodeChangeNeedRestart(now, next) || DoesNodeChangeNeedRestart(next, now);
@@ -89,7 +93,8 @@ public static class LifeSettings
     /// Whether adding nodes to the first configuration, or removing nodes from it, requires a restart.
     /// </summary>
     private static bool DoesNodeChangeNeedRestart(ClusterConfiguration first, ClusterConfiguration second) =>
-        PairRules.HalfHasQuorum(first) || !first.RemoteNodes.IsEmpty || HasPlugin(first) || RenumbersNodes(first, second)
+        PairRules.HalfHasQuorum(first) || !first.RemoteNodes.IsEmpty || HasPlugin(first)
+            || RenumbersNodes(first, second)
         || !new Votes(first.Nodes).IsMajority(second.MemberNodes);
 
     /// <summary>

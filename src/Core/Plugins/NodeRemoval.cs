@@ -53,5 +53,6 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
     /// not enough, because the removed node may have had quorum with this node since.
     /// </summary>
     private bool AreAbsentFromLaterRevision(NodeSet nodes, ulong storedRevision) =>
-        stack.Of<ConfigurationChanges>().Settled is var (settledRevision, settledNodes) && settledRevision > storedRevision && !settledNodes.Overlaps(nodes);
+        stack.Of<ConfigurationChanges>().Settled is var (settledRevision, settledNodes)
+            && settledRevision > storedRevision && !settledNodes.Overlaps(nodes);
 }

@@ -130,7 +130,8 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IF
 
     NodeSet IPlanningManager.DeclaredLostNodes => _manager.Readiness.DeclaredLost;
 
-    public Scheduling.SchedulerInput? Description => Overview.CurrentSituation is { } situation ? ClusterDescription.Of(situation) : null;
+    public Scheduling.SchedulerInput? Description =>
+        Overview.CurrentSituation is { } situation ? ClusterDescription.Of(situation) : null;
 
     private Coordinator Coordinator => _manager.Coordinator;
 
@@ -165,7 +166,9 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IF
     };
 
     internal IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, string subject) =>
-        Overview.CurrentSituation is { } situation ? DryRun.SimulateCommand(situation, Decisions, command.Action, node, [subject]).Actions : null;
+        Overview.CurrentSituation is { } situation
+            ? DryRun.SimulateCommand(situation, Decisions, command.Action, node, [subject]).Actions
+            : null;
 
     /// <summary>Predicts the nodes that would be fenced, and the actions, if the ticket had the given state.</summary>
     public (NodeSet CutOff, IReadOnlyList<PlannedAction> Steps)? Foresee(string id, Scheduling.TicketState? state)

@@ -29,7 +29,9 @@ internal sealed class FindingsExchange(ManagerView view)
     public NodeSet GetPeersSilentSince(long arrivalCount) =>
         Peers.Where(node => (_reports.GetValueOrDefault(node.Index)?.Arrival ?? 0) <= arrivalCount);
 
-    /// <summary>Returns each peer's latest report, if it came after <see cref="ArrivalCount"/> had that value.</summary>
+    /// <summary>
+    /// Returns each peer's latest report, if it came after <see cref="ArrivalCount"/> had that value.
+    /// </summary>
     public IReadOnlyList<Report> GetReportsSince(long arrivalCount) =>
         (Peers - GetPeersSilentSince(arrivalCount)).Select(node => _reports[node.Index]);
 
@@ -58,7 +60,8 @@ internal sealed class FindingsExchange(ManagerView view)
                 break;
             case WarningsReport report:
                 StoreReport(
-                    input.From, [.. report.Warnings.Select(LegacyFindingConverter.FromSentence)], facts: null, notices: []);
+                    input.From, [.. report.Warnings.Select(LegacyFindingConverter.FromSentence)], facts: null,
+                    notices: []);
                 break;
         }
     }
@@ -83,12 +86,14 @@ internal sealed class FindingsExchange(ManagerView view)
         var findings = new NodeFindings(host);
         if (view.Current?.Level >= FeatureLevel.Findings)
             return new FindingsReport(
-                ReadLocalFacts(host.Stack, view.Current), findings.SelectForReport(view.Members, FindingsReport.MaxFindings),
+                ReadLocalFacts(host.Stack, view.Current),
+                findings.SelectForReport(view.Members, FindingsReport.MaxFindings),
                 view.Current.Level >= FeatureLevel.Notices
                     ? [.. findings.Notices.Take(FindingsReport.MaxNotices)]
                     : []);
         return new WarningsReport(
-            [.. findings.SelectForReport(view.Members, WarningsReport.MaxWarnings).Select(LegacyFindingConverter.ToSentence)]);
+            [.. findings.SelectForReport(view.Members, WarningsReport.MaxWarnings)
+                .Select(LegacyFindingConverter.ToSentence)]);
     }
 
     private void StoreReport(

@@ -67,7 +67,8 @@ internal sealed class NodeFindings(HostFacts host)
 
     /// <summary>Problems of this machine that should be fixed, but keep nothing from running.</summary>
     public IEnumerable<Finding> Concerns => host.Machine.Findings
-        .Concat(host.Machine.Concerns.Select(text => LegacyFindingConverter.Other.Of(text) with { Form = FindingForm.Clause }));
+        .Concat(host.Machine.Concerns
+        .Select(text => LegacyFindingConverter.Other.Of(text) with { Form = FindingForm.Clause }));
 
     /// <inheritdoc cref="MachineFacts.Notices"/>
     public IEnumerable<Finding> Notices => Stack.Components.OfType<IFindingSource>().SelectMany(each => each.Notices)

@@ -10,9 +10,9 @@ namespace Ocf.Resources;
 /// Builds the status from the components of a node, at one moment. Every output format of the status starts here.
 /// </summary>
 /// <remarks>
-/// This folder produces the status of a cluster. <c>StatusRequestHandler</c> serves the requests, and <c>StatusBuilder</c> reads
-/// the components. <c>NodeFindings</c> collects the findings of this node, and <c>FindingsExchange</c> fetches those of
-/// the others. The subfolders derive health, conditions and remedies.
+/// This folder produces the status of a cluster. <c>StatusRequestHandler</c> serves the requests, and
+/// <c>StatusBuilder</c> reads the components. <c>NodeFindings</c> collects the findings of this node, and
+/// <c>FindingsExchange</c> fetches those of the others. The subfolders derive health, conditions and remedies.
 /// </remarks>
 public sealed class StatusBuilder
 {
@@ -71,23 +71,28 @@ public sealed class StatusBuilder
     {
         var targets = new ServiceTargetCalculator(_cluster);
         var schedule = default(ClusterSchedule);
-        if (_reported == _members && _manager is IPlanningManager { Overview: { CurrentSituation: { } situation } overview })
+        if (_reported == _members
+            && _manager is IPlanningManager { Overview: { CurrentSituation: { } situation } overview })
         {
-            targets.MarkGroupsWithoutTicket(situation.Tickets, [.. Stack.Components.OfType<ITicketStates>().SelectMany(component => component.Tickets)]);
+            targets.MarkGroupsWithoutTicket(situation.Tickets,
+                [.. Stack.Components.OfType<ITicketStates>().SelectMany(component => component.Tickets)]);
             schedule = overview.Plan.Scheduled?.Schedule;
         }
 
-        Finding[] peerFindings = [.. _findings.FindImpairedPeers(_members), .. reports.SelectMany(each => each.Findings)];
+        Finding[] peerFindings =
+            [.. _findings.FindImpairedPeers(_members), .. reports.SelectMany(each => each.Findings)];
         return new HealthFacts(
             IsFencingDisabled: !_cluster.Properties.FencingEnabled,
             Silent: silent.Select(_cluster.NameOf),
             Warnings: [.. peerFindings.Select(LegacyFindingConverter.ToSentence)],
             Targets: [.. targets.ListTargets(schedule)],
-            Disabled: [.. _cluster.Groups.SelectMany(group => ServiceTargetCalculator.ListDisabledIds(group, _manager.Decisions))],
+            Disabled: [.. _cluster.Groups
+                .SelectMany(group => ServiceTargetCalculator.ListDisabledIds(group, _manager.Decisions))],
             Databases: ReadDatabases(),
             Findings: [.. _findings.LocalFindings, .. _findings.UnsupportedCalls, .. peerFindings],
             Members:
-                [FindingsExchange.ReadLocalFacts(Stack, _view), .. reports.Select(each => each.Facts).OfType<MemberFacts>()],
+                [FindingsExchange.ReadLocalFacts(Stack, _view),
+                    .. reports.Select(each => each.Facts).OfType<MemberFacts>()],
             Fenced: ((Stack.Of<IFencing>() as Fencer)?.Fenced ?? NodeSet.Empty) - _members,
             StorageDevices: [.. _cluster.Fencing.Where(each => each.LeavesPower).Select(each => each.Id)],
             EndOfMaintenance: _cluster.Properties.MaintenanceMode ? _cluster.Properties.EndMaintenanceCommand : "",
@@ -104,7 +109,8 @@ public sealed class StatusBuilder
         [
             .. from resource in _cluster.Resources
                where resource.IsDatabase
-               select DatabaseCopies.Create(resource, overview.PartialSituation, node => StateOn(node, resource.Index)).Summarize(),
+               select DatabaseCopies.Create(resource, overview.PartialSituation, node => StateOn(node, resource.Index))
+                   .Summarize(),
         ];
 
         ResourceState StateOn(NodeId node, int resource) =>
@@ -114,7 +120,8 @@ public sealed class StatusBuilder
     /// <summary>Builds the answer to a request. A request for selected resources gets no obstacles.</summary>
     internal StatusTold Read(GetStatus request, Instant now) => new(
         _cluster.AllNodes.Select(Summarize),
-        [.. SelectGroups(request.Only).SelectMany(group => Summarize(group, includesObstacle: request.Only.Count == 0))],
+        [.. SelectGroups(request.Only)
+            .SelectMany(group => Summarize(group, includesObstacle: request.Only.Count == 0))],
         ReadRequestedDetails(request, now));
 
     private StatusDetails? ReadRequestedDetails(GetStatus request, Instant now)
@@ -236,7 +243,8 @@ public sealed class StatusBuilder
         var givenUp = (_manager as IPlanningManager)?.DeclaredLostNodes ?? NodeSet.Empty;
         var recoveryNodes = Stack.Components.OfType<IRecoveryCheck>().FirstOrDefault()?.AcceptingNodes ?? NodeSet.Empty;
         var analyzer = new Waits(_cluster, Self, _members, givenUp, _manager.Decisions, recoveryNodes);
-        if (_reported == _members && _manager is IPlanningManager { Overview: { CurrentSituation: { } situation } overview })
+        if (_reported == _members
+            && _manager is IPlanningManager { Overview: { CurrentSituation: { } situation } overview })
             return analyzer.FindWaits(situation, overview, () => FenceHistory.Of(Stack));
         if (Stack.Context.IsRemote || _members.Contains(_cluster.MemberNodes)) return [];
         var quorum = Stack.Of<IQuorum>();

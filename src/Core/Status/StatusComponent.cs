@@ -7,7 +7,8 @@ namespace Ocf.Resources;
 /// Serves the status, the health and the previews of a cluster. It answers local clients from the manager's overview of
 /// what runs, and exchanges findings with the same component on the other members.
 /// </summary>
-internal sealed class StatusComponent(ManagerView view, ClusterOverview overview, ClientCommandHandler commands) : IComponent
+internal sealed class StatusComponent(ManagerView view, ClusterOverview overview, ClientCommandHandler commands)
+    : IComponent
 {
     private readonly StatusRequestHandler _requestHandler = new(view, overview, commands);
 

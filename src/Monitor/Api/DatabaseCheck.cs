@@ -34,7 +34,8 @@ internal sealed record DatabaseCheck(string Name, params CopyRole[] Roles)
 
         var node = snapshot.Status.Details.Node;
         var copy = database.Copies.FirstOrDefault(each => each.Node == node) ?? new(node, None, CopyPhase.Stopped);
-        var description = $"{database.Id} is {(copy.Role == None ? copy.Activity : copy.Role.ToDisplayName())} on {node}";
+        var description =
+            $"{database.Id} is {(copy.Role == None ? copy.Activity : copy.Role.ToDisplayName())} on {node}";
         if (!Roles.Contains(copy.Role)) return (503, description);
         var role = copy.Role == Primary ? HealthRoutes.Promoted : HealthRoutes.Unpromoted;
         if (HealthRoutes.Evaluate(snapshot, role, database.Id) is (not 200, var reason)) return (503, reason);

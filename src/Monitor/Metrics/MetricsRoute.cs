@@ -8,7 +8,8 @@ namespace Ocf.Monitor;
 /// Serves <c>/metrics</c>. The text is rendered once for each snapshot of the node, and shared between scrapes.
 /// </summary>
 /// <param name="monitorFamilies">Metrics of the monitor, which are served also while the node does not answer.</param>
-internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<MetricFamily> monitorFamilies, TimeProvider clock)
+internal sealed class MetricsRoute(
+    IClusterObserver observer, IReadOnlyList<MetricFamily> monitorFamilies, TimeProvider clock)
 {
     private readonly SemaphoreSlim _renderLock = new(1);
     private (ClusterStatus? Reading, FamilyText[] Texts) _cache = (null, []);

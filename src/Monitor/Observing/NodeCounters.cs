@@ -31,7 +31,8 @@ internal sealed record NodeCounters(
             ReadRequired(LockManager.MasteredGauge),
             ReadRequired(TransactionMonitor.OpenGauge), ReadRequired(TransactionMonitor.CommitsGauge),
             ReadRequired(InDoubtTransactions.CountGauge),
-            InDoubtTransactions.OldestAgeGauge.ReadFrom(details.Components), QueueHealth.FailedMessages.ReadFrom(details.Components));
+            InDoubtTransactions.OldestAgeGauge.ReadFrom(details.Components),
+            QueueHealth.FailedMessages.ReadFrom(details.Components));
         return isComplete ? counters : null;
 
         long ReadRequired(Gauge gauge)

@@ -56,7 +56,8 @@ internal sealed class VerdictChanges(TimeProvider time)
         var isForecastKnown = snapshot.Forecast != SurvivalVerdict.Unknown;
         var health = CreateChange(
             snapshot, ChangeKind.HealthChanged, verdict.Level, verdict.Findings.Count,
-            $"the cluster's health is {verdict.Level.ToLowerName()}{(verdict.Summary == "" ? "" : ": ")}{verdict.Summary}");
+            $"the cluster's health is "
+            + $"{verdict.Level.ToLowerName()}{(verdict.Summary == "" ? "" : ": ")}{verdict.Summary}");
         var forecast = CreateChange(
             snapshot, ChangeKind.ForecastChanged, snapshot.Forecast,
             snapshot.Survival.Count(each => each.Verdict == SurvivalVerdict.Outage), Describe(snapshot));

@@ -52,7 +52,8 @@ internal sealed class OperationEdit(
             .Where(each => !each.Annotations<object>().Contains(CibText.Guess)).ToList();
         commandOperations.ForEach(CheckAction);
         var isNew = change == OperationChange.Create;
-        var defaults = ResourceOptions.GetDefaultsForAgent(entry.TextOf("agent")) with { Id = primitive.AttributeText("id") };
+        var defaults =
+            ResourceOptions.GetDefaultsForAgent(entry.TextOf("agent")) with { Id = primitive.AttributeText("id") };
         var inFile = isNew ? defaults : ReadResource(primitive.AttributeText("id"));
         var previous = WithAdvisedTimeouts(inFile, primitive);
         var mentionedKeys = GetMentionedKeys(commandOperations);

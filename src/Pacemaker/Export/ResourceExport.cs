@@ -29,7 +29,8 @@ internal static class ResourceExport
                     (constraint, configured) => constraint with { Influence = configured.Influence })],
             // Omit the generated orders. For an order after any of several resources, Pacemaker derives the stops
             // itself.
-            Orders = [.. input.Orders.Where(each => each.Id != ""), .. InstanceLimits.CreateInstanceOrders(cluster.Groups)],
+            Orders =
+                [.. input.Orders.Where(each => each.Id != ""), .. InstanceLimits.CreateInstanceOrders(cluster.Groups)],
         };
     }
 

@@ -33,12 +33,14 @@ internal static class ExportedSituation
         var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var (name, value) in input.Options.SelectMany(block => block.Values)) values.TryAdd(name, value);
         var situation = ClusterDescription.CreateIdleSituation(configuration, NodeSet.Empty);
-        foreach (var (each, number) in Fields.Zip(FindNumbers(ClusterProperty) ?? [])) situation = each.With(situation, number);
+        foreach (var (each, number) in Fields.Zip(FindNumbers(ClusterProperty) ?? []))
+            situation = each.With(situation, number);
         var scores = new int?[configuration.Resources.Count, configuration.Nodes.Count];
         foreach (var node in situation.Members)
         foreach (var (i, resource) in configuration.Resources.Index())
         {
-            if (FindNumbers(GetPropertyName(resource, node)) is not [var state, var count, var ban, var demands, var score, ..])
+            if (FindNumbers(GetPropertyName(resource, node))
+                is not [var state, var count, var ban, var demands, var score, ..])
                 continue;
             situation.Table.Set(
                 node,
@@ -54,7 +56,8 @@ internal static class ExportedSituation
             .ToList();
         return situation with
         {
-            Detached = ReadDetached(configuration, DecodeNodes(situation, FindNumbers(DetachedProperty)?[0] ?? 0), FindNumbers),
+            Detached = ReadDetached(
+                configuration, DecodeNodes(situation, FindNumbers(DetachedProperty)?[0] ?? 0), FindNumbers),
             IsWanted = groupFields.ConvertAll(each => each[IsWantedField] != 0),
             EnabledMemberCounts =
             [
@@ -71,7 +74,8 @@ internal static class ExportedSituation
                    where each.Item[IsLockedField] != 0
                    select new PlacementLock(each.Index, NodeOf(each.Item[LockedNodeField])),
             ],
-            Facts = NodeSet.FirstNodes(configuration.Nodes.Count).Select(node => ValuesWithPrefix(GetAttributePrefix(node))),
+            Facts = NodeSet.FirstNodes(configuration.Nodes.Count)
+                .Select(node => ValuesWithPrefix(GetAttributePrefix(node))),
             PromotionScores = scores, Tickets = [.. input.Tickets.Where(each => each.Granted)], Date = input.Now,
         };
 

@@ -50,9 +50,11 @@ internal static class ForecastSimulation
                 !status.State.IsRunning() || status.State == role || MonitorResultHandler.AcceptsAnyRole(resource);
             if (isRoleAcceptable) return status with { State = role };
         }
-        else if (AgentVerdict.Exited(reply, AgentVerdict.Success)) return PlanSimulator.GetStatusAfterSuccess(status, action);
+        else if (AgentVerdict.Exited(reply, AgentVerdict.Success))
+            return PlanSimulator.GetStatusAfterSuccess(status, action);
 
-        var reason = isFoundRunning ? MonitorResultHandler.DescribeWrongRole(role) : AgentVerdict.Describe(action, reply);
+        var reason =
+            isFoundRunning ? MonitorResultHandler.DescribeWrongRole(role) : AgentVerdict.Describe(action, reply);
         status = status with { Reason = reason };
         // A monitor of a resource that is not known to run is a probe, and does not raise the fail count.
         if (action == AgentAction.Monitor && !status.State.IsRunning())
@@ -63,7 +65,8 @@ internal static class ForecastSimulation
 
         var onFail = AgentVerdict.After(action, resource.OnFail);
         if (onFail == OnFail.Ignore && action == AgentAction.Monitor) return status;
-        if (onFail == OnFail.Ignore && action == AgentAction.Start) return PlanSimulator.GetStatusAfterSuccess(status, action);
+        if (onFail == OnFail.Ignore && action == AgentAction.Start)
+            return PlanSimulator.GetStatusAfterSuccess(status, action);
         var isFatal = action == AgentAction.Start && configuration.Properties.StartFailureIsFatal;
         if (action == AgentAction.Promote || (isFatal && ban == ResourceBan.None)) ban = ResourceBan.Here;
         var state = (action, onFail, status.State) switch

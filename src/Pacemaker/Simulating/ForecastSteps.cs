@@ -23,7 +23,8 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     private IReadOnlyList<PlacementScore>? _scores;
     private NodeSet _knownGone = initial.KnownOff;
 
-    public void OnPlacing(in Situation situation) => _scores ??= new ScoreTable(ScheduleExplainer.Explain(situation).Schedule.State);
+    public void OnPlacing(in Situation situation) =>
+        _scores ??= new ScoreTable(ScheduleExplainer.Explain(situation).Schedule.State);
 
     public void OnFenced(NodeSet nodes, Func<NodeId, string> reason)
     {

@@ -40,7 +40,8 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     /// </summary>
     public void SetWalAside(string[] files, int timeline, ulong fork)
     {
-        var inHome = paths.InHome($"{SetAside}/wal-{timeline}-{DatabaseCopyFormatter.FormatLsn(fork).Replace('/', '-')}");
+        var inHome =
+            paths.InHome($"{SetAside}/wal-{timeline}-{DatabaseCopyFormatter.FormatLsn(fork).Replace('/', '-')}");
         // Prefer a folder on the disk of the WAL, and fall back to the agent's own folder.
         string[] places = [Disks.OnSameMountAs(paths.Wal, paths, inHome), inHome];
         var folder = Array.Find(places, each => ShortageIn(each) is null) ?? throw new IOException(ShortageIn(inHome));

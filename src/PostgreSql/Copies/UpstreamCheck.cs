@@ -30,7 +30,8 @@ internal sealed class UpstreamCheck : IDisposable
         if (_work.IsCompleted) _sinceCompletion.Start();
         return details with
         {
-            TimeSinceUpstreamCheck = _sinceCompletion.Elapsed, CheckedUpstream = _work.IsCompletedSuccessfully ? _work.Result : null,
+            TimeSinceUpstreamCheck = _sinceCompletion.Elapsed,
+            CheckedUpstream = _work.IsCompletedSuccessfully ? _work.Result : null,
         };
     }
 

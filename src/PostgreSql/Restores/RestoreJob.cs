@@ -121,7 +121,8 @@ internal sealed class RestoreJob(
         var fork = new WalFolder(paths.Wal).ReadHistoryUpTo(checkpoint).Ends.SkipLast(1).LastOrDefault();
         if (fork != end)
             throw new IOException(
-                $"the recovery has ended at {DatabaseCopyFormatter.FormatLsn(fork.Lsn)} on timeline {fork.Timeline}, and its target is "
+                $"the recovery has ended at {DatabaseCopyFormatter.FormatLsn(fork.Lsn)} on timeline {fork.Timeline}, "
+                + $"and its target is "
                 + $"{DatabaseCopyFormatter.FormatLsn(end.Lsn)} on timeline {end.Timeline}; see {paths.Log}");
         return checkpoint.Timeline;
     }

@@ -217,7 +217,8 @@ internal sealed class RestoreSource(
         var archive = ArchiveFor(staged);
         var isPresentDatabase = control.System == facts.Record.System;
         var time = _goal.Target is null ? _goal.Time : DatabaseGoal.Latest;
-        return RestoreHistory.Find(archive, control, FindKnownEnd(control), facts.Known.IsAbandoned, start, time, ReadLocal);
+        return RestoreHistory.Find(
+            archive, control, FindKnownEnd(control), facts.Known.IsAbandoned, start, time, ReadLocal);
 
         // A history file does not identify its database, and the set-aside folders may hold files of another one.
         string? ReadLocal(int timeline)
@@ -269,7 +270,8 @@ internal sealed class RestoreSource(
 
         if (search.IsFinished || search.EndsAtNamedCommit) return;
         if (IsWalMissing()) throw MissingWalError(
-            search, $"before {DatabaseCopyFormatter.FormatLsn(neededLsn)}{DescribeHolder(known)}: {supply.GapDescription}");
+            search,
+            $"before {DatabaseCopyFormatter.FormatLsn(neededLsn)}{DescribeHolder(known)}: {supply.GapDescription}");
         try
         {
             if (!supply.EndsInPresentData || known == default)
@@ -283,7 +285,8 @@ internal sealed class RestoreSource(
         // Without a copy, only a later commit shows that the archive has all commits up to that time.
         var hasCopy = control.System == facts.Known.System && facts.Known.End.Timeline != 0;
         if (_goal is { Target: null, Time: not DatabaseGoal.Latest } && !hasCopy)
-            throw MissingWalError(search, $"before {_goal.FormatRestoreTarget()}, and no copy shows whether commits are missing");
+            throw MissingWalError(
+                search, $"before {_goal.FormatRestoreTarget()}, and no copy shows whether commits are missing");
 
         bool IsWalMissing() => !search.IsFinished && search.End.Lsn < neededLsn;
 

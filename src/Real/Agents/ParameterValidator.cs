@@ -71,7 +71,8 @@ internal sealed class ParameterValidator(AgentHost host)
         {
             if (old is not { IsDatabase: true }) continue;
             if (AgentName.TryParse(database.Agent) is not { IsBuiltIn: true } name) continue;
-            var runsHere = DatabaseSettings.FromResource(database).AllowsNode(current.NameOf(self)) && await isRunningHere(old);
+            var runsHere =
+                DatabaseSettings.FromResource(database).AllowsNode(current.NameOf(self)) && await isRunningHere(old);
             if (!runsHere) continue;
             var nodes = AgentEnvironment.DescribeNodes(next);
             var run = await host.RunAsync(CreateInvocation(name, database) with { Nodes = nodes });

@@ -104,7 +104,8 @@ internal sealed class FenceRunner(
     public async Task<ClusterConfiguration> ScopeAsync(
         ClusterConfiguration next, ClusterConfiguration? running, params string[] remembered)
     {
-        var agents = AgentScopes.GetDevicesNeedingMetaData(next, running).Select(device => device.Agent).Distinct().ToList();
+        var agents =
+            AgentScopes.GetDevicesNeedingMetaData(next, running).Select(device => device.Agent).Distinct().ToList();
         var agentAbilities =
             await Task.WhenAll(agents.Select(each => DescribeAsync(each, isUrgent: true))).ConfigureAwait(false);
         return AgentScopes.ApplyScopes(next, running, device => AgentScopes.ApplyRememberedUnfencing(
@@ -118,7 +119,8 @@ internal sealed class FenceRunner(
     /// </summary>
     public async Task<FencingDevice?> FindMisclassifiedDeviceAsync()
     {
-        foreach (var device in configuration.Fencing.Where(AgentScopes.IsAssumedPowerSwitch).DistinctBy(each => each.Agent))
+        foreach (var device in configuration.Fencing.Where(AgentScopes.IsAssumedPowerSwitch)
+            .DistinctBy(each => each.Agent))
         {
             if (GetAgentPath(device.Agent) is not { } path || !FenceMetaData.HasFailed(path)) continue;
             var abilities = await DescribeAsync(device.Agent, isUrgent: false).ConfigureAwait(false);

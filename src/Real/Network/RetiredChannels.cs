@@ -49,7 +49,8 @@ internal sealed class RetiredChannels(NodeId self, SecureChannel memberChannel, 
     /// </summary>
     public void Send(NodeId to, Message message, ReadOnlySpan<byte> encoded)
     {
-        if (RetiredKeyMessageFilter.MaySend(message) && _channels.TryGetValue(to, out var channel) && channel.HasSession(to))
+        if (RetiredKeyMessageFilter.MaySend(message) && _channels.TryGetValue(to, out var channel)
+            && channel.HasSession(to))
             channel.Send(to, encoded);
     }
 

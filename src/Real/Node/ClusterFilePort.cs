@@ -551,6 +551,7 @@ internal sealed class ClusterFilePort(
         return true;
     }
 
-    private sealed record ParsedClusterFile(byte[] Bytes, string Text, ClusterConfiguration Cluster, NodeSettings Settings)
+    private sealed record ParsedClusterFile(
+        byte[] Bytes, string Text, ClusterConfiguration Cluster, NodeSettings Settings)
         : ParsedFile(new Payload(Bytes), Text, Cluster);
 }

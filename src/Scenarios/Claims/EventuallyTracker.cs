@@ -29,7 +29,8 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
     // The last time since _openSince that the condition became false before its hold was over.
     private (TimeSpan At, TimeSpan Lasted, string Values)? _interruptedHold;
 
-    public override bool IsDecided => Failure is not null || ((_isFulfilled || _unknownValues != "") && _openSince is null);
+    public override bool IsDecided =>
+        Failure is not null || ((_isFulfilled || _unknownValues != "") && _openSince is null);
 
     public override TimeSpan? NextDeadline
     {
@@ -75,7 +76,8 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         _isUnknown = isTrue is null;
         if (isTrue != true)
         {
-            if (_trueSince is { } holdStart && holdStart < now) _interruptedHold = (now, now - holdStart, Claim.That.Explain(facts));
+            if (_trueSince is { } holdStart && holdStart < now)
+                _interruptedHold = (now, now - holdStart, Claim.That.Explain(facts));
             _trueSince = null;
             _wasEverUntrue = true;
             if (now >= deadline)

@@ -30,7 +30,8 @@ internal sealed class HistoryTracker(Scenario scenario, Claim claim, ClaimJudge 
         var answeredCount = history?.Operations.Count(operation => operation.IsOk) ?? 0;
         if (history is null || answeredCount == 0) return UndecidedResult(now, "no operation was ever answered");
         var worst = new LinearizabilityChecker(RegisterModel.Kind).Check(history).Worst;
-        if (worst is null) return HeldResult(now, $"{answeredCount} of {history.Operations.Count} operations were answered");
+        if (worst is null)
+            return HeldResult(now, $"{answeredCount} of {history.Operations.Count} operations were answered");
         if (worst.Verdict == Verdict.Undecided) return UndecidedResult(now, worst.Explanation);
         // Date the failure at the completion of the operation that cannot be linearized.
         var at = new TimeSpan((worst.Misfit?.Completion?.Time ?? 0) / TimeSpan.NanosecondsPerTick);

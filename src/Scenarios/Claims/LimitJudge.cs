@@ -110,7 +110,8 @@ public sealed class LimitJudge(Scenario scenario)
             limit, bound, verdict, Actual: null, WorstSeed: null, $"{bound.Text}: {limit.Metric} was never measured");
     }
 
-    internal static bool IsUpperBound(LimitBound bound) => bound.Comparison is Comparison.Less or Comparison.LessOrEqual;
+    internal static bool IsUpperBound(LimitBound bound) =>
+        bound.Comparison is Comparison.Less or Comparison.LessOrEqual;
 
     private static string FormatValue(Metric? metric, long value) => metric?.Unit == MetricUnit.Microseconds
         ? TimeText.Write(TimeSpan.FromMicroseconds(value))

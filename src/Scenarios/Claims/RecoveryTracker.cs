@@ -57,7 +57,8 @@ internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTra
 
     public override ClaimResult Finish(TimeSpan now)
     {
-        if (_deadline is not { } deadline) return UndecidedResult(now, $"{DescribeStart()}, after which it is due, never ran");
+        if (_deadline is not { } deadline)
+            return UndecidedResult(now, $"{DescribeStart()}, after which it is due, never ran");
         if (!_hasReachedDeadline)
         {
             var ended = _isWindowClosed ? "its window closed" : "the run ended";

@@ -58,7 +58,8 @@ internal sealed class WindowTracker : ClaimTracker
     }
 
     private bool IsOpen =>
-        _isStartReached && !_isEndReached && (Claim.Window.During < 0 || _isDuringStepRunning) && !_isOutsideStepRunning;
+        _isStartReached && !_isEndReached && (Claim.Window.During < 0 || _isDuringStepRunning)
+            && !_isOutsideStepRunning;
 
     public override void OnStepStarted(int step, TimeSpan now)
     {
@@ -103,9 +104,11 @@ internal sealed class WindowTracker : ClaimTracker
     public override ClaimResult Finish(TimeSpan now)
     {
         if (!_wasOpen) return UndecidedResult(now, ExplainUnopenedWindow());
-        if (_unknownValues != "" && _seenAt is null) return UndecidedResult(now, $"not known in this world: {_unknownValues}");
+        if (_unknownValues != "" && _seenAt is null)
+            return UndecidedResult(now, $"not known in this world: {_unknownValues}");
         if (Claim.Kind != ClaimKind.Sometimes) return HeldResult(now, DescribeCoverage());
-        return _seenAt is { } at ? HeldResult(at, $"seen: {_seenValues}") : UndecidedResult(now, $"not seen in this run; {DescribeCoverage()}");
+        return _seenAt is { } at ? HeldResult(at, $"seen: {_seenValues}") : UndecidedResult(
+            now, $"not seen in this run; {DescribeCoverage()}");
     }
 
     private string DescribeCoverage()

@@ -50,7 +50,8 @@ internal sealed class BarrierWorkload(IClientEnvironment stage, Workload workloa
                 : TimeSpan.FromMilliseconds(RandomSource.OneOf(0, 300, 2000, 5000));
             var timeoutAction = RandomSource.Below(20) == 0 ? BarrierTimeout.Break : BarrierTimeout.Withdraw;
             _arrivalCount++;
-            _enterCall = Send(new EnterBarrier(FirstCall, new BarrierArrival($"{_arrivalCount}", timeout, timeoutAction)));
+            _enterCall =
+                Send(new EnterBarrier(FirstCall, new BarrierArrival($"{_arrivalCount}", timeout, timeoutAction)));
             if (timeout is null) Send(new WithdrawFromBarrier(_enterCall));
         }
 

@@ -87,5 +87,6 @@ internal abstract class CheckedClient(ClientWorkload workload, NodeId node, Rand
     }
 
     /// <summary>Reports a request or an answer; null reports that the client has ended.</summary>
-    private void ReportToCheckers(Message? message) => workload.Stage.RecordExchange(node, new ProgramTalked(this, message));
+    private void ReportToCheckers(Message? message) =>
+        workload.Stage.RecordExchange(node, new ProgramTalked(this, message));
 }

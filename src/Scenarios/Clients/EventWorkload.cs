@@ -64,7 +64,8 @@ internal sealed class EventWorkload(IClientEnvironment stage, Workload workload)
     }
 
     /// <summary>Reads two topics with one request, and keeps its position in each.</summary>
-    private sealed class TwoTopicReader(EventWorkload workload, NodeId node, RandomSource random, ReadEvents firstRequest)
+    private sealed class TwoTopicReader(
+        EventWorkload workload, NodeId node, RandomSource random, ReadEvents firstRequest)
         : CheckedClient(workload, node, random)
     {
         private readonly TopicPlace[] _positions = [.. firstRequest.Places];
@@ -99,7 +100,8 @@ internal sealed class EventWorkload(IClientEnvironment stage, Workload workload)
             EventsTold response when openRequest.Cursor != "" =>
                 openRequest with { Act = TopicAct.Acknowledge, Number = response.Last },
             EventsTold response => new ReadEvents(openRequest.Topic, response.Last, _subjects),
-            StateChanged { Result: (StateOutcome.Done, var after, _) } => new ReadEvents(openRequest.Topic, after, _subjects),
+            StateChanged { Result: (StateOutcome.Done, var after, _) } =>
+                new ReadEvents(openRequest.Topic, after, _subjects),
             _ => openRequest,
         };
     }

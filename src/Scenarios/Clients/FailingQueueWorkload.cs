@@ -8,7 +8,8 @@ namespace Ocf.Scenarios;
 /// Its workers fail on every third message until that message has been paused twice, and return some messages
 /// unprocessed. Operators list, remove and retry messages.
 /// </summary>
-internal sealed class FailingQueueWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
+internal sealed class FailingQueueWorkload(IClientEnvironment stage, Workload workload)
+    : ClientWorkload(stage, workload)
 {
     /// <summary>
     /// Marks messages that are accepted only by a cluster in which returning a message does not use up an attempt.

@@ -27,7 +27,8 @@ internal sealed class GroupReplica(ulong replicaId, Func<ReceivedGroupEvent, ulo
     private ulong _lineage = replicaId;
 
     /// <summary>The state that a joining client is sent: eight bytes of digest, then eight of lineage.</summary>
-    public Payload SerializedState => new((byte[])[.. BitConverter.GetBytes(_digest), .. BitConverter.GetBytes(_lineage)]);
+    public Payload SerializedState =>
+        new((byte[])[.. BitConverter.GetBytes(_digest), .. BitConverter.GetBytes(_lineage)]);
 
     /// <summary>Applies a membership change, a batch of messages, or a step of a state transfer.</summary>
     /// <returns>False if another replica has another state.</returns>
@@ -84,7 +85,8 @@ internal sealed class GroupReplica(ulong replicaId, Func<ReceivedGroupEvent, ulo
             return true;
         }
 
-        ReadOnlySpan<ulong> parts = [groupEvent.From.Node.Index, groupEvent.From.Number, unchecked((ulong)groupEvent.Content)];
+        ReadOnlySpan<ulong> parts =
+            [groupEvent.From.Node.Index, groupEvent.From.Number, unchecked((ulong)groupEvent.Content)];
         foreach (var part in parts) _digest = unchecked((_digest ^ part) * FnvPrime);
         if (groupEvent.IsLoss) _lineage = unchecked(_lineage * FnvPrime ^ _digest);
         // A membership change has no sender, and is not compared.
@@ -97,4 +99,5 @@ internal sealed class GroupReplica(ulong replicaId, Func<ReceivedGroupEvent, ulo
 /// <param name="Content">The number in a message, or a hash of the membership change.</param>
 /// <param name="IsLoss">Whether the change has removed a member together with its node.</param>
 /// <param name="Lineage">The lineage of the replica that has received the event.</param>
-internal readonly record struct ReceivedGroupEvent(ProgramCall From, int Content, bool IsLoss = false, ulong Lineage = 0);
+internal readonly record struct ReceivedGroupEvent(
+    ProgramCall From, int Content, bool IsLoss = false, ulong Lineage = 0);

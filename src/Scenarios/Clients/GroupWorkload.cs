@@ -81,7 +81,8 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
             }
 
             if (_otherMembers.Count > 0 && random.Below(20) == 0)
-                SendGroupAction(GroupItemKind.Expelled, _otherMembers[(int)random.Below(_otherMembers.Count)], content: default);
+                SendGroupAction(
+                    GroupItemKind.Expelled, _otherMembers[(int)random.Below(_otherMembers.Count)], content: default);
             var isInLongMessage = _sentPartCount % LongMessageChecker.PartsPerMessage > 0;
             var sendRequest = isInLongMessage || random.Below(6) == 0 ? NextPart() : NextMessages();
             _link?.Send(++_lastCall, sendRequest);

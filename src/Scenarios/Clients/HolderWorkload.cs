@@ -17,7 +17,9 @@ internal sealed class HolderWorkload(IClientEnvironment stage, Workload workload
     {
         var client = new Client(this, node, random);
         var name = $"e{random.Below(KeyCount)}";
-        var permit = _usesSemaphores ? new HoldPermit($"{Id}/{name}", HolderKeys.PermitsPerSemaphore, ++_permitRequestCount, Text: "") : null;
+        var permit = _usesSemaphores
+            ? new HoldPermit($"{Id}/{name}", HolderKeys.PermitsPerSemaphore, ++_permitRequestCount, Text: "")
+            : null;
         if (permit is null) client.Begin(name, new HoldEntry(name, "", IsExclusive: true));
         else client.Begin(HolderKeys.GetKey(permit), permit);
     }

@@ -21,7 +21,8 @@ internal sealed class KvHistory(IClientEnvironment stage, string workloadId, boo
 
     bool IClientTimes.IsOutageOpen => _outageStart >= 0;
 
-    public void RecordInvocation(KvRequest request) => AddEntry(request, EntryType.Invoke, ArgumentOf(request), error: "");
+    public void RecordInvocation(KvRequest request) =>
+        AddEntry(request, EntryType.Invoke, ArgumentOf(request), error: "");
 
     /// <summary>
     /// Records how a request ended. A request without a definite answer begins an outage, unless the service has never
@@ -67,7 +68,8 @@ internal sealed class KvHistory(IClientEnvironment stage, string workloadId, boo
         _ => new HistoryValue.Many([ToHistoryValue(request.Expected), HistoryValue.Of(request.NewValue)]),
     };
 
-    private static HistoryValue ToHistoryValue(long? value) => value is { } number ? HistoryValue.Of(number) : HistoryValue.None;
+    private static HistoryValue ToHistoryValue(long? value) =>
+        value is { } number ? HistoryValue.Of(number) : HistoryValue.None;
 
     private static string FormatFunction(KvFunction function) => function switch
     {

@@ -68,7 +68,8 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
             ReadEntry(terms.LeadKey, lead => ReadEntry(terms.RenewalKey, renewal =>
             {
                 var removal = terms.Look(lead.Value ?? "", lead.Changed, renewal.Changed, new TimeSpan(_stage.Now));
-                if (removal is not null && _token == 0) ApplyChange(removal, _ => Schedule(terms.BetweenLooks.Ticks, PollLeader));
+                if (removal is not null && _token == 0)
+                    ApplyChange(removal, _ => Schedule(terms.BetweenLooks.Ticks, PollLeader));
                 else Schedule(terms.BetweenLooks.Ticks, PollLeader);
             }));
         }
@@ -144,7 +145,8 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
             }
         }
 
-        private void Schedule(long delay, Action callback) => _stage.ScheduleWake(delay, new CallbackTimer(() => RunUnlessEnded(callback)));
+        private void Schedule(long delay, Action callback) =>
+            _stage.ScheduleWake(delay, new CallbackTimer(() => RunUnlessEnded(callback)));
 
         private void RunUnlessEnded(Action action)
         {

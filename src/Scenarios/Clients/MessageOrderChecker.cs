@@ -5,8 +5,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Checks the group messages that clients receive, across all partitions: each message is received in only one view,
-/// and all receivers see the same messages before and after it. <see cref="GroupOrderChecker"/> checks what the nodes deliver
-/// instead, and only in the simulator.
+/// and all receivers see the same messages before and after it. <see cref="GroupOrderChecker"/> checks what the nodes
+/// deliver instead, and only in the simulator.
 /// </summary>
 /// <param name="reportViolation">Receives a description of each violation.</param>
 internal sealed class MessageOrderChecker(Action<string> reportViolation)
@@ -30,7 +30,8 @@ internal sealed class MessageOrderChecker(Action<string> reportViolation)
         {
             var isFirstInView = previous.View != delivered.View;
             MessageId predecessor = isFirstInView ? default : (previous.From, previous.Number);
-            if (!RecordOrCompare(_predecessors, message, predecessor) || (!isFirstInView && !RecordOrCompare(_successors, predecessor, message)))
+            if (!RecordOrCompare(_predecessors, message, predecessor)
+                || (!isFirstInView && !RecordOrCompare(_successors, predecessor, message)))
                 reportViolation("clients hear the messages of a view in two orders, or with a gap");
         }
 

@@ -8,7 +8,8 @@ internal static class PortableWorkloads
 {
     private static readonly Dictionary<WorkloadKind, Func<IClientEnvironment, Workload, bool, IClientWorkload>> Factories = new()
     {
-        [WorkloadKind.StateRegister] = (stage, workload, keepsLatencies) => new StateWorkload(stage, workload, keepsLatencies),
+        [WorkloadKind.StateRegister] = (stage, workload, keepsLatencies) =>
+            new StateWorkload(stage, workload, keepsLatencies),
         [WorkloadKind.StateHolder] = (stage, workload, _) => new HolderWorkload(stage, workload),
         [WorkloadKind.GroupMember] = (stage, workload, _) => new GroupWorkload(stage, workload),
         [OperatorsTestbed.LeaveWatchers] = (stage, workload, _) => new LeaveWorkload(stage, workload),

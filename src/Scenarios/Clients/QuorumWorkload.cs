@@ -44,7 +44,8 @@ internal sealed class QuorumWorkload(IClientEnvironment stage, Workload workload
         {
             if (answer is GroupAsked admissionRequest)
                 Send(new ActInGroup(
-                    group, FirstCall, GroupItemKind.Allowed, admissionRequest.Program.Id, Content: default, IsPart: false));
+                    group, FirstCall, GroupItemKind.Allowed, admissionRequest.Program.Id, Content: default,
+                    IsPart: false));
             else if (answer is SaidInGroup { Outcome: GroupOutcome.OtherRules }) OnEnded();
         }
     }

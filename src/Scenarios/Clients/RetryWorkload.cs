@@ -85,7 +85,8 @@ internal sealed class RetryWorkload(IClientEnvironment stage, Workload workload)
         {
             if (!workload.IsActive) return;
             if (workload.Stage.Now >= _deadline) _result ??= retry.AtTimeout;
-            if (workload.Stage.PickRunningNode(random) is not { } node) workload.Stage.ScheduleWake(workload._timeout.Ticks, this);
+            if (workload.Stage.PickRunningNode(random) is not { } node)
+                workload.Stage.ScheduleWake(workload._timeout.Ticks, this);
             else if (_result is { } result) ReadEffect(node, new ConcludedChange(key, result.Outcome));
             else if (retry.NeedsSession) OpenSession(node);
             else SendAttempt(node);

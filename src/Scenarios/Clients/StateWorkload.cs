@@ -140,7 +140,8 @@ internal sealed class StateWorkload : IClientWorkload
                 return new ReadState(key, IsPrefix: false, IsNewest: true, IsWatch: false, After: 0);
             StateCondition[] conditions =
                 request.Function == KvFunction.Cas ? [new StateCondition(key, (ulong)_expectedRevision)] : [];
-            return new ChangeState(conditions, [EncodeValue(key, request.NewValue)], Once: "", workload._workload.Timeout);
+            return new ChangeState(
+                conditions, [EncodeValue(key, request.NewValue)], Once: "", workload._workload.Timeout);
         }
 
         /// <summary>

@@ -7,7 +7,8 @@ namespace Ocf.Scenarios;
 /// A workload of clients that each create their own transient entry. An entry with a time to live is rewritten, or
 /// watched until it expires. An entry that ends with its client is read by that client and watched by another.
 /// </summary>
-internal sealed class TransientKeyWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
+internal sealed class TransientKeyWorkload(IClientEnvironment stage, Workload workload)
+    : ClientWorkload(stage, workload)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
@@ -57,7 +58,8 @@ internal sealed class TransientKeyWorkload(IClientEnvironment stage, Workload wo
 
         protected override void OnTurn()
         {
-            if (_isWritten) Send(RandomSource.Below(2) == 0 ? CreateExpiringWrite(key, RandomSource) : CreateRead(key, isWatch: true));
+            if (_isWritten) Send(
+                RandomSource.Below(2) == 0 ? CreateExpiringWrite(key, RandomSource) : CreateRead(key, isWatch: true));
             _isWritten = false;
         }
 

@@ -55,7 +55,8 @@ internal sealed class VoterWorkload(IClientEnvironment stage, Workload workload)
             {
                 // The rule for approval: 0 needs all voters, 1 a majority, and 2 a fixed weight of votes.
                 var rule = RandomSource.Below(3);
-                var expelledVoter = RandomSource.Below(10) == 0 ? _voters[(int)RandomSource.Below(_voters.Count)].Id : 0;
+                var expelledVoter =
+                    RandomSource.Below(10) == 0 ? _voters[(int)RandomSource.Below(_voters.Count)].Id : 0;
                 Send(new ProposeVote(FirstCall, new Proposal(
                     Text: "",
                     Limit: RandomSource.Below(8) == 0 ? null : VoteTimeLimit,

@@ -22,7 +22,8 @@ internal sealed class AdvancedObjectGenerator
     public YamlMapping AddObjects(YamlMapping cluster, DependencyGenerator dependencies)
     {
         var options = new ResourceOptionsGenerator(_random, Nodes.Length);
-        List<YamlNode> resources = [.. dependencies.Resources.Items.OfType<YamlMapping>().Select(options.AddRandomOptions)];
+        List<YamlNode> resources =
+            [.. dependencies.Resources.Items.OfType<YamlMapping>().Select(options.AddRandomOptions)];
         string[] groupIds = [.. resources.OfType<YamlMapping>().Select(each => each.TextOf("id"))];
         // These are added after the dependencies were generated, because nothing may be colocated with all their
         // instances.
@@ -31,17 +32,20 @@ internal sealed class AdvancedObjectGenerator
         if (OneIn(4))
         {
             cluster = cluster.PutItems("templates", [CreateMapping(("id", "t"), ("agent", "ocf:heartbeat:Dummy"))]);
-            resources.AddRange([CreateMapping(("id", "t1"), ("template", "t")), CreateMapping(("id", "t2"), ("template", "t"))]);
+            resources.AddRange(
+                [CreateMapping(("id", "t1"), ("template", "t")), CreateMapping(("id", "t2"), ("template", "t"))]);
         }
 
-        string[] addedIds = [.. resources.OfType<YamlMapping>().Skip(groupIds.Length).Select(each => each.TextOf("id"))];
+        string[] addedIds =
+            [.. resources.OfType<YamlMapping>().Skip(groupIds.Length).Select(each => each.TextOf("id"))];
         return AddProperties(cluster)
             .Put("nodes", DrawNodes(cluster))
             .PutItems("resources", resources)
             .Put("tags", new MappingBuilder().Add("tag", MappingBuilder.Words(groupIds.Take(2))).Mapping)
             .PutItems(
                 "constraints",
-                [.. dependencies.Constraints.Items, .. groupIds.Concat(addedIds).SelectMany(DrawPlacementConstraints), .. DrawSetConstraints(groupIds, addedIds)]);
+                [.. dependencies.Constraints.Items, .. groupIds.Concat(addedIds).SelectMany(DrawPlacementConstraints),
+                    .. DrawSetConstraints(groupIds, addedIds)]);
     }
 
     private static YamlMapping CreateMapping(params (string Key, string Value)[] entries) =>
@@ -108,7 +112,8 @@ internal sealed class AdvancedObjectGenerator
             yield return CreateMapping(("colocation", "t with t"), ("score", _random.OneOf("-100", "-INFINITY")));
         foreach (var id in addedIds)
         {
-            var prerequisite = _random.OneOf("", "", "tag", groupIds[^1], groupIds.Length > 1 ? $"g1 or {groupIds[^1]}" : "g1");
+            var prerequisite =
+                _random.OneOf("", "", "tag", groupIds[^1], groupIds.Length > 1 ? $"g1 or {groupIds[^1]}" : "g1");
             if (prerequisite != "") yield return CreateMapping(("order", $"{prerequisite} then {id}"));
             if (OneIn(5)) yield return CreateMapping(("colocation", $"{id} with {_random.OneOf<string>(groupIds)}"));
         }

@@ -68,7 +68,8 @@ public sealed record ClusterDraw(
         drawnSection.Finish();
         if (nodes is null) return settings;
         var bounds = nodes.Value.Split("..");
-        if (bounds.Length <= 2 && int.TryParse(bounds[0], out var minNodes) && int.TryParse(bounds[^1], out var maxNodes)
+        if (bounds.Length <= 2 && int.TryParse(bounds[0], out var minNodes)
+            && int.TryParse(bounds[^1], out var maxNodes)
             && IsValidRange(minNodes, maxNodes))
             return settings with { LeastNodes = minNodes, MostNodes = maxNodes };
         values.Diagnostics.Error(

@@ -26,7 +26,8 @@ internal sealed class ClusterGenerator(IChoices choices, ClusterDraw settings)
         if (objects is not null) names = objects.Nodes;
         cluster.Add("fencing", new FencingGenerator(choices, names, isTwoNode).Draw());
         var resources = new ResourceGenerator(choices, names).Draw();
-        if (objects is not null) return objects.AddObjects(cluster.Mapping, new DependencyGenerator(choices, resources));
+        if (objects is not null)
+            return objects.AddObjects(cluster.Mapping, new DependencyGenerator(choices, resources));
         if (!settings.HasDependencies) return cluster.Add("resources", resources).Mapping;
         var dependencies = new DependencyGenerator(choices, resources);
         return cluster
@@ -69,14 +70,16 @@ internal sealed class ClusterGenerator(IChoices choices, ClusterDraw settings)
         return new MappingBuilder()
             .AddTime("token", token, TimingOptions.Default.Token)
             .AddTime("consensus", token * _optionRandom.OneOf(12, 12, 15, 30) / 10, token * 12 / 10)
-            .AddTime("join", TimeSpan.FromMilliseconds(_optionRandom.OneOf(50, 50, 10, 250)), TimingOptions.Default.Join);
+            .AddTime(
+                "join", TimeSpan.FromMilliseconds(_optionRandom.OneOf(50, 50, 10, 250)), TimingOptions.Default.Join);
     }
 
     private MappingBuilder DrawProperties() => new MappingBuilder()
         .AddUnless(_optionRandom.OneOf(true, true, false), "no-quorum-policy", "freeze")
         .AddTime("fencing-timeout", DrawSeconds(60, 60, 10, 20), ClusterProperties.Default.FencingTimeout)
         .AddTime("dc-deadtime", DrawSeconds(20, 20, 2, 60), ClusterProperties.Default.DcDeadtime)
-        .AddUnless(_optionRandom.OneOf(true, true, false), "resource-stickiness", _optionRandom.OneOf("1", "100", "INFINITY"));
+        .AddUnless(
+            _optionRandom.OneOf(true, true, false), "resource-stickiness", _optionRandom.OneOf("1", "100", "INFINITY"));
 
     private TimeSpan DrawSeconds(params ReadOnlySpan<int> items) => TimeSpan.FromSeconds(_optionRandom.OneOf(items));
 }

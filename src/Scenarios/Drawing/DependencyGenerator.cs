@@ -46,9 +46,11 @@ internal sealed class DependencyGenerator
         var dependsOnPromotedRole = _promotableIds.Contains(prerequisiteId) && _random.CoinFlip();
         var (role, action) = dependsOnPromotedRole ? ("promoted ", "promote ") : ("", "");
         if (_random.CoinFlip())
-            AddConstraint("colocation", $"{id} with {role}{prerequisiteId}", "score", _random.OneOf("", "", "100", "-INFINITY"));
+            AddConstraint(
+                "colocation", $"{id} with {role}{prerequisiteId}", "score", _random.OneOf("", "", "100", "-INFINITY"));
         if (_random.CoinFlip())
-            AddConstraint("order", $"{action}{prerequisiteId} then {id}", "kind", _random.OneOf("", "", "Optional", "Serialize"));
+            AddConstraint(
+                "order", $"{action}{prerequisiteId} then {id}", "kind", _random.OneOf("", "", "Optional", "Serialize"));
     }
 
     private void AddConstraint(string key, string sentence, string option, string value) => _constraints.Add(

@@ -14,7 +14,8 @@ internal sealed class FencingGenerator(IChoices choices, string[] nodes, bool is
     {
         var devices = new List<YamlNode>();
         var delays = DrawDelays();
-        var layout = _random.OneOf(DeviceLayout.Switch, DeviceLayout.Switch, DeviceLayout.TwoSwitches, DeviceLayout.Boards, DeviceLayout.BoardsAndSwitch);
+        var layout = _random.OneOf(DeviceLayout.Switch, DeviceLayout.Switch, DeviceLayout.TwoSwitches,
+            DeviceLayout.Boards, DeviceLayout.BoardsAndSwitch);
         if (layout is DeviceLayout.Boards or DeviceLayout.BoardsAndSwitch)
             foreach (var node in nodes)
                 devices.Add(DrawDevice($"board-{node}", delays, node));
@@ -29,7 +30,8 @@ internal sealed class FencingGenerator(IChoices choices, string[] nodes, bool is
         if (target is not null) device.Add("targets", MappingBuilder.Words([target]));
         var shortestPowerOff = TimeSpan.FromMilliseconds(_random.OneOf(200, 500, 1000));
         return device
-            .AddSpan("off-takes", SpanDistribution.Uniform(shortestPowerOff, _random.OneOf(shortestPowerOff * 2, LongestPowerOff)))
+            .AddSpan("off-takes",
+                SpanDistribution.Uniform(shortestPowerOff, _random.OneOf(shortestPowerOff * 2, LongestPowerOff)))
             .AddUnlessEmpty("delay", delays)
             .Mapping;
     }

@@ -10,7 +10,8 @@ internal sealed class ResourceOptionsGenerator(RandomSource random, int nodeCoun
         var isPrimitive = resource.Find("group") is null;
         var clone = resource.Find("clone") as YamlMapping;
         if (clone is not null && OneIn(2)) resource = resource.Put("clone", "notify", "true");
-        if (clone is not null && OneIn(3)) resource = resource.Put("clone", "clone-max", $"{random.Between(1, nodeCount)}");
+        if (clone is not null && OneIn(3))
+            resource = resource.Put("clone", "clone-max", $"{random.Between(1, nodeCount)}");
         if (clone is not null && OneIn(6)) resource = resource.Put("clone", "clone-min", "1");
         if (clone?.Find("promotable") is not null && nodeCount > 1 && OneIn(4))
             resource = resource.Put("clone", "promoted-max", "2");

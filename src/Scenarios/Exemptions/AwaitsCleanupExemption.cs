@@ -16,7 +16,8 @@ internal static class AwaitsCleanupExemption
 
     /// <summary>Returns whether a failure has blocked one of the tied resources.</summary>
     public static bool BlocksRecovery(RecoveryContext recovery, List<Resource> tiedResources) =>
-        !recovery.FindNodesWithFailure(tiedResources, OnFail.Block).IsEmpty || tiedResources.Exists(each => IsBlockedAfterReset(recovery, each));
+        !recovery.FindNodesWithFailure(tiedResources, OnFail.Block).IsEmpty
+            || tiedResources.Exists(each => IsBlockedAfterReset(recovery, each));
 
     /// <summary>
     /// Returns whether the group is configured to stay stopped after its own failure, or after it has run twice.
@@ -39,7 +40,8 @@ internal static class AwaitsCleanupExemption
         var isPlainClone = resource.CloneOptions is { IsPromotable: false, Max: not 1 };
         if (!isPlainClone || recovery.Truth is not IExactTruth truth) return false;
         // An incarnation number above one means that the node has restarted.
-        var stuckAfterReset = recovery.FindNodesWithFailedStop([resource]).Where(node => truth.Cluster.FindWatchdog(node) is not null
+        var stuckAfterReset =
+            recovery.FindNodesWithFailedStop([resource]).Where(node => truth.Cluster.FindWatchdog(node) is not null
             && truth.LifeOf(node) > 1 && !truth.ActiveOn(resource.Index).Contains(node));
         return !stuckAfterReset.IsEmpty;
     }

@@ -36,5 +36,6 @@ internal static class DegradedMemberExemption
     /// end may learn so only after the link has healed (the-end-of-a-healed-link-may-still-lose-its-quorum).
     /// </summary>
     /// <param name="cutAt">When the node was last at one end of a broken link whose other end was not healthy.</param>
-    public static bool CoversLostQuorum(ITruth truth, long? cutAt) => cutAt is not null && !truth.HasLastedLongEnough(cutAt);
+    public static bool CoversLostQuorum(ITruth truth, long? cutAt) =>
+        cutAt is not null && !truth.HasLastedLongEnough(cutAt);
 }

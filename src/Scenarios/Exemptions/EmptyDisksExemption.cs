@@ -58,7 +58,8 @@ internal static class EmptyDisksExemption
         if (truth is not IServiceTruth exact || degraded.Where(exact.IsDegraded).IsEmpty || quorateNodes.IsEmpty)
             return false;
         var needsDegradedMembers =
-            truth.ViewOf(quorateNodes.Lowest)?.Nodes == (quorateNodes | degraded) && !VoteMajority.IsHeldBy(quorateNodes, truth.Cluster);
+            truth.ViewOf(quorateNodes.Lowest)?.Nodes == (quorateNodes | degraded)
+                && !VoteMajority.IsHeldBy(quorateNodes, truth.Cluster);
         return needsDegradedMembers && !(core - quorateNodes).Overlaps(joined - exact.ReplacedDisks);
     }
 

@@ -27,7 +27,8 @@ internal static class FailedStopExemption
         var truth = recovery.Truth;
         var failedStopNodes = recovery.FindNodesWithFailedStop(truth.Cluster.Resources);
         var canFence =
-            truth.Cluster.Properties.FencingEnabled && new WorkingCoreFinder(truth).HasMajority(recovery.Core - failedStopNodes);
+            truth.Cluster.Properties.FencingEnabled
+                && new WorkingCoreFinder(truth).HasMajority(recovery.Core - failedStopNodes);
         if (!canFence) return failedStopNodes;
         return recovery.FindNodesWithFailedStop(truth.Cluster.Resources.Where(each => each.OnFail.Stop != OnFail.Fence))
             | failedStopNodes.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);

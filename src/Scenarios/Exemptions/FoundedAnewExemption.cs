@@ -31,6 +31,7 @@ internal static class FoundedAnewExemption
     /// newest level, and learn of an older node only when a node with data joins them
     /// (a-majority-on-new-disks-founds-a-cluster-at-its-own-level).
     /// </summary>
-    public static bool ExcusesUnsupportedLevel(ITruth truth, View view, NodeId absent, (int Level, NodeSet By) founding) =>
+    public static bool ExcusesUnsupportedLevel(
+        ITruth truth, View view, NodeId absent, (int Level, NodeSet By) founding) =>
         view.Level == founding.Level && !founding.By.Contains(absent) && Excuses(truth);
 }

@@ -14,8 +14,10 @@ internal static class FrozenByTicketExemption
     /// Returns whether one of the tied groups may be frozen. A frozen group keeps running: nothing that depends on it
     /// starts, nothing that it depends on stops, and resources that must avoid it stay off its node.
     /// </summary>
-    public static bool BlocksRecovery(RecoveryContext recovery, List<ResourceGroup> tiedGroups) => tiedGroups.Exists(group =>
-        group.Members.Any(each => !recovery.Truth.Resource(each.Index).StartedOn.IsEmpty)
-        && recovery.Truth.Cluster.Tickets.Any(
-            each => each.LossPolicy == "freeze" && group.Has(each.Resource) && recovery.Rules.IsTicketMissing(each) != false));
+    public static bool BlocksRecovery(RecoveryContext recovery, List<ResourceGroup> tiedGroups) =>
+        tiedGroups.Exists(group =>
+            group.Members.Any(each => !recovery.Truth.Resource(each.Index).StartedOn.IsEmpty)
+            && recovery.Truth.Cluster.Tickets.Any(
+                each => each.LossPolicy == "freeze" && group.Has(each.Resource)
+                    && recovery.Rules.IsTicketMissing(each) != false));
 }

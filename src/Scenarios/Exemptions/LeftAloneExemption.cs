@@ -39,8 +39,10 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
         var isStopOrDemotion = begun.Action is AgentAction.Stop or AgentAction.Demote;
         // A failure does not excuse stopping or demoting a resource under an unpromoted instance on the same node,
         // unless the end of a ticket's lease may have forced that.
-        var doesFailureExcuse = !isStopOrDemotion || node != begun.Node || other.IsPromoted || cluster.ArbitratedTickets.Count > 0;
-        var isLeftAlone = truth.MayBeUnmanagedOn(group.Index, node) || files.Any(file => file.Properties.MaintenanceMode)
+        var doesFailureExcuse =
+            !isStopOrDemotion || node != begun.Node || other.IsPromoted || cluster.ArbitratedTickets.Count > 0;
+        var isLeftAlone =
+            truth.MayBeUnmanagedOn(group.Index, node) || files.Any(file => file.Properties.MaintenanceMode)
             || IsFrozen(group) || (hasFailed && doesFailureExcuse);
         return isLeftAlone && truth.Exempts(Definition);
     }
@@ -49,7 +51,8 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
     {
         foreach (var ticket in truth.Cluster.Tickets.Where(each => each.LossPolicy == "freeze"))
             foreach (var node in truth.Cluster.MemberNodes.Where(truth.IsUp))
-                if (new PlacementRuleEvaluator(truth.Cluster, truth.AttributesOn(node), nowUnixSeconds: null).IsTicketMissing(ticket) != false)
+                if (new PlacementRuleEvaluator(truth.Cluster, truth.AttributesOn(node), nowUnixSeconds: null)
+                    .IsTicketMissing(ticket) != false)
                     _ticketMissedAt[ticket.Ticket] = truth.Now;
     }
 

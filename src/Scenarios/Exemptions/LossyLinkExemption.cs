@@ -35,7 +35,8 @@ internal sealed class LossyLinkExemption(IExactTruth truth)
     /// token, because afterwards another of its lossy links may have broken, which is a separate fault.
     /// </summary>
     public bool IsOtherEndOfFencedLink(NodeId target) => _lastGrant.OtherEnds.Contains(target)
-        && truth.Now - _lastGrant.At <= truth.Cluster.Timing.Token.Ticks && truth.HasLastedLongEnough(truth.SoundSince(target));
+        && truth.Now - _lastGrant.At <= truth.Cluster.Timing.Token.Ticks
+        && truth.HasLastedLongEnough(truth.SoundSince(target));
 
     private bool WasFencingRequested(NodeId node) => truth.Fencing.Entries.Any(
         each => each.Kind == FencingKind.Asked && each.Target == node && !truth.HasLastedLongEnough(each.Time));

@@ -24,7 +24,8 @@ internal static class NoDeciderExemption
         if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) return false;
         var history = truth.Exemptions;
         return VoteMajority.IsHeldBy(view.Nodes, truth.Cluster)
-            || (history.Quorums.ExpectedWinners is { MayBeTwoNode: false } && !history.Copies.MayWaitForAbsentNode(truth, node));
+            || (history.Quorums.ExpectedWinners is { MayBeTwoNode: false }
+                && !history.Copies.MayWaitForAbsentNode(truth, node));
     }
 
     private static bool CanDecideTransaction(IExactTruth truth, NodeId node)

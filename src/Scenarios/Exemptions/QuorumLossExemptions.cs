@@ -34,7 +34,8 @@ internal sealed class QuorumLossExemptions(IServiceTruth truth)
     /// <returns>False if no exemption covers that.</returns>
     public bool TryExplain(NodeId node, bool hasRestarted, NodeSet healthy)
     {
-        if (FindApplicable(node, hasRestarted, healthy).FirstOrDefault(truth.Exemptions.Allows) is not { } exemption) return false;
+        if (FindApplicable(node, hasRestarted, healthy).FirstOrDefault(truth.Exemptions.Allows) is not { } exemption)
+            return false;
         _exemptionByNode[node.Index] = exemption;
         return true;
     }

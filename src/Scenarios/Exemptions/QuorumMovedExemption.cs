@@ -23,5 +23,6 @@ internal static class QuorumMovedExemption
     public static bool CoversLostQuorum(IServiceTruth truth, NodeId node) =>
         truth.Cluster.Quorum.Device is { Algorithm: DeviceAlgorithm.Lms } device
         && truth.Witness is { LastFaultChangeAt: >= 0 } witness
-        && !(witness.IsReachableFrom(node) && truth.HasLastedLongEnough(witness.LastFaultChangeAt + device.Timeout.Ticks));
+        && !(witness.IsReachableFrom(node)
+            && truth.HasLastedLongEnough(witness.LastFaultChangeAt + device.Timeout.Ticks));
 }

@@ -41,7 +41,8 @@ internal sealed class RecoveryContext(
         .Where(device => !device.IsKdump && !device.IsHeuristic)
         .Aggregate(NodeSet.Empty, (all, device) => all | (device.Targets - unreachableTargets(device.Index)));
 
-    public bool IsConfirmedByOperator(NodeId node) => truth.Fenced(node) && truth.Fencing.ConfirmedByOperator.Contains(node);
+    public bool IsConfirmedByOperator(NodeId node) =>
+        truth.Fenced(node) && truth.Fencing.ConfirmedByOperator.Contains(node);
 
     /// <summary>
     /// Returns the nodes on which a resource with that <c>on-fail</c> response has failed. In the lab this is the whole

@@ -45,9 +45,12 @@ internal sealed class RecoveryExemptions(RecoveryContext recovery)
         yield return (FailedStopExemption.Definition, FailedStopExemption.FindExemptNodes(recovery));
         yield return (PillNotRegisteredExemption.Definition, PillNotRegisteredExemption.FindExemptNodes(_truth));
         yield return (
-            UnevaluatedRuleExemption.Definition, UnevaluatedRuleExemption.FindExemptNodes(recovery, group, nodes, role));
-        yield return (WaitsInPlaceExemption.Definition, WaitsInPlaceExemption.FindNodesWithUncertainCapacity(recovery, group, nodes));
-        yield return (CommandInDoubtExemption.Definition, CommandInDoubtExemption.FindExemptNodes(_truth, group, nodes));
+            UnevaluatedRuleExemption.Definition,
+            UnevaluatedRuleExemption.FindExemptNodes(recovery, group, nodes, role));
+        yield return (WaitsInPlaceExemption.Definition,
+            WaitsInPlaceExemption.FindNodesWithUncertainCapacity(recovery, group, nodes));
+        yield return (CommandInDoubtExemption.Definition,
+            CommandInDoubtExemption.FindExemptNodes(_truth, group, nodes));
     }
 
     /// <summary>The exemptions, with their nodes, for the stop of a changed or deleted instance.</summary>
@@ -95,7 +98,8 @@ internal sealed class RecoveryExemptions(RecoveryContext recovery)
         foreach (var (exemption, exemptNodes) in ForRole(group, nodes, role))
         {
             // L11 claims to survive a faulty agent, unless its start is retried on the same node forever.
-            var mustSurvive = exemption == BrokenAgentExemption.Definition && _truth.Cluster.Properties.StartFailureIsFatal;
+            var mustSurvive =
+                exemption == BrokenAgentExemption.Definition && _truth.Cluster.Properties.StartFailureIsFatal;
             if (mustSurvive || !nodes.Overlaps(exemptNodes) || !_truth.Exemptions.Allows(exemption)) continue;
             nodes -= exemptNodes;
             usedExemptions.Add(exemption);
@@ -131,13 +135,16 @@ internal sealed class RecoveryExemptions(RecoveryContext recovery)
         if (FencingUnavailableExemption.BlocksRecovery(recovery)) yield return FencingUnavailableExemption.Definition;
         if (PillNotRegisteredExemption.BlocksRecovery(recovery)) yield return PillNotRegisteredExemption.Definition;
         if (DetachedNodeExemption.BlocksRecovery(recovery)) yield return DetachedNodeExemption.Definition;
-        if (FencingDisabledExemption.BlocksRecovery(recovery, resources)) yield return FencingDisabledExemption.Definition;
+        if (FencingDisabledExemption.BlocksRecovery(recovery, resources))
+            yield return FencingDisabledExemption.Definition;
         if (SurplusCopyExemption.BlocksRecovery(recovery, resources)) yield return SurplusCopyExemption.Definition;
-        if (StateNotCurrentExemption.BlocksRecovery(recovery, tiedGroups)) yield return StateNotCurrentExemption.Definition;
+        if (StateNotCurrentExemption.BlocksRecovery(recovery, tiedGroups))
+            yield return StateNotCurrentExemption.Definition;
         if (FailedStopExemption.BlocksRecovery(recovery, resources)) yield return FailedStopExemption.Definition;
         if (AwaitsCleanupExemption.BlocksRecovery(recovery, resources)) yield return AwaitsCleanupExemption.Definition;
         if (UnnoticedDeathExemption.Covers(_truth, tiedGroups)) yield return UnnoticedDeathExemption.Definition;
-        if (FrozenByTicketExemption.BlocksRecovery(recovery, tiedGroups)) yield return FrozenByTicketExemption.Definition;
+        if (FrozenByTicketExemption.BlocksRecovery(recovery, tiedGroups))
+            yield return FrozenByTicketExemption.Definition;
         if (DivergedHistoriesExemption.BlocksRecovery(_truth)) yield return DivergedHistoriesExemption.Definition;
     }
 

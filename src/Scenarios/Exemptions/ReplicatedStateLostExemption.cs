@@ -15,7 +15,8 @@ internal static class ReplicatedStateLostExemption
     /// This exemption as an entry of <see cref="UndetectableFaults.All"/>, triggered by a change of disk.
     /// </summary>
     public static Excuse AfterNewDisks =>
-        new(Definition.Reason, verb => verb is DiskFault { ChangesDisk: true }, UndetectableFaults.DependsOnReplicatedState)
+        new(Definition.Reason, verb =>
+            verb is DiskFault { ChangesDisk: true }, UndetectableFaults.DependsOnReplicatedState)
         {
             Name = Definition.Name,
             AppliesWhen = truth => truth.Exemptions.Quorums.HasLostWriteQuorum(truth.Cluster),

@@ -24,5 +24,6 @@ internal sealed class SlowLeaseClockExemption(ITruth truth)
 
     /// <summary>For S16: returns whether a clock of the site was slow within the ticket's reservation period.</summary>
     public bool Covers(IServiceTruth site, ArbitratedTicket ticket) =>
-        _slowUntil.TryGetValue(site.Cluster.Name, out var slowUntil) && slowUntil > truth.Now - ticket.ReservationTime.Ticks;
+        _slowUntil.TryGetValue(site.Cluster.Name, out var slowUntil)
+            && slowUntil > truth.Now - ticket.ReservationTime.Ticks;
 }

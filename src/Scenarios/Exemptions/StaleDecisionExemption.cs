@@ -40,7 +40,8 @@ internal static class StaleDecisionExemption
         var viewOrder = order.View.CompareTo(prohibition.View);
         if (viewOrder != 0) return viewOrder < 0;
         var earliestDecisionTime = order.At - 2 * truth.Cluster.Timing.Token.Ticks;
-        var isCertainlyLater = prohibition.Since < earliestDecisionTime && truth.SoundSince(order.From) < earliestDecisionTime;
+        var isCertainlyLater =
+            prohibition.Since < earliestDecisionTime && truth.SoundSince(order.From) < earliestDecisionTime;
         return !isCertainlyLater;
     }
 }

@@ -34,7 +34,8 @@ internal static class StateNotCurrentExemption
 
     private static bool NeedsReplicatedState(ClusterConfiguration cluster, ResourceGroup group) =>
         group.MultipleActive == MultipleActivePolicy.StopOnly || cluster.Properties.ShutdownLock
-        || (PlacementInfluences.GetFactors(cluster, group) & (PlacementFactors.Ticket | PlacementFactors.Attributes)) != 0;
+        || (PlacementInfluences.GetFactors(cluster, group) & (PlacementFactors.Ticket | PlacementFactors.Attributes))
+            != 0;
 
     /// <summary>
     /// Returns whether the instance on that node may lack a promotion score. An instance sets its score when it starts,
@@ -49,6 +50,7 @@ internal static class StateNotCurrentExemption
         // Look for an instance that has started since a token before the loss. A negative end means that it still runs.
         return !recovery.IsConfirmedByOperator(peer.Lowest) && truth.TroubledSince(peer.Lowest) is { } lostAt
             && truth.Resource(group.Members[^1].Index).Intervals.Any(
-                each => each.Node == node && each.Until < 0 && each.From >= (lostAt - truth.Cluster.Timing.Token).Ticks);
+                each =>
+                    each.Node == node && each.Until < 0 && each.From >= (lostAt - truth.Cluster.Timing.Token).Ticks);
     }
 }

@@ -18,7 +18,8 @@ internal static class SurplusCopyExemption
         var history = recovery.Truth.Exemptions;
         // A negative time means that no unseen node was ever counted as off.
         var hasExcusedSecondCopy =
-            history.Copies.IsDamaged && (history.Unseen.WronglyAssumedOffAt >= 0 || history.Quorums.HaveLostNodesServed);
+            history.Copies.IsDamaged
+                && (history.Unseen.WronglyAssumedOffAt >= 0 || history.Quorums.HaveLostNodesServed);
         return hasExcusedSecondCopy && recovery.IsAnyActiveOutside(tiedResources);
     }
 }

@@ -39,19 +39,22 @@ internal static class SurvivorGivenUpExemption
     public static bool ExcusesSkippedCommit(ITruth truth)
     {
         var quorums = truth.Exemptions.Quorums;
-        return Excuses(truth, quorums.WasRecovered || (quorums.MayUseTwoNodeRule(truth.Cluster) && !quorums.HadQuorumAlone.IsEmpty));
+        return Excuses(truth,
+            quorums.WasRecovered || (quorums.MayUseTwoNodeRule(truth.Cluster) && !quorums.HadQuorumAlone.IsEmpty));
     }
 
     /// <summary>
     /// Excuses, for L3, a confirmed command that is missing on the node of a pair that has taken over.
     /// </summary>
     public static bool ExcusesTakeover(ITruth truth, ClusterConfiguration cluster) => Excuses(
-        truth, truth.Exemptions.Quorums.MayUseTwoNodeRule(cluster) && truth.Exemptions.Quorums.WasSoleSurvivorConfirmedOff, "L3");
+        truth, truth.Exemptions.Quorums.MayUseTwoNodeRule(cluster)
+            && truth.Exemptions.Quorums.WasSoleSurvivorConfirmedOff, "L3");
 
     /// <summary>Excuses, for S14, a promoted copy that lacks writes.</summary>
     /// <param name="wasForced">Whether an operator has previously forced a promotion of that resource.</param>
     public static bool ExcusesLostWrites(IServiceTruth truth, DataPromotion promotion, bool wasForced) =>
-        Excuses(truth, promotion.IsStatusDiscardedByOperator || IsLoneWriterGivenUp(truth, promotion.Resource, wasForced));
+        Excuses(
+            truth, promotion.IsStatusDiscardedByOperator || IsLoneWriterGivenUp(truth, promotion.Resource, wasForced));
 
     /// <summary>
     /// Returns whether the writes of a node that served alone were abandoned. Nodes that serve alone in turn cannot

@@ -17,7 +17,8 @@ internal sealed class TicketUsageTracker(ITruth truth)
     /// Returns the running instances that need the ticket, judged by the ticket constraints alone. An instance still
     /// runs if its interval has a negative end.
     /// </summary>
-    public static IEnumerable<(Resource Resource, NodeId Node, long Since)> FindRunningInstances(ITruth truth, string ticket) =>
+    public static IEnumerable<(Resource Resource, NodeId Node, long Since)> FindRunningInstances(
+        ITruth truth, string ticket) =>
         from each in truth.Cluster.Tickets
         where each.Ticket == ticket
         let owner = truth.Cluster.Groups[truth.Cluster.FindGroupWith(each.Resource)]

@@ -98,7 +98,8 @@ internal static class UndetectableFaults
             invariant => invariant.Id is "S1" or "S2" or "S14" or "S16" or "L2" or "L5")
         {
             Name = "unseen-node",
-            AppliesWhen = truth => truth.Exemptions.Settling.FullyHealthyHorizon <= truth.Exemptions.Unseen.WronglyAssumedOffAt,
+            AppliesWhen = truth =>
+                truth.Exemptions.Settling.FullyHealthyHorizon <= truth.Exemptions.Unseen.WronglyAssumedOffAt,
         },
         new(
             "An instance runs on that no reachable node can describe, so no probe finds it: it was deleted while "

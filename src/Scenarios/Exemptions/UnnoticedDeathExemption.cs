@@ -28,7 +28,8 @@ internal static class UnnoticedDeathExemption
     {
         if (truth.Resource(resource.Index) is not { IsDisturbed: true } state) return false;
         if (!resource.IsWatched && !state.PresentOn.Contains(state.MayRunOn)) return true;
-        var underMaintenance = state.UnnoticedChangeOn.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
+        var underMaintenance =
+            state.UnnoticedChangeOn.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
         if (!underMaintenance.IsEmpty) return true;
         return resource.OnFail.Monitor == OnFail.Ignore && truth.FailCount(resource.Index) > 0;
     }

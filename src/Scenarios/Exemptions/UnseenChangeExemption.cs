@@ -20,7 +20,8 @@ internal sealed class UnseenChangeExemption(IServiceTruth truth)
     /// Excuses a missing prerequisite if the instances that the coordinator may have believed in satisfy the ordering
     /// constraint.
     /// </summary>
-    public bool ExcusesMissingPrerequisite(ActionRequest order, int prerequisite, NodeSet present, Func<NodeSet, bool> isMet) =>
+    public bool ExcusesMissingPrerequisite(
+        ActionRequest order, int prerequisite, NodeSet present, Func<NodeSet, bool> isMet) =>
         isMet(present | _changes.FindDifferingNodes(order, prerequisite)) && truth.Exempts(Definition);
 
     /// <summary>Excuses an action if the other instance may have been believed to be stopped or unpromoted.</summary>

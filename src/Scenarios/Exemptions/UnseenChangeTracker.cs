@@ -30,7 +30,8 @@ internal sealed class UnseenChangeTracker(IServiceTruth truth)
             if (!_differedUntil.TryGetValue((resource, node), out var differedUntil)) return false;
             if (differedUntil >= windowStart) return true;
             // An older difference counts only if a fault may have delayed its report.
-            var wereBothHealthy = truth.FaultlessSince(node) < windowStart && truth.SoundSince(order.From) < windowStart;
+            var wereBothHealthy =
+                truth.FaultlessSince(node) < windowStart && truth.SoundSince(order.From) < windowStart;
             return !wereBothHealthy && truth.Exemptions.Settling.IsRecent(differedUntil);
         }
     }
@@ -62,9 +63,11 @@ internal sealed class UnseenChangeTracker(IServiceTruth truth)
     {
         var running = truth.Resource(resource);
         var promoted = truth.Promotion(resource);
-        var endedWithoutOrder = ((state.Active - running.ActiveOn) | (state.Promoted - promoted.ActiveOn)) - state.Ending;
+        var endedWithoutOrder =
+            ((state.Active - running.ActiveOn) | (state.Promoted - promoted.ActiveOn)) - state.Ending;
         var differing = running.UnnoticedChangeOn | promoted.UnnoticedChangeOn | (running.PresentOn - running.ActiveOn);
-        foreach (var node in endedWithoutOrder | (state.Differing - differing)) _differedUntil[(resource, node)] = truth.Now;
+        foreach (var node in endedWithoutOrder | (state.Differing - differing))
+            _differedUntil[(resource, node)] = truth.Now;
         state.Active = running.ActiveOn;
         state.Promoted = promoted.ActiveOn;
         state.Differing = differing;

@@ -18,7 +18,8 @@ internal static class VotesInTransitionExemption
     /// later one has settled, and for as long as a member still has it.
     /// </summary>
     public static bool ExcusesQuorum(IServiceTruth truth, View view, Func<ClusterConfiguration, bool> givesQuorum) =>
-        view.Members.Select(each => truth.FileOn(each.Node)).Concat(truth.Exemptions.Quorums.ExpectedWinners?.Files ?? [])
+        view.Members.Select(each => truth.FileOn(each.Node))
+            .Concat(truth.Exemptions.Quorums.ExpectedWinners?.Files ?? [])
             .Any(givesQuorum)
         && truth.Exempts(Definition);
 

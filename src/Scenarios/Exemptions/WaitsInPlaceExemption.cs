@@ -17,7 +17,8 @@ internal static class WaitsInPlaceExemption
         + "one.");
 
     /// <summary>Returns whether this exemption can explain why the group does not run.</summary>
-    public static bool Covers(RecoveryContext recovery, ResourceGroup group) => IsTiedToUniqueClone(recovery.Truth, group)
+    public static bool Covers(RecoveryContext recovery, ResourceGroup group) =>
+        IsTiedToUniqueClone(recovery.Truth, group)
         && (IsColocatedWithWaitingGroup(recovery.Truth, group) || MayWaitElsewhere(recovery, group));
 
     /// <summary>The nodes whose capacity a resource that does not run may hold.</summary>
@@ -25,7 +26,8 @@ internal static class WaitsInPlaceExemption
     {
         var truth = recovery.Truth;
         if (!IsTiedToUniqueClone(truth, group)) return NodeSet.Empty;
-        return nodes.Where(node => !recovery.Runnable.HasCapacity(node, group, each => MayUseCapacity(truth, each, node)));
+        return nodes.Where(
+            node => !recovery.Runnable.HasCapacity(node, group, each => MayUseCapacity(truth, each, node)));
     }
 
     /// <summary>
@@ -60,7 +62,8 @@ internal static class WaitsInPlaceExemption
         var hasFewerInstancesThanNodes = group.Members[0].MaxActive < recovery.Core.Count;
         if (!hasFewerInstancesThanNodes) return false;
         return PlacementInfluences.FindPrerequisiteOrders(group, recovery.Truth.Cluster).Any(order =>
-            order.Kind == OrderKind.Mandatory && !recovery.Runnable.FindPrerequisiteNodes(order).Contains(recovery.Core));
+            order.Kind == OrderKind.Mandatory
+                && !recovery.Runnable.FindPrerequisiteNodes(order).Contains(recovery.Core));
     }
 
     /// <summary>
@@ -76,7 +79,8 @@ internal static class WaitsInPlaceExemption
         if (visitedGroups.Contains(group.Index)) return false;
         var hasInactiveInstance = truth.ActiveOn(group.Members[0].Index).Count < group.Members[0].MaxActive;
         if (!hasInactiveInstance) return false;
-        if (PlacementInfluences.FindPrerequisiteOrders(group, truth.Cluster).Any(order => order.Kind == OrderKind.Mandatory)) return true;
+        if (PlacementInfluences.FindPrerequisiteOrders(group, truth.Cluster)
+            .Any(order => order.Kind == OrderKind.Mandatory)) return true;
 
         // The group also waits if it must run together with a group that waits.
         foreach (var colocation in truth.Cluster.Colocations)

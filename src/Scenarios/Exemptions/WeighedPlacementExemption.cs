@@ -30,8 +30,10 @@ internal static class WeighedPlacementExemption
     {
         var cluster = truth.Cluster;
         var group = tiedGroups[0];
-        var hasPlacementConstraints = group.Instance is not null || PlacementInfluences.FindPrerequisiteOrders(group, cluster).Any()
-            || tiedGroups.Exists(each => (PlacementInfluences.GetFactors(cluster, each) & ~PlacementFactors.OtherResources) != 0)
+        var hasPlacementConstraints =
+            group.Instance is not null || PlacementInfluences.FindPrerequisiteOrders(group, cluster).Any()
+            || tiedGroups.Exists(
+                each => (PlacementInfluences.GetFactors(cluster, each) & ~PlacementFactors.OtherResources) != 0)
             || cluster.Colocations.Any(each => tiedGroups.Exists(other => other.Has(each.Dependent))
                 && (each.Score < 0 || !group.Has(each.Primary)));
         return hasPlacementConstraints && causes.MayCauseMove && truth.Exempts(Definition);
@@ -40,7 +42,8 @@ internal static class WeighedPlacementExemption
     /// <summary>Whether the node of the group follows from a sum of scores.</summary>
     private static bool IsPlacedByScoreSum(ITruth truth, ResourceGroup group) =>
         PlacementInfluences.GetFactors(truth.Cluster, group).HasFlag(PlacementFactors.Load)
-        || truth.Cluster.Locations.Any(each => each.Resources.Any(group.Has) && !NodeLocationRules.IsSimpleLocation(each, group))
+        || truth.Cluster.Locations
+            .Any(each => each.Resources.Any(group.Has) && !NodeLocationRules.IsSimpleLocation(each, group))
         || truth.Cluster.Colocations.Any(each =>
             (group.Has(each.Dependent) || group.Has(each.Primary)) && IsColocationWeighed(truth, group, each.Score));
 

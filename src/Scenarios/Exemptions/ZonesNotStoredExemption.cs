@@ -22,9 +22,11 @@ internal static class ZonesNotStoredExemption
         var mayIgnoreZones = view.Level < FeatureLevel.FoundingZones || wasFoundedWithoutZones;
         if (!mayIgnoreZones) return false;
         var isFoundingOrRecovering =
-            truth.Exemptions.Quorums is { WasRecovered: true } or { WasFoundedAgain: true } or { ExpectedWinners.IsFounding: true };
+            truth.Exemptions.Quorums is { WasRecovered: true } or { WasFoundedAgain: true }
+                or { ExpectedWinners.IsFounding: true };
         if (!isFoundingOrRecovering) return false;
-        var hasPlainMajority = truth.Configurations.Any(file => VoteMajority.CountVoteMargin(view.Nodes, file.AllNodes, file) > 0);
+        var hasPlainMajority =
+            truth.Configurations.Any(file => VoteMajority.CountVoteMargin(view.Nodes, file.AllNodes, file) > 0);
         return hasPlainMajority && truth.Exempts(Definition);
     }
 }

@@ -59,12 +59,14 @@ internal sealed class ExpectationsReader(
             if (context.Values.Word(item, "'invariants'", null, known) is { } invariant) named.Add(invariant);
         }
 
-        var checkedInvariants = testbed.AllPromises.Where(each => named.Contains(each) || (hasDefaults && !each.IsOnRequest));
+        var checkedInvariants =
+            testbed.AllPromises.Where(each => named.Contains(each) || (hasDefaults && !each.IsOnRequest));
         return ([.. checkedInvariants], [.. testbed.AllPromises.Where(named.Contains)]);
     }
 
     /// <summary>Reads <c>no-exemptions</c>: the invariants that must hold without any exemption.</summary>
-    private IReadOnlyList<Promise> ReadInvariantsWithoutExemptions(YamlNode? node, IReadOnlyList<Promise> checkedInvariants)
+    private IReadOnlyList<Promise> ReadInvariantsWithoutExemptions(
+        YamlNode? node, IReadOnlyList<Promise> checkedInvariants)
     {
         (string, Promise?)[] known = [.. testbed.AllPromises.Select(each => (each.Word, each))];
         var named = new List<Promise>();

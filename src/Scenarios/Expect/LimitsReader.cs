@@ -78,7 +78,8 @@ internal sealed class LimitsReader(ScenarioReadContext context, Testbed testbed)
         var sign = GetComparisonOperator(text);
         if (Comparisons.Parse(sign) is not { } comparison)
         {
-            context.ReportError(scalar.Place, Codes.BadNumber, $"'{text}' is not a bound; write it as \"< 30s\" or \"<= 3\"");
+            context.ReportError(
+                scalar.Place, Codes.BadNumber, $"'{text}' is not a bound; write it as \"< 30s\" or \"<= 3\"");
             return null;
         }
 

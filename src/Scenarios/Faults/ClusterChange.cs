@@ -76,7 +76,8 @@ public sealed record ClusterChange
         return cluster with
         {
             Nodes = ClearAbsentEntries(cluster.Nodes, NodeConfiguration.Gap),
-            Groups = [.. cluster.Groups.Select(group => group with { Scores = ClearAbsentEntries(group.Scores, none: 0) })],
+            Groups =
+                [.. cluster.Groups.Select(group => group with { Scores = ClearAbsentEntries(group.Scores, none: 0) })],
             Fencing =
             [
                 .. cluster.Fencing.Select(device => device with
@@ -133,7 +134,8 @@ public sealed record ClusterChange
     private QuorumOptions BuildQuorumOptions(ClusterConfiguration cluster)
     {
         var baseOptions = Quorum ?? cluster.Quorum;
-        var isTwoNode = IsTwoNode ?? (baseOptions.TwoNode && !Absent.Overlaps(cluster.MemberNodes) && Votes.All(votes => votes == 1));
+        var isTwoNode = IsTwoNode
+            ?? (baseOptions.TwoNode && !Absent.Overlaps(cluster.MemberNodes) && Votes.All(votes => votes == 1));
         // If two-node is switched on or off, wait-for-all follows it unless the change says otherwise.
         var waitsForAll = WaitsForAll ?? (isTwoNode == baseOptions.TwoNode ? baseOptions.Waits : isTwoNode);
         var minimalOptions = QuorumOptions.Exactly(isTwoNode, waitsForAll);
@@ -177,7 +179,8 @@ public sealed record ClusterChange
     {
         var remainingGroups = cluster.Groups.Where(group => group.Index != Removed);
         // The instances of a globally unique clone stay together, and in their order.
-        if (IsReversed) remainingGroups = remainingGroups.OrderByDescending(group => group.Index - (group.Instance?.Number ?? 0));
+        if (IsReversed)
+            remainingGroups = remainingGroups.OrderByDescending(group => group.Index - (group.Instance?.Number ?? 0));
         var groups = new List<ResourceGroup>();
         var nextResourceIndex = 0;
         foreach (var group in remainingGroups)

@@ -20,7 +20,8 @@ internal sealed record GroupChange(string Id, IReadOnlyList<string>? Members, in
     public ClusterConfiguration ApplyTo(ClusterConfiguration file)
     {
         var changedGroup = file.Groups.First(each => each.Id == Id);
-        var members = Members?.Select(id => changedGroup.Members.First(member => member.Id == id)) ?? changedGroup.Members;
+        var members =
+            Members?.Select(id => changedGroup.Members.First(member => member.Id == id)) ?? changedGroup.Members;
         Resource[] remainingMembers =
         [
             .. from each in members
@@ -28,7 +29,8 @@ internal sealed record GroupChange(string Id, IReadOnlyList<string>? Members, in
                    ? each with { CloneOptions = clone with { Max = CloneMax } }
                    : each,
         ];
-        var removedIds = changedGroup.Members.Select(each => each.Id).Except(remainingMembers.Select(each => each.Id)).ToHashSet();
+        var removedIds =
+            changedGroup.Members.Select(each => each.Id).Except(remainingMembers.Select(each => each.Id)).ToHashSet();
         if (remainingMembers.Length == 0) removedIds.Add(Id);
         return file with
         {

@@ -47,7 +47,8 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     /// Whether an earlier command about the same setting, sent through another node, is still unanswered, so that
     /// either may take effect last.
     /// </param>
-    public void RecordCommand(OperatorAction action, NodeId node, int subject, bool racesEarlierCommand, bool hasLifetime = false)
+    public void RecordCommand(
+        OperatorAction action, NodeId node, int subject, bool racesEarlierCommand, bool hasLifetime = false)
     {
         var kind = OperatorActionKind.Of(action);
         if (kind.Change is null || kind.IsSwitchover) return;
@@ -103,12 +104,14 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     }
 
     private bool HasUncertainSetting(NodeId node) =>
-        _uncertainSettings.Contains((OperatorAction.Standby, node.Index)) || _uncertainSettings.Contains((OperatorAction.Maintenance, node.Index))
+        _uncertainSettings.Contains((OperatorAction.Standby, node.Index))
+            || _uncertainSettings.Contains((OperatorAction.Maintenance, node.Index))
         || _uncertainSettings.Contains((OperatorAction.Lock, node.Index));
 
     /// <summary>Returns whether the group is certainly meant to be started and managed.</summary>
     public bool ShouldRun(int group) => _shouldRun[group]
-        && !_uncertainSettings.Contains((OperatorAction.Disable, group)) && !_uncertainSettings.Contains((OperatorAction.Unmanage, group));
+        && !_uncertainSettings.Contains((OperatorAction.Disable, group))
+        && !_uncertainSettings.Contains((OperatorAction.Unmanage, group));
 
     public bool IsBanned(int resource, NodeId node) =>
         _surelyBanned[cluster.FindGroupWith(cluster.Resources[resource].Id)].Contains(node);

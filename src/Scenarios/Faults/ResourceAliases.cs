@@ -81,9 +81,11 @@ internal static class ResourceAliases
                 each => each with { Id = MapId(each.Id), Members = [.. each.Members.Select(MapMember)] })],
             Locations = [.. file.Locations.Select(
                 each => each with { Id = MapConstraintId(each.Id), Resources = [.. each.Resources.Select(MapId)] })],
-            Tickets = [.. file.Tickets.Select(each => each with { Id = MapConstraintId(each.Id), Resource = MapId(each.Resource) })],
+            Tickets = [.. file.Tickets
+                .Select(each => each with { Id = MapConstraintId(each.Id), Resource = MapId(each.Resource) })],
             Colocations = [.. file.Colocations.Select(
-                each => each with { Id = MapConstraintId(each.Id), Dependent = MapId(each.Dependent), Primary = MapId(each.Primary) })],
+                each => each with { Id = MapConstraintId(each.Id), Dependent = MapId(each.Dependent),
+                    Primary = MapId(each.Primary) })],
             Orders =
             [
                 .. file.Orders.Select(each => each with
@@ -93,7 +95,8 @@ internal static class ResourceAliases
                 }),
             ],
             Fencing = [.. file.Fencing.Select(MapDevice)],
-            Topology = [.. file.Topology.Select(level => level with { Devices = [.. level.Devices.Select(MapDevice)] })],
+            Topology =
+                [.. file.Topology.Select(level => level with { Devices = [.. level.Devices.Select(MapDevice)] })],
         };
 
         string MapId(string id) => newIds.GetValueOrDefault(id, id);
@@ -112,7 +115,8 @@ internal static class ResourceAliases
 
         Resource MapMember(Resource member) => kind == AliasKind.Regroup || !newIds.ContainsKey(member.Id)
             ? member
-            : member with { Id = MapId(member.Id), Agent = member.Agent + (kind == AliasKind.Replace ? ReplacedSuffix : "") };
+            : member with { Id = MapId(member.Id),
+                Agent = member.Agent + (kind == AliasKind.Replace ? ReplacedSuffix : "") };
     }
 
     /// <summary>Returns the new id for each original id that this kind of change affects.</summary>

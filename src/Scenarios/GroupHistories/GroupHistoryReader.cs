@@ -59,7 +59,8 @@ public static class GroupHistoryReader
         return ReadText(entry, "event") switch
         {
             "view" => new GroupViewEntry(
-                process, ReadView(entry), ReadProcessNames(entry, "members") ?? throw new FormatException("lacks 'members'"),
+                process, ReadView(entry),
+                ReadProcessNames(entry, "members") ?? throw new FormatException("lacks 'members'"),
                 ReadProcessNames(entry, "together")),
             "send" => new GroupSentEntry(process, ReadText(entry, "message"), ReadLevel(entry), ReadContent(entry)),
             "deliver" => new GroupDeliveredEntry(process, ReadText(entry, "message"), ReadContent(entry)),
@@ -134,7 +135,8 @@ public static class GroupHistoryReader
     private static string[]? ReadProcessNames(JsonElement entry, string key)
     {
         if (!entry.TryGetProperty(key, out var value)) return null;
-        string?[] names = value.ValueKind == JsonValueKind.Array ? [.. value.EnumerateArray().Select(ReadText)] : [null];
+        string?[] names =
+            value.ValueKind == JsonValueKind.Array ? [.. value.EnumerateArray().Select(ReadText)] : [null];
         return names.Contains(null)
             ? throw new FormatException($"'{key}' is a list of processes, not {value.GetRawText()}")
             : [.. names.OfType<string>()];

@@ -86,7 +86,8 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
         // The process has now left every earlier view that lists it, even one that it never installed.
         foreach (var earlierView in _views.Values)
         {
-            if (earlierView == view || earlierView.Number > view.Number || earlierView.DepartedMembers.Contains(process)) continue;
+            if (earlierView == view || earlierView.Number > view.Number
+                || earlierView.DepartedMembers.Contains(process)) continue;
             if (!earlierView.Members.Contains(entry.Process)) continue;
             RecordViolation(entry.Line, rule => rule.OnViewLeft(process, earlierView));
             earlierView.DepartedMembers.Add(process);
@@ -127,7 +128,8 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
     private void DiscardFinishedViews(int line)
     {
         var finishedViews = _views.Values.Where(view => view.Members.All(name =>
-            _processes.TryGetValue(name, out var member) && (member.HasTerminated || view.DepartedMembers.Contains(member)))).ToArray();
+            _processes.TryGetValue(name, out var member)
+                && (member.HasTerminated || view.DepartedMembers.Contains(member)))).ToArray();
         foreach (var view in finishedViews)
         {
             RecordViolation(line, rule => rule.OnViewFinished(view));

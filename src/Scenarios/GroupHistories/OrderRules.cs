@@ -19,7 +19,8 @@ internal static class OrderRules
             message.Level >= GroupLevel.Causal && message.Number <= process.CausalDependencies[message.Sender]
                 ? $"{process} is told {message} after a message that depends on it"
                 : null,
-        OnViewFinished = view => FindGap(view, GroupLevel.Causal, static (needed, message) => needed.Raise(message.CausalPast)),
+        OnViewFinished = view =>
+            FindGap(view, GroupLevel.Causal, static (needed, message) => needed.Raise(message.CausalPast)),
     };
 
     public static GroupRule TotalOrder { get; } = new(
@@ -28,7 +29,8 @@ internal static class OrderRules
         OnDelivered = (process, message) =>
         {
             if (message.Level < GroupLevel.Agreed || process.View is not { } view) return null;
-            if (process.AgreedMessageCount == view.AgreedOrder.Count || view.AgreedOrder[process.AgreedMessageCount] == message) return null;
+            if (process.AgreedMessageCount == view.AgreedOrder.Count
+                || view.AgreedOrder[process.AgreedMessageCount] == message) return null;
             var other = view.AgreedOrder[process.AgreedMessageCount];
             return $"{process} is told {message} in the place of {other}, which {other.FirstReceiver} was told";
         },

@@ -14,7 +14,8 @@ internal sealed class TrackedView(string name, IReadOnlyList<string> members)
     /// <summary>
     /// The processes that installed this view, each with its previous view and the transitional set that it was given.
     /// </summary>
-    public List<(TrackedProcess Process, TrackedView? Last, IReadOnlyList<string>? Together)> Installations { get; } = [];
+    public List<(TrackedProcess Process, TrackedView? Last, IReadOnlyList<string>? Together)> Installations { get; } =
+        [];
 
     /// <summary>The members that have since installed a later view.</summary>
     public List<TrackedProcess> DepartedMembers { get; } = [];

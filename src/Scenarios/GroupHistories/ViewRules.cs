@@ -47,11 +47,14 @@ internal static class ViewRules
             {
                 var comeFromSameView = previousView is not null && previousView == process.View;
                 // A process that was given no transitional set cannot be wrong about it.
-                var isProcessWrong = transitionalSet is not null && transitionalSet.Contains($"{other}") != comeFromSameView;
-                var isOtherWrong = otherTransitionalSet is not null && otherTransitionalSet.Contains($"{process}") != comeFromSameView;
+                var isProcessWrong =
+                    transitionalSet is not null && transitionalSet.Contains($"{other}") != comeFromSameView;
+                var isOtherWrong =
+                    otherTransitionalSet is not null && otherTransitionalSet.Contains($"{process}") != comeFromSameView;
                 if (isProcessWrong || isOtherWrong)
                     return $"{process} and {other} come to {view} from "
-                        + $"{(comeFromSameView ? "the same view" : "different views")}, and one of them is told otherwise";
+                        + $"{(comeFromSameView ? "the same view" : "different views")}, and one of them is "
+                        + $"told otherwise";
             }
 
             return null;
@@ -70,7 +73,8 @@ internal static class ViewRules
                 && each.WasDeliveredTo(process) != each.WasDeliveredTo(other));
             if (message is null) return null;
             var (receiver, nonReceiver) = message.WasDeliveredTo(process) ? (process, other) : (other, process);
-            return $"{receiver} and {nonReceiver} go from {previousView} to {view}, and only {receiver} was told {message}";
+            return $"{receiver} and {nonReceiver} go from {previousView} to {view}, and only {receiver} was "
+                + $"told {message}";
         },
     };
 

@@ -41,7 +41,8 @@ internal sealed class DependencyGraph
             }
         }
 
-        return inDegrees.Keys.Order(StringComparer.Ordinal).Select(FindShortestCycleThrough).OfType<IReadOnlyList<Dependency>>()
+        return inDegrees.Keys.Order(StringComparer.Ordinal).Select(FindShortestCycleThrough)
+            .OfType<IReadOnlyList<Dependency>>()
             .MinBy(cycle => cycle.Count);
     }
 

@@ -60,9 +60,11 @@ public static class JepsenReader
             && (timeValue.ValueKind != JsonValueKind.Number || !timeValue.TryGetInt64(out time)))
             return $"'time' must be whole nanoseconds, not {timeValue.GetRawText()}";
         var value = HistoryValue.None;
-        if (entry.TryGetProperty("value", out var valueElement) && ReadValue(valueElement, out value) is { } valueError) return valueError;
+        if (entry.TryGetProperty("value", out var valueElement) && ReadValue(valueElement, out value) is { } valueError)
+            return valueError;
         var key = ExtractKey(function, ref value);
-        var error = entry.TryGetProperty("error", out var reason) ? ReadKeyword(entry, "error") ?? reason.GetRawText() : "";
+        var error =
+            entry.TryGetProperty("error", out var reason) ? ReadKeyword(entry, "error") ?? reason.GetRawText() : "";
         var historyEntry = new HistoryEntry(time, process, type, function, key, value, error);
         if (history.Add(historyEntry) is { } orderError) return orderError;
         return type == EntryType.Invoke ? model.Refuse(history.Operations[^1]) : null;

@@ -33,7 +33,9 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
         if (verdict == Verdict.Held)
             return new HistoryFinding(key, verdict, operations.Count, Explanation: "", Misfit: null, Prefix: []);
         if (verdict == Verdict.Failed) return Explain(key, operations, keyModel, operations[search.MisfitIndex]);
-        var explanation = $"{FormatKeyPrefix(key)}undecided after {search.Configurations} configurations of {operations.Count} operations";
+        var explanation =
+            $"{FormatKeyPrefix(key)}undecided after {search.Configurations} configurations of "
+            + $"{operations.Count} operations";
         return new HistoryFinding(key, verdict, operations.Count, explanation, Misfit: null, Prefix: []);
     }
 
@@ -46,7 +48,8 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
         string key, List<HistoryOperation> operations, ISequentialModel keyModel, HistoryOperation misfit)
     {
         var prefixSearch = new LinearizationSearch(operations, keyModel, _bound, misfit.CompletedAt);
-        HistoryOperation[] order = prefixSearch.Run() == Verdict.Held ? [.. prefixSearch.Order.Select(index => operations[index])] : [];
+        HistoryOperation[] order =
+            prefixSearch.Run() == Verdict.Held ? [.. prefixSearch.Order.Select(index => operations[index])] : [];
         var last = order.Length == 0 ? "" : $", and the last of the {order.Length} that can be ordered is {order[^1]}";
         var explanation = $"{FormatKeyPrefix(key)}no place for {misfit}: {keyModel.Describe(prefixSearch.State)}{last}";
         return new HistoryFinding(key, Verdict.Failed, operations.Count, explanation, misfit, order);

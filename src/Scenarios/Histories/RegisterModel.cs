@@ -27,7 +27,8 @@ public sealed class RegisterModel : ISequentialModel
         Initial = InternValue(HistoryValue.None);
         _requiredValue = new int[operations.Count];
         _resultingValue = new int[operations.Count];
-        for (var i = 0; i < operations.Count; i++) (_requiredValue[i], _resultingValue[i]) = GetTransition(operations[i]);
+        for (var i = 0; i < operations.Count; i++)
+            (_requiredValue[i], _resultingValue[i]) = GetTransition(operations[i]);
         _isRequired = new bool[_values.Count];
         foreach (var value in _requiredValue)
             if (value != AnyValue)
@@ -51,7 +52,8 @@ public sealed class RegisterModel : ISequentialModel
     /// Returns true if the operation writes a value that some read or <c>cas</c> requires. Whether any other write took
     /// effect makes no difference.
     /// </summary>
-    public bool CanMatter(int operation) => _resultingValue[operation] != Unchanged && _isRequired[_resultingValue[operation]];
+    public bool CanMatter(int operation) =>
+        _resultingValue[operation] != Unchanged && _isRequired[_resultingValue[operation]];
 
     public string Describe(int state) => $"the register holds {_values[state]}";
 

@@ -36,11 +36,14 @@ public sealed class SerialHistory
                 var longest = longestReads.GetValueOrDefault(key, []);
                 var common = Math.Min(longest.Count, read.Count);
                 if (!longest.Take(common).SequenceEqual(read.Take(common)))
-                    return $"lost update: {name} reads {FormatList(read)} in '{key}', where others read {FormatList(longest)}";
+                    return $"lost update: {name} reads {FormatList(read)} in '{key}', where others read "
+                        + $"{FormatList(longest)}";
                 longestReads[key] = read.Count > longest.Count ? read : longest;
             }
 
-        return new DependencyGraph(FindDependencies(committed, longestReads)).FindCycle() is { } cycle ? Describe(cycle) : null;
+        return new DependencyGraph(FindDependencies(committed, longestReads)).FindCycle() is { } cycle
+            ? Describe(cycle)
+            : null;
     }
 
     /// <summary>
@@ -69,7 +72,8 @@ public sealed class SerialHistory
     {
         // No transaction has read these appends, so they are ordered after every read of their list.
         var unread = committed.SelectMany(each => each.Appends.Select(key => (Key: key, each.Value)))
-            .Where(each => !longestReads.GetValueOrDefault(each.Key, []).Contains(each.Value)).ToLookup(each => each.Key);
+            .Where(each => !longestReads.GetValueOrDefault(each.Key, []).Contains(each.Value))
+            .ToLookup(each => each.Key);
         foreach (var transaction in committed)
         {
             var reader = transaction.Value;

@@ -85,7 +85,8 @@ public sealed class PromiseJudge
         for (var i = _activeExcuses.Count - 1; i >= 0 && !_exemptions.Copies.IsDamaged; i--)
         {
             var haveAllSettled = _activeExcuses[i].Since < _exemptions.Settling.FullyHealthyHorizon;
-            if (haveAllSettled && _activeExcuses[i].Excuse.IsRepaired?.Invoke(_truth) == true) _activeExcuses.RemoveAt(i);
+            if (haveAllSettled && _activeExcuses[i].Excuse.IsRepaired?.Invoke(_truth) == true)
+                _activeExcuses.RemoveAt(i);
         }
 
         foreach (var (invariant, checker, isEnabled) in _checkers)
@@ -140,9 +141,11 @@ public sealed class PromiseJudge
 
             isComplete = false;
             // The deadline counts from the later of the last boot and the last time that this checker was satisfied.
-            var waitingSince = _lastSatisfiedAt.TryGetValue(checker, out var satisfiedAt) && satisfiedAt > _lastBootEndedAt ? satisfiedAt : _lastBootEndedAt;
+            var waitingSince = _lastSatisfiedAt.TryGetValue(checker, out var satisfiedAt)
+                && satisfiedAt > _lastBootEndedAt ? satisfiedAt : _lastBootEndedAt;
             var waited = sinceLastFault - waitingSince - _truth.Cluster.Properties.FencingTimeout;
-            if (isEnabled && waited > ConvergenceBound && checker.Overdue(waited) is { } missing) RecordViolation(invariant, missing);
+            if (isEnabled && waited > ConvergenceBound && checker.Overdue(waited) is { } missing)
+                RecordViolation(invariant, missing);
         }
 
         _exemptions.IsProvisional = false;
@@ -265,7 +268,9 @@ public sealed class PromiseJudge
 
     /// <summary>Returns the name of the exemption in force for the invariant, unless the scenario forbids it.</summary>
     private string? FindAllowedExcuse(Promise invariant) =>
-        _expectations.Named.Contains(invariant) || _expectations.WithoutExemptions.Contains(invariant) ? null : FindExcuse(invariant);
+        _expectations.Named.Contains(invariant) || _expectations.WithoutExemptions.Contains(invariant)
+            ? null
+            : FindExcuse(invariant);
 
     private string? FindExcuse(Promise invariant) => _activeExcuses.Where(each => each.Excuse.Excuses(invariant))
         .Where(each => each.Excuse.AppliesWhen?.Invoke(_truth) != false)
@@ -282,7 +287,8 @@ public sealed class PromiseJudge
         if (!isExcused && invariant.Kind == FailureKind.Liveness) LivenessFailures++;
         var refused = refusedExcuse ?? _exemptions.GetRefusedExemption(invariant.Id);
         _violations[invariant.Id] =
-            new Violation(invariant.Kind, new TimeSpan(_truth.Now), violationMessage, isExcused) { RefusedExemption = refused };
+            new Violation(
+                invariant.Kind, new TimeSpan(_truth.Now), violationMessage, isExcused) { RefusedExemption = refused };
         var remark = "";
         if (isExcused) remark = ", which no cluster could keep under these faults";
         else if (refused is not null) remark = $", which the exemption {refused} would excuse";

@@ -73,7 +73,8 @@ internal sealed class LinkState(LinkQuality defaultQuality, int networks)
         Array.Clear(_losses);
         foreach (var fault in _faults)
         {
-            if (fault.SingleNetworkLoss is var (network, loss)) _losses[network] = ProbabilityOfEither(_losses[network], loss);
+            if (fault.SingleNetworkLoss is var (network, loss))
+                _losses[network] = ProbabilityOfEither(_losses[network], loss);
             Quality = Quality.With(fault.Change);
             IsCut |= fault.IsCut;
             Unplugged |= fault.UnpluggedNodes;
@@ -82,7 +83,8 @@ internal sealed class LinkState(LinkQuality defaultQuality, int networks)
 
         // The probability that a packet is lost on every network.
         var lossOnAllNetworks = _losses.Aggregate(ProbabilityOfBoth);
-        IsHealthy = lossOnAllNetworks == Probability.Never && _faults.TrueForAll(fault => fault.SingleNetworkLoss is not null);
+        IsHealthy =
+            lossOnAllNetworks == Probability.Never && _faults.TrueForAll(fault => fault.SingleNetworkLoss is not null);
         CommonLoss = Quality.Loss;
         if (lossOnAllNetworks == Probability.Always)
         {
@@ -111,7 +113,8 @@ internal sealed class LinkState(LinkQuality defaultQuality, int networks)
 internal sealed class LinkFault
 {
     /// <summary>
-    /// Whether the fault blocks all packets. After changing this on an active fault, call <see cref="NetworkLinks.Refresh"/>.
+    /// Whether the fault blocks all packets. After changing this on an active fault, call
+    /// <see cref="NetworkLinks.Refresh"/>.
     /// </summary>
     public bool IsCut { get; set; }
 

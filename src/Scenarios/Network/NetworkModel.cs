@@ -21,7 +21,8 @@ public sealed record NetworkModel(LinkQuality Default, IReadOnlyList<LinkRule> L
         return quality;
     }
 
-    private static bool Covers(LinkRule rule, NodeId from, NodeId to) => Selects(rule.From, from) && Selects(rule.To, to);
+    private static bool Covers(LinkRule rule, NodeId from, NodeId to) =>
+        Selects(rule.From, from) && Selects(rule.To, to);
 
     private static bool Selects(NodeSelector selector, NodeId node)
     {

@@ -41,7 +41,8 @@ internal sealed class CommandWorkloadRunner(IScenarioHost stage, IReadOnlyList<W
         foreach (var node in stage.Cluster.AllNodes)
             if (stage.Facts.IsUp(node))
                 runningNodes += node;
-        foreach (var node in NodeSelectorResolver.PickRandom(runningNodes, count: 1, random)) stage.Injector.SendCommand(node, command);
+        foreach (var node in NodeSelectorResolver.PickRandom(runningNodes, count: 1, random))
+            stage.Injector.SendCommand(node, command);
         stage.Schedule(random.DrawTime(workload.Think), () => SendCommand(workload, command, random));
     }
 }

@@ -40,10 +40,12 @@ internal sealed class StepDriver
     /// Whether a step is running or is scheduled to repeat on a timer. Waiting for a condition does not count.
     /// </summary>
     public bool HasActiveSteps =>
-        _steps.Any(step => step is { ActiveExecutions: > 0 } or { FireCount: > 0, IsDone: false, Step.Repeat.Every: not null });
+        _steps.Any(step =>
+            step is { ActiveExecutions: > 0 } or { FireCount: > 0, IsDone: false, Step.Repeat.Every: not null });
 
     /// <summary>The first step that still waits, and so holds up the rest of the scenario.</summary>
-    public Step? BlockingStep => Array.Find(_steps, step => step is { ActiveExecutions: > 0, Step.Verb.Kind.HoldsUp: true })?.Step;
+    public Step? BlockingStep =>
+        Array.Find(_steps, step => step is { ActiveExecutions: > 0, Step.Verb.Kind.HoldsUp: true })?.Step;
 
     /// <summary>The first step whose trigger has not fired.</summary>
     public Step? FirstUnstartedStep => Array.Find(_steps, step => step is { FireCount: 0, IsDone: false })?.Step;
@@ -188,7 +190,8 @@ internal sealed class StepDriver
         _judge.StepDone(state.Step.Index, _stage.Now);
         if (state.Step.Verb.Kind.HoldsUp) Arm(state.Step.Index + 1);
         foreach (var other in _steps)
-            if (other is { IsDone: false, ActiveExecutions: 0, Step.Repeat: { } repeat } && repeat.During == state.Step.Index)
+            if (other is { IsDone: false, ActiveExecutions: 0, Step.Repeat: { } repeat }
+                && repeat.During == state.Step.Index)
                 Finish(other);
     }
 }

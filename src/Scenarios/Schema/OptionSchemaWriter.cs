@@ -18,7 +18,8 @@ internal static class OptionSchemaWriter
         // The options of a group's members are already listed among the group's, so only their descriptions are added.
         foreach (var option in ResourceOptions.Member.Options)
         {
-            var shared = groupProperties[option.Name] ?? throw new InvariantViolation($"a group has no '{option.Name}'");
+            var shared =
+                groupProperties[option.Name] ?? throw new InvariantViolation($"a group has no '{option.Name}'");
             shared["description"] = $"{shared["description"]} {option.Description}";
         }
     }
@@ -47,7 +48,8 @@ internal static class OptionSchemaWriter
         ScoreType => new() { ["$ref"] = "#/definitions/score" },
         DurationType => new() { ["$ref"] = "#/definitions/duration" },
         NumberType(var minimum, int.MaxValue) => new() { ["type"] = "integer", ["minimum"] = minimum },
-        NumberType(var minimum, var maximum) => new() { ["type"] = "integer", ["minimum"] = minimum, ["maximum"] = maximum },
+        NumberType(var minimum, var maximum) =>
+            new() { ["type"] = "integer", ["minimum"] = minimum, ["maximum"] = maximum },
         LimitType => new()
         {
             ["anyOf"] = new JsonArray(

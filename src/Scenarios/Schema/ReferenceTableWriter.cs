@@ -30,7 +30,8 @@ internal sealed class ReferenceTableWriter(JsonElement root, StringBuilder page)
         {
             var definition = _describer.GetDefinition(name);
             // Describing a value may mention other definitions, which are then queued too.
-            if (!HasKeys(definition)) values.Add(name, (_describer.DescribeType(definition), _describer.DescribeMeaning(definition)));
+            if (!HasKeys(definition))
+                values.Add(name, (_describer.DescribeType(definition), _describer.DescribeMeaning(definition)));
             else if (name == "step") WriteStepSection(definition);
             else WriteSection($"`{name}`", definition);
         }
@@ -93,8 +94,10 @@ internal sealed class ReferenceTableWriter(JsonElement root, StringBuilder page)
             // The schema has two key patterns: the extension keys, and the statistics of a limit.
             if (subschema.TryGetProperty("patternProperties", out var patterns))
                 foreach (var pattern in patterns.EnumerateObject())
-                    if (pattern.Name == "^x-") WriteRow($"`{subschemaPath}x-...`", "anything", _describer.DescribeMeaning(pattern.Value));
-                    else WriteRow($"`{subschemaPath}max`, `min`, `mean`, `p1` to `p99`", "text", _describer.DescribeMeaning(pattern.Value));
+                    if (pattern.Name == "^x-")
+                        WriteRow($"`{subschemaPath}x-...`", "anything", _describer.DescribeMeaning(pattern.Value));
+                    else WriteRow($"`{subschemaPath}max`, `min`, `mean`, `p1` to `p99`", "text",
+                        _describer.DescribeMeaning(pattern.Value));
         }
     }
 
@@ -107,7 +110,8 @@ internal sealed class ReferenceTableWriter(JsonElement root, StringBuilder page)
             return;
         }
 
-        WriteRow($"`{path}{name}`{(IsRequired(definition, name) ? " *" : "")}", _describer.DescribeType(element), meaning);
+        WriteRow(
+            $"`{path}{name}`{(IsRequired(definition, name) ? " *" : "")}", _describer.DescribeType(element), meaning);
         WriteKeys($"{path}{name}.", owner, element, _ => true);
     }
 
@@ -119,7 +123,8 @@ internal sealed class ReferenceTableWriter(JsonElement root, StringBuilder page)
             foreach (var part in EnumerateSubschemas(path.Length == 0 ? "" : path[..^1] + "[].", items))
                 yield return part;
         if (element.TryGetProperty("anyOf", out var alternatives))
-            foreach (var part in alternatives.EnumerateArray().SelectMany(alternative => EnumerateSubschemas(path, alternative)))
+            foreach (var part in alternatives.EnumerateArray()
+                .SelectMany(alternative => EnumerateSubschemas(path, alternative)))
                 yield return part;
     }
 

@@ -112,7 +112,9 @@ public static class ScenarioReference
     {
         page.Append(FaultKindsHeader);
         foreach (var kind in StandardVerbs.All.Faults)
-            page.Append($"| `{kind.Name}` | {kind.Weight} | {DescribeRequirement(kind.Needs)} | {(kind.IsSafe ? "yes" : "no")} | ")
+            page.Append(
+                $"| `{kind.Name}` | {kind.Weight} | {DescribeRequirement(kind.Needs)} | "
+                + $"{(kind.IsSafe ? "yes" : "no")} | ")
                 .Append($"{kind.Meaning} |\n");
     }
 

@@ -33,7 +33,8 @@ public sealed class Testbed
         Promises = [.. AllPromises.Where(invariant => !invariant.IsOnRequest)];
         Story = [.. slices.SelectMany(slice => slice.Story)];
         Probes = [.. slices.SelectMany(slice => slice.Probes)];
-        Observed = slices.SelectMany(slice => slice.Observes).Distinct().ToFrozenDictionary(type => type, FindProbeIndexes);
+        Observed =
+            slices.SelectMany(slice => slice.Observes).Distinct().ToFrozenDictionary(type => type, FindProbeIndexes);
         Workloads = [.. slices.SelectMany(slice => slice.Workloads)];
         Features = [.. slices.SelectMany(slice => slice.Features).Concat(Workloads.Select(WorkloadFeature.Create))
             .OrderBy(feature => feature.IsLate)];

@@ -11,7 +11,8 @@ internal static class WorkloadFeature
     public static Feature BusyClients { get; } = new("busy clients", OneIn: 10, _ => { });
 
     /// <summary>Makes clients hold a lock or a lead for longer than a failover takes.</summary>
-    public static Feature SlowClients { get; } = new("slow clients", OneIn: 6, _ => { }) { Excludes = [BusyClients.Name] };
+    public static Feature SlowClients { get; } =
+        new("slow clients", OneIn: 6, _ => { }) { Excludes = [BusyClients.Name] };
 
     public static Feature Create(WorkloadKind kind) => new($"workload {kind.Name}", OneIn: 8, draft =>
     {

@@ -63,7 +63,8 @@ internal interface IScenarioHost
 /// <param name="Actions">The concrete verbs that it resolved to (<see cref="Scenarios.Verb.Resolve"/>).</param>
 /// <param name="For">The time after which the verb is undone. Null if it is never undone, or undoes itself.</param>
 /// <param name="AffectsNoNode">True if the verb targets nodes but has no effect on any of them.</param>
-internal sealed record ResolvedVerb(Verb Verb, IReadOnlyList<Verb> Actions, TimeSpan? For, Step Step, bool AffectsNoNode)
+internal sealed record ResolvedVerb(
+    Verb Verb, IReadOnlyList<Verb> Actions, TimeSpan? For, Step Step, bool AffectsNoNode)
 {
     /// <summary>
     /// Whether the verb acts on something. That may be a process that does not run, or a node that boots.

@@ -24,7 +24,8 @@ internal sealed class SelectorReader(ScenarioReadContext context, bool loopNodeA
             else if (context.ResolveNode(word) is { } found)
             {
                 if (named.Contains(found))
-                    context.ReportError(word.Place, Codes.DuplicateName, $"node '{word.Value}' is named twice in {keyName}");
+                    context.ReportError(
+                        word.Place, Codes.DuplicateName, $"node '{word.Value}' is named twice in {keyName}");
                 named += found;
             }
         }
@@ -63,7 +64,8 @@ internal sealed class SelectorReader(ScenarioReadContext context, bool loopNodeA
                         + "'when' waits for a transition, such as at_view(any), and not inside 'other-site'");
                 return new NodeChoice(ChoiceKind.LoopNode);
             default:
-                return ReadResourceSelector(word, "owner(", ChoiceKind.Owner) ?? ReadResourceSelector(word, "primary(", ChoiceKind.Primary)
+                return ReadResourceSelector(word, "owner(", ChoiceKind.Owner)
+                    ?? ReadResourceSelector(word, "primary(", ChoiceKind.Primary)
                     ?? ReadResourceSelector(word, "any-owner(", ChoiceKind.AnyOwner)
                     ?? ReadResourceSelector(word, "any-primary(", ChoiceKind.AnyPrimary);
         }

@@ -8,8 +8,11 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <param name="step">The step that the verb belongs to.</param>
 /// <param name="loopNode">The current node inside <c>rolling</c>.</param>
-/// <param name="duration">The time after which the verb is undone. Null if it is never undone, or undoes itself.</param>
-internal sealed class StepExecution(IScenarioHost stage, Step step, RandomSource random, NodeId loopNode, SpanDistribution? duration)
+/// <param name="duration">
+/// The time after which the verb is undone. Null if it is never undone, or undoes itself.
+/// </param>
+internal sealed class StepExecution(
+    IScenarioHost stage, Step step, RandomSource random, NodeId loopNode, SpanDistribution? duration)
 {
     public IScenarioHost Stage => stage;
 
@@ -26,16 +29,19 @@ internal sealed class StepExecution(IScenarioHost stage, Step step, RandomSource
     /// <param name="onDone">Called when the verb has ended.</param>
     /// <param name="onDecision">Receives each decision of the step.</param>
     public static void Start(
-        IScenarioHost stage, Step step, RandomSource random, NodeId loopNode, Action onDone, Action<ResolvedVerb>? onDecision = null) =>
+        IScenarioHost stage, Step step, RandomSource random, NodeId loopNode, Action onDone,
+        Action<ResolvedVerb>? onDecision = null) =>
         new StepExecution(stage, step, random, loopNode, step.For) { OnDecision = onDecision }.Start(step.Verb, onDone);
 
     /// <summary>Executes another verb as part of this one.</summary>
     public void Execute(Verb verb, SpanDistribution? duration, Action onDone) =>
-        new StepExecution(stage, step, random, loopNode: default, duration) { OnDecision = OnDecision }.Start(verb, onDone);
+        new StepExecution(stage, step, random, loopNode: default, duration) { OnDecision = OnDecision }
+            .Start(verb, onDone);
 
     /// <summary>Executes another verb in place of this one, on another cluster.</summary>
     public void ExecuteOn(IScenarioHost other, Verb verb, Action onDone) =>
-        new StepExecution(other, step, random, loopNode: default, duration) { OnDecision = OnDecision }.Start(verb, onDone);
+        new StepExecution(other, step, random, loopNode: default, duration) { OnDecision = OnDecision }
+            .Start(verb, onDone);
 
     /// <summary>Resolves the verb to concrete verbs, and reports the decision to the stage.</summary>
     public ResolvedVerb Resolve(Verb verb)

@@ -157,7 +157,8 @@ internal sealed class StepReader(ScenarioReadContext context)
             context.ReportError(
                 duringNode.Place, Codes.Contradiction, "'during' needs 'every': how long from one run to the next");
         if (onceNode is not null && step.Mapping.Find("when") is null)
-            context.ReportError(onceNode.Place, Codes.Contradiction, "'once' belongs to 'when'; other steps run once anyway");
+            context.ReportError(
+                onceNode.Place, Codes.Contradiction, "'once' belongs to 'when'; other steps run once anyway");
         if ((everyNode ?? timesNode ?? duringNode ?? chanceNode ?? onceNode) is null) return null;
         int? defaultTimes = every is null && once ? 1 : null;
         return new Repeat(every, times ?? defaultTimes, during, chance, once);

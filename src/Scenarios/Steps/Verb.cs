@@ -4,8 +4,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// The action of a step, such as a fault or a command. Each verb has one file, which holds its record, its schema, how
-/// it is parsed and written, how it is resolved when its step runs, what it does in terms of <see cref="IFaultInjector"/>, and
-/// how it is undone. <see cref="StandardVerbs"/> lists them.
+/// it is parsed and written, how it is resolved when its step runs, what it does in terms of
+/// <see cref="IFaultInjector"/>, and how it is undone. <see cref="StandardVerbs"/> lists them.
 /// </summary>
 public abstract record Verb
 {

@@ -9,7 +9,8 @@ namespace Ocf.Scenarios;
 /// <param name="duration">The value of the step's <c>for</c> key.</param>
 /// <param name="waitsForTransition">The step waits for a transition, whose node is <c>$node</c>.</param>
 internal sealed class VerbParseContext(
-    ScenarioReadContext context, string name, bool inRolling, SpanDistribution? duration, bool waitsForTransition = false)
+    ScenarioReadContext context, string name, bool inRolling, SpanDistribution? duration,
+    bool waitsForTransition = false)
 {
     private readonly SelectorReader _selectors = new(context, inRolling || waitsForTransition);
 
@@ -40,7 +41,9 @@ internal sealed class VerbParseContext(
     /// <summary>
     /// Parses a value that is either a node selector, or a mapping with <c>node</c> and further keys.
     /// </summary>
-    /// <param name="createVerb">Creates the verb. Receives the mapping, if there is one, to read the further keys.</param>
+    /// <param name="createVerb">
+    /// Creates the verb. Receives the mapping, if there is one, to read the further keys.
+    /// </param>
     public Verb? ReadNodesOrMapping(YamlNode value, Func<NodeSelector, MappingReader?, Verb> createVerb)
     {
         if (value is not YamlMapping) return ReadNodes(value) is { } selector ? createVerb(selector, null) : null;
@@ -75,7 +78,8 @@ internal sealed class VerbParseContext(
     {
         var takes = fault.Get("takes");
         if (isNeeded && takes is null)
-            ReportError(fault.Mapping.Place, Codes.MissingKey, $"{fault.Where} lacks the key 'takes': how long it is slow");
+            ReportError(
+                fault.Mapping.Place, Codes.MissingKey, $"{fault.Where} lacks the key 'takes': how long it is slow");
         if (!isNeeded && takes is not null)
             ReportError(takes.Place, Codes.Contradiction, $"'takes' belongs to {acceptingKinds} only");
         return Values.Span(takes, "'takes'") ?? SpanDistribution.Zero;
@@ -115,7 +119,8 @@ internal sealed class VerbParseContext(
         {
             if (group.Id != id.Value) continue;
             var members = string.Join(", ", group.Members.Select(member => member.Id));
-            ReportError(id.Place, Codes.UnknownResource, $"'{id.Value}' is a group; name one of its members: {members}");
+            ReportError(
+                id.Place, Codes.UnknownResource, $"'{id.Value}' is a group; name one of its members: {members}");
             return null;
         }
 

@@ -19,14 +19,16 @@ internal sealed class VerbReader(ScenarioReadContext context, bool inRolling, bo
             context.ReportError(
                 verbEntries[1].Key.Place,
                 Codes.NotOneVerb,
-                $"{step.Where} has two verbs, '{verbEntries[0].Key.Value}' and '{verbEntries[1].Key.Value}'; make two steps of it");
+                $"{step.Where} has two verbs, '{verbEntries[0].Key.Value}' and '{verbEntries[1].Key.Value}'; make two "
+                + $"steps of it");
         if (RejectUnsupportedVerbs(step) || verbEntries.Count > 1)
         {
             step.Get("for");
             return null;
         }
 
-        if (verbEntries is not [var (key, value)] || _verbs.Find(key.Value) is not { } kind) return ReportMissingVerb(step);
+        if (verbEntries is not [var (key, value)] || _verbs.Find(key.Value) is not { } kind)
+            return ReportMissingVerb(step);
         var duration = context.Values.Span(step.Get("for"), "'for'");
         var reading = new VerbParseContext(context, kind.Name, inRolling, duration, waitsForTransition);
         var parsedVerb = kind.Read(reading, value);
@@ -65,7 +67,8 @@ internal sealed class VerbReader(ScenarioReadContext context, bool inRolling, bo
         return null;
     }
 
-    private void ValidateForKey(MappingReader step, YamlScalar key, VerbKind kind, SpanDistribution? duration, Verb? parsedVerb)
+    private void ValidateForKey(
+        MappingReader step, YamlScalar key, VerbKind kind, SpanDistribution? duration, Verb? parsedVerb)
     {
         var place = step.Mapping.Entries.FirstOrDefault(entry => entry.Key.Value == "for")?.Key.Place ?? key.Place;
         if (duration is not null && kind.For == UseOfFor.DownFor)

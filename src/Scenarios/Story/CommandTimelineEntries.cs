@@ -9,7 +9,8 @@ internal static class CommandTimelineEntries
     public static Told FileReplaced { get; } =
         new("no-effect", "the cluster file that waited is skipped; this one has all edits that still stand");
 
-    public static Told NoEffect(string command, string reason) => new("no-effect", $"'{command}' has no effect: {reason}");
+    public static Told NoEffect(string command, string reason) =>
+        new("no-effect", $"'{command}' has no effect: {reason}");
 
     public static Told InDoubt(string command, string reason) =>
         new("in-doubt", $"'{command}' is not known to be done: {reason}");
@@ -26,7 +27,8 @@ internal static class CommandTimelineEntries
     /// <param name="shortfall">
     /// What differs from the command's intent, although the cluster has done all that it can.
     /// </param>
-    public static Told? ForOutcome(string command, OperatorOutcome outcome, string reason, bool wasAlreadyInEffect, string? shortfall)
+    public static Told? ForOutcome(
+        string command, OperatorOutcome outcome, string reason, bool wasAlreadyInEffect, string? shortfall)
     {
         if (outcome == OperatorOutcome.Unknown) return InDoubt(command, reason);
         if (outcome != OperatorOutcome.Done) return NoEffect(command, reason);

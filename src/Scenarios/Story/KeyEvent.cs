@@ -11,6 +11,7 @@ namespace Ocf.Scenarios;
 public sealed record KeyEvent(long Time, long Number, NodeId? Node, Happening What, string Text)
 {
     /// <summary>Creates a key event. This is the only place where a happening is formatted as text.</summary>
-    internal static KeyEvent Create(long time, long number, NodeId? node, Happening timelineEvent, ClusterConfiguration cluster) =>
+    internal static KeyEvent Create(
+        long time, long number, NodeId? node, Happening timelineEvent, ClusterConfiguration cluster) =>
         new(time, number, node, timelineEvent, timelineEvent.Describe(cluster));
 }

@@ -24,7 +24,8 @@ internal sealed class ClientService(
     /// <summary>The service's own groups, everything that they depend on, and its addresses.</summary>
     public IReadOnlyList<GroupPrefix> Parts { get; } =
     [
-        .. replicas.SelectMany(replica => replica.Dependencies.SelectMany(need => need.AnyOf).Prepend(replica.OwnMembers))
+        .. replicas.SelectMany(
+            replica => replica.Dependencies.SelectMany(need => need.AnyOf).Prepend(replica.OwnMembers))
             .Concat(addresses).DistinctBy(part => (part.Group.Index, part.MemberCount, part.Role)),
     ];
 

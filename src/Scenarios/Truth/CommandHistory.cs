@@ -9,8 +9,8 @@ namespace Ocf.Scenarios;
 /// cluster has settled.
 /// </summary>
 /// <remarks>
-/// In each <c>RecentCauseTracker</c>, <c>InForce</c> has the nodes to which a command applies now, and <c>Nodes</c> also those
-/// to which it recently did. <c>Mark</c> adds nodes as recent only. A time of -1 means never.
+/// In each <c>RecentCauseTracker</c>, <c>InForce</c> has the nodes to which a command applies now, and <c>Nodes</c>
+/// also those to which it recently did. <c>Mark</c> adds nodes as recent only. A time of -1 means never.
 /// </remarks>
 internal sealed class CommandHistory(SettlingTracker settling)
 {
@@ -63,13 +63,15 @@ internal sealed class CommandHistory(SettlingTracker settling)
     public NodeSet FreedNodes => _freed.Nodes;
 
     /// <summary>The nodes from which all groups are to move.</summary>
-    public NodeSet NodesToEvacuate => _standby.Nodes | _locked.Nodes | _diskFull.Nodes | _leaving.Nodes | _draining.Nodes;
+    public NodeSet NodesToEvacuate =>
+        _standby.Nodes | _locked.Nodes | _diskFull.Nodes | _leaving.Nodes | _draining.Nodes;
 
     /// <summary>Returns the nodes from which a current or recent command or edit may move the group.</summary>
     public NodeSet GetNodesToVacate(int group)
     {
         var commands = GetGroupCommands(group);
-        return NodesToEvacuate | commands.Disabled.Nodes | commands.Banned.Nodes | commands.Moved.Nodes | commands.Unpreferred.Nodes;
+        return NodesToEvacuate | commands.Disabled.Nodes | commands.Banned.Nodes | commands.Moved.Nodes
+            | commands.Unpreferred.Nodes;
     }
 
     /// <summary>Whether a command or an edit has recently been about the group.</summary>
@@ -80,7 +82,8 @@ internal sealed class CommandHistory(SettlingTracker settling)
     /// yet.
     /// </summary>
     public bool WasRecentlyUnmanaged(int group, NodeId node) =>
-        _inMaintenance.Nodes.Contains(node) || _unmanaged.Contains(group) || settling.IsRecent(GetGroupCommands(group).ManagedAt);
+        _inMaintenance.Nodes.Contains(node) || _unmanaged.Contains(group)
+            || settling.IsRecent(GetGroupCommands(group).ManagedAt);
 
     /// <summary>Ends the leaves that have completed, and the moves and bans that have expired.</summary>
     public void Update(ITruth truth)
@@ -198,7 +201,8 @@ internal sealed class CommandHistory(SettlingTracker settling)
             var (mayBeOver, isOver) = truth.GetExpiryState(group, expiresAt);
             if (mayBeOver) GetGroupCommands(group).ChangedAt = settling.Now;
             if (!isOver) continue;
-            if (GetGroupCommands(group).MoveExpiresAt == expiresAt) GetGroupCommands(group).Moved.SetActive(NodeSet.Empty);
+            if (GetGroupCommands(group).MoveExpiresAt == expiresAt)
+                GetGroupCommands(group).Moved.SetActive(NodeSet.Empty);
             _expiringCommands.RemoveAt(i);
         }
     }

@@ -6,7 +6,8 @@ namespace Ocf.Scenarios;
 internal static class ConditionAgeExtensions
 {
     /// <summary>Returns whether the condition that began at that time has lasted long enough; false for null.</summary>
-    public static bool HasLastedLongEnough(this ITruth truth, long? since) => truth.HadLastedLongEnough(since, truth.Now);
+    public static bool HasLastedLongEnough(this ITruth truth, long? since) =>
+        truth.HadLastedLongEnough(since, truth.Now);
 
     /// <summary>Like <see cref="HasLastedLongEnough"/>, but evaluated at the given time.</summary>
     public static bool HadLastedLongEnough(this ITruth truth, long? since, long at)

@@ -85,7 +85,9 @@ public sealed class ExemptionLog
         return !(exemption.AwaitsOperator && hasOperatorCome);
     }
 
-    /// <summary>The last exemption that the invariant would have got, if it were not <see cref="InvariantsWithoutExemptions"/>.</summary>
+    /// <summary>
+    /// The last exemption that the invariant would have got, if it were not <see cref="InvariantsWithoutExemptions"/>.
+    /// </summary>
     internal string? GetRefusedExemption(string invariant) => _refused.GetValueOrDefault(invariant);
 
     /// <summary>Records that the running checker lacks the facts to check this part of its invariant.</summary>

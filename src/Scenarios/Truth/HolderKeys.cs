@@ -10,5 +10,6 @@ internal static class HolderKeys
 
     public static string GetKey(HoldPermit permit) => HoldPermit.Prefix + permit.Semaphore;
 
-    public static int GetMaxHolders(string key) => key.StartsWith(HoldPermit.Prefix, StringComparison.Ordinal) ? PermitsPerSemaphore : 1;
+    public static int GetMaxHolders(string key) =>
+        key.StartsWith(HoldPermit.Prefix, StringComparison.Ordinal) ? PermitsPerSemaphore : 1;
 }

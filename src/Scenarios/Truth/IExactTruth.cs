@@ -155,5 +155,6 @@ public interface IExactTruth : IProgramTruth
     // not count while two-node may be in force.
     bool IProgramTruth.OwesAnswers(NodeId node) =>
         WellSince(node) is not null
-        || (Exemptions.Quorums.ExpectedWinners is { MayBeTwoNode: false } oracle && oracle.FaultFreeMembers.Contains(node));
+        || (Exemptions.Quorums.ExpectedWinners is { MayBeTwoNode: false } oracle
+            && oracle.FaultFreeMembers.Contains(node));
 }

@@ -203,7 +203,8 @@ internal sealed record Prohibition(string Description, bool IsTicket, ViewId Vie
 /// <param name="RetainedWrites">How many of the acknowledged writes this copy has.</param>
 /// <param name="IsForced">True if an operator has accepted the loss of data.</param>
 internal sealed record DataPromotion(
-    NodeId Node, int Resource, long AcknowledgedWrites, long ProtectedWrites, long RetainedWrites, bool IsForced = false)
+    NodeId Node, int Resource, long AcknowledgedWrites, long ProtectedWrites, long RetainedWrites,
+    bool IsForced = false)
 {
     /// <summary>
     /// For <c>pgsql</c>, whether an operator has let nodes continue whose logs lack this copy's data status.

@@ -50,7 +50,8 @@ public sealed class LockLedger(ClusterConfiguration cluster)
             && state.Holders.Count > 1;
         // Writers of other ranges hold other tokens at the same time, and range locks have no value.
         if (range is not null) return;
-        var isValueReliable = !told.Value.IsStale && holder.Rights.ConflictsWith(LockRights.ForMode(LockMode.ProtectedWrite));
+        var isValueReliable =
+            !told.Value.IsStale && holder.Rights.ConflictsWith(LockRights.ForMode(LockMode.ProtectedWrite));
         if (MayRevokeLate(node))
         {
             var isOld = (holder.Rights.IsSoleWriter && told.Token <= state.LastToken)
@@ -106,7 +107,8 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         state.Holders.Remove(holder);
         var wasUncleanWholeLock = !isClean && holder.Range is null && !MayRevokeLate(holder.Node);
         // Another client may have read the value before its writer received the confirmation.
-        state.IsValueInvalidated |= wasUncleanWholeLock && (holder.Rights.IsSoleWriter || holder.PendingValue > state.Value);
+        state.IsValueInvalidated |=
+            wasUncleanWholeLock && (holder.Rights.IsSoleWriter || holder.PendingValue > state.Value);
         state.MayHaveLostValue |= state.Holders.TrueForAll(each => MayRevokeLate(each.Node));
     }
 
@@ -132,9 +134,11 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     {
         foreach (var otherHolder in _locks[name].Holders)
         {
-            if (otherHolder == holder || !otherHolder.Rights.ConflictsWith(holder.Rights) || !Overlap(otherHolder.Range, holder.Range))
+            if (otherHolder == holder || !otherHolder.Rights.ConflictsWith(holder.Rights)
+                || !Overlap(otherHolder.Range, holder.Range))
                 continue;
-            var isAnyFrozen = otherHolder.Node != holder.Node && (MayRevokeLate(otherHolder.Node) || MayRevokeLate(holder.Node));
+            var isAnyFrozen =
+                otherHolder.Node != holder.Node && (MayRevokeLate(otherHolder.Node) || MayRevokeLate(holder.Node));
             if (isAnyFrozen && TryExemptFrozenNode())
                 _contested.Add(name);
             else if (!TryExemptUnfencedPair())
@@ -204,7 +208,8 @@ public sealed class LockLedger(ClusterConfiguration cluster)
 
         /// <summary>Returns whether a client may read that value as the latest one.</summary>
         public bool Allows(long value) =>
-            (value == Value && !IsValueInvalidated) || UnconfirmedValues.Contains(value) || (value == 0 && MayHaveLostValue);
+            (value == Value && !IsValueInvalidated) || UnconfirmedValues.Contains(value)
+                || (value == 0 && MayHaveLostValue);
 
         /// <summary>Like <c>Allows</c>, but also records an allowed value as the latest one.</summary>
         public bool TryAcceptValue(long value)

@@ -19,5 +19,6 @@ internal static class PartialTruthExtensions
         return null;
     }
 
-    public static void RecordUnjudged(this ITruth truth, string checkName) => truth.Exemptions.RecordUncheckedPart(checkName);
+    public static void RecordUnjudged(this ITruth truth, string checkName) =>
+        truth.Exemptions.RecordUncheckedPart(checkName);
 }

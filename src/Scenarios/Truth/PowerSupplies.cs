@@ -21,6 +21,7 @@ public static class PowerSupplies
     /// </summary>
     public static bool IsPathCut(
         ClusterConfiguration cluster, NodeId node, Resource resource, Predicate<FencingDevice> hasCut) =>
-        cluster.LevelsOf(node).Select(level => level.PathsOf(resource).Where(device => device.StopsResource(resource)).ToList())
+        cluster.LevelsOf(node)
+            .Select(level => level.PathsOf(resource).Where(device => device.StopsResource(resource)).ToList())
             .Any(paths => paths.Count > 0 && paths.All(device => hasCut(device)));
 }

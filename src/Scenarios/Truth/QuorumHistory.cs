@@ -90,7 +90,8 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
     public bool HasQuorumRules => ExpectedWinners is not null;
 
     /// <summary>Whether <c>two-node</c> is in force, or may still be after a rule has replaced it.</summary>
-    public bool MayUseTwoNodeRule(ClusterConfiguration cluster) => cluster.Quorum.TwoNode || ExpectedWinners is { MayBeTwoNode: true };
+    public bool MayUseTwoNodeRule(ClusterConfiguration cluster) =>
+        cluster.Quorum.TwoNode || ExpectedWinners is { MayBeTwoNode: true };
 
     public void OnConfirmedOff(NodeId node)
     {
@@ -139,7 +140,8 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
         }
 
         if ((changed & (Aspect.Views | Aspect.Machines | Aspect.Scenario)) == 0) return;
-        if (truth.Cluster.Quorum.HasRules || VoteMajority.HasZones(truth.Cluster)) ExpectedWinners ??= new QuorumOracle(truth);
+        if (truth.Cluster.Quorum.HasRules || VoteMajority.HasZones(truth.Cluster))
+            ExpectedWinners ??= new QuorumOracle(truth);
         ExpectedWinners?.Update();
         if ((changed & Aspect.Views) == 0) return;
         var quorate = NodeSet.Empty;

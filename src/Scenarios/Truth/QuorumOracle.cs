@@ -80,7 +80,8 @@ internal sealed class QuorumOracle(ITruth truth)
 
         var faultFreeView = _views.FindLast(view => IsQuorateOnAllMembers(view) && IsHealthy(view.Nodes));
         if (faultFreeView is null) _faultFreeView = null;
-        else if (!ReferenceEquals(faultFreeView, _faultFreeView?.View) || HasFileOrWitnessChanged()) _faultFreeView = (faultFreeView, truth.Now);
+        else if (!ReferenceEquals(faultFreeView, _faultFreeView?.View) || HasFileOrWitnessChanged())
+            _faultFreeView = (faultFreeView, truth.Now);
         var up = Members.Where(truth.IsUp);
         Survivors = Survivors.Contains(up) && IsHealthy(up) && !HasFileOrWitnessChanged() ? up : NodeSet.Empty;
         _revision = truth.Cluster.Agreed.Number;
@@ -94,10 +95,12 @@ internal sealed class QuorumOracle(ITruth truth)
     public void OnLogIntact() => HasLostWriteQuorum = _grantCountAtReinstall is not null;
 
     /// <summary>Whether these nodes must get quorum in a view of their own, unless a rival gets it first.</summary>
-    public bool MustGetQuorum(NodeSet nodes) => nodes.Contains(Members) || _files.TrueForAll(file => WinsUnderFile(nodes, file));
+    public bool MustGetQuorum(NodeSet nodes) =>
+        nodes.Contains(Members) || _files.TrueForAll(file => WinsUnderFile(nodes, file));
 
     /// <summary>Returns the given nodes that have been in a settled view with their current disks.</summary>
-    public NodeSet GetNodesWithSettledDisks(NodeSet nodes) => nodes.Where(node => _settledDisks[node.Index] == GetCurrentDisk(node));
+    public NodeSet GetNodesWithSettledDisks(NodeSet nodes) =>
+        nodes.Where(node => _settledDisks[node.Index] == GetCurrentDisk(node));
 
     private static TimeSpan GetSettlingTime(ClusterConfiguration file) =>
         LinkRecoveryJoinIntervals * file.Timing.Join + file.Timing.Token + file.Timing.Consensus
@@ -110,7 +113,8 @@ internal sealed class QuorumOracle(ITruth truth)
     private bool IsNewView(View view) => !(view.Id.Packed < _settledView?.View.Id.Packed)
         && !_views.Exists(each => each.Id == view.Id && each.Nodes == view.Nodes);
 
-    private bool HasFileOrWitnessChanged() => _revision != truth.Cluster.Agreed.Number || Witness?.LastFaultChangeAt == truth.Now;
+    private bool HasFileOrWitnessChanged() =>
+        _revision != truth.Cluster.Agreed.Number || Witness?.LastFaultChangeAt == truth.Now;
 
     /// <summary>
     /// Detects a reinstalled cluster: no disk of any known view is left, and new disks have quorum with view ids that
@@ -186,7 +190,8 @@ internal sealed class QuorumOracle(ITruth truth)
         if (replaced.IsEmpty) return false;
         if (replaced == view.Nodes) return true;
         return _files.Exists(file => VoteMajority.IsHeldBy(replaced, file)
-            || (file.Quorum.LastManStanding is not null && VoteMajority.CountVoteMargin(replaced, view.Nodes, file) > 0));
+            || (file.Quorum.LastManStanding is not null
+                && VoteMajority.CountVoteMargin(replaced, view.Nodes, file) > 0));
     }
 
     /// <summary>Returns whether the nodes must get quorum under the rules of one cluster file.</summary>
@@ -195,8 +200,10 @@ internal sealed class QuorumOracle(ITruth truth)
         var rules = file.Quorum;
         var nodesWithSettledDisks = GetNodesWithSettledDisks(nodes);
         if (rules.TwoNode) return nodes.Contains(file.MemberNodes);
-        if (IsFounding && VoteMajority.HasZones(file) && VoteMajority.CountVoteMargin(nodes, file.AllNodes, file) <= 0) return false;
-        if (rules.LastManStanding is not null) return WinsLastManStanding(_settledView is null ? nodes : nodesWithSettledDisks, file);
+        if (IsFounding && VoteMajority.HasZones(file) && VoteMajority.CountVoteMargin(nodes, file.AllNodes, file) <= 0)
+            return false;
+        if (rules.LastManStanding is not null)
+            return WinsLastManStanding(_settledView is null ? nodes : nodesWithSettledDisks, file);
         if (rules.Device is { Algorithm: DeviceAlgorithm.Lms }) return WinsWitnessVote(nodes, file);
         if (VoteMajority.IsHeldBy(nodes, file)) return true;
         var isTie = VoteMajority.CompareToRest(nodesWithSettledDisks, file) == 0;
@@ -216,11 +223,14 @@ internal sealed class QuorumOracle(ITruth truth)
         foreach (var view in _views) possibleVoters |= view.Nodes;
 
         // Without a tie-breaker, two members keep an absent third voter.
-        if (_settledView is { View.Nodes: var settled } && file.Quorum.AutoTieBreaker is null && !nodes.Contains(possibleVoters)
+        if (_settledView is { View.Nodes: var settled } && file.Quorum.AutoTieBreaker is null
+            && !nodes.Contains(possibleVoters)
             && VoteMajority.CountVoteMargin(settled, settled, file) <= 2) possibleVoters |= file.MemberNodes;
         // Assume the worst case, in which every possible voter outside these nodes counts against them.
-        var electorates = _views.Select(view => view.Nodes).Append(possibleVoters).Select(voters => voters | (possibleVoters - nodes));
-        var voteMargin = electorates.Min(voters => VoteMajority.CountVoteMargin(nodes, voters, file) + GetPlugInMargin(nodes, voters, file));
+        var electorates = _views.Select(view => view.Nodes).Append(possibleVoters)
+            .Select(voters => voters | (possibleVoters - nodes));
+        var voteMargin = electorates.Min(
+            voters => VoteMajority.CountVoteMargin(nodes, voters, file) + GetPlugInMargin(nodes, voters, file));
         return voteMargin > 0 || (voteMargin == 0 && WinsTieBreak(nodes, file));
     }
 
@@ -233,13 +243,15 @@ internal sealed class QuorumOracle(ITruth truth)
 
     private bool WinsTieBreak(NodeSet nodes, ClusterConfiguration file) => _settledView is not null
         && Handovers.AllowsToWin(nodes, file)
-        && _views.TrueForAll(view => (nodes - GetNodesWithReplacedDisks(view)).Overlaps(VoteMajority.FindAutoTieBreaker(view.Nodes, file)));
+        && _views.TrueForAll(view =>
+            (nodes - GetNodesWithReplacedDisks(view)).Overlaps(VoteMajority.FindAutoTieBreaker(view.Nodes, file)));
 
     /// <summary>Returns whether the witness must give its vote to these nodes.</summary>
     private bool WinsWitnessVote(NodeSet nodes, ClusterConfiguration file)
     {
         if (_settledView is not var (settled, since) || Witness is not { } witness) return false;
-        var nodesWithSettledDisks = GetNodesWithSettledDisks(nodes).Where(node => file.MemberNodes.Contains(node) && file.Nodes[node.Index].Votes > 0);
+        var nodesWithSettledDisks = GetNodesWithSettledDisks(nodes)
+            .Where(node => file.MemberNodes.Contains(node) && file.Nodes[node.Index].Votes > 0);
         var isWitnessUnchanged = witness.WipedAt <= since && file.Quorum.Witness == _files[0].Quorum.Witness;
         if (!isWitnessUnchanged || !Handovers.AllowsToWin(nodesWithSettledDisks, file)) return false;
         if (nodes.Where(witness.IsReachableFrom) != nodes) return false;

@@ -41,7 +41,8 @@ internal sealed class RecentCauseTracker(SettlingTracker settling)
     {
         if (nodes.IsEmpty) return;
         if (_endedAt.Length < nodes.IndexLimit) Array.Resize(ref _endedAt, nodes.IndexLimit);
-        foreach (var node in nodes) _endedAt[node.Index] = Math.Max(_endedAt[node.Index], settling.Now + lingerTime.Ticks);
+        foreach (var node in nodes)
+            _endedAt[node.Index] = Math.Max(_endedAt[node.Index], settling.Now + lingerTime.Ticks);
         _ended |= nodes;
     }
 

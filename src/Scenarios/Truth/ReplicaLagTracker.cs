@@ -108,11 +108,13 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
         if (truth.ViewOf(node) is not { } view) return false;
         var nodes = view.Nodes;
         var expectedWinners = truth.Exemptions.Quorums.ExpectedWinners;
-        if (nodes.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes) || expectedWinners?.MustGetQuorum(expectedWinners.GetNodesWithSettledDisks(nodes)) == true)
+        if (nodes.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes)
+            || expectedWinners?.MustGetQuorum(expectedWinners.GetNodesWithSettledDisks(nodes)) == true)
             return false;
         var behind = nodes.Where(each => IsBehind(truth, each));
         return !nodes.Contains(view.Required) || HasStartedAlone(truth, node)
-            || (!behind.IsEmpty && (expectedWinners is not null || !VoteMajority.IsHeldBy(nodes - behind, truth.Cluster)));
+            || (!behind.IsEmpty
+                && (expectedWinners is not null || !VoteMajority.IsHeldBy(nodes - behind, truth.Cluster)));
     }
 
     /// <summary>
@@ -121,7 +123,8 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
     /// a-pair-without-fencing-promotes-nothing-on-one-node.
     /// </summary>
     private bool HasStartedAlone(ITruth truth, NodeId node) =>
-        (truth.Cluster is { Quorum.TwoNode: true, Properties.FencingEnabled: false } || IsPairWithoutStartupFencing(truth))
+        (truth.Cluster is { Quorum.TwoNode: true, Properties.FencingEnabled: false }
+            || IsPairWithoutStartupFencing(truth))
         && truth is IExactTruth exact && _caughtUpIncarnation[node.Index] != exact.LifeOf(node)
         && (truth.Cluster.MemberNodes & truth.Fencing.ConfirmedByOperator).Where(truth.Fenced).IsEmpty;
 

@@ -57,7 +57,8 @@ internal sealed class RollbackDetectionTracker
         foreach (var node in truth.Cluster.MemberNodes - rolledBack)
         {
             if (!_snapshotIncarnations.TryGetValue(node, out var incarnation)) continue;
-            if (truth.ViewOf(node) is { Level: >= FeatureLevel.NewDisks } view) _peersSinceSnapshot[node] |= view.Nodes - node;
+            if (truth.ViewOf(node) is { Level: >= FeatureLevel.NewDisks } view)
+                _peersSinceSnapshot[node] |= view.Nodes - node;
             if (incarnation is null) _snapshotIncarnations[node] = truth.LifeOf(node);
             else if (truth.LifeOf(node) > incarnation) RecordSharedViews(truth, node);
         }

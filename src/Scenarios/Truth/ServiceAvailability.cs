@@ -79,7 +79,8 @@ internal sealed class ServiceAvailability
     public NodeSet GetServingNodes(GroupPrefix part)
     {
         var nodes = Responsive;
-        for (var i = 0; i < part.MemberCount && !nodes.IsEmpty; i++) nodes &= GetServingNodes(part.Group.Members[i], part.Role);
+        for (var i = 0; i < part.MemberCount && !nodes.IsEmpty; i++)
+            nodes &= GetServingNodes(part.Group.Members[i], part.Role);
         return nodes;
     }
 
@@ -175,7 +176,8 @@ internal sealed class ServiceAvailability
         if (entries.FirstOrDefault(each => each.Kind == FencingKind.Cut && each.Time == from) is not { } powerCut)
             return from;
         var request = entries.LastOrDefault(each =>
-            each.Kind == FencingKind.Asked && each.By == powerCut.By && each.Target == powerCut.Target && each.Time <= from);
+            each.Kind == FencingKind.Asked && each.By == powerCut.By && each.Target == powerCut.Target
+                && each.Time <= from);
         var delay = Truth.Cluster.Fencing.Where(each => each.Targets.Contains(powerCut.Target))
             .Max(each => each.AgentDelay);
         return request is null ? from : Math.Min(request.Time + delay.Ticks, from);

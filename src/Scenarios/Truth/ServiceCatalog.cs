@@ -27,8 +27,9 @@ internal sealed class ServiceCatalog
     {
         // A part is the first members of a group in a role: what a constraint refers to, and what a service needs.
         _partsByName = cluster.Groups.SelectMany(GetNamedParts).ToLookup(each => each.Name, each => each.Part);
-        _dependenciesByGroup = cluster.Colocations.SelectMany(GetDependencies).Concat(cluster.Orders.SelectMany(GetDependencies))
-            .ToLookup(each => each.Group, each => (each.DependentRole, each.Need));
+        _dependenciesByGroup =
+            cluster.Colocations.SelectMany(GetDependencies).Concat(cluster.Orders.SelectMany(GetDependencies))
+                .ToLookup(each => each.Group, each => (each.DependentRole, each.Need));
         _addressesByService = cluster.Colocations.SelectMany(GetColocatedAddresses)
             .ToLookup(each => each.Service, each => (each.PrimaryRole, each.Address));
         All = [.. cluster.Groups.Where(IsEnabled).GroupBy(ClientService.GetServiceId).Select(CreateService)];
@@ -64,12 +65,14 @@ internal sealed class ServiceCatalog
 
     private static Role GetRoleAfter(string action) => action == "promote" ? Role.Promoted : Role.Started;
 
-    private IEnumerable<(int Group, Role DependentRole, ServiceDependency Need)> GetDependencies(ColocationConstraint colocation)
+    private IEnumerable<(int Group, Role DependentRole, ServiceDependency Need)> GetDependencies(
+        ColocationConstraint colocation)
     {
         // An address is useless without the primary, even if it only prefers that node.
         var isMandatory = colocation.Score >= Score.Infinity;
         var followsPrimary = colocation is { Score: > 0, PrimaryRole: Role.Promoted };
-        var dependency = CreateDependency([colocation.Primary], colocation.PrimaryRole, isLocal: colocation.NodeAttribute is null);
+        var dependency =
+            CreateDependency([colocation.Primary], colocation.PrimaryRole, isLocal: colocation.NodeAttribute is null);
         return from part in _partsByName[colocation.Dependent]
                where isMandatory || (followsPrimary && IsAddress(part))
                select (part.Group.Index, colocation.DependentRole, dependency);

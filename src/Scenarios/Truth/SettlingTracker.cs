@@ -100,7 +100,8 @@ internal sealed class SettlingTracker
     {
         Advance(truth.Now);
         if ((changed & ~(Aspect.Raised | Aspect.Operators)) == 0) return;
-        _decisionWindowTicks = DecisionWindowFactor * (truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
+        _decisionWindowTicks =
+            DecisionWindowFactor * (truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
         if (_lastFencingCount != truth.Fencing.Count)
         {
             _lastFencingCount = truth.Fencing.Count;
@@ -111,7 +112,8 @@ internal sealed class SettlingTracker
         var nodes = truth.Cluster.AllNodes - truth.RemovedNodes;
         var up = nodes.Where(truth.IsUp);
         var working = up - FindFencedOutsiders(truth, up);
-        var isCalm = !commands.IsAnyUnmanaged && !HasFaultyEssentialDevice(truth) && IsCalm(truth, working, nodes - working);
+        var isCalm =
+            !commands.IsAnyUnmanaged && !HasFaultyEssentialDevice(truth) && IsCalm(truth, working, nodes - working);
         var isFullyHealthy = isCalm && working == nodes && !IsAgentBroken && truth.AreSwitchesHealthy;
         _calmSince = isCalm ? _calmSince ?? Now : null;
         _fullyHealthySince = isFullyHealthy ? _fullyHealthySince ?? Now : null;
@@ -147,8 +149,9 @@ internal sealed class SettlingTracker
     /// Returns whether a faulty fence device keeps the cluster from settling. A power switch matters only during
     /// fencing, but a node depends on its watchdog and its storage device at all times.
     /// </summary>
-    private static bool HasFaultyEssentialDevice(ITruth truth) => !truth.AreSwitchesHealthy && truth.Cluster.Fencing.Any(
-        device => (device.IsWatchdog || device.LeavesPower) && !truth.IsDeviceHealthy(device.Index));
+    private static bool HasFaultyEssentialDevice(ITruth truth) =>
+        !truth.AreSwitchesHealthy && truth.Cluster.Fencing.Any(
+            device => (device.IsWatchdog || device.LeavesPower) && !truth.IsDeviceHealthy(device.Index));
 
     /// <summary>
     /// Returns whether the running nodes are healthy, share one quorate view, and wait for no absent node.

@@ -41,7 +41,8 @@ public sealed class TransactionLedger
     /// The new history then does not know that domain, and must assume that the branch belongs to another cluster.
     /// </summary>
     internal bool AreInDoubtBranchesOrphaned =>
-        _preparedAt.Keys.All(branch => _orphanedBranches.Contains(branch) && !_liveDomains.Contains(ParseDomain(branch)));
+        _preparedAt.Keys
+            .All(branch => _orphanedBranches.Contains(branch) && !_liveDomains.Contains(ParseDomain(branch)));
 
     /// <summary>
     /// Records that an operator has given up the cluster's history, and with it the outcomes that it stored.
@@ -76,7 +77,8 @@ public sealed class TransactionLedger
     /// <summary>Records the outcome that was reported to the transaction's client.</summary>
     public void Told(string transaction, TransactionOutcome outcome)
     {
-        if (outcome is TransactionOutcome.Committed) RecordOutcome(transaction, isCommitted: true, "its client was told so");
+        if (outcome is TransactionOutcome.Committed)
+            RecordOutcome(transaction, isCommitted: true, "its client was told so");
         else if (outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
                  or TransactionOutcome.NoGroupQuorum)
             RecordOutcome(transaction, isCommitted: false, "its client was told so");

@@ -45,7 +45,8 @@ internal sealed class VoteHandoverTracker
     /// </summary>
     public bool HoldsHandedOverVote(View view, ClusterConfiguration file) =>
         (file.Quorum.AutoTieBreaker is not null || file.Quorum.Witness is not null)
-        && _activeHandovers.Exists(each => each.View.Packed < view.Id.Packed && HoldsVoteOfHeirs(view.Nodes, each.Heirs, file));
+        && _activeHandovers.Exists(
+            each => each.View.Packed < view.Id.Packed && HoldsVoteOfHeirs(view.Nodes, each.Heirs, file));
 
     /// <summary>Whether no handover keeps these nodes from winning.</summary>
     public bool AllowsToWin(NodeSet nodes, ClusterConfiguration file) => _activeHandovers.TrueForAll(each =>

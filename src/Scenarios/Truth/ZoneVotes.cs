@@ -38,11 +38,14 @@ internal static class ZoneVotes
     /// Returns the members of a partition on which the group may run. A group with a quorum scope runs only in that
     /// zone, and only if the partition wins the zone, or ties and has quorum.
     /// </summary>
-    public static NodeSet FindAllowedNodes(ResourceGroup group, NodeSet members, bool isQuorate, ClusterConfiguration cluster)
+    public static NodeSet FindAllowedNodes(
+        ResourceGroup group, NodeSet members, bool isQuorate, ClusterConfiguration cluster)
     {
         if (!group.IsScoped) return members;
         var margin = CompareToRest(members, cluster, group.QuorumScope);
-        return margin > 0 || (margin == 0 && isQuorate) ? members & GetNodesInZone(group.QuorumScope, cluster) : NodeSet.Empty;
+        return margin > 0 || (margin == 0 && isQuorate)
+            ? members & GetNodesInZone(group.QuorumScope, cluster)
+            : NodeSet.Empty;
     }
 
     private static NodeSet GetNodesInZone(string zone, ClusterConfiguration cluster) => zone == ""

@@ -67,7 +67,8 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         .AddTime("dampen", Dampen)
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     internal override Action Execute(IScenarioHost stage)
     {
@@ -105,7 +106,8 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         return () =>
         {
             stage.Report(Kind.Name, node, $"lifts its ban on the promotion of {group}");
-            new AttributeRequest(stage, $"{command} --remove", new(ban.AttributeName, null, TimeSpan.Zero)).SendUntilCommitted();
+            new AttributeRequest(stage, $"{command} --remove", new(ban.AttributeName, null, TimeSpan.Zero))
+                .SendUntilCommitted();
         };
     }
 
@@ -130,7 +132,8 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         var names = cluster.Locations.SelectMany(each => each.Rules).SelectMany(GetAttributeNames)
             .Concat(cluster.Colocations.Select(each => each.NodeAttribute))
             .OfType<string>().Where(name => !name.StartsWith('#') && name != "routers").ToList();
-        if (cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None || names.Count == 0) names.Add(HealthAttribute);
+        if (cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None || names.Count == 0)
+            names.Add(HealthAttribute);
         var name = draw.OneOf<string>([.. names]);
         var value = name == HealthAttribute ? draw.OneOf("red", "yellow", "green") : draw.OneOf("0", "2", "100");
         // A dampened removal is lost if its node dies, which is harmless only for an attribute that a reboot clears.
@@ -168,6 +171,8 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
                     $"'{name}' must name an anonymous promotable clone, and takes no key but 'node'");
         }
         mapping.Finish();
-        return nodes is not null && name is not null ? new Attribute(nodes, name, attributeValue, isTransient, dampen) : null;
+        return nodes is not null && name is not null
+            ? new Attribute(nodes, name, attributeValue, isTransient, dampen)
+            : null;
     }
 }

@@ -18,7 +18,8 @@ internal sealed class AttributeRequest(IScenarioHost stage, string command, SetA
 
     public void SendOnce(NodeId node)
     {
-        if (stage.CheckReachable(node, command)) stage.Injector.SendRequest(node, request, answer => Report(node, answer));
+        if (stage.CheckReachable(node, command))
+            stage.Injector.SendRequest(node, request, answer => Report(node, answer));
     }
 
     /// <summary>Sends the request to a node with quorum, and retries until it is committed.</summary>
@@ -26,7 +27,9 @@ internal sealed class AttributeRequest(IScenarioHost stage, string command, SetA
     public void SendUntilCommitted(NodeId? preferredNode = null)
     {
         if (!_isNewest()) return;
-        var recipient = preferredNode is { } preferred && stage.Facts.IsUp(preferred) ? preferred : stage.FindQuorateNode(_ => true);
+        var recipient = preferredNode is { } preferred && stage.Facts.IsUp(preferred)
+            ? preferred
+            : stage.FindQuorateNode(_ => true);
         if (recipient is not { } node)
         {
             Report(CommandTimelineEntries.WaitingForQuorum(command));

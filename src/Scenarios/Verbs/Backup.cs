@@ -21,20 +21,23 @@ internal sealed record Backup(NodeSelector Nodes) : Verb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Backup(resolver.ResolveRunning(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new Backup(resolver.ResolveRunning(Nodes))];
 
     internal override void Run(StepExecution run, Action onDone)
     {
         var stage = run.Stage;
         // Deciding resolves the selector to named nodes.
         var nodes = run.Resolve(this).Actions.OfType<Backup>().Single().Nodes.Named;
-        if (stage.FindQuorateNode(each => nodes.Contains(each)) is { } node) stage.Injector.Recovery.Backup(node, Finish);
+        if (stage.FindQuorateNode(each => nodes.Contains(each)) is { } node)
+            stage.Injector.Recovery.Backup(node, Finish);
         else Finish("none of the nodes has quorum");
 
         // A null reason means that the backup succeeded.
         void Finish(string? failureReason)
         {
-            if (!stage.ReportIfRefused(Command, failureReason)) stage.Report("command", node: null, $"'{Command}' is done");
+            if (!stage.ReportIfRefused(Command, failureReason))
+                stage.Report("command", node: null, $"'{Command}' is done");
             stage.NotifyChanged();
             onDone();
         }

@@ -42,9 +42,11 @@ internal sealed record Ban(int Group, NodeSelector Nodes, TimeSpan Lifetime) : D
     public override bool IsEndedBy(Verb later) => later is Unmove unmove && unmove.Group == Group;
 
     internal override YamlNode Write(StepWriter steps) =>
-        steps.CreateNodeMapping(Nodes).Add("resource", steps.Cluster.Groups[Group].Id).AddTime("lifetime", Lifetime).Mapping;
+        steps.CreateNodeMapping(Nodes).Add("resource", steps.Cluster.Groups[Group].Id)
+            .AddTime("lifetime", Lifetime).Mapping;
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     internal override Action Execute(IScenarioHost stage)
     {
@@ -58,9 +60,12 @@ internal sealed record Ban(int Group, NodeSelector Nodes, TimeSpan Lifetime) : D
         return Nodes.Named.IsEmpty ? NoUndo : () => new Unmove(Group).Execute(stage);
     }
 
-    private static Verb? Read(VerbParseContext reading, YamlNode value) => reading.ReadNodeMapping(value, (nodes, mapping) =>
-    {
-        var lifetime = reading.Values.Time(mapping.Get("lifetime"), "'lifetime'", TimeSpan.Zero);
-        return reading.ResolveGroup(mapping.Require("resource")) is { } group ? new Ban(group, nodes, lifetime) : null;
-    });
+    private static Verb? Read(VerbParseContext reading, YamlNode value) =>
+        reading.ReadNodeMapping(value, (nodes, mapping) =>
+        {
+            var lifetime = reading.Values.Time(mapping.Get("lifetime"), "'lifetime'", TimeSpan.Zero);
+            return reading.ResolveGroup(mapping.Require("resource")) is { } group
+                ? new Ban(group, nodes, lifetime)
+                : null;
+        });
 }

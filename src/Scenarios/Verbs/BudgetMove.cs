@@ -67,12 +67,14 @@ internal sealed record BudgetMove(
             stage => SplitIntoSingleNodes(FilterMembers(stage, stage.Facts.IsUp)),
             (_, nodes) => new ClockJump(NodeSelector.Of(nodes), TimeSpan.FromHours(-2))),
         CreateDiskMove("replaced-disk", "Nodes start again on empty disks.", DiskFaultKind.Replaced),
-        CreateDiskMove("reinstalled-disk", "The same, and the files with the cluster's id are gone.", DiskFaultKind.Reinstalled),
+        CreateDiskMove(
+            "reinstalled-disk", "The same, and the files with the cluster's id are gone.", DiskFaultKind.Reinstalled),
         Rollback,
         Recovery,
         Disable,
         CreateWitnessMove("witness-down", "The witness is down for twice the calm time.", WitnessFaultKind.Down),
-        CreateWitnessMove("witness-cut", "Nodes do not reach the witness for twice the calm time.", WitnessFaultKind.Cut),
+        CreateWitnessMove(
+            "witness-cut", "Nodes do not reach the witness for twice the calm time.", WitnessFaultKind.Cut),
         CreateWitnessMove("witness-wipe", "The witness loses its store.", WitnessFaultKind.Wipe),
     ];
 
@@ -99,7 +101,9 @@ internal sealed record BudgetMove(
 
     private static BudgetMove CreateWitnessMove(string name, string description, WitnessFaultKind faultKind) => new(
         name, description,
-        stage => faultKind == WitnessFaultKind.Cut ? GetSubsets(stage.Cluster.MemberNodes) : SingleTargetIf(stage, isPossible: true),
+        stage => faultKind == WitnessFaultKind.Cut
+            ? GetSubsets(stage.Cluster.MemberNodes)
+            : SingleTargetIf(stage, isPossible: true),
         (_, nodes) => new FailWitness(new WitnessFault(faultKind, Name: ""))
         {
             From = faultKind == WitnessFaultKind.Cut ? NodeSelector.Of(nodes) : NodeSelector.All,
@@ -131,7 +135,8 @@ internal sealed record BudgetMove(
     /// Returns the targets of a move that needs no choice of nodes: a single one, or none if the move is impossible
     /// now.
     /// </summary>
-    private static NodeSet[] SingleTargetIf(IScenarioHost stage, bool isPossible) => isPossible ? [stage.Cluster.MemberNodes] : [];
+    private static NodeSet[] SingleTargetIf(IScenarioHost stage, bool isPossible) =>
+        isPossible ? [stage.Cluster.MemberNodes] : [];
 
     private static List<NodeSet> SplitIntoSingleNodes(NodeSet nodes)
     {

@@ -26,12 +26,14 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
                 draw => LinkChange.None with { Latency = draw.UpTo(leastMs: 5, mostMs: 2_000) }),
             CreateFaultKind("corrupt-link", "Bits of packets flip.", weight: 3, change => change.Corrupt is not null,
                 draw => LinkChange.None with { Corrupt = draw.Percent(least: 1, most: 60) }),
-            CreateFaultKind("narrow-link", "A link carries few bits a second.", weight: 3, change => change.Bandwidth is not null,
+            CreateFaultKind(
+                "narrow-link", "A link carries few bits a second.", weight: 3, change => change.Bandwidth is not null,
                 draw => LinkChange.None with
                 {
                     Bandwidth = draw.Between(8_000, 4_000_000), Queue = draw.Between(2_000, 256_000),
                 }),
-            CreateFaultKind("small-packets", "Large packets are lost.", weight: 3, change => change.DropLarger is not null,
+            CreateFaultKind(
+                "small-packets", "Large packets are lost.", weight: 3, change => change.DropLarger is not null,
                 draw => LinkChange.None with { DropLarger = draw.Between(60, 1_200) }),
             CreateFaultKind("lossy-link", "Packets are lost, doubled and reordered.", weight: 5, _ => true,
                 draw => LinkChange.None with
@@ -85,7 +87,8 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
     }
 
     private static ChaosKind CreateFaultKind(
-        string name, string description, int weight, Predicate<LinkChange> matches, Func<ChaosDraw, LinkChange> change) =>
+        string name, string description, int weight, Predicate<LinkChange> matches,
+        Func<ChaosDraw, LinkChange> change) =>
         new(
             name, description, weight, ChaosNeeds.TwoNodes, IsSafe: true,
             verb => verb is ChangeLink link && matches(link.Rule.Change),

@@ -87,7 +87,8 @@ public sealed record Chaos(IReadOnlyList<ChaosShare> Mix, TimeSpan MeanGap, Chao
     public override VerbKind Kind => Definition;
 
     /// <summary>The capabilities that the final phase needs, regardless of which faults are generated.</summary>
-    internal override IReadOnlyList<Act> RequiredOperations => [Act.CutLinks, Act.SwitchPower, Act.KillProcess, Act.PauseProcess];
+    internal override IReadOnlyList<Act> RequiredOperations =>
+        [Act.CutLinks, Act.SwitchPower, Act.KillProcess, Act.PauseProcess];
 
     /// <summary>
     /// Returns this verb and one sample fault of each kind in the mix. All faults of a kind need the same capabilities.
@@ -125,7 +126,8 @@ public sealed record Chaos(IReadOnlyList<ChaosShare> Mix, TimeSpan MeanGap, Chao
         var then = reading.Values.Word(chaos.Get("then"), "'then'", ChaosEnd.HealAll, EndNames);
         chaos.Finish();
         var mixReader = new FaultMixReader(reading);
-        if (mixNode is null or YamlScalar { Value: "all" }) return new Chaos(mixReader.GetDefaultMix(includesUnsafeKinds), gap, then);
+        if (mixNode is null or YamlScalar { Value: "all" })
+            return new Chaos(mixReader.GetDefaultMix(includesUnsafeKinds), gap, then);
         if (beyondNode is not null)
             reading.ReportError(
                 beyondNode.Place, Codes.Contradiction,

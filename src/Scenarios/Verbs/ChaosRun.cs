@@ -52,7 +52,8 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
         foreach (var share in chaos.Mix)
             if (_random.CoinFlip())
                 _enabledKinds.Add(share with { Weight = share.Weight * (int)_random.Between(1, MaxWeightFactor) });
-        if (_enabledKinds.Count == 0 && chaos.Mix.Count > 0) _enabledKinds.Add(chaos.Mix[(int)_random.Below(chaos.Mix.Count)]);
+        if (_enabledKinds.Count == 0 && chaos.Mix.Count > 0)
+            _enabledKinds.Add(chaos.Mix[(int)_random.Below(chaos.Mix.Count)]);
     }
 
     private void ScheduleNextFault()
@@ -104,8 +105,8 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
     }
 
     /// <summary>
-    /// Like <see cref="HasEnoughVotes"/>, but considers <c>wait-for-all</c>, with which some members can keep quorum but
-    /// may be unable to gain it.
+    /// Like <see cref="HasEnoughVotes"/>, but considers <c>wait-for-all</c>, with which some members can keep quorum
+    /// but may be unable to gain it.
     /// </summary>
     private bool CanHaveQuorum(NodeSet nodes) => HasEnoughVotes(nodes)
         && (_stage.Cluster.Quorum is { WaitForAll: false, TwoNode: false }

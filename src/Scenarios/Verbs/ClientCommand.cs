@@ -49,7 +49,8 @@ public sealed record GiveCommand(ClientCommand Command, NodeSelector Nodes) : Di
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     internal override Action Execute(IScenarioHost stage)
     {

@@ -41,7 +41,8 @@ public sealed record ClockDrift(NodeSelector Nodes, int RatePpm) : DirectVerb
     internal override YamlNode Write(StepWriter steps) =>
         steps.CreateNodeMapping(Nodes).Add("rate", PartsText.WriteRate(RatePpm)).Mapping;
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     internal override Action Execute(IScenarioHost stage)
     {

@@ -39,7 +39,8 @@ public sealed record ClockFreeze(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new ClockFreeze(resolver.ResolveRunning(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new ClockFreeze(resolver.ResolveRunning(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

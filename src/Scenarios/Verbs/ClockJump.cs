@@ -37,9 +37,11 @@ public sealed record ClockJump(NodeSelector Nodes, TimeSpan By) : DirectVerb
 
     internal override IReadOnlyList<Act> RequiredOperations => [Act.SetClock];
 
-    internal override YamlNode Write(StepWriter steps) => steps.CreateNodeMapping(Nodes).Add("by", TimeText.Write(By)).Mapping;
+    internal override YamlNode Write(StepWriter steps) =>
+        steps.CreateNodeMapping(Nodes).Add("by", TimeText.Write(By)).Mapping;
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     internal override Action Execute(IScenarioHost stage)
     {

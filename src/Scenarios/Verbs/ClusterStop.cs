@@ -31,7 +31,8 @@ internal sealed record ClusterStop(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new ClusterStop(resolver.ResolveRunning(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new ClusterStop(resolver.ResolveRunning(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {
@@ -43,7 +44,8 @@ internal sealed record ClusterStop(NodeSelector Nodes) : DirectVerb
             stage.Injector.SendRequest(node, new StopCluster(Timeout), answer =>
             {
                 var response = answer is OrderAnswered answered
-                    ? CommandTimelineEntries.ForOutcome(Command, answered.Outcome, answered.Why, wasAlreadyInEffect: false, shortfall: null)
+                    ? CommandTimelineEntries.ForOutcome(
+                        Command, answered.Outcome, answered.Why, wasAlreadyInEffect: false, shortfall: null)
                     : CommandTimelineEntries.InDoubt(Command, $"{stage.Cluster.NameOf(node)} ended before it answered");
                 if (response is not null) stage.Report(node: null, response);
             });

@@ -81,9 +81,10 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
         return () => new Config(opposite, Subject).Execute(stage);
     }
 
-    private static ChaosKind CreateFaultKind(string name, string description, ConfigChange change) => ChaosKind.ForCommand(
-        name, description, ChaosNeeds.Resources, verb => verb is Config config && config.Change == change,
-        draw => new Config(change, draw.Resource), isUndone: false);
+    private static ChaosKind CreateFaultKind(string name, string description, ConfigChange change) =>
+        ChaosKind.ForCommand(
+            name, description, ChaosNeeds.Resources, verb => verb is Config config && config.Change == change,
+            draw => new Config(change, draw.Resource), isUndone: false);
 
     private string GetSubjectId(ClusterConfiguration cluster) =>
         TargetsResource(Change) ? cluster.Resources[Subject].Id : cluster.Groups[Subject].Id;
@@ -106,11 +107,13 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
         }
 
         if (reading.Duration is not null && key.Value is not ("disable" or "enable"))
-            reading.ReportError(key.Place, Codes.Contradiction, $"'{key.Value}' cannot be undone, so it takes no 'for'");
+            reading.ReportError(
+                key.Place, Codes.Contradiction, $"'{key.Value}' cannot be undone, so it takes no 'for'");
         foreach (var (word, change) in ChangeNames)
         {
             if (word != key.Value) continue;
-            var index = TargetsResource(change) ? reading.ResolveResource(subjectNode) : reading.ResolveGroup(subjectNode);
+            var index =
+                TargetsResource(change) ? reading.ResolveResource(subjectNode) : reading.ResolveGroup(subjectNode);
             return index is { } subject ? new Config(change, subject) : null;
         }
         return null;

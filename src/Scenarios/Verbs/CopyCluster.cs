@@ -19,7 +19,8 @@ internal sealed record CopyCluster(ClusterCopyKind Mode) : DirectVerb
         examples:
           - restored
         """,
-        (reading, value) => new CopyCluster(reading.Values.Word(value, "'copy-cluster'", ClusterCopyKind.Restored, ModeNames)))
+        (reading, value) =>
+            new CopyCluster(reading.Values.Word(value, "'copy-cluster'", ClusterCopyKind.Restored, ModeNames)))
     {
         For = UseOfFor.Allowed,
     };
@@ -36,7 +37,8 @@ internal sealed record CopyCluster(ClusterCopyKind Mode) : DirectVerb
 
     internal override Action Execute(IScenarioHost stage)
     {
-        stage.Report(Kind.Name, node: null, $"a {Words.Of(ModeNames, Mode)} copy of the cluster starts on other machines");
+        stage.Report(
+            Kind.Name, node: null, $"a {Words.Of(ModeNames, Mode)} copy of the cluster starts on other machines");
         var stopCopy = stage.Injector.CopyCluster(Mode);
         return () =>
         {

@@ -103,7 +103,8 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
                 DiskFaultKind.LoseSync),
             CreateFaultKind("bit-rot", "Bits flip in a record.", weight: 1, DiskFaultKind.BitRot),
             CreateFaultKind("rotten-tail", "The last record reads as zeros.", weight: 1, DiskFaultKind.RotTail),
-            CreateFaultKind("misdirected-write", "A record overwrites an earlier record.", weight: 1, DiskFaultKind.Misdirect),
+            CreateFaultKind(
+                "misdirected-write", "A record overwrites an earlier record.", weight: 1, DiskFaultKind.Misdirect),
             CreateFaultKind(
                 "replaced-disk", "An empty disk replaces the old one, and the node joins as a new member.", weight: 3,
                 DiskFaultKind.Replaced),
@@ -158,7 +159,8 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         {
             // Decide has fixed the downtime, which Takes.First holds.
             foreach (var node in Nodes.Named)
-                stage.Injector.ReplaceDisk(node, () => stage.Schedule(Takes.First, () => Restart.PowerOnOrStart(stage, node)), How);
+                stage.Injector.ReplaceDisk(
+                    node, () => stage.Schedule(Takes.First, () => Restart.PowerOnOrStart(stage, node)), How);
             return NoUndo;
         }
 
@@ -230,7 +232,8 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
     }
 
     private static ChaosKind CreateFaultKind(string name, string description, int weight, DiskFaultKind how) => new(
-        name, description, weight, ChaosNeeds.Nodes, IsSafe: how is not (DiskFaultKind.LoseSync or DiskFaultKind.RotTail),
+        name, description, weight, ChaosNeeds.Nodes,
+        IsSafe: how is not (DiskFaultKind.LoseSync or DiskFaultKind.RotTail),
         verb => verb is DiskFault fault && fault.How == how,
         draw =>
         {

@@ -43,7 +43,8 @@ public sealed record Drop(NodeSelector From, NodeSelector To, bool BothWays) : D
 
     public override bool IsEndedBy(Verb later) => later is Heal { HealsAllNodes: true };
 
-    internal override YamlNode Write(StepWriter steps) => LinkYaml.WriteEndpoints(steps.Nodes, From, To, BothWays).Mapping;
+    internal override YamlNode Write(StepWriter steps) =>
+        LinkYaml.WriteEndpoints(steps.Nodes, From, To, BothWays).Mapping;
 
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver)
     {

@@ -73,7 +73,8 @@ internal sealed record EditCluster(string Command) : DirectVerb
     private static EditCluster? Read(VerbParseContext reading, YamlNode value)
     {
         if (reading.Values.Scalar(value, "'edit'") is not { } command) return null;
-        if (reading.Context.CheckEdit(command.Value) is { } error) reading.ReportError(value.Place, Codes.BadCluster, error);
+        if (reading.Context.CheckEdit(command.Value) is { } error)
+            reading.ReportError(value.Place, Codes.BadCluster, error);
         return new EditCluster(command.Value);
     }
 }

@@ -71,7 +71,8 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
         .Add("how", Words.Of(FaultNames, Fault))
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     /// <summary>Returns false for a resource that is not a database, and otherwise null for the default rule.</summary>
     internal override bool? HasEffectOn(IFacts facts) =>

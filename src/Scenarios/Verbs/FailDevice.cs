@@ -86,7 +86,8 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
                 weight: 4,
                 isSafe: true,
                 DeviceFaultKind.Error),
-            CreateFaultKind("switch-hang", "A fence device never answers.", weight: 4, isSafe: true, DeviceFaultKind.Hang),
+            CreateFaultKind(
+                "switch-hang", "A fence device never answers.", weight: 4, isSafe: true, DeviceFaultKind.Hang),
             CreateFaultKind("switch-slow", "A fence device is slow.", weight: 4, isSafe: true, DeviceFaultKind.Slow),
             CreateFaultKind(
                 "switch-late",
@@ -94,7 +95,8 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
                 weight: 3,
                 isSafe: true,
                 DeviceFaultKind.Late),
-            CreateFaultKind("board-dead", "A management board loses power together with its node.", weight: 3, isSafe: true,
+            CreateFaultKind(
+                "board-dead", "A management board loses power together with its node.", weight: 3, isSafe: true,
                 DeviceFaultKind.BoardDead),
             CreateFaultKind(
                 "switch-lie",
@@ -209,7 +211,8 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         return -1;
     }
 
-    private static ChaosKind CreateFaultKind(string name, string description, int weight, bool isSafe, DeviceFaultKind how) => new(
+    private static ChaosKind CreateFaultKind(
+        string name, string description, int weight, bool isSafe, DeviceFaultKind how) => new(
         name, description, weight, ChaosNeeds.Switches, isSafe, verb => verb is FailDevice fault && fault.How == how,
         draw => new(
             new FailDevice(

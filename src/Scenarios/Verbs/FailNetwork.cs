@@ -60,7 +60,8 @@ public sealed record FailNetwork(string Network, NodeSelector Nodes, Probability
         .AddPercent("loss", Loss == Probability.Always ? null : Loss)
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveAny(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { Nodes = resolver.ResolveAny(Nodes) }];
 
     internal override Action Execute(IScenarioHost stage)
     {

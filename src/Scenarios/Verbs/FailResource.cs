@@ -135,7 +135,8 @@ public sealed record FailResource(
         .AddUnless(Count is null, "count", $"{Count}")
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     /// <summary>
     /// An agent fault has an effect on any selected node, even one that has yet to boot, because it waits for the next
@@ -166,7 +167,8 @@ public sealed record FailResource(
         }
 
         var repair = stage.Injector.BreakAgent(
-            nodes, new AgentFault(Resource, Action, How, Count) { ExitCode = ExitCode, Duration = Takes, Cause = this });
+            nodes,
+            new AgentFault(Resource, Action, How, Count) { ExitCode = ExitCode, Duration = Takes, Cause = this });
         var subject = $"{Words.Of(ActionNames, Action)} of {stage.Cluster.Resources[Resource].Id}";
         var behaviour = How switch
         {
@@ -197,7 +199,9 @@ public sealed record FailResource(
             fault.Get("rc"), "'rc'", GetDefaultExitCode(how, action), least: 0, most: 255);
         var count = reading.ReadCount(fault);
         fault.Finish();
-        return resource is { } resourceIndex ? new FailResource(resourceIndex, nodes, how, action, exitCode, count, duration) : null;
+        return resource is { } resourceIndex
+            ? new FailResource(resourceIndex, nodes, how, action, exitCode, count, duration)
+            : null;
     }
 
     private static AgentAction ReadAction(VerbParseContext reading, MappingReader fault, ResourceFaultKind how)
@@ -209,7 +213,8 @@ public sealed record FailResource(
             _ => fault.Require("action"),
         };
         if (how == ResourceFaultKind.Die && node is not null)
-            reading.ReportError(node.Place, Codes.Contradiction, "a resource that dies takes no 'action': no agent is asked");
+            reading.ReportError(
+                node.Place, Codes.Contradiction, "a resource that dies takes no 'action': no agent is asked");
         var action = reading.Values.Word(node, "'action'", AgentAction.Monitor, ActionNames);
         if (how == ResourceFaultKind.Partial && action == AgentAction.Monitor && node is not null)
             reading.ReportError(

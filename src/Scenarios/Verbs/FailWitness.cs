@@ -58,11 +58,13 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
             CreateFaultKind(
                 "witness-cut", "Nodes do not reach the arbiter or a quorum disk.", weight: 4, WitnessFaultKind.Cut),
             CreateFaultKind("witness-slow", "The arbiter or a quorum disk is slow.", weight: 3, WitnessFaultKind.Slow),
-            CreateFaultKind("witness-crash-on-write", "The arbiter or a quorum disk writes, and fails to answer.", weight: 2,
+            CreateFaultKind(
+                "witness-crash-on-write", "The arbiter or a quorum disk writes, and fails to answer.", weight: 2,
                 WitnessFaultKind.CrashOnWrite),
             CreateFaultKind(
                 "witness-wipe", "The arbiter or a quorum disk loses its votes.", weight: 1, WitnessFaultKind.Wipe),
-            CreateFaultKind("heuristics-fail", "The heuristics of some nodes fail.", weight: 2, WitnessFaultKind.Heuristics),
+            CreateFaultKind(
+                "heuristics-fail", "The heuristics of some nodes fail.", weight: 2, WitnessFaultKind.Heuristics),
         ],
     };
 
@@ -130,12 +132,14 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
         var delay = reading.ReadSlowDuration(fault, how == WitnessFaultKind.Slow, "'how: slow'");
         fault.Finish();
         if (from is not null && !CanTargetNodes(how))
-            reading.ReportError(value.Place, Codes.Contradiction, "'from' belongs to hang, cut, slow and heuristics only");
+            reading.ReportError(
+                value.Place, Codes.Contradiction, "'from' belongs to hang, cut, slow and heuristics only");
         if (how == WitnessFaultKind.Wipe && reading.Duration is not null)
             reading.ReportError(value.Place, Codes.Contradiction, "'how: wipe' cannot be undone; remove 'for'");
 
         // Accept any name if the cluster has no witness, because a later step may add one.
-        if (name is not null && GetWitnessNames(reading.Cluster) is [_, ..] witnessNames && !witnessNames.Contains(name.Value))
+        if (name is not null && GetWitnessNames(reading.Cluster) is [_, ..] witnessNames
+            && !witnessNames.Contains(name.Value))
             reading.ReportError(
                 name.Place, Codes.UnknownDevice,
                 $"unknown witness '{name.Value}'.{Suggestion.Hint(name.Value, witnessNames, "witnesses")}");

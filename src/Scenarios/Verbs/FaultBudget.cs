@@ -15,7 +15,9 @@ namespace Ocf.Scenarios;
 /// <param name="Transitions">
 /// The transitions after which a fault may be injected. At the latest, one is injected when the cluster is calm.
 /// </param>
-/// <param name="CalmTime">The time without a transition, a fault or a boot after which the cluster counts as calm.</param>
+/// <param name="CalmTime">
+/// The time without a transition, a fault or a boot after which the cluster counts as calm.
+/// </param>
 internal sealed record FaultBudget(
     int FaultCount, IReadOnlyList<BudgetMove> Mix, IReadOnlyList<Transition> Transitions, TimeSpan CalmTime) : Verb
 {
@@ -85,7 +87,9 @@ internal sealed record FaultBudget(
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
         .Add("faults", $"{FaultCount}")
         .Add("mix", MappingBuilder.Words(Mix.Select(kind => kind.Name)))
-        .Add("transitions", Transitions.SequenceEqual(DefaultTransitions) ? null : MappingBuilder.Words(Transitions.Select(GetShortName)))
+        .Add("transitions", Transitions.SequenceEqual(DefaultTransitions)
+            ? null
+            : MappingBuilder.Words(Transitions.Select(GetShortName)))
         .AddTime("calm", CalmTime, DefaultCalm)
         .Mapping;
 
@@ -121,7 +125,8 @@ internal sealed record FaultBudget(
         where T : class
     {
         (string, T?)[] words = [.. choices.Select(each => (nameOf(each), (T?)each))];
-        var selected = reading.Values.List(list, keyName).Select(item => reading.Values.Word(item, keyName, null, words));
+        var selected =
+            reading.Values.List(list, keyName).Select(item => reading.Values.Word(item, keyName, null, words));
         return [.. selected.OfType<T>().Distinct()];
     }
 }

@@ -32,7 +32,8 @@ internal sealed record FenceByOperator(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new FenceByOperator(resolver.ResolvePowered(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new FenceByOperator(resolver.ResolvePowered(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

@@ -5,7 +5,8 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// A verb that sends <c>ocf fence confirm NODE</c> as soon as a member with quorum has lost the node.
 /// </summary>
-internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis Basis, bool WithoutQuorum = false) : DirectVerb
+internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis Basis, bool WithoutQuorum = false)
+    : DirectVerb
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
 
@@ -56,10 +57,12 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis Basis,
     internal override IReadOnlyList<Act> RequiredOperations => [Act.Command, Act.SwitchPower];
 
     internal override YamlNode Write(StepWriter steps) =>
-        steps.CreateNodeMapping(Nodes).Add("how", Words.Of(BasisNames, Basis)).AddFlag("without-quorum", WithoutQuorum).Mapping;
+        steps.CreateNodeMapping(Nodes).Add("how", Words.Of(BasisNames, Basis))
+            .AddFlag("without-quorum", WithoutQuorum).Mapping;
 
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
-        [this with { Nodes = Basis == ConfirmationBasis.Check ? resolver.ResolveUnpowered(Nodes) : resolver.ResolvePowered(Nodes) }];
+        [this with { Nodes =
+            Basis == ConfirmationBasis.Check ? resolver.ResolveUnpowered(Nodes) : resolver.ResolvePowered(Nodes) }];
 
     internal override Action Execute(IScenarioHost stage)
     {

@@ -61,14 +61,16 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
         {
             stage.Injector.OperatorIntent.PendingGrants.Remove(Ticket);
             // Undoing a swarm's grant must not revoke a ticket that another step has granted for longer.
-            if (!IsAnywhere || !stage.Injector.OperatorIntent.PendingGrants.Contains(Ticket)) SetTicketState(stage, state: null);
+            if (!IsAnywhere || !stage.Injector.OperatorIntent.PendingGrants.Contains(Ticket))
+                SetTicketState(stage, state: null);
         };
     }
 
     internal MappingBuilder WriteKeys(StepWriter steps) =>
         new MappingBuilder().Add("ticket", Ticket).Add("node", IsAnywhere ? null : steps.Nodes.Write(Nodes));
 
-    internal Grant ResolveNodes(NodeSelectorResolver choose) => IsAnywhere ? this : this with { Nodes = choose.ResolveRunning(Nodes) };
+    internal Grant ResolveNodes(NodeSelectorResolver choose) =>
+        IsAnywhere ? this : this with { Nodes = choose.ResolveRunning(Nodes) };
 
     /// <summary>Grants the ticket, puts it in standby or revokes it.</summary>
     /// <param name="state">Null revokes the ticket.</param>

@@ -27,9 +27,11 @@ internal static class GroupChangeYaml
             if (values.Mapping(item, "a group") is not { } mapping) continue;
             var index = reading.ResolveGroup(mapping.Require("id"));
             var membersNode = mapping.Get("members");
-            var cloneMax = values.Number(mapping.Get("clone-max"), "'clone-max'", otherwise: 0, least: 1, NodeSet.Capacity);
+            var cloneMax =
+                values.Number(mapping.Get("clone-max"), "'clone-max'", otherwise: 0, least: 1, NodeSet.Capacity);
             string[] members =
-                [.. values.List(membersNode, "'members'").Select(member => values.Scalar(member, "an id")?.Value ?? "")];
+                [.. values.List(membersNode, "'members'")
+                    .Select(member => values.Scalar(member, "an id")?.Value ?? "")];
             mapping.Finish();
             if (index is not { } groupIndex) continue;
             var group = reading.Cluster.Groups[groupIndex];

@@ -54,7 +54,8 @@ internal sealed record HealthReport(int Resource, NodeSelector Nodes, ResourceHe
         .Add("health", Words.Of(HealthNames, Health))
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     internal override Action Execute(IScenarioHost stage)
     {
@@ -89,9 +90,12 @@ internal sealed record HealthReport(int Resource, NodeSelector Nodes, ResourceHe
         return new HealthReport(resource, owner, ResourceHealth.Failed);
     }
 
-    private static Verb? Read(VerbParseContext reading, YamlNode value) => reading.ReadNodeMapping(value, (nodes, mapping) =>
-    {
-        var health = reading.Values.Word(mapping.Get("health"), "'health'", ResourceHealth.Failed, HealthNames);
-        return reading.ResolveResource(mapping.Require("resource")) is { } index ? new HealthReport(index, nodes, health) : null;
-    });
+    private static Verb? Read(VerbParseContext reading, YamlNode value) =>
+        reading.ReadNodeMapping(value, (nodes, mapping) =>
+        {
+            var health = reading.Values.Word(mapping.Get("health"), "'health'", ResourceHealth.Failed, HealthNames);
+            return reading.ResolveResource(mapping.Require("resource")) is { } index
+                ? new HealthReport(index, nodes, health)
+                : null;
+        });
 }

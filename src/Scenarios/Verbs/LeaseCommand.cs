@@ -13,7 +13,8 @@ internal sealed class LeaseCommand(IScenarioHost stage, string command, ChangeTi
     private const int MaxRetries = 15;
 
     // Returns false once a later command for the same ticket has superseded this one.
-    private readonly Func<bool> _isNewest = stage.Injector.OperatorIntent.RecordChangeRequest($"lease/{request.Ticket}");
+    private readonly Func<bool> _isNewest =
+        stage.Injector.OperatorIntent.RecordChangeRequest($"lease/{request.Ticket}");
 
     /// <param name="targetNode">
     /// The node to ask once. Null asks any member with quorum, and retries every second until success or the retry
@@ -29,10 +30,12 @@ internal sealed class LeaseCommand(IScenarioHost stage, string command, ChangeTi
         void HandleAnswer(ClientAnswer? answer)
         {
             if (answer is OrderAnswered { Outcome: OperatorOutcome.Done }) return;
-            if (targetNode is null && retriesLeft > 0) stage.Schedule(TimeSpan.FromSeconds(1), () => Send(targetNode, retriesLeft - 1));
+            if (targetNode is null && retriesLeft > 0)
+                stage.Schedule(TimeSpan.FromSeconds(1), () => Send(targetNode, retriesLeft - 1));
             else if (answer is OrderAnswered { Outcome: OperatorOutcome.Refused, Why: var why })
                 stage.Report(node: null, CommandTimelineEntries.NoEffect(command, why));
-            else stage.Report(node: null, CommandTimelineEntries.InDoubt(command, "the arbiters have not confirmed it"));
+            else stage.Report(
+                node: null, CommandTimelineEntries.InDoubt(command, "the arbiters have not confirmed it"));
         }
     }
 }

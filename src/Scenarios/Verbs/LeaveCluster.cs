@@ -38,7 +38,8 @@ internal sealed record LeaveCluster(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new LeaveCluster(resolver.ResolveRunning(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new LeaveCluster(resolver.ResolveRunning(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

@@ -48,9 +48,12 @@ public sealed record LockNode(NodeSelector Nodes) : DirectVerb
     public override bool IsEndedBy(Verb later) => later is UnlockNode;
 
     internal override YamlNode Write(StepWriter steps) =>
-        StartsAfterwards ? steps.CreateNodeMapping(Nodes).AddFlag("then-start", true).Mapping : steps.Nodes.Write(Nodes);
+        StartsAfterwards
+            ? steps.CreateNodeMapping(Nodes).AddFlag("then-start", true).Mapping
+            : steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     internal override Action Execute(IScenarioHost stage)
     {

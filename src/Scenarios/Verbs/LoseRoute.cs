@@ -26,7 +26,8 @@ public sealed record LoseRoute(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new LoseRoute(resolver.ResolveAny(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new LoseRoute(resolver.ResolveAny(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

@@ -34,5 +34,6 @@ internal sealed record MaintenanceMode(bool IsOn) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Value);
 
-    internal override Action Execute(IScenarioHost stage) => new EditCluster($"property set maintenance-mode={Value}").Execute(stage);
+    internal override Action Execute(IScenarioHost stage) =>
+        new EditCluster($"property set maintenance-mode={Value}").Execute(stage);
 }

@@ -45,7 +45,8 @@ internal sealed record ManualResourceAction(int Resource, NodeSelector Nodes, Ma
         .Add("action", Words.Of(Actions, Action))
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     internal override Action Execute(IScenarioHost stage)
     {

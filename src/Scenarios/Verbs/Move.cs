@@ -58,7 +58,8 @@ public sealed record Move(int Group, NodeSelector To, TimeSpan Lifetime = defaul
         .AddTime("lifetime", Lifetime)
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { To = resolver.ResolveRunning(To) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { To = resolver.ResolveRunning(To) }];
 
     internal override Action Execute(IScenarioHost stage)
     {

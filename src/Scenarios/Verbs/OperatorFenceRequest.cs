@@ -46,7 +46,8 @@ internal sealed class OperatorFenceRequest(IScenarioHost stage, NodeId target, b
     {
         NodeFenced { Outcome: FenceOutcome.Confirmed } => new Told("command", $"'{Command}' is done"),
         NodeFenced { Outcome: FenceOutcome.Failed } refused => CommandTimelineEntries.NoEffect(Command, refused.Why),
-        _ => CommandTimelineEntries.InDoubt(Command, (answer as NodeFenced)?.Why ?? "the node ended before it answered"),
+        _ =>
+            CommandTimelineEntries.InDoubt(Command, (answer as NodeFenced)?.Why ?? "the node ended before it answered"),
     });
 
     private void Finish(Told response)

@@ -73,7 +73,8 @@ public sealed record Partition(PartitionShape Shape, IReadOnlyList<NodeSet> Grou
     public override bool IsEndedBy(Verb later) => later is Partition or Heal { HealsAllNodes: true };
 
     internal override YamlNode Write(StepWriter steps) => Shape == PartitionShape.Groups
-        ? new YamlSequence(Place: default, [.. Groups.Select(group => MappingBuilder.Words(steps.Nodes.GetNames(group)))])
+        ? new YamlSequence(
+            Place: default, [.. Groups.Select(group => MappingBuilder.Words(steps.Nodes.GetNames(group)))])
         : MappingBuilder.Word(Words.Of(ShapeNames, Shape));
 
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => Shape == PartitionShape.Groups

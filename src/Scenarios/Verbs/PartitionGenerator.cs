@@ -14,7 +14,8 @@ internal sealed class PartitionGenerator(NodeSelectorResolver chooser)
     public IReadOnlyList<NodeSet> Generate(PartitionShape shape) => shape switch
     {
         PartitionShape.Halves => SplitOff(NodeSelectorResolver.PickRandom(_allNodes, _allNodes.Count / 2, _random)),
-        PartitionShape.MajorityMinority => SplitOff(NodeSelectorResolver.PickRandom(_allNodes, _allNodes.Count / 2 + 1, _random)),
+        PartitionShape.MajorityMinority =>
+            SplitOff(NodeSelectorResolver.PickRandom(_allNodes, _allNodes.Count / 2 + 1, _random)),
         PartitionShape.IsolateOne => SplitOff(NodeSelectorResolver.PickRandom(_allNodes, count: 1, _random)),
         PartitionShape.IsolateCoordinator => SplitOff(chooser.FindCoordinator()),
         PartitionShape.Ring => CoverWithCliques(BuildRingLinks()),

@@ -30,7 +30,8 @@ internal sealed class PartitionReader(VerbParseContext reading)
     {
         var groups = list.Items.Select(ReadGroup).ToList();
         if (groups.Count < 2)
-            reading.ReportError(list.Place, Codes.BadPartition, "a partition has at least two groups: [[n1], [n2, n3]]");
+            reading.ReportError(
+                list.Place, Codes.BadPartition, "a partition has at least two groups: [[n1], [n2, n3]]");
         var missing = reading.Cluster.AllNodes - _seen;
         if (_areAllNamesValid && !missing.IsEmpty)
             reading.ReportError(

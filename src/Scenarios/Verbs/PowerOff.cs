@@ -35,7 +35,8 @@ public sealed record PowerOff(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new PowerOff(resolver.ResolvePowered(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new PowerOff(resolver.ResolvePowered(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

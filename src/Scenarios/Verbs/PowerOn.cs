@@ -27,7 +27,8 @@ public sealed record PowerOn(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new PowerOn(resolver.ResolveUnpowered(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new PowerOn(resolver.ResolveUnpowered(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

@@ -33,7 +33,8 @@ internal sealed record ProcedureVerb(ProcedureKind Procedure, NodeSelector Nodes
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveAny(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { Nodes = resolver.ResolveAny(Nodes) }];
 
     internal override Action Execute(IScenarioHost stage)
     {
@@ -46,7 +47,8 @@ internal sealed record ProcedureVerb(ProcedureKind Procedure, NodeSelector Nodes
         };
     }
 
-    private static VerbKind CreateDefinition(string name, ProcedureKind kind, UseOfFor forUsage, string description) => new(
+    private static VerbKind CreateDefinition(string name, ProcedureKind kind, UseOfFor forUsage, string description) =>
+        new(
         name, VerbFamily.Operator,
         $"""
         description: {description}

@@ -134,13 +134,15 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         var cluster = steps.Cluster;
         var mapping = new MappingBuilder();
         if (Change.Removed is { } removed) mapping.Add("remove", cluster.Groups[removed].Id);
-        if (Change.Alias is var (kind, aliased)) mapping.Add(Words.Of(AliasKindNames, kind), cluster.Groups[aliased].Id);
+        if (Change.Alias is var (kind, aliased))
+            mapping.Add(Words.Of(AliasKindNames, kind), cluster.Groups[aliased].Id);
         if (Change.Preferred is var (group, node))
             mapping.Add(
                 "prefer",
                 new MappingBuilder().Add("resource", cluster.Groups[group].Id).Add("node", cluster.NameOf(node))
                     .Mapping);
-        mapping.AddFlag("reversed", Change.IsReversed).AddTime("monitor", Change.Monitor).AddTime("token", Change.Token);
+        mapping.AddFlag("reversed", Change.IsReversed).AddTime("monitor", Change.Monitor)
+            .AddTime("token", Change.Token);
         mapping.AddFlag("long", Change.HasLongComment).Add("groups", GroupChangeYaml.Write(Change.Groups));
         if (Change.Votes.Count > 0) mapping.Add("votes", MappingBuilder.Words(Change.Votes.Select(each => $"{each}")));
         if (Change.Zones is { } zones) mapping.Add("zones", MappingBuilder.Words(zones));
@@ -225,9 +227,11 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
                 ? values.Flag(waitForAll, "'wait-for-all'", otherwise: false)
                 : null,
         };
-        var devices = values.List(mapping.Get("fencing"), "'fencing'").Select(each => ReadDevice(reading, each, change));
+        var devices =
+            values.List(mapping.Get("fencing"), "'fencing'").Select(each => ReadDevice(reading, each, change));
         change = change with { Devices = [.. devices.OfType<DeviceChange>()] };
-        if (mapping.Get("two-node") is { } flag) change = change with { IsTwoNode = ReadTwoNode(reading, flag, change) };
+        if (mapping.Get("two-node") is { } flag)
+            change = change with { IsTwoNode = ReadTwoNode(reading, flag, change) };
         if (mapping.Get("quorum") is { } rules) change = change with { Quorum = ReadQuorum(reading, rules, change) };
         if (mapping.Get("tickets") is { } tickets)
             change = change with { Tickets = new TicketsText(
@@ -280,7 +284,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         var device = reading.Cluster.Fencing[index];
         var token = change.Token == default ? reading.Cluster.Timing.Token : change.Token;
         if (!device.Targets.Contains(targets))
-            reading.ReportError(value.Place, Codes.Contradiction, $"'{device.Id}' of the cluster lacks one of these targets");
+            reading.ReportError(
+                value.Place, Codes.Contradiction, $"'{device.Id}' of the cluster lacks one of these targets");
         if (device.IsWatchdog && timeout != default && timeout < token * WatchdogTimes.LeastTokens)
             reading.ReportError(
                 value.Place, Codes.OutOfBounds,
@@ -300,7 +305,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         ];
         var rules = new QuorumReader(reading.Values, members, isReal: false).Read(value);
         if (rules.TwoNode && reading.Cluster.Fencing.Any(device => !device.IsShared))
-            reading.ReportError(value.Place, Codes.Contradiction, "'two-node' allows no watchdog without a poison pill");
+            reading.ReportError(
+                value.Place, Codes.Contradiction, "'two-node' allows no watchdog without a poison pill");
         var hasZones = change.Zones is { } zones ? zones.Count > 0 : VoteMajority.HasZones(reading.Cluster);
         if (hasZones && ZoneCheck.FindNodeCountingOption(rules) is { } option)
             reading.ReportError(value.Place, Codes.Contradiction, $"{option} needs a cluster without zones");

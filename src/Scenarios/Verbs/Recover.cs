@@ -28,7 +28,8 @@ internal sealed record Recover(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Recover(resolver.ResolveRunning(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new Recover(resolver.ResolveRunning(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

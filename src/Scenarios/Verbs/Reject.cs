@@ -32,7 +32,8 @@ internal sealed record Reject(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Reject(resolver.ResolveAny(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new Reject(resolver.ResolveAny(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

@@ -105,7 +105,8 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         var incarnation = stage.Injector.GetIncarnation(node);
         stage.Report(node, new LeaveWanted());
         stage.Injector.SendCommand(OperatorAction.Leave, node, subject: 0);
-        stage.RunWhen(() => stage.Injector.GetIncarnation(node) != incarnation, () => StartAgain(stage, node, downFor, done));
+        stage.RunWhen(
+            () => stage.Injector.GetIncarnation(node) != incarnation, () => StartAgain(stage, node, downFor, done));
         stage.Schedule(StopTimeout, () =>
         {
             if (stage.Injector.GetIncarnation(node) == incarnation)
@@ -139,7 +140,8 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         void StartLater()
         {
             stage.Schedule(powerOnDelay, Start);
-            powerOnDelay = OffAfterFencing + stage.Cluster.LevelsOf(node).Select(each => each.Timeout).DefaultIfEmpty().Max();
+            powerOnDelay =
+                OffAfterFencing + stage.Cluster.LevelsOf(node).Select(each => each.Timeout).DefaultIfEmpty().Max();
         }
 
         void Finish()
@@ -159,7 +161,8 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         if (stage.Cluster.RemoteNodes.Contains(node)) return stage.Facts.Quorate(node);
         if (stage.Facts.ViewOf(node) is not { } view) return false;
         foreach (var other in stage.Cluster.MemberNodes)
-            if (stage.Injector.IsHealthy(other) && stage.Injector.Cables.AreConnected(node, other) && !view.Contains(other))
+            if (stage.Injector.IsHealthy(other) && stage.Injector.Cables.AreConnected(node, other)
+                && !view.Contains(other))
                 return false;
         return true;
     }

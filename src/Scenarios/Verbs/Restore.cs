@@ -25,11 +25,13 @@ internal sealed record Restore(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Restore(resolver.ResolvePowered(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new Restore(resolver.ResolvePowered(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {
-        if (stage.ReportIfRefused(Command, stage.Injector.Recovery.HasBackup ? null : "there is no backup")) return NoUndo;
+        if (stage.ReportIfRefused(Command, stage.Injector.Recovery.HasBackup ? null : "there is no backup"))
+            return NoUndo;
         foreach (var node in stage.GetTargets(Nodes, Command))
         {
             stage.Injector.CutPower(node, "is switched off for a restore");

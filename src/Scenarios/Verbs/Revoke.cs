@@ -34,7 +34,8 @@ internal sealed record Revoke(Grant TicketGrant, bool IsStandby) : DirectVerb
         [
             ChaosKind.ForCommand(
                 "revoke", "An operator revokes a ticket for a while, or puts it in standby.", ChaosNeeds.Tickets,
-                verb => verb is Revoke, draw => new Revoke(new Grant(draw.RandomTicket, Grant.Anywhere), draw.CoinFlip)),
+                verb => verb is Revoke,
+                draw => new Revoke(new Grant(draw.RandomTicket, Grant.Anywhere), draw.CoinFlip)),
         ],
     };
 
@@ -46,16 +47,19 @@ internal sealed record Revoke(Grant TicketGrant, bool IsStandby) : DirectVerb
 
     public override bool IsEndedBy(Verb later) => later is Grant grant && grant.Ticket == TicketGrant.Ticket;
 
-    internal override YamlNode Write(StepWriter steps) => TicketGrant.WriteKeys(steps).AddFlag("standby", IsStandby).Mapping;
+    internal override YamlNode Write(StepWriter steps) =>
+        TicketGrant.WriteKeys(steps).AddFlag("standby", IsStandby).Mapping;
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { TicketGrant = TicketGrant.ResolveNodes(resolver) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { TicketGrant = TicketGrant.ResolveNodes(resolver) }];
 
     internal override Action Execute(IScenarioHost stage)
     {
         TicketGrant.SetTicketState(stage, IsStandby ? "standby" : null);
         return () =>
         {
-            if (stage.Injector.OperatorIntent.PendingGrants.Contains(TicketGrant.Ticket)) TicketGrant.SetTicketState(stage, AttributeName.Granted);
+            if (stage.Injector.OperatorIntent.PendingGrants.Contains(TicketGrant.Ticket))
+                TicketGrant.SetTicketState(stage, AttributeName.Granted);
             else if (IsStandby) TicketGrant.SetTicketState(stage, state: null);
         };
     }

@@ -51,7 +51,8 @@ public sealed record Rolling(NodeSelector Nodes, IReadOnlyList<NodeSelector> Ord
     internal override YamlNode Write(StepWriter steps)
     {
         var mapping = new MappingBuilder().Add("nodes", steps.Nodes.Write(Nodes));
-        if (Order.Count > 0) mapping.Add("order", new YamlSequence(Place: default, [.. Order.Select(steps.Nodes.Write)]));
+        if (Order.Count > 0)
+            mapping.Add("order", new YamlSequence(Place: default, [.. Order.Select(steps.Nodes.Write)]));
         return mapping.Add("each", new YamlSequence(Place: default, [.. Each.Select(steps.WriteRollingStep)])).Mapping;
     }
 
@@ -81,7 +82,8 @@ public sealed record Rolling(NodeSelector Nodes, IReadOnlyList<NodeSelector> Ord
             var delay = run.RandomSource.DrawTime(step.Trigger.After);
             run.Stage.Schedule(
                 delay,
-                () => StepExecution.Start(run.Stage, step, run.RandomSource, nodes[nodeIndex], () => RunStep(nodeIndex, stepIndex + 1)));
+                () => StepExecution.Start(
+                    run.Stage, step, run.RandomSource, nodes[nodeIndex], () => RunStep(nodeIndex, stepIndex + 1)));
         }
     }
 

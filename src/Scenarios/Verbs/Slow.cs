@@ -50,9 +50,11 @@ public sealed record Slow(NodeSelector Nodes, SpanDistribution Takes) : DirectVe
 
     internal override IReadOnlyList<Act> RequiredOperations => [Act.SlowMachine];
 
-    internal override YamlNode Write(StepWriter steps) => steps.CreateNodeMapping(Nodes).AddSpan("takes", Takes).Mapping;
+    internal override YamlNode Write(StepWriter steps) =>
+        steps.CreateNodeMapping(Nodes).AddSpan("takes", Takes).Mapping;
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { Nodes = resolver.ResolveRunning(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     internal override Action Execute(IScenarioHost stage)
     {

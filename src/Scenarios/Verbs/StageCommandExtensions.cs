@@ -16,7 +16,8 @@ internal static class StageCommandExtensions
     private static readonly TimeSpan StartDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>Issues the command for each of the nodes, and reports it in the timeline.</summary>
-    public static void SendCommandToEach(this IScenarioHost stage, NodeSelector nodes, OperatorAction action, string verb, string text)
+    public static void SendCommandToEach(
+        this IScenarioHost stage, NodeSelector nodes, OperatorAction action, string verb, string text)
     {
         foreach (var node in stage.GetTargets(nodes, OperatorActionKind.Of(action).Word))
         {
@@ -28,7 +29,8 @@ internal static class StageCommandExtensions
     /// <summary>Returns the nodes that a command targets. If there are none, reports that in the timeline.</summary>
     public static NodeSet GetTargets(this IScenarioHost stage, NodeSelector nodes, string command)
     {
-        if (nodes.Named.IsEmpty) stage.Report(node: null, CommandTimelineEntries.NoEffect(command, "no node fits the step"));
+        if (nodes.Named.IsEmpty)
+            stage.Report(node: null, CommandTimelineEntries.NoEffect(command, "no node fits the step"));
         return nodes.Named;
     }
 

@@ -36,7 +36,8 @@ public sealed record Standby(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Standby(resolver.ResolveRunning(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new Standby(resolver.ResolveRunning(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

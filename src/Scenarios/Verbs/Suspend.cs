@@ -43,7 +43,8 @@ public sealed record Suspend(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Suspend(resolver.ResolvePowered(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new Suspend(resolver.ResolvePowered(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

@@ -27,7 +27,8 @@ internal sealed record Switchover(OperatorAction Command, int Group, NodeSelecto
         .Add("to", steps.Nodes.Write(To))
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this with { To = resolver.ResolveRunning(To) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [this with { To = resolver.ResolveRunning(To) }];
 
     internal override Action Execute(IScenarioHost stage)
     {

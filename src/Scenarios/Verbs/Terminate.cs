@@ -30,7 +30,8 @@ internal sealed record Terminate(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Terminate(resolver.ResolveRunning(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new Terminate(resolver.ResolveRunning(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

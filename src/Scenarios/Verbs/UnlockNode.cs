@@ -30,7 +30,8 @@ internal sealed record UnlockNode(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new UnlockNode(resolver.ResolveAny(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new UnlockNode(resolver.ResolveAny(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

@@ -30,11 +30,13 @@ internal sealed record Unmaintenance(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Unmaintenance(resolver.ResolveAny(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new Unmaintenance(resolver.ResolveAny(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {
-        stage.SendCommandToEach(Nodes, OperatorAction.Unmaintenance, Maintenance.Definition.Name, "is looked after again");
+        stage.SendCommandToEach(
+            Nodes, OperatorAction.Unmaintenance, Maintenance.Definition.Name, "is looked after again");
         return NoUndo;
     }
 }

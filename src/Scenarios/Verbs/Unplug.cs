@@ -33,7 +33,8 @@ public sealed record Unplug(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Unplug(resolver.ResolveAny(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new Unplug(resolver.ResolveAny(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

@@ -24,7 +24,8 @@ public sealed record Unstandby(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Unstandby(resolver.ResolveStandby(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new Unstandby(resolver.ResolveStandby(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

@@ -38,7 +38,8 @@ public sealed record Upgrade(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Upgrade(resolver.ResolveAny(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new Upgrade(resolver.ResolveAny(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

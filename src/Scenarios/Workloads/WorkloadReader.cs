@@ -58,7 +58,8 @@ internal sealed class WorkloadReader(ScenarioReadContext context, Testbed testbe
     private string ReadId(YamlNode? node)
     {
         if (context.Values.Scalar(node, "'id'") is not { } id) return "";
-        if (Names.Check(id.Value, "workload's id") is { } problem) context.ReportError(id.Place, Codes.BadName, problem);
+        if (Names.Check(id.Value, "workload's id") is { } problem)
+            context.ReportError(id.Place, Codes.BadName, problem);
         if (_workloads.Any(each => each.Id == id.Value))
             context.ReportError(id.Place, Codes.DuplicateName, $"another workload has the id '{id.Value}' already");
         return id.Value;

@@ -10,7 +10,8 @@ internal sealed class ExpectationsWriter(Scenario scenario)
         if (isEmpty || expect.Named.Count > 0 || !expect.Promises.SequenceEqual(scenario.Testbed.Promises))
             builder.Add("invariants", MappingBuilder.Words(ListInvariantNames(expect)));
         if (expect.WithoutExemptions.Count > 0)
-            builder.Add("no-exemptions", MappingBuilder.Words(expect.WithoutExemptions.Select(invariant => invariant.Word)));
+            builder.Add(
+                "no-exemptions", MappingBuilder.Words(expect.WithoutExemptions.Select(invariant => invariant.Word)));
         foreach (var kind in expect.Claims.Select(claim => claim.Kind).Distinct())
         {
             var claims = expect.Claims.Where(claim => claim.Kind == kind).Select(Write);

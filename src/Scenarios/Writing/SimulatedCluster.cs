@@ -43,7 +43,8 @@ public static class SimulatedCluster
     }
 
     /// <summary>Applies a function to each group, and to the patterns from which replicas are written.</summary>
-    internal static ClusterConfiguration MapGroups(ClusterConfiguration cluster, Func<ResourceGroup, ResourceGroup> change)
+    internal static ClusterConfiguration MapGroups(
+        ClusterConfiguration cluster, Func<ResourceGroup, ResourceGroup> change)
     {
         return cluster with { Groups = [.. cluster.Groups.Select(change).Select(WithChangedPattern)] };
 

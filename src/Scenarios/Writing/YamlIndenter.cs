@@ -26,7 +26,8 @@ internal sealed class YamlIndenter
         {
             if (_targetIndents[i] >= 0) shift = _targetIndents[i] - GetOriginalIndent(i);
             else if (_lines[i] != "")
-                _targetIndents[i] = Math.Max(0, IsComment(i) ? GetCommentIndent(i, shift) : GetOriginalIndent(i) + shift);
+                _targetIndents[i] =
+                    Math.Max(0, IsComment(i) ? GetCommentIndent(i, shift) : GetOriginalIndent(i) + shift);
         }
     }
 
@@ -78,7 +79,9 @@ internal sealed class YamlIndenter
     {
         for (var next = line + 1; next < _lines.Length; next++)
             if (_lines[next] != "" && !IsComment(next))
-                return _targetIndents[next] >= 0 && GetOriginalIndent(line) <= GetOriginalIndent(next) ? _targetIndents[next] : GetOriginalIndent(line) + shift;
+                return _targetIndents[next] >= 0 && GetOriginalIndent(line) <= GetOriginalIndent(next)
+                    ? _targetIndents[next]
+                    : GetOriginalIndent(line) + shift;
         return GetOriginalIndent(line) + shift;
     }
 

@@ -60,7 +60,8 @@ public sealed class ReplayedChoices(ChoiceRecording recording, IChoices? afterwa
             var encoded = ReadVarint();
             if ((encoded & 1) != 0) _lastCount = (long)ReadVarint();
             if (_lastCount != count)
-                throw new DivergedException($"{Name} chooses among {count} where it had {_lastCount}, number {ChoicesRead}");
+                throw new DivergedException(
+                    $"{Name} chooses among {count} where it had {_lastCount}, number {ChoicesRead}");
             var choice = (long)(encoded >> 1);
             if (choice >= count)
                 throw new DivergedException($"{Name} has {choice} of {count} recorded, number {ChoicesRead}");

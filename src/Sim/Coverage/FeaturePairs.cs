@@ -11,7 +11,8 @@ internal sealed class FeaturePairs(IReadOnlyList<Feature> features)
     private readonly bool[,] _occurredTogether = new bool[features.Count, features.Count];
     private readonly long[] _runCounts = new long[features.Count];
 
-    public IEnumerable<(string Name, long Runs)> RunCounts => features.Select((each, index) => (each.Name, _runCounts[index]));
+    public IEnumerable<(string Name, long Runs)> RunCounts =>
+        features.Select((each, index) => (each.Name, _runCounts[index]));
 
     /// <summary>
     /// The pairs that could occur in one run but never did, the rarer feature first. A feature that no run had is left
@@ -21,7 +22,8 @@ internal sealed class FeaturePairs(IReadOnlyList<Feature> features)
     {
         get
         {
-            int[] seen = [.. Enumerable.Range(0, features.Count).Where(index => _runCounts[index] > 0).OrderBy(index => _runCounts[index])];
+            int[] seen = [.. Enumerable.Range(0, features.Count).Where(index => _runCounts[index] > 0)
+                .OrderBy(index => _runCounts[index])];
             return from first in seen.Index()
                 from second in seen.Skip(first.Index + 1)
                 where !_occurredTogether[first.Item, second] && features[first.Item].IsCompatibleWith(features[second])
@@ -44,7 +46,8 @@ internal sealed class FeaturePairs(IReadOnlyList<Feature> features)
         for (var first = 0; first < features.Count; first++)
         {
             _runCounts[first] += added._runCounts[first];
-            for (var second = 0; second < features.Count; second++) _occurredTogether[first, second] |= added._occurredTogether[first, second];
+            for (var second = 0; second < features.Count; second++)
+                _occurredTogether[first, second] |= added._occurredTogether[first, second];
         }
     }
 }

@@ -124,7 +124,8 @@ internal sealed class CausalWalk(RecordedRun run)
                     && run.HasPower(answer.Target, keyEvent.Number))
                 {
                     var correctedText = $"{keyEvent.Text}, which is not true";
-                    clue = clue with { Text = correctedText, DeduplicationKey = correctedText, Weight = ClueWeights.WrongBelief };
+                    clue = clue with { Text = correctedText, DeduplicationKey = correctedText,
+                        Weight = ClueWeights.WrongBelief };
                 }
 
                 break;
@@ -151,20 +152,24 @@ internal sealed class CausalWalk(RecordedRun run)
     {
         var decider = recorded.Kind == RecordedKind.Message ? recorded.From ?? step.Node : step.Node;
         var actionText = $"{action.Action.ToString().ToLowerInvariant()} {action.Resource}";
-        var text = decider == step.Node ? $"decides to {actionText}" : $"is told by {run.NameOf(decider)} to {actionText}";
+        var text =
+            decider == step.Node ? $"decides to {actionText}" : $"is told by {run.NameOf(decider)} to {actionText}";
         _clues.Add(new Clue(step.Number, recorded.Time, step.Node, text, ClueWeights.Decision));
         if (action.Action != AgentAction.Start) return;
-        var resource = run.Scenario.Cluster.FindResource(ResourceAliases.GetOriginalId(action.Resource, run.Scenario.Cluster));
+        var resource =
+            run.Scenario.Cluster.FindResource(ResourceAliases.GetOriginalId(action.Resource, run.Scenario.Cluster));
         _clues.AddRange(ConflictFinder.FindOtherActiveNodes(run, recorded.Number, step.Node, resource));
         EnqueueKnownOffCause(recorded.Number, decider);
     }
 
     private void AddQuorumConflictClues(long eventNumber, NodeId node, QuorumDecided decided)
     {
-        if (run.FindLastKeyEvent(eventNumber - 1, keyEvent => keyEvent.Node == node && keyEvent.What is ViewChanged) is { } before)
+        if (run.FindLastKeyEvent(eventNumber - 1, keyEvent => keyEvent.Node == node && keyEvent.What is ViewChanged)
+            is { } before)
             _clues.Add(Clue.FromKeyEvent(before, ClueWeights.Action));
         if (!decided.Quorate) return;
-        foreach (var rival in ConflictFinder.FindOtherQuorateNodes(run, eventNumber, node, decided)) AddClueAndEnqueueCause(rival);
+        foreach (var rival in ConflictFinder.FindOtherQuorateNodes(run, eventNumber, node, decided))
+            AddClueAndEnqueueCause(rival);
     }
 
     private void AddClueAndEnqueueCause(Clue clue)

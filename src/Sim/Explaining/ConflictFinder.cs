@@ -10,7 +10,8 @@ namespace Ocf.Sim;
 internal static class ConflictFinder
 {
     /// <summary>Returns a clue for each other node that runs a resource when this node is told to start it.</summary>
-    public static IEnumerable<Clue> FindOtherActiveNodes(RecordedRun run, long eventNumber, NodeId startingNode, int resource)
+    public static IEnumerable<Clue> FindOtherActiveNodes(
+        RecordedRun run, long eventNumber, NodeId startingNode, int resource)
     {
         var now = run.EventAt(eventNumber).Time;
         foreach (var active in run.Recording.Active[resource])
@@ -29,7 +30,8 @@ internal static class ConflictFinder
     /// <summary>
     /// Returns a clue for each node that is quorate in a view which shares no member with the given quorate view.
     /// </summary>
-    public static IEnumerable<Clue> FindOtherQuorateNodes(RecordedRun run, long eventNumber, NodeId node, QuorumDecided decided)
+    public static IEnumerable<Clue> FindOtherQuorateNodes(
+        RecordedRun run, long eventNumber, NodeId node, QuorumDecided decided)
     {
         foreach (var other in run.Scenario.Cluster.AllNodes)
         {

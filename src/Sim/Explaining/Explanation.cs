@@ -35,7 +35,8 @@ public sealed record Explanation(
         var eventNumber = recorded.FindLastEventNumber(at);
         var failure = new Because(eventNumber, at, Node: null, $"{id} fails: {text}");
         if (recorded.Recording.IsCutShort && eventNumber == recorded.Recording.Events.Count)
-            return new Explanation(id, kind, at, eventNumber, NodeSet.Empty, [failure, DescribeTruncatedRecording(eventNumber, at)], Faults: []);
+            return new Explanation(id, kind, at, eventNumber, NodeSet.Empty,
+                [failure, DescribeTruncatedRecording(eventNumber, at)], Faults: []);
         var walk = new CausalWalk(recorded);
         if (kind == FailureKind.Liveness && !recorded.KeyEventsIn(eventNumber).Any(change => change.Node is not null))
             walk.ExplainStandstill(eventNumber);
@@ -47,7 +48,8 @@ public sealed record Explanation(
         foreach (var line in chain)
             if (line.Node is { } node)
                 nodes += node;
-        return new Explanation(id, kind, at, eventNumber, nodes, chain, FaultInForce.FindActive(recorded, eventNumber, walk.HasVisited));
+        return new Explanation(
+            id, kind, at, eventNumber, nodes, chain, FaultInForce.FindActive(recorded, eventNumber, walk.HasVisited));
     }
 
     private static Because DescribeTruncatedRecording(long eventNumber, TimeSpan at) => new(

@@ -25,7 +25,8 @@ public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event
             if (HasEnded(run, action, now, isAmongCauses)) continue;
             var since = new TimeSpan(action.From);
             var text = Describe(run, action);
-            faults.Add(new FaultInForce(action.Step.Index, action.Step.Line, since, action.Number, text, isAmongCauses));
+            faults.Add(
+                new FaultInForce(action.Step.Index, action.Step.Line, since, action.Number, text, isAmongCauses));
         }
 
         while (faults.Count > MaxFaults)

@@ -63,7 +63,8 @@ internal sealed class RecordedRun(Scenario scenario, RunResult run)
 
     public bool HasPower(NodeId node, long eventNumber) =>
         FindLastKeyEvent(
-            eventNumber, keyEvent => keyEvent.Node == node && keyEvent.What is PowerChanged)?.What is PowerChanged { IsOn: true };
+            eventNumber, keyEvent => keyEvent.Node == node && keyEvent.What is PowerChanged)?.What
+                is PowerChanged { IsOn: true };
 
     /// <summary>Returns the newest action of the scenario up to that event whose verb matches, or null.</summary>
     public RecordedDeed? FindLastAction(long eventNumber, Predicate<Verb> matches) =>

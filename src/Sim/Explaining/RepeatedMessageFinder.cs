@@ -31,6 +31,7 @@ internal static class RepeatedMessageFinder
         var message = EventWords.Inner(mostRepeated.Last.Content);
         var text = $"gets {message?.GetType().Name} from {run.NameOf(mostRepeated.Last.From ?? default)}, the last of "
             + $"{mostRepeated.Count} times, and nothing comes of it";
-        return new Clue(mostRepeated.Last.Number, mostRepeated.Last.Time, mostRepeated.Last.Node, text, ClueWeights.Stuck);
+        return new Clue(
+            mostRepeated.Last.Number, mostRepeated.Last.Time, mostRepeated.Last.Node, text, ClueWeights.Stuck);
     }
 }

@@ -15,14 +15,17 @@ internal static class Silence
     public static long? FindCause(RecordedRun run, long eventNumber, NodeId receiver, NodeId silentPeer)
     {
         var state = run.FindLastKeyEvent(
-            eventNumber, keyEvent => keyEvent.Node == silentPeer && keyEvent.What is PowerChanged or DaemonChanged or DaemonFrozen);
+            eventNumber,
+            keyEvent => keyEvent.Node == silentPeer && keyEvent.What is PowerChanged or DaemonChanged or DaemonFrozen);
         if (state?.What is PowerChanged { IsOn: false } or DaemonChanged { IsRunning: false }
             or DaemonFrozen { IsFrozen: true })
             return state.Number;
         var packets = FindLostPackets(run, eventNumber, receiver, silentPeer);
         if (packets.Any(packet => packet.WasCut))
-            return (run.FindLastAction(packets[^1].Number, IsLinkCut) ?? run.FindLastAction(eventNumber, IsLinkCut))?.Number;
-        if (packets.Count > 0 && run.FindLastAction(eventNumber, IsLinkDegradation) is { } linkFault) return linkFault.Number;
+            return (run.FindLastAction(packets[^1].Number, IsLinkCut)
+                ?? run.FindLastAction(eventNumber, IsLinkCut))?.Number;
+        if (packets.Count > 0 && run.FindLastAction(eventNumber, IsLinkDegradation) is { } linkFault)
+            return linkFault.Number;
         // Otherwise either the peer or the receiver was temporarily away.
         return run.FindLastKeyEvent(
             eventNumber,
@@ -32,7 +35,8 @@ internal static class Silence
 
     private static bool IsLinkCut(Verb verb) => IsNetworkFault(verb) && verb.RequiredOperations.Contains(Act.CutLinks);
 
-    private static bool IsLinkDegradation(Verb verb) => IsNetworkFault(verb) && !verb.RequiredOperations.Contains(Act.CutLinks);
+    private static bool IsLinkDegradation(Verb verb) =>
+        IsNetworkFault(verb) && !verb.RequiredOperations.Contains(Act.CutLinks);
 
     private static bool IsNetworkFault(Verb verb) =>
         verb.Kind is { Family: VerbFamily.Network, Role: VerbRole.Fault };
@@ -42,7 +46,8 @@ internal static class Silence
         var since = run.EventAt(eventNumber).Time - LookbackTokens * run.Scenario.Cluster.Timing.Token.Ticks;
         return
         [
-            .. run.Recording.Lost.Where(packet => packet.Number <= eventNumber && packet.Time >= since && IsBetween(packet)),
+            .. run.Recording.Lost
+                .Where(packet => packet.Number <= eventNumber && packet.Time >= since && IsBetween(packet)),
         ];
 
         bool IsBetween(LostPacket packet) =>

@@ -28,7 +28,8 @@ public sealed record NodeMoment(NodeId Node, string Name, IReadOnlyList<StateSec
             foreach (var line in before.Lines)
             {
                 var newValue = later.FindValue(before.Name, line.Name);
-                if (newValue != line.Value) yield return new StateChange(Name, before.Name, line.Name, line.Value, newValue);
+                if (newValue != line.Value)
+                    yield return new StateChange(Name, before.Name, line.Name, line.Value, newValue);
             }
         foreach (var after in later.Sections)
             foreach (var line in after.Lines)

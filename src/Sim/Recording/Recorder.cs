@@ -23,7 +23,8 @@ internal sealed class Recorder(World world) : IRecorder
     public ChangeLog? Changes { get; set; }
 
     /// <summary>The latest event; null before the first, and once recording has stopped.</summary>
-    public RecordedEvent? LastEvent => _events.Count == _simulation.EventCount && _events.Count > 0 ? _events[^1] : null;
+    public RecordedEvent? LastEvent =>
+        _events.Count == _simulation.EventCount && _events.Count > 0 ? _events[^1] : null;
 
     private bool IsFull => _events.Count >= MaxEvents;
 
@@ -52,7 +53,8 @@ internal sealed class Recorder(World world) : IRecorder
 
     public void RecordLostPacket(NodeId from, NodeId to, Message message, bool wasCut)
     {
-        if (!IsFull) _lostPackets.Add(new LostPacket(_simulation.EventCount, _simulation.Now, from, to, message, wasCut));
+        if (!IsFull)
+            _lostPackets.Add(new LostPacket(_simulation.EventCount, _simulation.Now, from, to, message, wasCut));
     }
 
     /// <summary>
@@ -70,13 +72,14 @@ internal sealed class Recorder(World world) : IRecorder
         };
     }
 
-    public Recording BuildRecording(GroundTruth truth) => new(_events, _steps, _lostPackets, _simulation.EventCount > _events.Count)
-    {
-        Roles = world.Roles,
-        Deeds = _actions,
-        Changes = Changes?.Changes ?? [],
-        Active = [.. Enumerable.Range(0, truth.ResourceCount).Select(i => truth.Resource(i).Intervals)],
-    };
+    public Recording BuildRecording(GroundTruth truth) =>
+        new(_events, _steps, _lostPackets, _simulation.EventCount > _events.Count)
+        {
+            Roles = world.Roles,
+            Deeds = _actions,
+            Changes = Changes?.Changes ?? [],
+            Active = [.. Enumerable.Range(0, truth.ResourceCount).Select(i => truth.Resource(i).Intervals)],
+        };
 
     private static RecordedKind KindOf(in ScheduledEvent occurrence) => occurrence.Part switch
     {

@@ -67,9 +67,11 @@ public sealed record RunTrace(
         if (run.TraceHash == Hash) return run;
         var commonCheckpoints = 0;
         var comparableCheckpoints = Math.Min(Checkpoints.Count, run.Checkpoints.Count);
-        while (commonCheckpoints < comparableCheckpoints && Checkpoints[commonCheckpoints] == run.Checkpoints[commonCheckpoints]) commonCheckpoints++;
+        while (commonCheckpoints < comparableCheckpoints
+            && Checkpoints[commonCheckpoints] == run.Checkpoints[commonCheckpoints]) commonCheckpoints++;
         throw new DivergedException(
-            $"it makes the same choices, but after entry {(long)commonCheckpoints * Trace.CheckpointEvery} of its trace "
+            $"it makes the same choices, but after entry {(long)commonCheckpoints * Trace.CheckpointEvery} "
+            + $"of its trace "
             + "something else happens");
     }
 }

@@ -24,7 +24,8 @@ internal sealed class TraceContentReader(byte[] bytes)
         {
             Choices = BinaryPrimitives.ReadInt64LittleEndian(ReadBytes(sizeof(long))),
         };
-        for (var remaining = ReadCount(); remaining > 0; remaining--) choices.AddEncodedStream(ReadText(), ReadLengthPrefixedBytes());
+        for (var remaining = ReadCount(); remaining > 0; remaining--)
+            choices.AddEncodedStream(ReadText(), ReadLengthPrefixedBytes());
         if (_position < bytes.Length) throw CreateDamageFault();
         return choices;
     }

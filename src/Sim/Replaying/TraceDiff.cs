@@ -22,7 +22,8 @@ public static class TraceDiff
 
         var commonCheckpoints = 0;
         var comparableCheckpoints = Math.Min(leftRun.Checkpoints.Count, rightRun.Checkpoints.Count);
-        while (commonCheckpoints < comparableCheckpoints && leftRun.Checkpoints[commonCheckpoints] == rightRun.Checkpoints[commonCheckpoints]) commonCheckpoints++;
+        while (commonCheckpoints < comparableCheckpoints
+            && leftRun.Checkpoints[commonCheckpoints] == rightRun.Checkpoints[commonCheckpoints]) commonCheckpoints++;
 
         var firstEntry = (long)commonCheckpoints * Trace.CheckpointEvery;
         var leftWindow = new TraceRecorder(firstEntry, Trace.CheckpointEvery);
@@ -30,9 +31,11 @@ public static class TraceDiff
         left(leftWindow);
         right(rightWindow);
         var line = 0;
-        while (LineOrEmpty(leftWindow, line) != "" && LineOrEmpty(leftWindow, line) == LineOrEmpty(rightWindow, line)) line++;
+        while (LineOrEmpty(leftWindow, line) != "" && LineOrEmpty(leftWindow, line) == LineOrEmpty(rightWindow, line))
+            line++;
         return new TraceDifference(firstEntry + line, LineOrEmpty(leftWindow, line), LineOrEmpty(rightWindow, line));
     }
 
-    private static string LineOrEmpty(TraceRecorder window, int line) => line < window.Lines.Count ? window.Lines[line] : "";
+    private static string LineOrEmpty(TraceRecorder window, int line) =>
+        line < window.Lines.Count ? window.Lines[line] : "";
 }

@@ -21,7 +21,8 @@ public sealed class TraceReader
     /// <summary>
     /// Whether the bytes begin like a trace file, even one that is damaged or of another format version.
     /// </summary>
-    public static bool IsTrace(ReadOnlySpan<byte> start) => start.StartsWith(Encoding.ASCII.GetBytes(TraceHeader.Magic));
+    public static bool IsTrace(ReadOnlySpan<byte> start) =>
+        start.StartsWith(Encoding.ASCII.GetBytes(TraceHeader.Magic));
 
     public static RunTrace Read(byte[] bytes) => new TraceReader(bytes).Read();
 
@@ -33,7 +34,8 @@ public sealed class TraceReader
         if (format != $"{TraceHeader.FormatVersion}")
             throw new TraceFault(
                 $"1:{TraceHeader.Magic.Length + 2}",
-                $"this trace is in format {format}, and this program reads format {TraceHeader.FormatVersion}: take the program "
+                $"this trace is in format {format}, and this program reads format {TraceHeader.FormatVersion}: "
+                + $"take the program "
                 + $"that wrote it ({program}), or record the run again");
         var scenario = ReadHeaderLine(TraceHeader.Scenario);
         var seed = ParseNumber(ReadHeaderLine(TraceHeader.Seed), NumberStyles.None);
@@ -68,11 +70,13 @@ public sealed class TraceReader
         if (packed.Length < packedSize)
             throw new TraceFault(
                 $"byte {_bytes.Length}",
-                $"the file ends here, and {packedSize - packed.Length} bytes are missing: it was cut short; {RetryAdvice}");
+                $"the file ends here, and {packedSize - packed.Length} bytes are missing: it was cut short; "
+                + $"{RetryAdvice}");
         if (packed.Length > packedSize)
             throw new TraceFault(
                 $"byte {_position + packedSize}",
-                $"the trace ends here, and {packed.Length - packedSize} bytes follow: something was added; {RetryAdvice}");
+                $"the trace ends here, and {packed.Length - packedSize} bytes follow: something was added; "
+                + $"{RetryAdvice}");
         var actualDigest = TraceWriter.ComputeDigest(header, packed);
         if (actualDigest != digest)
             throw new TraceFault(
@@ -96,19 +100,22 @@ public sealed class TraceReader
             // Reported by the exception below.
         }
 
-        throw new TraceFault($"byte {_position}", $"what is packed here cannot be unpacked: it is damaged; {RetryAdvice}");
+        throw new TraceFault(
+            $"byte {_position}", $"what is packed here cannot be unpacked: it is damaged; {RetryAdvice}");
     }
 
     /// <summary>Reads the next line, which must begin with this word, and returns the rest of it.</summary>
     private string ReadHeaderLine(string keyword)
     {
         _lineNumber++;
-        var rest = _bytes.AsSpan(_position, Math.Min(_bytes.Length, TraceHeader.MaxHeaderBytes) - Math.Min(_position, TraceHeader.MaxHeaderBytes));
+        var rest = _bytes.AsSpan(_position,
+            Math.Min(_bytes.Length, TraceHeader.MaxHeaderBytes) - Math.Min(_position, TraceHeader.MaxHeaderBytes));
         var end = rest.IndexOf((byte)'\n');
         var line = Encoding.UTF8.GetString(rest[..Math.Max(0, end)]);
         var prefix = keyword == "" ? "" : $"{keyword} ";
         if (end < 0 || !line.StartsWith(prefix, StringComparison.Ordinal))
-            throw CreateDamageFault(keyword == "" ? "an empty line is expected here" : $"a line '{keyword} ...' is expected here");
+            throw CreateDamageFault(
+                keyword == "" ? "an empty line is expected here" : $"a line '{keyword} ...' is expected here");
         _position += end + 1;
         return line[prefix.Length..];
     }
@@ -118,7 +125,8 @@ public sealed class TraceReader
             ? number
             : throw CreateDamageFault($"'{text}' is no number");
 
-    private TraceFault CreateDamageFault(string problem) => new($"{_lineNumber}:1", $"{problem}: the file is damaged; {RetryAdvice}");
+    private TraceFault CreateDamageFault(string problem) =>
+        new($"{_lineNumber}:1", $"{problem}: the file is damaged; {RetryAdvice}");
 }
 
 /// <summary>Thrown for a file that is not a trace, or is damaged.</summary>

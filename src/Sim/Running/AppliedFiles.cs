@@ -42,9 +42,11 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
         world.EditedConfigurations[revision] = edited;
         if (revision < world.Files.Count - 1) return;
         // The ground truth keeps the scenario's indexes, so a removed group counts as disabled.
-        if (RemovedGroup is { } restoredGroup && restoredGroup != change.Removed && edited.Groups[restoredGroup].Started)
+        if (RemovedGroup is { } restoredGroup && restoredGroup != change.Removed
+            && edited.Groups[restoredGroup].Started)
             intents.RecordCommand(OperatorAction.Enable, node: default, restoredGroup, racesEarlierCommand: false);
-        if (change.Removed is { } removedGroup) intents.RecordCommand(OperatorAction.Disable, node: default, removedGroup, racesEarlierCommand: false);
+        if (change.Removed is { } removedGroup)
+            intents.RecordCommand(OperatorAction.Disable, node: default, removedGroup, racesEarlierCommand: false);
         _lastChange = change;
         world.AdoptAgreedConfiguration(next);
     }
@@ -63,7 +65,8 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
     {
         var orders = world.Truth.CommandRecorder;
         if (change.Removed is { } removedGroup) orders.Record(OperatorAction.Disable, node: default, removedGroup);
-        if (RemovedGroup is { } restoredGroup && restoredGroup != change.Removed) orders.Record(OperatorAction.Enable, node: default, restoredGroup);
+        if (RemovedGroup is { } restoredGroup && restoredGroup != change.Removed)
+            orders.Record(OperatorAction.Enable, node: default, restoredGroup);
         if (change.Alias != _lastChange.Alias)
             foreach (var (kind, group) in new[] { change.Alias, _lastChange.Alias }.OfType<(AliasKind, int)>())
             {

@@ -37,7 +37,8 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
 
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
-        if (_pendingFile is not null && _pendingFile != _sentFile) world.Report(node: null, CommandTimelineEntries.FileReplaced);
+        if (_pendingFile is not null && _pendingFile != _sentFile)
+            world.Report(node: null, CommandTimelineEntries.FileReplaced);
         var file = world.FileRegistry.Add(RebaseOnNewestFile(edited, change));
         _recoveryCount = world.Exemptions.Quorums.RecoveryCount;
         if (change is { Removed: null } and ({ Absent.IsEmpty: false } or { Devices.Count: > 0 })
@@ -92,7 +93,8 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
         return voteless.IsEmpty
             ? file
             : world.FileRegistry.Add(
-                QuorumRecovery.WithoutVotes(file.Cluster, voteless), recipe, file.OnApplied, recipe.Change.CommentBytes);
+                QuorumRecovery.WithoutVotes(file.Cluster, voteless), recipe, file.OnApplied,
+                recipe.Change.CommentBytes);
     }
 
     /// <summary>Whether the node can accept the change, judged by what an operator would see in its status.</summary>
@@ -116,7 +118,8 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
             if (decided is { Outcome: ChangeOutcome.Acceptable } && _pendingFile == file) Distribute(file, added);
             var isDone = decided?.Outcome is ChangeOutcome.Committed or ChangeOutcome.Unchanged;
             var isRefused = decided?.Outcome == ChangeOutcome.Refused && IsReady(node, removed);
-            if (isRefused) world.Report(node: null, CommandTimelineEntries.NoEffect(Command, $"{decided?.Objections[0].Why}"));
+            if (isRefused)
+                world.Report(node: null, CommandTimelineEntries.NoEffect(Command, $"{decided?.Objections[0].Why}"));
             if ((isDone || isRefused) && _pendingFile == file) _pendingFile = null;
             if (isDone) SendRequest(node, new GetConfiguration(decided?.Revision ?? 0, Timeout), _ => SendPending());
             else script.After(RetryDelay, SendPending);
@@ -138,7 +141,8 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     /// could reset a node, or wrongly assume that a node was reset.
     /// </summary>
     private bool KeepsWatchdogs(ClusterConfiguration next) => (world.Files[^1].AllNodes & next.AllNodes)
-        .Where(node => WatchdogTerms.FromDevice(world.Files[^1].FindWatchdog(node)) != WatchdogTerms.FromDevice(next.FindWatchdog(node)))
+        .Where(node => WatchdogTerms.FromDevice(world.Files[^1].FindWatchdog(node)) != WatchdogTerms.FromDevice(
+            next.FindWatchdog(node)))
         .IsEmpty;
 
     private void SendRequest(SimNode node, ClientRequest request, Action<ClientAnswer?> onAnswer)
@@ -187,8 +191,9 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     private void RepeatLeave(NodeSet nodes, SimFile file) => script.After(RepeatLeaveDelay, () =>
     {
         if (file != _sentFile) return;
-        var outdatedNodes = world.Nodes.Where(node => !nodes.Contains(node.Id) && node.Program.File.AllNodes.Overlaps(nodes))
-            .ToList();
+        var outdatedNodes =
+            world.Nodes.Where(node => !nodes.Contains(node.Id) && node.Program.File.AllNodes.Overlaps(nodes))
+                .ToList();
         if (outdatedNodes.Exists(node => node.Stack?.Of<Reconfiguration>().LagReason is not null)) AskToLeave(nodes);
         if (outdatedNodes.Count > 0) RepeatLeave(nodes, file);
     });

@@ -39,7 +39,8 @@ internal sealed class DatabaseOperator(
     private void Send(DatabaseOrder order) => SendRequest(new OrderDatabase(order), answer =>
     {
         if (answer is Previewed { Objection: not "" and var objection })
-            world.Report(node: null, CommandTimelineEntries.NoEffect($"database {order.Goal?.Word ?? "cancel"} {_resourceId}", objection));
+            world.Report(node: null,
+                CommandTimelineEntries.NoEffect($"database {order.Goal?.Word ?? "cancel"} {_resourceId}", objection));
         else if (answer is Previewed { Outcome: OperatorOutcome.Done }
             or StateChanged { Result.Outcome: StateOutcome.Done })
             SuperviseProcedure(order.Goal?.Task, isVersionSet: false);
@@ -53,14 +54,16 @@ internal sealed class DatabaseOperator(
     private void SuperviseProcedure(DatabaseTask? task, bool isVersionSet)
     {
         if (task is DatabaseTask.Restart or DatabaseTask.Restore) return;
-        var read = new ReadState(DatabaseKeys.GetRecordKey(_resourceId), IsPrefix: false, IsNewest: true, IsWatch: false, After: 0);
+        var read = new ReadState(
+            DatabaseKeys.GetRecordKey(_resourceId), IsPrefix: false, IsNewest: true, IsWatch: false, After: 0);
         SendRequest(read, answer =>
         {
             if (answer is StateTold response)
             {
                 var databaseRecord = DatabaseKeys.Parse<DatabaseRecord>(
                     response.Entries.Select(each => each.Value).FirstOrDefault());
-                if (task is null && databaseRecord is { Former.Successor: { } upgraded, Procedure: not { IsOpen: true } })
+                if (task is null
+                    && databaseRecord is { Former.Successor: { } upgraded, Procedure: not { IsOpen: true } })
                     editor.AddEdit($"resource update {_resourceId} {upgraded.Parameters[0]}");
                 if (databaseRecord?.Procedure is not { } procedure || procedure.Goal.Task != task) return;
                 // The editor returns null if it accepts the edit.
@@ -91,6 +94,7 @@ internal sealed class DatabaseOperator(
         // Defer the callback, because the answer arrives during a step of the node.
         if (ready is []) script.After(delay: 0, () => onAnswer(null));
         else new SimCall(
-            ready[_requestCount % ready.Length], answer => script.After(delay: 0, () => onAnswer(answer))).Send(request);
+            ready[_requestCount % ready.Length], answer => script.After(delay: 0, () => onAnswer(answer)))
+                .Send(request);
     }
 }

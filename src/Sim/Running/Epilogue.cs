@@ -63,6 +63,7 @@ internal sealed class Epilogue(
             }
         }
 
-        return invariants.IsComplete(now - _lastRemedyTime.Value) && (isCalm || now >= _nextStatusCheck + OperatorInterval);
+        return invariants.IsComplete(now - _lastRemedyTime.Value)
+            && (isCalm || now >= _nextStatusCheck + OperatorInterval);
     }
 }

@@ -13,17 +13,21 @@ internal sealed class ManualActions(World world, WorldFacts facts)
     {
         var truth = world.Truth;
         var file = world.Nodes[node.Index].Program.File;
-        var indexInFile = file.FindResource(ResourceAliases.FindCurrentId(file, world.Configuration.Resources[resource].Id));
+        var indexInFile =
+            file.FindResource(ResourceAliases.FindCurrentId(file, world.Configuration.Resources[resource].Id));
         var presentOn = truth.Resource(resource).PresentOn;
         var isPossible = indexInFile >= 0 && facts.HasPower(node);
         if (!isPossible || (action == ManualAction.Move && !CanMove(resource, presentOn)))
         {
-            world.Report(node, CommandTimelineEntries.NoEffect("by-hand", "the node is off, or the resource is not left alone"));
+            world.Report(
+                node, CommandTimelineEntries.NoEffect("by-hand", "the node is off, or the resource is not left alone"));
             return;
         }
 
         var state =
-            action is ManualAction.Promote or ManualAction.Demote ? truth.Promotion(resource) : truth.Resource(resource);
+            action is ManualAction.Promote or ManualAction.Demote
+                ? truth.Promotion(resource)
+                : truth.Resource(resource);
         var before = state.PresentOn;
         if (action == ManualAction.Move) truth.OnStopped(resource, presentOn.Lowest);
         if (action == ManualAction.Stop) truth.OnStopped(resource, node);
@@ -38,7 +42,8 @@ internal sealed class ManualActions(World world, WorldFacts facts)
         truth.OnFaultChanged();
     }
 
-    private bool CanMove(int resource, NodeSet sources) => sources.Count == 1 && IsUnmanagedEverywhere(resource, sources.Lowest);
+    private bool CanMove(int resource, NodeSet sources) =>
+        sources.Count == 1 && IsUnmanagedEverywhere(resource, sources.Lowest);
 
     /// <summary>
     /// Whether the cluster leaves the resource alone, as a careful operator would first verify in the status of every

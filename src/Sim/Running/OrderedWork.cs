@@ -84,7 +84,8 @@ public sealed class OrderedWork<TItem, TResult>
     {
         lock (_gate)
         {
-            while (_failure is null && _startedCount - _deliveredCount > (long)_workers * MaxUndeliveredPerWorker) Monitor.Wait(_gate);
+            while (_failure is null && _startedCount - _deliveredCount > (long)_workers * MaxUndeliveredPerWorker)
+                Monitor.Wait(_gate);
             index = _startedCount;
             item = default;
             if (_failure is not null || _cancellation.IsCancellationRequested || !_items.MoveNext()) return false;

@@ -46,7 +46,8 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
         var member = world.Nodes[at.Index];
         if (!IsReady(member))
         {
-            world.Report(at, CommandTimelineEntries.NoEffect(CancelCommand, "this node is no healthy member with quorum"));
+            world.Report(
+                at, CommandTimelineEntries.NoEffect(CancelCommand, "this node is no healthy member with quorum"));
             return;
         }
 
@@ -130,7 +131,8 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
 
         var isDone = outcome is ChangeOutcome.Committed or ChangeOutcome.Unchanged;
         if (isDone) world.Report(node: null, new Told("command", $"'{command}' is done"));
-        else if (outcome == ChangeOutcome.Unknown) world.Report(node: null, CommandTimelineEntries.InDoubt(command, reason));
+        else if (outcome == ChangeOutcome.Unknown)
+            world.Report(node: null, CommandTimelineEntries.InDoubt(command, reason));
         else world.Report(node: null, CommandTimelineEntries.NoEffect(command, reason));
         if (decided is { Outcome: ChangeOutcome.Committed }) VerifyCompletion(client.Node, request.Goal, decided);
         var isDecided = isDone || outcome == ChangeOutcome.Refused;

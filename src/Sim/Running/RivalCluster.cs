@@ -129,7 +129,8 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     }
 
     private bool UsesTicket(string ticket) =>
-        Truth.Tickets?.GetHolders(ticket).IsEmpty == false || TicketUsageTracker.FindRunningInstances(Truth, ticket).Any();
+        Truth.Tickets?.GetHolders(ticket).IsEmpty == false
+            || TicketUsageTracker.FindRunningInstances(Truth, ticket).Any();
 
     private void ForwardKeyEvent(KeyEvent keyEvent)
     {

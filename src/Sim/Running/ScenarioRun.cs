@@ -140,7 +140,8 @@ internal sealed class ScenarioRun
         var scenarioResults = _scenarioResults ?? FinishClaimsAndMeters(now);
         var result = new RunResult(
             seed, [.. scenarioResults.Claims.Where(each => IsClaimApplicable(each, invariants))], invariants, now,
-            _world.Simulation.EventCount, _world.StepCount, _world.Trace.Hash, _world.Trace.Checkpoints, scenarioResults.Meters,
+            _world.Simulation.EventCount, _world.StepCount, _world.Trace.Hash, _world.Trace.Checkpoints,
+            scenarioResults.Meters,
             scenarioResults.Fencing, _world.Chronicle.Events, bug, Recording)
         {
             ValuesForLimits = scenarioResults.ValuesForLimits,
@@ -240,7 +241,8 @@ internal sealed class ScenarioRun
     private bool IsInitialBootOver()
     {
         if (_isInitialBootOver) return true;
-        _isInitialBootOver = !_world.Nodes.Any(node => node is { IsBooting: true, PowerGeneration: 1, IncarnationCount: 1 })
+        _isInitialBootOver =
+            !_world.Nodes.Any(node => node is { IsBooting: true, PowerGeneration: 1, IncarnationCount: 1 })
             || _world.Truth.ChangedResources.Count > 0 || _world.Nodes.Any(node => _facts.FenceAttempts(node.Id) > 0);
         return _isInitialBootOver;
     }
@@ -267,7 +269,8 @@ internal sealed class ScenarioRun
         if (now >= _limit.Ticks)
             return _epilogue is not null || _options.Observer is not null || !AreStepsOver
                 || !AreInvariantsComplete(now) || !TryBeginEpilogue(now);
-        if (_endAfterFailure < 0 && _options.StopAtFailure && HasFailed(now)) _endAfterFailure = now + _options.Aftermath.Ticks;
+        if (_endAfterFailure < 0 && _options.StopAtFailure && HasFailed(now))
+            _endAfterFailure = now + _options.Aftermath.Ticks;
         if (_endAfterFailure >= 0 && now >= _endAfterFailure) return true;
         if (now < _nextEndCheck || _epilogue is { IsPolling: true }) return false;
         _nextEndCheck = now + EndCheckInterval;

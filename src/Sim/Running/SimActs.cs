@@ -20,7 +20,8 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
 
     // The kill callback does not short-circuit, so that both kinds of client are killed.
     public IClusterEditor Editor =>
-        field ??= new EditedCluster(world.EditedConfigurations[0], ConfigClient.Apply, () => ConfigClient.Kill() | _procedures.Kill());
+        field ??= new EditedCluster(
+            world.EditedConfigurations[0], ConfigClient.Apply, () => ConfigClient.Kill() | _procedures.Kill());
 
     public IRecoveryCommands Recovery => field ??= new SimRecovery(world, _appliedFiles, script);
 
@@ -57,7 +58,8 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
     public void SetClock(NodeId node, TimeSpan offset)
     {
         GetMachine(node).Clock.Jump(offset.Ticks);
-        world.Report(node, new PartChanged(MachinePart.Clock, $"has its clock set by {(long)offset.TotalMilliseconds} ms"));
+        world.Report(
+            node, new PartChanged(MachinePart.Clock, $"has its clock set by {(long)offset.TotalMilliseconds} ms"));
     }
 
     public long DriftClock(NodeId node, long ppm)
@@ -89,7 +91,8 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
         if (isFull) world.Truth.CommandRecorder.OnDiskFull(node);
     }
 
-    public void ReplaceDisk(NodeId node, Action onDone, DiskFaultKind kind) => GetMachine(node).ReplaceDisk(onDone, kind);
+    public void ReplaceDisk(NodeId node, Action onDone, DiskFaultKind kind) =>
+        GetMachine(node).ReplaceDisk(onDone, kind);
 
     public void SnapshotDisk(NodeId node)
     {
@@ -143,7 +146,8 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
 
         if (CommandInDoubtExemption.ExcusesOmission(world.Facts, action, _appliedFiles.RemovedGroup == subject))
         {
-            var command = CommandTimelineEntries.FormatCommand(new OperatorCommand(action, node, subject), world.Configuration);
+            var command =
+                CommandTimelineEntries.FormatCommand(new OperatorCommand(action, node, subject), world.Configuration);
             world.Report(node: null, CommandTimelineEntries.NoEffect(command, "another operator removes it"));
             return;
         }

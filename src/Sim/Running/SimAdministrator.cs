@@ -11,7 +11,9 @@ namespace Ocf.Sim;
 /// reads the waits, fulfils the condition of a remedy, and gives that command. The invariant L1 then demands that the
 /// service returns.
 /// </summary>
-/// <param name="grantExemption">Called with each action of the operator, because some invariants cannot hold after it.</param>
+/// <param name="grantExemption">
+/// Called with each action of the operator, because some invariants cannot hold after it.
+/// </param>
 internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<Verb> grantExemption)
 {
     private const int MaxRounds = 12;
@@ -160,7 +162,8 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
         if (advice.Action is OperatorAction.Cleanup or OperatorAction.Refresh)
             foreach (var node in world.Nodes)
                 node.Agents.Faults.Repair(subject);
-        if (!advice.StopByHand.IsEmpty) RunVerb(new ManualResourceAction(subject, NodeSelector.Of(advice.StopByHand), ManualAction.Stop));
+        if (!advice.StopByHand.IsEmpty)
+            RunVerb(new ManualResourceAction(subject, NodeSelector.Of(advice.StopByHand), ManualAction.Stop));
         stage.Injector.SendCommand(advice.Action, nodes.IsEmpty ? default : nodes.Lowest, subject);
     }
 

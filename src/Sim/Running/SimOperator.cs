@@ -25,22 +25,26 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
         }
         subjectCommands.Attempts.RemoveAll(attempt => attempt.IsFinished);
         facts.OperatorIntent.RecordCommand(
-            action, node, subject, racesEarlierCommand: subjectCommands.Attempts.Count > 0, hasLifetime: lifetime != default);
-        if (OperatorActionKind.Of(action) is { Change: not null, IsSwitchover: false }) facts.LostCommands.OnCommandSent(subjectKey);
+            action, node, subject, racesEarlierCommand: subjectCommands.Attempts.Count > 0,
+            hasLifetime: lifetime != default);
+        if (OperatorActionKind.Of(action) is { Change: not null, IsSwitchover: false })
+            facts.LostCommands.OnCommandSent(subjectKey);
         var seconds = (long)Math.Ceiling(lifetime.TotalSeconds);
         var until = seconds == 0 ? 0 : world.Nodes[node.Index].Date + seconds;
         var persistent = new Order(new(action, node, subject) { Until = until, Lifetime = seconds }, subjectCommands);
         foreach (var earlier in subjectCommands.InForce.FindAll(each => Supersedes(persistent.Command, each.Command)))
         {
             subjectCommands.InForce.Remove(earlier);
-            if (earlier.LastAttempt is null) world.Report(node: null, CommandTimelineEntries.Superseded(Describe(earlier)));
+            if (earlier.LastAttempt is null)
+                world.Report(node: null, CommandTimelineEntries.Superseded(Describe(earlier)));
         }
 
         subjectCommands.InForce.Add(persistent);
         if (action is OperatorAction.Enable or OperatorAction.Manage)
             facts.OperatorIntent.RecordEnable(
                 subject, () => persistent.IsInForce && persistent.LastAttempt?.Outcome != OperatorOutcome.Done);
-        if (FindReceiver(persistent) is null) world.Report(node: null, CommandTimelineEntries.WaitingForQuorum(Describe(persistent)));
+        if (FindReceiver(persistent) is null)
+            world.Report(node: null, CommandTimelineEntries.WaitingForQuorum(Describe(persistent)));
         Give(persistent);
     }
 
@@ -68,7 +72,8 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
             if (!persistent.IsInForce || FindReceiver(persistent) is not { } receiver) return;
             // Since the first attempt the resource may have been removed and added again, which enables it.
             if (command.Action == OperatorAction.Disable && facts.OperatorIntent.ShouldRun(command.Resource))
-                facts.OperatorIntent.RecordCommand(command.Action, command.Node, command.Resource, racesEarlierCommand: true);
+                facts.OperatorIntent
+                    .RecordCommand(command.Action, command.Node, command.Resource, racesEarlierCommand: true);
             var olderAttempts = subjectCommands.Attempts.FindAll(each => !each.IsFinished && each.Receiver != receiver);
             // Only the first attempt is a plain move; the operator forces a retry.
             var isMove = command.Action == OperatorAction.Move && persistent.LastAttempt is null;
@@ -104,11 +109,13 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
     private void Repeat(Order persistent)
     {
         var count = persistent.Command.Action == OperatorAction.Unmove ? int.MaxValue : 1;
-        foreach (var each in persistent.SubjectCommands.InForce.SkipWhile(each => each != persistent).Take(count).ToArray())
+        foreach (var each in persistent.SubjectCommands.InForce.SkipWhile(each => each != persistent).Take(count)
+            .ToArray())
             Give(each);
     }
 
-    private string Describe(Order persistent) => CommandTimelineEntries.FormatCommand(persistent.Command, world.Configuration);
+    private string Describe(Order persistent) =>
+        CommandTimelineEntries.FormatCommand(persistent.Command, world.Configuration);
 
     /// <summary>
     /// Chooses the node that receives a command: first the node that the command is about, and another if that one
@@ -117,8 +124,10 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
     private SimNode? FindReceiver(Order persistent)
     {
         var isAboutNode = OperatorActionKind.Of(persistent.Command.Action).Subject == OperatorSubject.Node;
-        var subjectNode = isAboutNode && world.Nodes[persistent.Command.Node.Index] is { IsHealthy: true } node ? node : null;
-        if (subjectNode is not null && (persistent.LastAttempt is null || facts.Quorate(subjectNode.Id))) return subjectNode;
+        var subjectNode =
+            isAboutNode && world.Nodes[persistent.Command.Node.Index] is { IsHealthy: true } node ? node : null;
+        if (subjectNode is not null && (persistent.LastAttempt is null || facts.Quorate(subjectNode.Id)))
+            return subjectNode;
         foreach (var other in world.Nodes)
             if (other.IsHealthy && facts.Quorate(other.Id))
                 return other;

@@ -5,11 +5,14 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>The environment in which a scenario's steps act on the simulated world.</summary>
-/// <param name="grantExemption">Called with each action performed, because some invariants cannot hold after it.</param>
+/// <param name="grantExemption">
+/// Called with each action performed, because some invariants cannot hold after it.
+/// </param>
 /// <param name="fail">Fails the run with the given reason.</param>
 /// <param name="stop">Ends the run.</param>
 internal sealed class SimStage(
-    World world, WorldFacts facts, ActionScheduler script, ActionLog actions, Action<Verb> grantExemption, Action<string> fail,
+    World world, WorldFacts facts, ActionScheduler script, ActionLog actions, Action<Verb> grantExemption,
+    Action<string> fail,
     Action stop) : IScenarioHost
 {
     public ClusterConfiguration Cluster => world.Configuration;
@@ -58,7 +61,8 @@ internal sealed class SimStage(
     }
 
     public void RunOnOtherCluster(Action<IScenarioHost> act) =>
-        (world.Sites?.OtherCluster ?? throw new InvariantViolation("the scenario has no other cluster")).RunInWorld(act);
+        (world.Sites?.OtherCluster ?? throw new InvariantViolation("the scenario has no other cluster"))
+            .RunInWorld(act);
 
     public void Fail(string reason) => fail(reason);
 

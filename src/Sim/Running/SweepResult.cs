@@ -30,7 +30,8 @@ public sealed class SweepResult(Scenario scenario)
     /// </summary>
     public IReadOnlyList<Claim> NeverSeen =>
     [
-        .. scenario.Expect.Claims.Where(claim => claim.Kind == ClaimKind.Sometimes && !_seenClaimIds.Contains(claim.Id)),
+        .. scenario.Expect.Claims
+            .Where(claim => claim.Kind == ClaimKind.Sometimes && !_seenClaimIds.Contains(claim.Id)),
     ];
 
     public IReadOnlyList<LimitResult> Limits => _limits.Judge();

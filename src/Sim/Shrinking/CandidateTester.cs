@@ -39,7 +39,8 @@ internal sealed class CandidateTester(
     public ulong Seed { get; private set; }
 
     /// <summary>
-    /// The last run that reproduced the failure, which is the run of <see cref="SmallestFile"/> with <see cref="Seed"/>.
+    /// The last run that reproduced the failure, which is the run of <see cref="SmallestFile"/> with
+    /// <see cref="Seed"/>.
     /// </summary>
     public RunResult? FailingRun { get; private set; }
 
@@ -48,7 +49,8 @@ internal sealed class CandidateTester(
     public bool IsBudgetExhausted => RunCount >= budget.Runs || budget.IsTimeUp();
 
     /// <summary>Returns true if the file reproduces the failure, and then makes it the starting point.</summary>
-    public bool TryStartFrom(YamlMapping file, ulong seed, ulong otherSeeds = 0) => AcceptIfReproduces(file, seed, otherSeeds, options);
+    public bool TryStartFrom(YamlMapping file, ulong seed, ulong otherSeeds = 0) =>
+        AcceptIfReproduces(file, seed, otherSeeds, options);
 
     /// <summary>Returns true if the file reproduces the failure, and then keeps it as the smallest so far.</summary>
     public bool TryCandidate(YamlMapping file, bool otherSeedsToo = false)

@@ -26,7 +26,8 @@ internal static class DurationPass
             // The parser returns an error text if the value is not a duration.
             if (DistributionText.Read(scalar.Value, out var span) is not null) continue;
             foreach (var simpler in GetSimplerDurations(span))
-                if (trials.TryCandidate(YamlTreeEditor.Replace(trials.SmallestFile, place, MappingBuilder.Word(TimeText.Write(simpler)))))
+                if (trials.TryCandidate(
+                    YamlTreeEditor.Replace(trials.SmallestFile, place, MappingBuilder.Word(TimeText.Write(simpler)))))
                     break;
         }
     }

@@ -7,7 +7,8 @@ internal static class EntityRemovalPass
 {
     public static void Run(CandidateTester trials)
     {
-        foreach (var name in ListEntityNames(trials.SmallestFile, "cluster").Union(ListEntityNames(trials.SmallestFile, "other-cluster")).Reverse())
+        foreach (var name in ListEntityNames(trials.SmallestFile, "cluster")
+            .Union(ListEntityNames(trials.SmallestFile, "other-cluster")).Reverse())
         {
             if (trials.IsBudgetExhausted) return;
             trials.TryCandidate(NameRemover.Remove(trials.SmallestFile, name), otherSeedsToo: true);

@@ -37,7 +37,8 @@ public sealed record Failure(
             : [new Failure(
                 BugId, FailureKind.Safety, Promise: null, Claim: null, run.VirtualTime, run.Bug.Split('\n')[0])];
         return all.Select(
-            each => each.Claim is null ? each with { Symptom = Sim.Symptom.FromMessage(each.Explanation, names) } : each);
+            each =>
+                each.Claim is null ? each with { Symptom = Sim.Symptom.FromMessage(each.Explanation, names) } : each);
     }
 
     private static IEnumerable<Failure> FindViolations(RunResult run)
@@ -45,7 +46,8 @@ public sealed record Failure(
         foreach (var result in run.Promises)
             if (result.Violation is { IsBeyondBudget: false } violation)
                 yield return new Failure(
-                    result.Promise.Id, violation.Kind, result.Promise, Claim: null, violation.At, violation.Explanation);
+                    result.Promise.Id, violation.Kind, result.Promise, Claim: null, violation.At,
+                    violation.Explanation);
         foreach (var result in run.Claims)
             if (result is { Verdict: Verdict.Failed, Kind: { } kind })
                 yield return new Failure(

@@ -25,7 +25,8 @@ internal static class KeyRemovalPass
             var place = places[index];
             var wasRemoved = isRemovable(place)
                 && trials.TryCandidate(
-                    YamlTreeEditor.Replace(trials.SmallestFile, place, replacement: null), otherSeedsToo && place.Keys[0] != "steps");
+                    YamlTreeEditor.Replace(trials.SmallestFile, place, replacement: null),
+                    otherSeedsToo && place.Keys[0] != "steps");
             if (!wasRemoved) index++;
         }
     }

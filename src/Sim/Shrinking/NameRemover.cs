@@ -14,9 +14,11 @@ internal sealed class NameRemover(string name)
         var entries = new List<YamlEntry>();
         foreach (var entry in file.Entries)
         {
-            var isLeftUnchanged = entry.Key.Value is not ("cluster" or "other-cluster" or "network" or "workload" or "steps");
+            var isLeftUnchanged =
+                entry.Key.Value is not ("cluster" or "other-cluster" or "network" or "workload" or "steps");
             if (isLeftUnchanged) entries.Add(entry);
-            else if (remover.RemoveReferences(entry.Value, isTopLevel: true) is { } remaining) entries.Add(entry with { Value = remaining });
+            else if (remover.RemoveReferences(entry.Value, isTopLevel: true) is { } remaining)
+                entries.Add(entry with { Value = remaining });
         }
 
         return file with { Entries = entries };
@@ -54,7 +56,8 @@ internal sealed class NameRemover(string name)
             if (entry.Key.Value == name) continue;
             var remaining = RemoveReferences(entry.Value);
             if (remaining is null && !isTopLevel && !IsOptionalList(entry)) return null;
-            if (remaining is not null && !BecameEmpty(entry.Value, remaining)) entries.Add(entry with { Value = remaining });
+            if (remaining is not null && !BecameEmpty(entry.Value, remaining))
+                entries.Add(entry with { Value = remaining });
         }
 
         return mapping with { Entries = entries };

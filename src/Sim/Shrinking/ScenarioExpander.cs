@@ -35,7 +35,8 @@ internal static class ScenarioExpander
                 failure.Claim is { } claim ? [claim] : [],
                 Limits: [])
             {
-                WithoutExemptions = [.. scenario.Expect.WithoutExemptions.Where(invariant => invariant == failure.Promise)],
+                WithoutExemptions =
+                    [.. scenario.Expect.WithoutExemptions.Where(invariant => invariant == failure.Promise)],
             },
         };
     }
@@ -59,7 +60,8 @@ internal static class ScenarioExpander
             var id = stepIndexById.ContainsKey(action.Step.Id) ? "" : action.Step.Id;
             if (action.Verb is Wait && failure.Promise != StepsTestbed.Wait) continue;
             // A flap is not delayed, because the exact tick at which it begins decides when the link goes up and down.
-            var trigger = CreateTrigger(action.At + new TimeSpan(action.Verb is Flap ? 0 : extraDelay.Ticks * (steps.Count + 1)));
+            var trigger =
+                CreateTrigger(action.At + new TimeSpan(action.Verb is Flap ? 0 : extraDelay.Ticks * (steps.Count + 1)));
             var duration = action.For is { } span ? SpanDistribution.Fixed(span) : null;
             var step = new Step(steps.Count, id, trigger, Repeat: null, duration, action.Verb, action.Step.Line);
             if (failure.Promise == ResourcesTestbed.Converges && action.Step.Verb is Chaos)
@@ -72,7 +74,8 @@ internal static class ScenarioExpander
         // The nodes begin with the earlier release only if the file has this verb.
         if (Upgrade.IsIn(focused) && !steps.Any(step => step.Verb is Upgrade))
             steps.Add(new Step(
-                steps.Count, Id: "", CreateTrigger(failure.At), Repeat: null, For: null, new Upgrade(NodeSelector.All), Line: 0));
+                steps.Count, Id: "", CreateTrigger(failure.At), Repeat: null, For: null, new Upgrade(NodeSelector.All),
+                Line: 0));
 
         var expect = focused.Expect;
         if (failure.Claim is { } claim)
@@ -108,7 +111,8 @@ internal static class ScenarioExpander
         return ScenarioReader.Read(text, "candidate", scenario.ReadWith).Value is not null;
     }
 
-    private static Trigger CreateTrigger(TimeSpan time) => new(SpanDistribution.Fixed(time), SpanDistribution.Zero, When: null);
+    private static Trigger CreateTrigger(TimeSpan time) =>
+        new(SpanDistribution.Fixed(time), SpanDistribution.Zero, When: null);
 
     /// <summary>
     /// Translates the step indexes in a claim to those of the new steps. Returns null if one of its steps is missing. A

@@ -45,7 +45,8 @@ public static class Shrinker
         if (found is null || Failure.FirstOf(found) is not { } failure) return null;
         var startSeed = seed;
         var failedRun = found;
-        if (search != ShrinkSearch.None && FindFailureInDefaultOrder(scenario, seed, options, failure, budget) is { } reproduction)
+        if (search != ShrinkSearch.None
+            && FindFailureInDefaultOrder(scenario, seed, options, failure, budget) is { } reproduction)
         {
             startSeed = reproduction.Seed;
             failedRun = reproduction.Run;
@@ -86,7 +87,8 @@ public static class Shrinker
     /// Finds the first scenario to shrink. It prefers the run written out as explicit steps, and falls back on the
     /// original steps.
     /// </summary>
-    private static void SelectStartingScenario(CandidateTester trials, Scenario scenario, ulong seed, RunResult failedRun)
+    private static void SelectStartingScenario(
+        CandidateTester trials, Scenario scenario, ulong seed, RunResult failedRun)
     {
         var focused = ScenarioExpander.NarrowToFailure(scenario, seed, trials.Failure);
         // Try the exact times first. Then delay each step by one tick more than the previous one, so that a step which
@@ -130,11 +132,13 @@ public static class Shrinker
         var finalFailure = Failure.FirstOf(run) ?? trials.Failure;
         var needsSearch = trials.Search != ShrinkSearch.None;
         var searchNote = needsSearch ? $", searched with {trials.Search.Words}" : "";
-        var header = $"# Breaks {finalFailure.Id} with seed {trials.Seed}{searchNote}: {OneLine(finalFailure.Explanation)}\n"
-            + $"# Shrunk from {scenario.FileName} with seed {seed}: "
-            + $"{before.Faults} fault{(before.Faults == 1 ? "" : "s")} became {after.Faults}.\n";
+        var header =
+            $"# Breaks {finalFailure.Id} with seed {trials.Seed}{searchNote}: {OneLine(finalFailure.Explanation)}\n"
+                + $"# Shrunk from {scenario.FileName} with seed {seed}: "
+                + $"{before.Faults} fault{(before.Faults == 1 ? "" : "s")} became {after.Faults}.\n";
         return new ShrinkResult(
-            header + text, trials.Seed, needsSearch, finalFailure, before, after, trials.RunCount, !trials.IsBudgetExhausted);
+            header + text, trials.Seed, needsSearch, finalFailure, before, after, trials.RunCount,
+            !trials.IsBudgetExhausted);
     }
 
     private static string OneLine(string text) => text.ReplaceLineEndings(" ");

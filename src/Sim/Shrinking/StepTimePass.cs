@@ -32,7 +32,8 @@ internal static class StepTimePass
         {
             var stepIndex = i;
             foreach (var unit in RoundingUnits)
-                if (trials.TryCandidate(MapStepTimes(trials.SmallestFile, (j, time) => j == stepIndex ? TimeRounding.Round(time, unit) : time)))
+                if (trials.TryCandidate(MapStepTimes(
+                    trials.SmallestFile, (j, time) => j == stepIndex ? TimeRounding.Round(time, unit) : time)))
                     break;
         }
     }
@@ -46,7 +47,8 @@ internal static class StepTimePass
         foreach (var shorter in CandidateGaps)
         {
             if (shorter >= gap) return;
-            if (trials.TryCandidate(MapStepTimes(trials.SmallestFile, (j, time) => j < index ? time : time - gap + shorter))) return;
+            if (trials.TryCandidate(
+                MapStepTimes(trials.SmallestFile, (j, time) => j < index ? time : time - gap + shorter))) return;
         }
     }
 
@@ -65,7 +67,8 @@ internal static class StepTimePass
         var index = 0;
         foreach (var place in YamlTreeEditor.ListLocations(file))
             if (ReadStepTime(place) is { } time)
-                file = YamlTreeEditor.Replace(file, place, MappingBuilder.Word(TimeText.Write(getNewTime(index++, time))));
+                file =
+                    YamlTreeEditor.Replace(file, place, MappingBuilder.Word(TimeText.Write(getNewTime(index++, time))));
         return file;
     }
 

@@ -24,7 +24,8 @@ internal readonly struct EventKey : IComparable<EventKey>
     public int Slot => (int)(_sequenceAndSlot & (1 << SlotBits) - 1);
 
     // Branch-free, because the processor would mispredict half of these comparisons.
-    public bool IsBefore(EventKey other) => Time < other.Time | (Time == other.Time & _sequenceAndSlot < other._sequenceAndSlot);
+    public bool IsBefore(EventKey other) =>
+        Time < other.Time | (Time == other.Time & _sequenceAndSlot < other._sequenceAndSlot);
 
     public int CompareTo(EventKey other)
     {

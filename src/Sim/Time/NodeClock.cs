@@ -37,7 +37,8 @@ internal sealed class NodeClock
     public long GetUnixSeconds(long now) => StartUnixSeconds + (now + JumpedTicks) / TimeSpan.TicksPerSecond;
 
     /// <summary>Milliseconds since 1970 by the wall clock.</summary>
-    public long GetUnixMilliseconds(long now) => StartUnixSeconds * 1000 + (now + JumpedTicks) / TimeSpan.TicksPerMillisecond;
+    public long GetUnixMilliseconds(long now) =>
+        StartUnixSeconds * 1000 + (now + JumpedTicks) / TimeSpan.TicksPerMillisecond;
 
     /// <summary>Returns the reading of the monotonic clock at that virtual time, in ticks.</summary>
     public long Read(long now)

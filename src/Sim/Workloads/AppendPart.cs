@@ -46,7 +46,8 @@ internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool
         ],
         isOnePhase);
 
-    private string GetListName(string key) => _diskNumberAtRead == 0 ? $"{Name}/{key}" : $"{Name}/{key} on disk {_diskNumberAtRead + 1}";
+    private string GetListName(string key) =>
+        _diskNumberAtRead == 0 ? $"{Name}/{key}" : $"{Name}/{key} on disk {_diskNumberAtRead + 1}";
 
     private string ValueAt(int index) => _readResult?.Entries[index].Value ?? "";
 }

@@ -8,7 +8,8 @@ namespace Ocf.Sim;
 /// A recovery client. It finds the branches that other clients left prepared in a node's store, and commits or rolls
 /// them back as its own node instructs.
 /// </summary>
-internal sealed class AppendRecoveryClient(AppendWorkload workload, SimNode node, SimNode store, RandomSource random) : ITimerTarget
+internal sealed class AppendRecoveryClient(AppendWorkload workload, SimNode node, SimNode store, RandomSource random)
+    : ITimerTarget
 {
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];

@@ -83,7 +83,8 @@ internal sealed class AppendTransaction(
             var reads = parts.SelectMany(each => each.Reads).ToDictionary();
             workload.RecordTransaction(new ListTransaction(value, reads, [.. parts.SelectMany(each => each.Appends)]));
             _reports.AddRange(parts.Select(each =>
-                new BranchReport(each.Name, $"{_transactionId}{TransactionEntries.Separator}{each.Name}", BranchState.Worked)));
+                new BranchReport(
+                    each.Name, $"{_transactionId}{TransactionEntries.Separator}{each.Name}", BranchState.Worked)));
         }
 
         workload.WakeAfterThinkTime(this, random);

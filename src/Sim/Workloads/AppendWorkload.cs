@@ -47,11 +47,13 @@ internal sealed class AppendWorkload(World world, Workload workload) : SimWorklo
         // One client in four does recovery instead of a transaction. Once no more transactions begin, all do.
         if (isOver || random.Below(4) == 0)
         {
-            new AppendRecoveryClient(this, node, World.Nodes.ElementAt((int)random.Below(World.Nodes.Count())), random).Begin();
+            new AppendRecoveryClient(this, node, World.Nodes.ElementAt((int)random.Below(World.Nodes.Count())), random)
+                .Begin();
             return;
         }
 
-        var parts = World.Nodes.Where(_ => random.CoinFlip()).Select(store => new AppendPart(store, [.. DrawKeys(random)]));
+        var parts =
+            World.Nodes.Where(_ => random.CoinFlip()).Select(store => new AppendPart(store, [.. DrawKeys(random)]));
         var value = string.Create(CultureInfo.InvariantCulture, $"{++_lastValue}");
         new AppendTransaction(this, node, random, value, [.. parts]).Begin();
     }

@@ -152,7 +152,8 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         if (!isGone && !IsFrozen(request)) return false;
         if (!isGone) _frozenRequests.Add(request);
         var deadline = request.InvokedAt + _workload.Timeout.Ticks;
-        if (request.Client.PendingRequest == request) Schedule(Math.Max(0, deadline - _world.Simulation.Now), RequestTimesOut, request);
+        if (request.Client.PendingRequest == request)
+            Schedule(Math.Max(0, deadline - _world.Simulation.Now), RequestTimesOut, request);
         return true;
     }
 

@@ -129,10 +129,11 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
             var mode = _mode ?? plan.DrawMode(random);
             var timeout = random.Below(4) == 0 ? TimeSpan.Zero : DrawTimeout();
             if (random.Below(3) == 0) flags |= LockFlags.NotifyOfEach;
-            SendToNode(new TakeLock(plan.Name, mode, timeout, _clientTag, Owner: "", (uint)flags, _call.Number - 1, plan.Range)
-            {
-                Call = _call, Name = plan.BinaryName == default ? plan.Name : "", BinaryName = plan.BinaryName,
-            });
+            SendToNode(
+                new TakeLock(plan.Name, mode, timeout, _clientTag, Owner: "", (uint)flags, _call.Number - 1, plan.Range)
+                {
+                    Call = _call, Name = plan.BinaryName == default ? plan.Name : "", BinaryName = plan.BinaryName,
+                });
         }
     }
 
@@ -156,7 +157,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         var newRights = LockRights.ForMode(mode);
         var isDownConversion = (oldRights & newRights) == newRights;
         var flags = isDownConversion || oldRights.IsSoleWriter ? LockFlags.None : DrawFlag(ConvertFlags);
-        _conversion = new Conversion(oldRights.IsSoleWriter && isDownConversion && plan.Range is null ? workload.NextValue() : null);
+        _conversion = new Conversion(
+            oldRights.IsSoleWriter && isDownConversion && plan.Range is null ? workload.NextValue() : null);
         var fallbackMode = flags switch
         {
             LockFlags.DemoteOnDeadlock => LockMode.Null,
@@ -168,7 +170,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         Ledger.Converts(plan.Path, this, mode, _conversion.Value);
         var value = _conversion.Value is { } number ? LockLedger.ValueOf(number) : (Payload?)null;
         SendToNode(new ConvertLock(_call.Number, mode, DrawTimeout(), value, (uint)flags) { Call = CallAfter(1) });
-        if (!isDownConversion && random.Below(10) == 0) SendToNode(new CancelLock(_call.Number) { Call = CallAfter(2) });
+        if (!isDownConversion && random.Below(10) == 0)
+            SendToNode(new CancelLock(_call.Number) { Call = CallAfter(2) });
     }
 
     private void LeaveOrphan()
@@ -236,7 +239,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
             _call = node.Clients.Connect(this);
             _client = client;
             _node = node;
-            client.SendToNode(new TakeLock("sentinel", LockMode.Null, LockPlan.Forever, Text: "", Owner: "") { Call = _call });
+            client.SendToNode(
+                new TakeLock("sentinel", LockMode.Null, LockPlan.Forever, Text: "", Owner: "") { Call = _call });
         }
 
         public Action? OnGranted { get; set; }

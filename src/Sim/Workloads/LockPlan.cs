@@ -46,7 +46,8 @@ internal sealed record LockPlan(
                 Name = LockName.Of(Inode.Bytes.Span), BinaryName = Inode, Path = "space:parent > inode", Space = rules,
                 HasParent = true,
             },
-            2 => basic with { Name = "file", Path = "file", Range = new(rangeStart, rangeStart + (ulong)random.Below(3)) },
+            2 => basic with { Name = "file", Path = "file",
+                Range = new(rangeStart, rangeStart + (ulong)random.Below(3)) },
             3 or 4 => basic with { Name = "calm", Path = "calm", IsLongHeld = true },
             _ => basic,
         };

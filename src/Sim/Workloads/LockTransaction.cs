@@ -36,7 +36,8 @@ internal sealed class LockTransaction(
         if (response.Outcome != LockOutcome.Granted)
         {
             if (response.Outcome == LockOutcome.Deadlock && workload.HighestPriorityTransaction == this)
-                Ledger.Blame($"the transaction with the highest priority is refused '{names[_acquiredCount]}' in a deadlock");
+                Ledger.Blame(
+                    $"the transaction with the highest priority is refused '{names[_acquiredCount]}' in a deadlock");
             OnEnded();
             return;
         }

@@ -31,7 +31,8 @@ internal sealed class LockWorkload(World world, Workload workload) : SimWorkload
     {
         var first = random.Below(KeyCount);
         ILockClient client = KeyCount > 1 && random.Below(4) == 0
-            ? new LockTransaction(this, node, random, [$"l{first}", $"l{(first + 1 + random.Below(KeyCount - 1)) % KeyCount}"])
+            ? new LockTransaction(
+                this, node, random, [$"l{first}", $"l{(first + 1 + random.Below(KeyCount - 1)) % KeyCount}"])
             : new LockClient(
                 this, node, random, LockPlan.Draw($"l{first}", World.Configuration.NameOf(node.Id), random));
         client.Begin();

@@ -8,7 +8,8 @@ namespace Ocf.Sim;
 /// A recovery client. It resolves the branches that other clients left prepared in a store, until none is left or it
 /// dies.
 /// </summary>
-internal sealed class StoreRecoveryClient(TransactionWorkload workload, SimNode node, RandomSource random, SimTransactionStore store)
+internal sealed class StoreRecoveryClient(
+    TransactionWorkload workload, SimNode node, RandomSource random, SimTransactionStore store)
     : ITimedClient
 {
     private readonly Queue<BranchOrder> _orders = [];
@@ -63,7 +64,8 @@ internal sealed class StoreRecoveryClient(TransactionWorkload workload, SimNode 
     private void RequestRecoveryOrders()
     {
         _call = _call with { Number = _call.Number + 1 };
-        var prepared = store.PreparedBranches.Select(branch => new BranchReport(store.Name, branch, BranchState.Prepared));
+        var prepared =
+            store.PreparedBranches.Select(branch => new BranchReport(store.Name, branch, BranchState.Prepared));
         node.Schedule(delay: 0, NodeInput.Command, number: 0, new RecoverBranches(
             store.Name, [.. _reports.Concat(prepared).Take(TransactionLimits.Branches)]) { Call = _call });
         _reports.Clear();

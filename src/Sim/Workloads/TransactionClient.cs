@@ -10,7 +10,8 @@ namespace Ocf.Sim;
 /// commands it has and asks for no more. Some transactions are only prepared, for a <see cref="SimSuperior"/>.
 /// </summary>
 internal sealed class TransactionClient(
-    TransactionWorkload workload, SimNode node, RandomSource random, IReadOnlyList<SimTransactionStore> stores, string group)
+    TransactionWorkload workload, SimNode node, RandomSource random, IReadOnlyList<SimTransactionStore> stores,
+    string group)
     : ITimedClient
 {
     private readonly Queue<BranchOrder> _orders = [];
@@ -91,7 +92,8 @@ internal sealed class TransactionClient(
         else SendBranchReports();
     }
 
-    private string GetBranchId(SimTransactionStore store) => $"{_transactionId}{TransactionEntries.Separator}{store.Name}";
+    private string GetBranchId(SimTransactionStore store) =>
+        $"{_transactionId}{TransactionEntries.Separator}{store.Name}";
 
     private void SendBranchReports()
     {

@@ -30,7 +30,8 @@ internal sealed class TransactionWorkload : SimWorkload, ITimerTarget
     public TransactionWorkload(World world, Workload workload, string suffix)
         : base(world, workload)
     {
-        _stores = [.. Enumerable.Range(0, KeyCount).Select(number => new SimTransactionStore(world, $"s{number}{suffix}"))];
+        _stores =
+            [.. Enumerable.Range(0, KeyCount).Select(number => new SimTransactionStore(world, $"s{number}{suffix}"))];
         Superior = new SimSuperior(world, $"superior{suffix}");
         _usesGroupQuorum = workload.Kind == TransactionsTestbed.OfGroups;
     }
@@ -55,7 +56,8 @@ internal sealed class TransactionWorkload : SimWorkload, ITimerTarget
     public void OnWake()
     {
         _recoveryRandom ??= new RandomSource(World.Choices, "workload", $"{Id}/spare");
-        if (!_hasStartedClientThisRound && World.Transactions.InDoubt is not null) StartReplacementClient(_recoveryRandom.Value);
+        if (!_hasStartedClientThisRound && World.Transactions.InDoubt is not null)
+            StartReplacementClient(_recoveryRandom.Value);
         _hasStartedClientThisRound = false;
         if (IsSettling)
         {

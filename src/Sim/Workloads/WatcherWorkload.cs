@@ -93,7 +93,8 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
         private void StartWatch()
         {
             _parts.Clear();
-            _connection.SendRequest(++_call, new ReadState(Key: "", IsPrefix: true, IsNewest: false, IsWatch: true, _revision));
+            _connection.SendRequest(
+                ++_call, new ReadState(Key: "", IsPrefix: true, IsNewest: false, IsWatch: true, _revision));
         }
 
         private void Receive(ClientTold response)

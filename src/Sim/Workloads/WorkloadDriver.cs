@@ -24,7 +24,8 @@ internal sealed class WorkloadDriver
     /// <summary>The clients' histories, which grow as the run continues.</summary>
     public IReadOnlyList<WorkloadHistory> Histories { get; }
 
-    public IReadOnlyList<IClientTimes> ClientTimes => [.. _workloads.Select(workload => workload.RecordedHistory).OfType<IClientTimes>()];
+    public IReadOnlyList<IClientTimes> ClientTimes =>
+        [.. _workloads.Select(workload => workload.RecordedHistory).OfType<IClientTimes>()];
 
     /// <summary>Whether every workload that has an end time has finished.</summary>
     public bool AreOver

@@ -37,7 +37,9 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     /// Returns the archived log for that time; null if there is none, or if it is of another major version.
     /// </summary>
     public SimWal? FindRestoreTarget(long time) =>
-        _restoreTargets.TryGetValue(time, out var wal) && wal.Timeline.System == _acknowledged?.Timeline.System ? wal : null;
+        _restoreTargets.TryGetValue(time, out var wal) && wal.Timeline.System == _acknowledged?.Timeline.System
+            ? wal
+            : null;
 
     /// <summary>
     /// Accounts for data that a restore or an upgrade has replaced. A restore gives up the writes after its target
@@ -49,7 +51,8 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     {
         var isRestore = wal.Timeline.System == source.Timeline.System;
         _lastPrimary = (node, wal, isRestore && !isLatest);
-        if (isLatest && _acknowledged is { } all) ReportPromotion(all.End, _protectedEnd, source.CommonPrefixLength(all));
+        if (isLatest && _acknowledged is { } all)
+            ReportPromotion(all.End, _protectedEnd, source.CommonPrefixLength(all));
         if (!isRestore && _acknowledged is { } before)
         {
             ReportPromotion(before.End, _protectedEnd, source.CommonPrefixLength(before));
@@ -121,7 +124,8 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     private void ReportPromotion(long acknowledged, long protectedEnd, long retainedEnd)
     {
         if (_lastPrimary is not var (node, _, isForced)) return;
-        world.Truth.NewlyPromoted.Add(new DataPromotion(node, resource, acknowledged, protectedEnd, retainedEnd, isForced));
+        world.Truth.NewlyPromoted
+            .Add(new DataPromotion(node, resource, acknowledged, protectedEnd, retainedEnd, isForced));
         world.Truth.OnDataChanged(resource);
     }
 }

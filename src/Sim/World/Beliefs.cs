@@ -108,7 +108,8 @@ internal sealed class Beliefs(World world)
     }
 
     /// <inheritdoc cref="IServiceTruth.FencingDecidedAt"/>
-    public long? FencingDecidedAt(NodeId target) => _allPendingFencing.Contains(target) ? _pendingSpans[target.Index].Since : null;
+    public long? FencingDecidedAt(NodeId target) =>
+        _allPendingFencing.Contains(target) ? _pendingSpans[target.Index].Since : null;
 
     public NodeSet KnownOffOn(NodeId node) => _knownOff[node.Index];
 

@@ -12,7 +12,8 @@ namespace Ocf.Sim;
 /// </summary>
 internal static class BusyStorage
 {
-    private static readonly string[] StorageAgents = ["Filesystem", "drbd", "LVM", "LVM-activate", "Raid1", "mdraid", "ZFS"];
+    private static readonly string[] StorageAgents =
+        ["Filesystem", "drbd", "LVM", "LVM-activate", "Raid1", "mdraid", "ZFS"];
 
     public static Resource? FindUser(World world, AgentCall call, NodeId node)
     {

@@ -23,7 +23,8 @@ internal sealed class CloneNotificationChecker(World world, int resource)
     {
         _lastNotifications[(node, id)] = notification;
         // A node that ends an instance by itself notifies only that one.
-        var isLocalStop = notification is { IsBefore: true, Transition: null } && notification.Subjects == NodeSet.Of(node)
+        var isLocalStop =
+            notification is { IsBefore: true, Transition: null } && notification.Subjects == NodeSet.Of(node)
             && notification.Action is AgentAction.Stop or AgentAction.Demote;
         if (isLocalStop) return;
         var instance = _instances[node.Index];
@@ -38,14 +39,16 @@ internal sealed class CloneNotificationChecker(World world, int resource)
         {
             // A failed instance is notified only of its own demotion or stop.
             var isFailed = world.Truth.Resource(resource).HasFailedIn(node, instance.Incarnation);
-            var isOwnStop = notification.Action is AgentAction.Stop or AgentAction.Demote && notification.Subjects.Contains(node);
+            var isOwnStop =
+                notification.Action is AgentAction.Stop or AgentAction.Demote && notification.Subjects.Contains(node);
             if (!isFailed || !isOwnStop) MissedCount++;
         }
     }
 
     /// <summary>Whether the instance's last notification announced this call on its own node.</summary>
     public bool WasAnnounced(NodeId node, AgentCall call) =>
-        _lastNotifications.GetValueOrDefault((node, call.Definition.Id)) is { IsBefore: true } notification && notification.Action == call.Action
+        _lastNotifications.GetValueOrDefault((node, call.Definition.Id)) is { IsBefore: true } notification
+            && notification.Action == call.Action
         && notification.Subjects.Contains(node);
 
     /// <summary>Checks that every peer has received a pre-notification of the action.</summary>
@@ -58,7 +61,8 @@ internal sealed class CloneNotificationChecker(World world, int resource)
         foreach (var peer in FindHealthyPeers(node))
         {
             var instance = _instances[peer.Index];
-            var wasNotified = instance.PreNotification is { } notification && notification.Action == action && notification.Subjects.Contains(node);
+            var wasNotified = instance.PreNotification is { } notification && notification.Action == action
+                && notification.Subjects.Contains(node);
             // A new primary may replace one that is off, so that loss need not have been notified yet.
             var missesLoss = action == AgentAction.Promote && !(instance.UnnotifiedLosses - node).IsEmpty;
             if (missesLoss || !wasNotified) MissedCount++;
@@ -86,7 +90,8 @@ internal sealed class CloneNotificationChecker(World world, int resource)
     {
         _instances[node.Index] = new Instance();
         // The node has no view any more, so its peers cannot be found through one.
-        foreach (var peer in world.Truth.Resource(resource).ActiveOn - node) _instances[peer.Index].UnnotifiedLosses += node;
+        foreach (var peer in world.Truth.Resource(resource).ActiveOn - node)
+            _instances[peer.Index].UnnotifiedLosses += node;
     }
 
     private ulong GetViewId(NodeId node) => world.Truth.Beliefs.ViewOf(node)?.Id.Packed ?? 0;
@@ -99,7 +104,8 @@ internal sealed class CloneNotificationChecker(World world, int resource)
         foreach (var peer in truth.ActiveOn - node)
         {
             var incarnation = world.Nodes[peer.Index].IncarnationCount;
-            var isHealthy = _instances[peer.Index] is { PendingChangeView: null } known && known.Incarnation == incarnation;
+            var isHealthy =
+                _instances[peer.Index] is { PendingChangeView: null } known && known.Incarnation == incarnation;
             if (isHealthy && GetViewId(peer) == GetViewId(node) && !truth.HasFailedIn(peer, incarnation)) peers += peer;
         }
 

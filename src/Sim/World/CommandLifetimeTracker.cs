@@ -47,8 +47,9 @@ internal sealed class CommandLifetimeTracker(World world)
     private bool MayHaveRunOut(Attempt attempt)
     {
         var elapsed = Now - attempt.SentAt;
-        var gained = world.Nodes.Zip(attempt.Clocks, (node, clockAtSend) => node.Clock.Read(Now) - clockAtSend - elapsed)
-            .Sum(gain => Math.Max(0, gain));
+        var gained =
+            world.Nodes.Zip(attempt.Clocks, (node, clockAtSend) => node.Clock.Read(Now) - clockAtSend - elapsed)
+                .Sum(gain => Math.Max(0, gain));
         return elapsed + gained >= attempt.Sent.Command.Lifetime * TimeSpan.TicksPerSecond;
     }
 

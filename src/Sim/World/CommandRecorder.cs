@@ -58,7 +58,8 @@ internal sealed class CommandRecorder(World world)
         History.OnFileChanged(AllNodes);
         foreach (var (oldGroup, newGroup) in current.Groups.Zip(next.Groups))
         {
-            var mayMove = next.Properties.StopAllResources || PlacementInfluences.GetFactors(current, oldGroup) != PlacementInfluences.GetFactors(next, newGroup)
+            var mayMove = next.Properties.StopAllResources
+                || PlacementInfluences.GetFactors(current, oldGroup) != PlacementInfluences.GetFactors(next, newGroup)
                 || DifferInPlacement(oldGroup, newGroup) || DifferInRoles(oldGroup, newGroup);
             var isEdited = mayMove
                 || !oldGroup.Members.Zip(newGroup.Members, RunningCopyTracker.HaveEqualSettings).All(isEqual => isEqual)

@@ -22,7 +22,8 @@ internal sealed class CommittedAttributes(World world)
     /// Whether the last write of the attribute was in a history that an operator's recovery has abandoned.
     /// </summary>
     public bool IsGivenUp(AttributeName name) =>
-        _writes.TryGetValue(name, out var lastWrite) && world.Truth.Prohibitions.AbandonedCommits.Contains(lastWrite.Commit);
+        _writes.TryGetValue(name, out var lastWrite)
+            && world.Truth.Prohibitions.AbandonedCommits.Contains(lastWrite.Commit);
 
     /// <summary>
     /// For invariant S15: returns the ban that the rule imposes on the node through its attributes, or null.
@@ -35,8 +36,10 @@ internal sealed class CommittedAttributes(World world)
         var conditions = PlacementRuleEvaluator.FlattenConditions(rule);
         var namesInRule = _writes.Keys.Where(name => name.Owner == cluster.NameOf(node)
             && conditions.Any(each => (each as AttributeCondition)?.Attribute == name.Name)).ToList();
-        var values = namesInRule.Select(name => new AttributeValue(name, ValueOf(name))).Where(each => each.Value is not null);
-        if (new PlacementRuleEvaluator(cluster, [.. values], nowUnixSeconds: null).Evaluate(rule, node) != true) return null;
+        var values =
+            namesInRule.Select(name => new AttributeValue(name, ValueOf(name))).Where(each => each.Value is not null);
+        if (new PlacementRuleEvaluator(cluster, [.. values], nowUnixSeconds: null).Evaluate(rule, node) != true)
+            return null;
         var lastCommit = namesInRule.Select(name => _writes[name].Commit).DefaultIfEmpty().MaxBy(commit => commit.Time);
         return new Prohibition("a rule on attributes bans it there", IsTicket: false, lastCommit.View, lastCommit.Time)
         {
@@ -49,7 +52,8 @@ internal sealed class CommittedAttributes(World world)
     public void SendRequest(SimNode node, ClientRequest request, Action<ClientAnswer?> onAnswer)
     {
         var requestedAt = world.Simulation.Now;
-        if (request is SetAttribute requestedWrite) _lastRequestedValues[(node.Id, requestedWrite.Name)] = requestedWrite.Value;
+        if (request is SetAttribute requestedWrite)
+            _lastRequestedValues[(node.Id, requestedWrite.Name)] = requestedWrite.Value;
         new SimCall(node, answer =>
         {
             if (request is SetAttribute write && answer is AttributeSet { Outcome: StateOutcome.Done })
@@ -80,7 +84,8 @@ internal sealed class CommittedAttributes(World world)
     /// <summary>
     /// Returns the committed value; null for a transient attribute whose machine has booted since the write.
     /// </summary>
-    private string? ValueOf(AttributeName name) => _writes[name].PowerGeneration == PowerGenerationOf(name) ? _writes[name].Value : null;
+    private string? ValueOf(AttributeName name) =>
+        _writes[name].PowerGeneration == PowerGenerationOf(name) ? _writes[name].Value : null;
 
     private int PowerGenerationOf(AttributeName name) =>
         name.Scope == AttributeName.Transient && world.Configuration.FindNode(name.Owner) is { } owner

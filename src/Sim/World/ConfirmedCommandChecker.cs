@@ -78,7 +78,8 @@ internal sealed class ConfirmedCommandChecker(World world)
                 OperatorAction.Ban => command.Node == node && command.Resource == group,
                 _ => false,
             };
-            if (!isForbidden || StaleDecisionExemption.ExcusesEarlierView(world.Facts, MayBeInEarlierView(node, view))) continue;
+            if (!isForbidden || StaleDecisionExemption.ExcusesEarlierView(world.Facts, MayBeInEarlierView(node, view)))
+                continue;
             if (!IsExempt(cluster, commit))
                 world.ReportWrongAnswer($"{cluster.NameOf(node)} starts {id}, although an operator was told that "
                     + $"'{OperatorActionKind.Of(command.Action).Word}' is done");
@@ -87,7 +88,8 @@ internal sealed class ConfirmedCommandChecker(World world)
 
     private bool TargetsDeletedSubject(OperatorCommand command, ClusterConfiguration file) =>
         (command.Subject is { } id
-            && file.FindGroupWith(ResourceAliases.FindCurrentId(file, ResourceAliases.GetOriginalId(id, world.Configuration))) < 0)
+            && file.FindGroupWith(
+                ResourceAliases.FindCurrentId(file, ResourceAliases.GetOriginalId(id, world.Configuration))) < 0)
         || (command.Action != OperatorAction.Disable && !file.AllNodes.Contains(command.Node));
 
     private static bool Undoes(OperatorCommand later, OperatorCommand earlier) => (later.Action, earlier.Action) switch

@@ -45,13 +45,16 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// </summary>
     public bool IsClusterQuiet()
     {
-        var since = _lastDisturbanceAt == Now && _disturbancesAtLastInstant == 1 ? _previousDisturbanceAt : _lastDisturbanceAt;
+        var since =
+            _lastDisturbanceAt == Now && _disturbancesAtLastInstant == 1 ? _previousDisturbanceAt : _lastDisturbanceAt;
         if (Now - since < QuietPeriodTicks || Coordinator is not { } coordinator) return false;
-        if (ManagerOf(coordinator) is not { IsStable: true, Decisions.Lifetimes: [], Overview.CurrentSituation: { } situation }) return false;
+        if (ManagerOf(coordinator)
+            is not { IsStable: true, Decisions.Lifetimes: [], Overview.CurrentSituation: { } situation }) return false;
         var isAnyNodeLeaving = !(situation.Leaving | _nodesWaitingForClients).IsEmpty;
         if (isAnyNodeLeaving || MayMoveByTimer(situation)) return false;
         // A member gets no resources while a request to fence it is open, and no dry run knows when that ends.
-        return Enumerable.Range(0, world.FenceDevices.Count).All(i => world.FenceDevices[i] is { IsHealthy: true, IsBusy: false })
+        return Enumerable.Range(0, world.FenceDevices.Count)
+            .All(i => world.FenceDevices[i] is { IsHealthy: true, IsBusy: false })
             && world.Nodes.All(node => node.IsRunning
                 ? situation.Members.Contains(node.Id) && IsHealthy(node) && IsStateKnownToCoordinator(node, situation)
                 : !situation.Members.Contains(node.Id) && !node.IsBooting);
@@ -84,14 +87,16 @@ internal sealed class DryRunChecker(World world) : IChecker
         if (sent.Outcome == OperatorOutcome.Unknown) _comparison = null;
         else if (wasRefused != comparison.Predicted.IsRefused)
             Conclude(comparison, comparison.Predicted.IsRefused ? "it is accepted" : "it is refused");
-        else if (comparison.Predicted.EndingNodes.IsEmpty) Conclude(comparison, comparison.Predicted.DescribeDifference());
+        else if (comparison.Predicted.EndingNodes.IsEmpty)
+            Conclude(comparison, comparison.Predicted.DescribeDifference());
     }
 
     public void OnStop(int resource, NodeId node)
     {
         ConcludeIfSettled();
         if (_comparison is { } comparison && comparison.Predicted.IsUntouched(resource, node))
-            Conclude(comparison, $"{world.Configuration.Resources[resource].Id} stops on {world.Configuration.NameOf(node)}");
+            Conclude(comparison,
+                $"{world.Configuration.Resources[resource].Id} stops on {world.Configuration.NameOf(node)}");
     }
 
     /// <summary>
@@ -151,7 +156,8 @@ internal sealed class DryRunChecker(World world) : IChecker
         || situation.Configuration.Resources.Any(
             each => each.FailureTimeout > TimeSpan.Zero && !situation.Table.FailedOn(each.Index).IsEmpty);
 
-    private bool IsHealthy(SimNode node) => node is { IsHealthy: true, IsImpaired: false, Agents.IsRunningNonMonitorAction: false }
+    private bool IsHealthy(SimNode node) =>
+        node is { IsHealthy: true, IsImpaired: false, Agents.IsRunningNonMonitorAction: false }
         && world.Truth.Machines[node.Id.Index] is { IsDiskHealthy: true, LinksHealthySince: not null }
         && world.Truth.Beliefs.IsQuorate(node.Id) && world.FenceDevices.HasStorage(node.Id);
 
@@ -159,14 +165,16 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// Whether the coordinator knows the node's actual state: no agent is broken there, and no failure awaits a
     /// monitor.
     /// </summary>
-    private bool IsStateKnownToCoordinator(SimNode node, Situation situation) => world.Configuration.Resources.All(each =>
-        !IsBroken(node, each.Index) && world.Truth.Promotion(each.Index).UnnoticedChangeOn.IsEmpty
-        && !IsCatchingUp(each.Index)
-        && world.Truth.IsActive(each.Index, node.Id) == IsBelievedRunning(situation, each.Id, node.Id));
+    private bool IsStateKnownToCoordinator(SimNode node, Situation situation) =>
+        world.Configuration.Resources.All(each =>
+            !IsBroken(node, each.Index) && world.Truth.Promotion(each.Index).UnnoticedChangeOn.IsEmpty
+            && !IsCatchingUp(each.Index)
+            && world.Truth.IsActive(each.Index, node.Id) == IsBelievedRunning(situation, each.Id, node.Id));
 
     private static bool IsBelievedRunning(Situation situation, string resourceId, NodeId node)
     {
-        var index = situation.Configuration.FindResource(ResourceAliases.FindCurrentId(situation.Configuration, resourceId));
+        var index =
+            situation.Configuration.FindResource(ResourceAliases.FindCurrentId(situation.Configuration, resourceId));
         return index >= 0 && situation.Table[node, index].State.IsRunning();
     }
 
@@ -197,7 +205,8 @@ internal sealed class DryRunChecker(World world) : IChecker
 
     private void ConcludeIfSettled()
     {
-        if (_comparison is { Sent.IsFinished: true } comparison && Now - comparison.ChangedAt >= PersistenceTicks) Conclude(comparison, comparison.Difference);
+        if (_comparison is { Sent.IsFinished: true } comparison && Now - comparison.ChangedAt >= PersistenceTicks)
+            Conclude(comparison, comparison.Difference);
     }
 
     /// <summary>
@@ -206,8 +215,10 @@ internal sealed class DryRunChecker(World world) : IChecker
     private void Conclude(Comparison comparison, string? difference)
     {
         _comparison = null;
-        var hasExpired = world.Truth.Lifetimes.MayHaveExpired(comparison.Sent.Command.Resource, comparison.Sent.Command.Until);
-        if (difference is not null && (hasExpired || ComputeInputFingerprint(comparison.Predicted) != comparison.InputFingerprint)) return;
+        var hasExpired =
+            world.Truth.Lifetimes.MayHaveExpired(comparison.Sent.Command.Resource, comparison.Sent.Command.Until);
+        if (difference is not null
+            && (hasExpired || ComputeInputFingerprint(comparison.Predicted) != comparison.InputFingerprint)) return;
         IsExercised = true;
         if (difference is null) return;
         _violation ??= Describe(comparison, difference);
@@ -215,7 +226,8 @@ internal sealed class DryRunChecker(World world) : IChecker
     }
 
     private string Describe(Comparison comparison, string difference) =>
-        $"'{CommandTimelineEntries.FormatCommand(comparison.Sent.Command, world.Configuration)}' differs from its dry run: {difference}";
+        $"'{CommandTimelineEntries.FormatCommand(comparison.Sent.Command, world.Configuration)}' differs from its dry "
+        + $"run: {difference}";
 
     private sealed record Comparison(SentCommand Sent, PredictedState Predicted, string InputFingerprint)
     {

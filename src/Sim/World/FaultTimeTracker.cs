@@ -30,7 +30,9 @@ internal sealed class FaultTimeTracker(int nodeCount)
     /// Returns when the node was last affected. A fault that hit no particular node affects all nodes.
     /// </summary>
     public long LastFaultTimeOf(NodeId node) =>
-        _isNetworkAffected || _affectedNodes.IsEmpty || _affectedNodes.Contains(node) ? _lastNewFaultAt : _earlierFaultAt[node.Index];
+        _isNetworkAffected || _affectedNodes.IsEmpty || _affectedNodes.Contains(node)
+            ? _lastNewFaultAt
+            : _earlierFaultAt[node.Index];
 
     public void OnFault(long now)
     {

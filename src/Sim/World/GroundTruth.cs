@@ -86,7 +86,8 @@ internal sealed class GroundTruth
             var copies = _world.Exemptions.Copies;
             var cluster = _world.Configuration;
             if (quorums.WasFoundedAgain || quorums.HasLostWriteQuorum(cluster)) return true;
-            if (quorums is { HasQuorumRules: true, WasRecovered: false } && !_world.Files.Exists(file => file.Quorum.TwoNode))
+            if (quorums is { HasQuorumRules: true, WasRecovered: false }
+                && !_world.Files.Exists(file => file.Quorum.TwoNode))
                 return false;
 
             // A commit is on a majority, or on a node that was alone. A recovery gives up the other disks.
@@ -157,14 +158,16 @@ internal sealed class GroundTruth
     public void OnPowerChanged(NodeId node, bool isOn, string reason)
     {
         ChangedAspects |= Aspect.Machines;
-        if (isOn) RecordFencing(new FencingEntry(_world.Simulation.Now, FencingKind.Restored, node, node, PowerOutcome.On));
+        if (isOn)
+            RecordFencing(new FencingEntry(_world.Simulation.Now, FencingKind.Restored, node, node, PowerOutcome.On));
         RefreshHealth();
         _world.Report(node, new PowerChanged(isOn, reason));
     }
 
     public void OnFenceRequested(NodeId requester, NodeId target)
     {
-        RecordFencing(new FencingEntry(_world.Simulation.Now, FencingKind.Asked, requester, target, PowerOutcome.Unknown));
+        RecordFencing(
+            new FencingEntry(_world.Simulation.Now, FencingKind.Asked, requester, target, PowerOutcome.Unknown));
         _world.Report(requester, new FenceAsked(target));
     }
 
@@ -353,7 +356,8 @@ internal sealed class GroundTruth
     /// <summary>Records that an agent has reported the true state of the instance to its node.</summary>
     public void OnStateReported(int resource, NodeId node, bool isProbe)
     {
-        if (isProbe) _promotions[resource].FoundByProbeOn |= _promotions[resource].StartedExternallyOn & NodeSet.Of(node);
+        if (isProbe)
+            _promotions[resource].FoundByProbeOn |= _promotions[resource].StartedExternallyOn & NodeSet.Of(node);
         _resources[resource].UnnoticedChangeOn -= node;
         _promotions[resource].UnnoticedChangeOn -= node;
     }
@@ -376,7 +380,8 @@ internal sealed class GroundTruth
     {
         RefreshStoragePaths(node);
         var deviceId = _world.Configuration.Fencing[device].Id;
-        _world.Report(node, new Told("storage", hasAccess ? $"is let in again by {deviceId}" : $"is fenced by {deviceId}, and runs on"));
+        _world.Report(node, new Told(
+            "storage", hasAccess ? $"is let in again by {deviceId}" : $"is fenced by {deviceId}, and runs on"));
     }
 
     /// <summary>
@@ -413,7 +418,9 @@ internal sealed class GroundTruth
     }
 
     /// <summary>Records a failure of the resource on the node.</summary>
-    /// <param name="barsRestart">Whether the resource is barred from starting there again, whatever the exit code.</param>
+    /// <param name="barsRestart">
+    /// Whether the resource is barred from starting there again, whatever the exit code.
+    /// </param>
     /// <param name="exitCode">Zero if the node has noticed the failure without the agent.</param>
     public void OnResourceFailed(int resource, NodeId node, bool barsRestart, int exitCode = 0)
     {
@@ -455,7 +462,8 @@ internal sealed class GroundTruth
     }
 
     /// <summary>Whether a plan may wait for this call. That is true of every action but a recurring monitor.</summary>
-    private static bool CanBlockPlan(AgentCall call) => call.Action != AgentAction.Monitor || call.Interval == TimeSpan.Zero;
+    private static bool CanBlockPlan(AgentCall call) =>
+        call.Action != AgentAction.Monitor || call.Interval == TimeSpan.Zero;
 
     private void MarkChanged(int resource)
     {

@@ -14,15 +14,18 @@ internal sealed class LostCommandTracker(World world)
     private readonly Dictionary<(OperatorAction Kind, int Subject), int> _lossCountAtLastCommand = [];
 
     /// <summary>The recoveries, restores and new disks so far.</summary>
-    private int LossCount => world.Exemptions.Quorums.RecoveryCount + world.Nodes.Sum(node => node.Disk.ReplacementCount);
+    private int LossCount =>
+        world.Exemptions.Quorums.RecoveryCount + world.Nodes.Sum(node => node.Disk.ReplacementCount);
 
     private bool MayHaveLostCommits => world.Truth.MayHaveLostState
         || world.Exemptions.Quorums.WasRecovered || world.Exemptions.Copies.HasUnnoticedRollback;
 
-    public void OnCommandSent((OperatorAction Kind, int Subject) setting) => _lossCountAtLastCommand[setting] = LossCount;
+    public void OnCommandSent((OperatorAction Kind, int Subject) setting) =>
+        _lossCountAtLastCommand[setting] = LossCount;
 
     public bool IsGroupHeldDown(int group) =>
-        IsInForceAgain(OperatorAction.Disable, node: default, group, state => OverrideOf(group, state).IsWanted == false)
+        IsInForceAgain(
+            OperatorAction.Disable, node: default, group, state => OverrideOf(group, state).IsWanted == false)
         || IsInForceAgain(
             OperatorAction.Unmanage, node: default, group, state => OverrideOf(group, state).IsManaged == false);
 
@@ -41,7 +44,9 @@ internal sealed class LostCommandTracker(World world)
         state.WordOn(ResourceAliases.FindCurrentGroupId(world.Files[^1], world.Configuration.Groups[group].Id));
 
     private bool IsInForceAgain(OperatorAction action, NodeId node, int group, Func<OperatorState, bool> hasDecision) =>
-        _lossCountAtLastCommand.TryGetValue(OperatorIntent.GetSettingKey(action, node, group), out var lossCountAtCommand)
+        _lossCountAtLastCommand.TryGetValue(
+            OperatorIntent.GetSettingKey(action, node, group), out var lossCountAtCommand)
         && lossCountAtCommand < LossCount && MayHaveLostCommits
-        && world.Nodes.Any(each => each.Stack?.Of<IManager>() is { IsCoordinator: true } coordinator && hasDecision(coordinator.Decisions));
+        && world.Nodes.Any(each =>
+            each.Stack?.Of<IManager>() is { IsCoordinator: true } coordinator && hasDecision(coordinator.Decisions));
 }

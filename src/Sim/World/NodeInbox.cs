@@ -78,7 +78,8 @@ internal sealed class NodeInbox(World world, SimNode node)
         _currentInput = occurrence;
         CanHandleImmediately = false;
         _random ??= new RandomSource(world.Choices, "processor", world.Configuration.NameOf(node.Id));
-        node.Schedule(_processingTime is null ? 0 : _random.Value.Draw(_processingTime), NodeInput.ProcessingDone, number: 0);
+        node.Schedule(
+            _processingTime is null ? 0 : _random.Value.Draw(_processingTime), NodeInput.ProcessingDone, number: 0);
     }
 
     private void FinishProcessing()

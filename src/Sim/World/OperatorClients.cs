@@ -17,7 +17,8 @@ internal sealed class OperatorClients(World world) : IWorldPart
     /// <summary>How much later an answer may come, after whatever hampered the node is over.</summary>
     private static readonly long GraceTicks = TimeSpan.FromSeconds(2).Ticks;
 
-    private readonly Dictionary<OperatorCommand, SentCommand> _pendingCommands = new(ReferenceEqualityComparer.Instance);
+    private readonly Dictionary<OperatorCommand, SentCommand> _pendingCommands =
+        new(ReferenceEqualityComparer.Instance);
 
     public ConfirmedCommandChecker ConfirmedCommands { get; } = new(world);
 
@@ -135,7 +136,8 @@ internal sealed class OperatorClients(World world) : IWorldPart
         var (command, outcome, reason, wasAlreadyInEffect) = answer;
         var text = CommandTimelineEntries.FormatCommand(command, world.Configuration);
         Told? report = null;
-        if (!sent.IsRetry) report = CommandTimelineEntries.ForOutcome(text, outcome, reason, wasAlreadyInEffect, DescribeMissingEffect(command));
+        if (!sent.IsRetry) report = CommandTimelineEntries.ForOutcome(
+            text, outcome, reason, wasAlreadyInEffect, DescribeMissingEffect(command));
         else if (outcome == OperatorOutcome.Done) report = new Told("command", $"'{text}' is done after a retry");
         if (report is not null) world.Report(node: null, report);
     }
@@ -174,7 +176,8 @@ internal sealed class OperatorClients(World world) : IWorldPart
 
     private void RecordViolation(NodeId node, OperatorCommand command, string description)
     {
-        Violation ??= $"{world.Configuration.NameOf(node)} {description} '{command.Action.ToString().ToLowerInvariant()}'";
+        Violation ??=
+            $"{world.Configuration.NameOf(node)} {description} '{command.Action.ToString().ToLowerInvariant()}'";
         world.Truth.ChangedAspects |= Aspect.Operators;
     }
 }

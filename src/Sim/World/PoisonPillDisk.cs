@@ -32,7 +32,8 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
     public NodeSet Readers { get; private set; }
 
     /// <summary>The last incarnation of the target that has registered on the disk of the requester.</summary>
-    public ulong GetRegisteredReader(FenceSession session, DeviceFaultKind? faultKind) => GetOrAddSlot(session, faultKind).Reader;
+    public ulong GetRegisteredReader(FenceSession session, DeviceFaultKind? faultKind) =>
+        GetOrAddSlot(session, faultKind).Reader;
 
     /// <summary>
     /// Serves a read of a node's slot (<c>PowerAction.ReadSentence</c>) or a write of a pill
@@ -53,12 +54,14 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
         var slot = GetOrAddSlot(session, faultKind);
         var isDelayed = faultKind is DeviceFaultKind.Slow or DeviceFaultKind.Late;
         var latency = random.Draw(isDelayed ? fault?.Duration ?? DefaultLatency : DefaultLatency);
-        _pendingRequests.Add((session, world.Simulation.Now + latency, faultKind == DeviceFaultKind.Hang ? fault : null));
+        _pendingRequests.Add(
+            (session, world.Simulation.Now + latency, faultKind == DeviceFaultKind.Hang ? fault : null));
         var reply = new PowerReply(call.Id, PowerOutcome.On, Reason: "");
         if (call.Action == PowerAction.ReadSentence)
         {
             Readers += session.Requester.Id;
-            if (call.Life > 0 && faultKind is not (DeviceFaultKind.Error or DeviceFaultKind.Hang)) slot.Reader = call.Life;
+            if (call.Life > 0 && faultKind is not (DeviceFaultKind.Error or DeviceFaultKind.Hang))
+                slot.Reader = call.Life;
 
             // A restarted daemon registers only after a read has shown it the disk of its last incarnation.
             if (call.Life > 0 || faultKind is not null)
@@ -73,8 +76,10 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
             reply = reply with { Outcome = PowerOutcome.Off, Reader = slot.Reader };
         }
 
-        var writesPill = call.Action == PowerAction.Condemn && faultKind is not (DeviceFaultKind.Lie or DeviceFaultKind.Hang);
-        if (faultKind == DeviceFaultKind.Error) reply = new PowerReply(call.Id, PowerOutcome.Failed, "input/output error");
+        var writesPill =
+            call.Action == PowerAction.Condemn && faultKind is not (DeviceFaultKind.Lie or DeviceFaultKind.Hang);
+        if (faultKind == DeviceFaultKind.Error)
+            reply = new PowerReply(call.Id, PowerOutcome.Failed, "input/output error");
         else if (writesPill)
             world.Simulation.Schedule(
                 latency, new ScheduledEvent(this, Code: 0, Number: call.Target.Index, Content: (call, slot)));
@@ -110,7 +115,8 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
 
     private Slot GetOrAddSlot(FenceSession session, DeviceFaultKind? faultKind)
     {
-        (NodeId?, NodeId) key = (faultKind == DeviceFaultKind.Unshared ? session.Requester.Id : null, session.Call.Target);
+        (NodeId?, NodeId) key =
+            (faultKind == DeviceFaultKind.Unshared ? session.Requester.Id : null, session.Call.Target);
         if (_slots.TryGetValue(key, out var slot)) return slot;
         slot = new Slot();
         _slots[key] = slot;

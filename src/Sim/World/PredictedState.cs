@@ -35,7 +35,8 @@ internal sealed class PredictedState
         {
             if (world.Configuration.FindNode(step.Node) is not { } node) continue;
             if (!step.Action.StartsWith(PreviewStep.Later, StringComparison.Ordinal)) ApplyStep(step, node);
-            else if (includesDelayedSteps) ApplyStep(step with { Action = step.Action[PreviewStep.Later.Length..] }, node);
+            else if (includesDelayedSteps)
+                ApplyStep(step with { Action = step.Action[PreviewStep.Later.Length..] }, node);
             else _delayedState ??= new PredictedState(world, answer, includesDelayedSteps: true);
         }
     }
@@ -56,19 +57,22 @@ internal sealed class PredictedState
     /// Describes how the actual state differs from the prediction. Returns null if it matches the state either before
     /// or after the delayed steps.
     /// </summary>
-    public string? DescribeDifference() => _delayedState is { } delayed && delayed.DescribeDifference() is null ? null : DescribeOwnDifference();
+    public string? DescribeDifference() =>
+        _delayedState is { } delayed && delayed.DescribeDifference() is null ? null : DescribeOwnDifference();
 
     private string? DescribeOwnDifference()
     {
         var cluster = _world.Configuration;
-        if (ActuallyRunning != _expectedRunning) return $"Ocf runs on {FormatNodes(ActuallyRunning)}, not on {FormatNodes(_expectedRunning)}";
+        if (ActuallyRunning != _expectedRunning)
+            return $"Ocf runs on {FormatNodes(ActuallyRunning)}, not on {FormatNodes(_expectedRunning)}";
         foreach (var node in _expectedRunning & cluster.MemberNodes)
             if (_world.Truth.Beliefs.IsQuorate(node) == _losesQuorum)
                 return $"{cluster.NameOf(node)} has {(_losesQuorum ? "kept" : "lost")} its quorum";
         foreach (var (id, index) in cluster.Resources.Select(each => (each.Id, each.Index)))
         {
             var active = _world.Truth.Resource(index).PresentOn;
-            if (active != _active[index]) return $"{id} runs on {FormatNodes(active)}, not on {FormatNodes(_active[index])}";
+            if (active != _active[index])
+                return $"{id} runs on {FormatNodes(active)}, not on {FormatNodes(_active[index])}";
             var promoted = _world.Truth.Promotion(index).PresentOn;
             if (promoted != _promoted[index])
                 return $"{id} is promoted on {FormatNodes(promoted)}, not on {FormatNodes(_promoted[index])}";

@@ -123,7 +123,8 @@ internal sealed class ProhibitionTracker(World world)
         var targetNode = call is { Action: AgentAction.MigrateTo, Peer: { } peer } ? peer : node;
         var mayBeForbidden = Activates(call.Action) && (AreInUse || world.Configuration.Locations.Count > 0);
         return new StartedAction(
-            targetNode, call.Resource, call.Action, request, mayBeForbidden ? [.. FindViolatedProhibitions(call, targetNode, request)] : []);
+            targetNode, call.Resource, call.Action, request,
+            mayBeForbidden ? [.. FindViolatedProhibitions(call, targetNode, request)] : []);
     }
 
     private static bool IsChecked(AgentAction action) =>
@@ -211,7 +212,8 @@ internal sealed class ProhibitionTracker(World world)
         var groupOverride = state.WordOn(group);
         SetDecision(node: null, groupOverride.IsWanted == false, until: 0);
         foreach (var node in world.Configuration.AllNodes)
-            SetDecision(node, groupOverride.Banned.Contains(node), state.Lifetimes.FirstOrDefault(each => each.Banned == node).Until);
+            SetDecision(node, groupOverride.Banned.Contains(node),
+                state.Lifetimes.FirstOrDefault(each => each.Banned == node).Until);
 
         void SetDecision(NodeId? node, bool isForbidden, long until)
         {

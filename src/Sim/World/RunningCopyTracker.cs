@@ -15,14 +15,17 @@ internal sealed class RunningCopyTracker(GroundTruth truth, ClusterConfiguration
 {
     private readonly Dictionary<(int Resource, NodeId Node), List<Resource>> _copies = [];
 
-    public static bool AreSameCopy(Resource first, Resource second) => ResourceAliases.GetOriginalAgent(first) == ResourceAliases.GetOriginalAgent(second)
+    public static bool AreSameCopy(Resource first, Resource second) =>
+        ResourceAliases.GetOriginalAgent(first) == ResourceAliases.GetOriginalAgent(second)
         && (first.Id == second.Id || first.Parameters.Count > 0)
         && DifferingParameterNames(first, second).All(name => name.StartsWith("reloadable", StringComparison.Ordinal));
 
     public static bool HaveEqualSettings(Resource first, Resource second) =>
-        ResourceAliases.GetOriginalAgent(first) == ResourceAliases.GetOriginalAgent(second) && !DifferingParameterNames(first, second).Any();
+        ResourceAliases.GetOriginalAgent(first) == ResourceAliases.GetOriginalAgent(second)
+            && !DifferingParameterNames(first, second).Any();
 
-    public bool IsRunning(Resource resource, NodeId node) => CopiesOn(resource, node).Exists(each => AreSameCopy(each, resource));
+    public bool IsRunning(Resource resource, NodeId node) =>
+        CopiesOn(resource, node).Exists(each => AreSameCopy(each, resource));
 
     public NodeSet OutdatedOn(Resource configured) => truth.Resource(configured.Index).ActiveOn
         .Where(node => !CopiesOn(configured, node).TrueForAll(each => HaveEqualSettings(each, configured)));

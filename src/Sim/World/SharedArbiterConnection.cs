@@ -25,8 +25,10 @@ internal sealed class SharedArbiterConnection(World firstWorld, IOtherCluster ot
         void DeliverRequest()
         {
             if (IsCut(host, node)) return;
-            if (firstWorld.Witnesses.HasFault(WitnessFaultKind.Hang, host)) firstWorld.Witnesses.HoldRequest(DeliverRequest);
-            else if (otherCluster.World.Witnesses.HasFault(WitnessFaultKind.Down, host)) SendReply(answer: null, "connection refused");
+            if (firstWorld.Witnesses.HasFault(WitnessFaultKind.Hang, host))
+                firstWorld.Witnesses.HoldRequest(DeliverRequest);
+            else if (otherCluster.World.Witnesses.HasFault(WitnessFaultKind.Down, host))
+                SendReply(answer: null, "connection refused");
             else firstWorld.Witnesses.GetArbiter(host).Receive(new ArbiterCaller(site, node), call.Request, SendReply);
         }
 
@@ -36,7 +38,8 @@ internal sealed class SharedArbiterConnection(World firstWorld, IOtherCluster ot
             if (answer is TicketAnswer response && call.Request is TicketRequest request)
                 _lastAnswers[(request.Ticket, host)] = response;
             var reply = new ArbiterReply(call.Id, answer, fault);
-            otherCluster.RunInWorld(_ => exchange.SendReply(ExtraDelayOf(host) + otherCluster.World.Witnesses.DrawDelay(host, node), reply));
+            otherCluster.RunInWorld(_ =>
+                exchange.SendReply(ExtraDelayOf(host) + otherCluster.World.Witnesses.DrawDelay(host, node), reply));
         }
     }
 

@@ -107,7 +107,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         {
             fault.HasTakenEffect = true;
             _world.Truth.Resource(call.Resource).IsDisturbed = true;
-            SendReply(new AgentRun(component, call, fault), AgentOutcome.CouldNotRun, exitCode: 0, "cannot allocate memory");
+            SendReply(
+                new AgentRun(component, call, fault), AgentOutcome.CouldNotRun, exitCode: 0, "cannot allocate memory");
             return;
         }
 
@@ -127,7 +128,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         run.Migration?.Begin();
         // The keeper simulates the duration of a promotion, so the agent adds only that of a monitor.
         var normalDuration = ModelOf(call.Resource).Of(run.Keeper is null ? call.Action : AgentAction.Monitor);
-        var duration = _random.Draw(run.Fault is { Kind: ResourceFaultKind.Slow } slow ? slow.Duration : normalDuration);
+        var duration =
+            _random.Draw(run.Fault is { Kind: ResourceFaultKind.Slow } slow ? slow.Duration : normalDuration);
         var neverEnds = run.Fault?.Kind == ResourceFaultKind.NeverEnds;
         var hangs = neverEnds || run.Fault?.Kind == ResourceFaultKind.Hang || duration > call.Timeout.Ticks;
         var timeout = call.Timeout.Ticks + (neverEnds ? AbandonDelayTicks : 0);
@@ -280,7 +282,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             var stillServesAsPrimary = _world.Truth.Promotion(run.Call.Resource).DemotedOnRecord.Contains(_node.Id);
             if (!_world.Truth.IsActive(run.Call.Resource, _node.Id))
                 _world.Truth.OnSeenStopped(run.Call.Resource, _node.Id);
-            else if (isRunning && !isPromoted && !stillServesAsPrimary) _world.Truth.OnSeenUnpromoted(run.Call.Resource, _node.Id);
+            else if (isRunning && !isPromoted && !stillServesAsPrimary)
+                _world.Truth.OnSeenUnpromoted(run.Call.Resource, _node.Id);
             var unpromotedCode = isRunning ? Success : NotRunning;
             var code = isPromoted ? RunningPromoted : unpromotedCode;
             FinishAction(run, AgentOutcome.Exited, code, isRunning ? "" : "not running");
@@ -293,8 +296,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             return;
         }
 
-        var needsRunningResource = run.Call.Action is AgentAction.Promote or AgentAction.Demote or AgentAction.MigrateFrom
-            or AgentAction.Reload;
+        var needsRunningResource =
+            run.Call.Action is AgentAction.Promote or AgentAction.Demote or AgentAction.MigrateFrom
+                or AgentAction.Reload;
         if (needsRunningResource && !isRunning)
         {
             FinishAction(run, AgentOutcome.Exited, NotRunning, "not running");
@@ -321,7 +325,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         }
 
         _running.Add(run);
-        _world.Simulation.Schedule(StartPollTicks, new ScheduledEvent(this, PollStartCode, _node.IncarnationCount, Number: 0, run));
+        _world.Simulation
+            .Schedule(StartPollTicks, new ScheduledEvent(this, PollStartCode, _node.IncarnationCount, Number: 0, run));
     }
 
     /// <summary>
@@ -399,12 +404,14 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             // PAF's scores outlast a boot.
             if (resource.Agent.EndsWith(":pgsqlms", StringComparison.Ordinal))
                 name = name with { Scope = AttributeName.Permanent };
-            var score = ModelOf(resource.Index).Attributes.FirstOrDefault(each => each.Name == name.Name) is { } modelledScore
-                ? ValueOf(modelledScore, resource.Index)
-                : ScoreOf(run.Call.Resource)?.ToString(CultureInfo.InvariantCulture);
+            var score =
+                ModelOf(resource.Index).Attributes.FirstOrDefault(each => each.Name == name.Name) is { } modelledScore
+                    ? ValueOf(modelledScore, resource.Index)
+                    : ScoreOf(run.Call.Resource)?.ToString(CultureInfo.InvariantCulture);
             if (_node.Stack?.Of<IAttributes>().Find(name) != score)
             {
-                var call = _node.Clients.Connect(new AttributeWriteClient(() => SendReply(run, outcome, exitCode, reason)));
+                var call =
+                    _node.Clients.Connect(new AttributeWriteClient(() => SendReply(run, outcome, exitCode, reason)));
                 var attribute = new SetAttribute(name, score, TimeSpan.Zero) { Call = call };
                 _node.Schedule(delay: 0, NodeInput.Command, number: 0, attribute);
                 ScheduleWriteTimeout(run);
@@ -428,7 +435,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             // The agent waits for the write of its own promotion score, so that is set when the action finishes.
             if (definition.IsPromotable && name == AttributeName.PromotionScore(owner, definition.Id)) continue;
             var value = ValueOf(attribute, resource);
-            if (_sentAttributes.GetValueOrDefault(name) == value && _node.Stack?.Of<IAttributes>().Find(name) == value) continue;
+            if (_sentAttributes.GetValueOrDefault(name) == value && _node.Stack?.Of<IAttributes>().Find(name) == value)
+                continue;
             _sentAttributes[name] = value;
             var call = _node.Clients.Connect(new AttributeWriteClient(static () => { }));
             _node.Schedule(
@@ -459,7 +467,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             || (exitCode == RunningPromoted && run.Call.Action == AgentAction.Monitor && isPromotable);
         // If a primary has already failed, a demotion that finds it not running is not another failure.
         var isKnownFailure =
-            run.Call.Action == AgentAction.Demote && exitCode == NotRunning && _failedResources.Contains(resource.Index);
+            run.Call.Action == AgentAction.Demote && exitCode == NotRunning
+                && _failedResources.Contains(resource.Index);
         var isDeclined = run.Keeper is not null && exitCode == DatabaseSettings.DeclinedExitCode;
         var isExpectedCode = isActive || isDeclined || isKnownFailure || (isProbe && exitCode == NotRunning);
         var isExpected = outcome == AgentOutcome.Exited && isExpectedCode;
@@ -469,7 +478,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         else if (run.Call.Action == AgentAction.Start) _failedResources.Remove(resource.Index);
         // Whatever the kind of fault, these exit codes mislead the node about the instance's state.
         var isMisleading = outcome == AgentOutcome.Exited && (isExpected || (isProbe && exitCode != GeneralError));
-        if (run.DoesItsWork && run.Call.Action != AgentAction.Notify) _world.Truth.OnStateReported(resource.Index, _node.Id, isProbe);
+        if (run.DoesItsWork && run.Call.Action != AgentAction.Notify)
+            _world.Truth.OnStateReported(resource.Index, _node.Id, isProbe);
         else if (!run.DoesItsWork && isMisleading) _world.Truth.Resource(resource.Index).UnnoticedChangeOn += _node.Id;
         var reply = new AgentReply(run.Call.Id, outcome, exitCode, reason);
         var digest = (ulong)outcome << 32 | (uint)exitCode;
@@ -510,7 +520,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
         public bool DoesItsWork => Fault is null or { Kind: ResourceFaultKind.Slow or ResourceFaultKind.Partial };
 
-        public bool HasEffect => DoesItsWork && PreparingAgent is null && Keeper is null && Call.Action != AgentAction.Monitor;
+        public bool HasEffect =>
+            DoesItsWork && PreparingAgent is null && Keeper is null && Call.Action != AgentAction.Monitor;
     }
 
     /// <summary>A client that runs a callback when its attribute write is answered.</summary>

@@ -41,7 +41,8 @@ internal sealed class SimArchive
         var archived = _ranges.Select(each => each.Wal)
             .Where(each => each.Timeline.System == system && each.Timeline.Number <= timeline).ToList();
         if (archived.Count == 0) return null;
-        if (local is { } localWal && localWal.Timeline.System == system && localWal.Timeline.Number <= timeline) archived.Add(localWal);
+        if (local is { } localWal && localWal.Timeline.System == system && localWal.Timeline.Number <= timeline)
+            archived.Add(localWal);
         return archived.MaxBy(each => each.Position.Rank);
     }
 

@@ -137,7 +137,8 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
                 SendReply(new ArbiterReply(call.Id, Answer: null, timeoutReason));
                 break;
             case QuorumDiskCall { Device: var path } typedCall:
-                SendReply(IsReachable(path) ? CallQuorumDisk(typedCall) : new QuorumDiskReply(call.Id, Identity: 0, Sectors: [], timeoutReason));
+                SendReply(IsReachable(path) ? CallQuorumDisk(typedCall) : new QuorumDiskReply(
+                    call.Id, Identity: 0, Sectors: [], timeoutReason));
                 break;
             default:
                 SendReply(new HeuristicsReply(call.Id));
@@ -152,7 +153,8 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
     private QuorumDiskReply CallQuorumDisk(QuorumDiskCall call)
     {
         var disk = Witnesses.GetDisk(call.Device);
-        var reply = disk.AnswerCopy(self, call, mayClaimDisk: call.Erases || _occupiedDisks?.Contains(call.Device) != true);
+        var reply =
+            disk.AnswerCopy(self, call, mayClaimDisk: call.Erases || _occupiedDisks?.Contains(call.Device) != true);
         var isOccupied = reply.Sectors.Select(QuorumDiskDevice.DecodeSector).Any(
             sector => sector is not null && !Witnesses.CopiedGenerations.Contains(sector.Report.Generation));
         if (isOccupied) _occupiedDisks?.Add(call.Device);

@@ -15,7 +15,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
 {
     private static readonly SpanDistribution NormalLatency = SpanDistribution.Uniform(
         least: default, TimeSpan.FromMilliseconds(20));
-    private static readonly SpanDistribution SlowWriteLatency = SpanDistribution.Uniform(least: default, TimeSpan.FromSeconds(3));
+    private static readonly SpanDistribution SlowWriteLatency =
+        SpanDistribution.Uniform(least: default, TimeSpan.FromSeconds(3));
 
     private static readonly TimeSpan EvidenceWriteDuration = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan TrialDuration = TimeSpan.FromMilliseconds(1);
@@ -77,7 +78,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     public void RetryStalledWork()
     {
         while (_stalledCalls.TryDequeue(out var call)) world.Simulation.Schedule(delay: 0, call);
-        if (node is { IsRunning: true, Disk.Error: "", Program.StaleFileOnDisk: not null }) SetStaleFileOnDisk(fileOnDisk: null);
+        if (node is { IsRunning: true, Disk.Error: "", Program.StaleFileOnDisk: not null })
+            SetStaleFileOnDisk(fileOnDisk: null);
     }
 
     public void HandleEvent(in ScheduledEvent occurrence)
@@ -93,14 +95,16 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
 
         if (fault == DiskFaultKind.ConfigStall) _stalledCalls.Enqueue(occurrence);
         else if (call is KeepEvidence evidence) StoreEvidence(evidence, occurrence);
-        else if (call is KeyCall key) SendReply(occurrence, new KeyReply(call.Id, node.Keys.RunRotationStep(key.Step, error)));
+        else if (call is KeyCall key)
+            SendReply(occurrence, new KeyReply(call.Id, node.Keys.RunRotationStep(key.Step, error)));
         else if (call is TryFile) SendReply(occurrence, new FileTried(call.Id, error));
         else if (call is not InstallRevision install) SendReply(occurrence, new RevisionPrepared(call.Id, error));
         else if (error != "" && !install.MayWriteLater) SendReply(occurrence, new RevisionInstalled(call.Id, error));
         else Install(install, occurrence);
     }
 
-    private void SendReply(in ScheduledEvent call, Reply reply) => node.Schedule(delay: 0, NodeInput.Reply, call.Number, reply);
+    private void SendReply(in ScheduledEvent call, Reply reply) =>
+        node.Schedule(delay: 0, NodeInput.Reply, call.Number, reply);
 
     private void Install(InstallRevision install, in ScheduledEvent occurrence)
     {
@@ -181,7 +185,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         ReadStartFile => CreateParseReply(call, world.FileRegistry.Find(node.Program.File.Agreed.Text) ?? CreateCopy()),
         InspectChange inspect =>
             new ChangeInspected(
-                call.Id, ParameterErrors: [], inspect.Key is { } key ? node.Keys.FindPeersWithoutKey(key) : NodeSet.Empty),
+                call.Id, ParameterErrors: [],
+                inspect.Key is { } key ? node.Keys.FindPeersWithoutKey(key) : NodeSet.Empty),
         EditFile edit => world.FileRegistry.Edit(edit),
         ReadRetiredKey read => node.Keys.ReadRetiredKeyFile(read),
         MakeKey make => node.Keys.CreateKey(make),
@@ -190,5 +195,6 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
 
     private FileParsed CreateParseReply(ConfigurationCall call, SimFile? file) => file is null
         ? new(call.Id, File: null, ["that is no cluster file"])
-        : new(call.Id, file with { Cluster = node.FenceAgents.ApplyAgentScopes(file.Cluster, node.Program.File) }, Errors: []);
+        : new(call.Id, file with { Cluster = node.FenceAgents.ApplyAgentScopes(file.Cluster, node.Program.File) },
+            Errors: []);
 }

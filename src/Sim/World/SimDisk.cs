@@ -94,7 +94,9 @@ internal sealed class SimDisk : IDisk, IWorldPart
 
     public long WriteCount { get; private set; }
 
-    /// <summary>If set, the next crash leaves the disk in this legal state; see <see cref="CrashStateCount"/>.</summary>
+    /// <summary>
+    /// If set, the next crash leaves the disk in this legal state; see <see cref="CrashStateCount"/>.
+    /// </summary>
     public int? PlannedState { get; set; }
 
     /// <summary>
@@ -179,7 +181,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
     public void RecordStart(ulong incarnation) => _starts.Add((incarnation, ReplacementCount));
 
     /// <summary>
-    /// Returns the <see cref="ReplacementCount"/> of the disk that the node had in that incarnation; -1 for incarnation zero.
+    /// Returns the <see cref="ReplacementCount"/> of the disk that the node had in that incarnation; -1 for incarnation
+    /// zero.
     /// </summary>
     public int ReplacementCountIn(ulong incarnation)
     {
@@ -261,7 +264,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
         {
             _cache.Enqueue(write);
             if (_drainDelay != SpanDistribution.Zero)
-                _world.Simulation.Schedule(_faultRandom.Draw(_drainDelay), new ScheduledEvent(this, CacheDrainedCode, _cacheGeneration));
+                _world.Simulation.Schedule(
+                    _faultRandom.Draw(_drainDelay), new ScheduledEvent(this, CacheDrainedCode, _cacheGeneration));
         }
         else if (_misdirectsNextWrite)
         {
@@ -277,7 +281,9 @@ internal sealed class SimDisk : IDisk, IWorldPart
     // Returns -1 for the journal's header if there is no record to hit.
     private int DrawJournalPosition(int count) => count <= 0 ? -1 : (int)_faultRandom.Below(count);
 
-    /// <summary>Persists the first <paramref name="writesToPersist"/> writes of the cache, and discards the rest.</summary>
+    /// <summary>
+    /// Persists the first <paramref name="writesToPersist"/> writes of the cache, and discards the rest.
+    /// </summary>
     private void DrainCache(long writesToPersist)
     {
         _cacheGeneration++;
@@ -298,7 +304,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
         var newBatchSize = _fault == DiskFaultKind.Slow ? _pending.Count : 1;
         var remaining = isCovered ? _batch.Left : newBatchSize;
         _batch = (_syncGeneration, remaining - 1);
-        _world.Simulation.Schedule(isCovered ? 0 : _random.Draw(Latency), new ScheduledEvent(this, SyncedCode, _syncGeneration));
+        _world.Simulation
+            .Schedule(isCovered ? 0 : _random.Draw(Latency), new ScheduledEvent(this, SyncedCode, _syncGeneration));
     }
 
     private readonly record struct Pending(long Sequence, StoreChange Change);

@@ -25,7 +25,8 @@ internal sealed class SimDiskSpace(World world, SimNode node, RandomSource rando
 
     public NodeId? Owner => node.Id;
 
-    public DiskMeasured Measurement => new(TotalBytes, _freeBytes, TotalInodes, _lacksInodes ? 0 : TotalInodes / 2, _reserveBytes > HalfReserveBytes);
+    public DiskMeasured Measurement =>
+        new(TotalBytes, _freeBytes, TotalInodes, _lacksInodes ? 0 : TotalInodes / 2, _reserveBytes > HalfReserveBytes);
 
     /// <param name="timeToSpendHalf">
     /// The time until half of the reserve is used up; zero if only the store's writes use it.
@@ -43,7 +44,8 @@ internal sealed class SimDiskSpace(World world, SimNode node, RandomSource rando
         _faultGeneration++;
         if (_freeBytes > 0 && !_lacksInodes) _reserveBytes = DiskMeasured.ReserveBytes;
         else if (timeToSpendHalf != SpanDistribution.Zero)
-            world.Simulation.Schedule(random.Draw(timeToSpendHalf), new ScheduledEvent(this, HalfReserveSpentCode, _faultGeneration));
+            world.Simulation.Schedule(
+                random.Draw(timeToSpendHalf), new ScheduledEvent(this, HalfReserveSpentCode, _faultGeneration));
         if (Measurement != before) ScheduleMeasurement();
     }
 
@@ -64,7 +66,8 @@ internal sealed class SimDiskSpace(World world, SimNode node, RandomSource rando
     public void HandleEvent(in ScheduledEvent occurrence)
     {
         if (occurrence.Code == MeasureCode) SendMeasurement();
-        else if (occurrence.Incarnation == _faultGeneration) SpendReserve(Math.Max(0, _reserveBytes - HalfReserveBytes));
+        else if (occurrence.Incarnation == _faultGeneration)
+            SpendReserve(Math.Max(0, _reserveBytes - HalfReserveBytes));
     }
 
     private void SpendReserve(long bytes)

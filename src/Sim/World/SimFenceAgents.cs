@@ -44,7 +44,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     public void PersistAgentScopes()
     {
         _reportedByPeers.Clear();
-        if (node.Disk.Error == "") _remembered = (node.Disk.ReplacementCount, [.. AgentScopes.GetUnfencingAgents(node.Program.File)]);
+        if (node.Disk.Error == "")
+            _remembered = (node.Disk.ReplacementCount, [.. AgentScopes.GetUnfencingAgents(node.Program.File)]);
     }
 
     /// <summary>Records a peer's report about an agent, for which the node restarts within its process.</summary>
@@ -56,7 +57,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
         if (occurrence.Incarnation != node.IncarnationCount) return;
         var assumedDevices = node.Program.File.Fencing
             .Where(device => AgentScopes.IsAssumedPowerSwitch(device) && _failedAgents.Contains(device.Agent));
-        if (node.IsRunning && !node.IsFrozen && assumedDevices.Any(device => GetAbilities(device, acceptsCachedFailure: false).Unfences))
+        if (node.IsRunning && !node.IsFrozen
+            && assumedDevices.Any(device => GetAbilities(device, acceptsCachedFailure: false).Unfences))
         {
             node.StopDaemon("starts again, because a fence agent now asks for unfencing");
             node.StartDaemon();
@@ -106,7 +108,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
         return file with
         {
             Fencing = [.. file.Fencing.Select(WithoutMetaData)],
-            Topology = [.. file.Topology.Select(level => new FencingLevel(level.Target, [.. level.Devices.Select(WithoutMetaData)]))],
+            Topology = [.. file.Topology
+                .Select(level => new FencingLevel(level.Target, [.. level.Devices.Select(WithoutMetaData)]))],
         };
 
         static FencingDevice WithoutMetaData(FencingDevice device) => device.ScopeSource == ScopeOrigin.MetaData

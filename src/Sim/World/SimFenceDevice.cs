@@ -178,7 +178,8 @@ internal sealed class SimFenceDevice : IWorldPart
         var fault = FindFault(session.Requester.Id)?.Kind;
         var isSilent = fault == DeviceFaultKind.Hang
             || (fault == DeviceFaultKind.BoardDead && !_world.Nodes[target.Index].HasPower && !HasCut(target));
-        var observedNode = _world.Nodes[(fault == DeviceFaultKind.WrongOutlet ? MiswiredNodeFor(target) : target).Index];
+        var observedNode =
+            _world.Nodes[(fault == DeviceFaultKind.WrongOutlet ? MiswiredNodeFor(target) : target).Index];
         var state = fault != DeviceFaultKind.Lie && IsSwitchedOn(observedNode) ? PowerOutcome.On : PowerOutcome.Off;
         PowerReply reply;
         if (isSilent) reply = new PowerReply(id, PowerOutcome.Unknown, "the device did not answer in time");
@@ -193,7 +194,8 @@ internal sealed class SimFenceDevice : IWorldPart
             reply = new PowerReply(id, PowerOutcome.Off, Reason: "") { IsBareExitCode = true };
         if (session.Call.Device.IsHeuristic && reply.Outcome == PowerOutcome.Off)
             reply = reply with { Outcome = PowerOutcome.On };
-        if (session.Call.Device.IsPoisonPill) reply = reply with { Reader = _pillDisk.GetRegisteredReader(session, fault) };
+        if (session.Call.Device.IsPoisonPill)
+            reply = reply with { Reader = _pillDisk.GetRegisteredReader(session, fault) };
         var answer = new ScheduledEvent(
             session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome);
         _world.Simulation.Schedule(session.Delay + (isSilent ? session.Call.Timeout : CheckDuration).Ticks, answer);
@@ -247,7 +249,9 @@ internal sealed class SimFenceDevice : IWorldPart
         }
 
         var requestedTarget = session.Call.Target;
-        var target = _world.Nodes[session.Fault == DeviceFaultKind.WrongOutlet ? MiswiredNodeFor(requestedTarget).Index : requestedTarget.Index];
+        var target = _world.Nodes[session.Fault == DeviceFaultKind.WrongOutlet
+            ? MiswiredNodeFor(requestedTarget).Index
+            : requestedTarget.Index];
         if (LeavesPower && session.Call.Action == PowerAction.Off && HasCut(session.Requester.Id))
             session.Fault = DeviceFaultKind.Error;
         if (session.Fault is not (DeviceFaultKind.Error or DeviceFaultKind.Lie)) ApplyAction(session, target);
@@ -386,11 +390,12 @@ internal sealed class SimFenceDevice : IWorldPart
         LeavesPower && session.Call is { Action: PowerAction.Status, Target: var target }
         && target != session.Requester.Id && HasCut(target) && !_world.Truth.Fencing.IsConfirmed(target);
 
-    private void RecordFencing(FenceSession session, FencingKind kind, NodeId target, PowerOutcome outcome) => _world.Truth.RecordFencing(
-        new FencingEntry(_world.Simulation.Now, kind, session.Requester.Id, target, outcome)
-        {
-            ByLife = session.Incarnation,
-        });
+    private void RecordFencing(FenceSession session, FencingKind kind, NodeId target, PowerOutcome outcome) =>
+        _world.Truth.RecordFencing(
+            new FencingEntry(_world.Simulation.Now, kind, session.Requester.Id, target, outcome)
+            {
+                ByLife = session.Incarnation,
+            });
 
     private void RemoveSession(FenceSession session)
     {

@@ -94,7 +94,8 @@ internal sealed class SimFenceDevices
             var requester = devices._world.Nodes[node.Index];
             var abilities = call.Device.IsWatchdog
                 ? FenceAbilities.Unknown
-                : requester.FenceAgents.GetAbilities(call.Device, acceptsCachedFailure: call.Action != PowerAction.Check);
+                : requester.FenceAgents
+                    .GetAbilities(call.Device, acceptsCachedFailure: call.Action != PowerAction.Check);
             var device = devices.Find(call.Device.Id) ?? throw new InvariantViolation($"no device {call.Device.Id}");
             device.HandleRequest(new FenceSession(requester, component, call, abilities));
         }

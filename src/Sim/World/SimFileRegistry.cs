@@ -30,7 +30,8 @@ internal sealed record FileRecipe(
         if (!(Removed | Added).Overlaps(Edited.MemberNodes)) return change.AppliedTo(Edited);
         var withoutTwoNode = (change with { IsTwoNode = false }).AppliedTo(Edited);
         var isPair = withoutTwoNode is { MemberNodes.Count: 2, Quorum.HasRules: false, Properties.FencingEnabled: true }
-            && withoutTwoNode.MemberNodes.Where(node => withoutTwoNode.Nodes[node.Index] is not { Votes: 1, Zone: "" }).IsEmpty
+            && withoutTwoNode.MemberNodes
+                .Where(node => withoutTwoNode.Nodes[node.Index] is not { Votes: 1, Zone: "" }).IsEmpty
             && withoutTwoNode.Fencing.All(device => device.IsShared);
         return isPair ? (change with { IsTwoNode = true }).AppliedTo(Edited) : withoutTwoNode;
     }

@@ -12,7 +12,8 @@ namespace Ocf.Sim;
 internal sealed class SimKeeper(World world, SimReplication replication, NodeId id, int resource, RandomSource random)
     : IWorldPart
 {
-    private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000, QuietAfterFaultMs = 15_000, StartTimeoutMs = 5000;
+    private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000, QuietAfterFaultMs = 15_000,
+        StartTimeoutMs = 5000;
 
     private static readonly TimeSpan ArchiveCheckTime = TimeSpan.FromSeconds(1);
 
@@ -78,7 +79,8 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
         if (_pendingStep is CopyStep.Promote or CopyStep.Resume && random.CoinFlip()) Promote(_pendingStep);
         StopServer(isClean);
         Server.Worker.ClearMemory();
-        if (isClean && _connection?.State?.ReportOf(id) is { } lastReport) _connection.TryPublish(lastReport.AfterStop());
+        if (isClean && _connection?.State?.ReportOf(id) is { } lastReport)
+            _connection.TryPublish(lastReport.AfterStop());
         _connection?.Close();
         Settings = null;
         _connection = null;
@@ -166,7 +168,8 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
         _round = Procedure?.Round ?? 0;
         var step = world.Options.CopyRules(_election.Observe(input));
         if (step is CopyStep.Commit { Record: var next } && input.State is { } state) Commit(state, next);
-        if (step is CopyStep.Wait && input.State is not null && !_isCommitting && Server.IsWriting) MarkLaggedWritesSafe(settings);
+        if (step is CopyStep.Wait && input.State is not null && !_isCommitting && Server.IsWriting)
+            MarkLaggedWritesSafe(settings);
         _pendingStep = step is CopyStep.Wait or CopyStep.Commit ? null : step;
         _recordAtDecision = input.State?.Record ?? _recordAtDecision;
         ScheduleWakeUp(step switch
@@ -183,9 +186,11 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
 
     private CopyInput BuildInput(DatabaseSettings settings) => new(
         settings, id, settings.GetAllowedNodes(Node.Program.File), Members, _connection?.State, Server.BuildReport(),
-        Server.Details with { KillCount = _killCount, OwnsArchive = HasCheckedArchive }, _promotionId, Node.Now - _promotionStageAt)
+        Server.Details with { KillCount = _killCount, OwnsArchive = HasCheckedArchive }, _promotionId,
+        Node.Now - _promotionStageAt)
     {
-        PromotionTimeout = Definition.StartTimeout, WallClockMicroseconds = world.Simulation.Now / TimeSpan.TicksPerMicrosecond,
+        PromotionTimeout = Definition.StartTimeout,
+        WallClockMicroseconds = world.Simulation.Now / TimeSpan.TicksPerMicrosecond,
         NeverSyncNodes = Node.Program.File.AllNodes.Where(node => settings.IsNeverSync(Node.Program.File.NameOf(node))),
     };
 
@@ -197,7 +202,8 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
     {
         var isQuiet = world.Simulation.Now - world.Truth.LastFaultAt > QuietAfterFaultMs * TimeSpan.TicksPerMillisecond;
         if (CopyRules.BuildReport(input) is not { } report) return;
-        var isNew = report.NeedsPublishing(input.State?.ReportOf(id), isQuiet ? TimeSpan.Zero : Node.Now - _publishedAt);
+        var isNew =
+            report.NeedsPublishing(input.State?.ReportOf(id), isQuiet ? TimeSpan.Zero : Node.Now - _publishedAt);
         if (isNew && _connection?.TryPublish(report) == true) _publishedAt = Node.Now;
         if (!isNew && report.Copy.Server != ServerState.Starting) _startEndsAtMs = 0;
     }
@@ -423,7 +429,8 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
     private void ScheduleWakeUp(long ms)
     {
         _timerGeneration++;
-        world.Simulation.Schedule(ms * TimeSpan.TicksPerMillisecond, new ScheduledEvent(this, Code: 0, Number: _timerGeneration));
+        world.Simulation
+            .Schedule(ms * TimeSpan.TicksPerMillisecond, new ScheduledEvent(this, Code: 0, Number: _timerGeneration));
     }
 
     private string Describe(SyncRule rule)

@@ -59,7 +59,8 @@ internal sealed class SimKeeperConnection(SimNode node, string resource, Action 
         }
 
         if (response.IsWhole) _partialState = DatabaseState.CreateEmpty(_partialState.Record.Generation);
-        foreach (var entry in response.Entries) _partialState = _partialState.With(entry.Key, entry.Value, entry.Changed);
+        foreach (var entry in response.Entries)
+            _partialState = _partialState.With(entry.Key, entry.Value, entry.Changed);
         foreach (var deleted in response.Gone) _partialState = _partialState.With(deleted.Key, null, revision: 0);
         if (response.IsMore) return;
         State = _partialState;

@@ -58,7 +58,8 @@ internal sealed class SimKeys(World world, SimNode node)
         return !isReachable || !other.Keys.InUse.Contains(InUse.ElementAtOrDefault(keyIndex));
     });
 
-    public KeyMade CreateKey(MakeKey call) => new(call.Id, $"{call.Revision}.{node.Id.Index}.{++_createdKeyCount}.key", call.Receivers);
+    public KeyMade CreateKey(MakeKey call) =>
+        new(call.Id, $"{call.Revision}.{node.Id.Index}.{++_createdKeyCount}.key", call.Receivers);
 
     /// <param name="error">Why the machine cannot write its files; else empty.</param>
     public KeyResult RunRotationStep(KeyStep step, string error)
@@ -67,7 +68,8 @@ internal sealed class SimKeys(World world, SimNode node)
         if (step.Action == KeyAction.Store && step.Envelope != PublicKey)
             return new KeyResult("it has restarted", Arbiters: []);
         if (step.Action == KeyAction.Store) _storedKeys.Add(step.File);
-        if (step.Action == KeyAction.Delete && !InUse.Contains(step.File)) _storedKeys.RemoveAll(key => key == step.File);
+        if (step.Action == KeyAction.Delete && !InUse.Contains(step.File))
+            _storedKeys.RemoveAll(key => key == step.File);
         return new KeyResult(Error: "", [.. KeyRotationRound.GetArbiterAddresses(node.Program.File)], PublicKey);
     }
 

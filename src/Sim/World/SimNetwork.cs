@@ -9,8 +9,8 @@ namespace Ocf.Sim;
 /// Simulates the network. A packet may be lost, duplicated, delayed or reordered. Each direction of each link has its
 /// own latency, probabilities and faults. A cut drops the packets sent while it lasts; packets already in flight
 /// arrive, even at a later incarnation of the receiver. Nothing is forged, and a corrupted packet never arrives
-/// (<see cref="SimWire"/>). Every message is encoded once for all its receivers; <see cref="PrepareReceivedCopy"/> decides when they
-/// get a decoded copy.
+/// (<see cref="SimWire"/>). Every message is encoded once for all its receivers; <see cref="PrepareReceivedCopy"/>
+/// decides when they get a decoded copy.
 /// </summary>
 internal sealed class SimNetwork
 {
@@ -129,7 +129,8 @@ internal sealed class SimNetwork
     {
         var badPeers = PeersOnBadLinks(node);
         return badPeers.Where(
-            peer => (PeersOnBadLinks(peer) - node).Where(other => IsPoor(peer, other, lossThresholdPpm: 500_000)).Count < badPeers.Count);
+            peer => (PeersOnBadLinks(peer) - node)
+                .Where(other => IsPoor(peer, other, lossThresholdPpm: 500_000)).Count < badPeers.Count);
     }
 
     private void OnCablesChanged()
@@ -163,7 +164,8 @@ internal sealed class SimNetwork
         var others = (_world.Configuration.MemberNodes - node).Where(other => _world.Nodes[other.Index].IsHealthy);
         if (others.Count < 2 || !VoteMajority.IsHeldBy(others, _world.Configuration)) return false;
         foreach (var other in others)
-            if (!AreCutUntilRepaired(node, other) || !(others - other).Where(peer => !IsLinkHealthy(other, peer)).IsEmpty)
+            if (!AreCutUntilRepaired(node, other)
+                || !(others - other).Where(peer => !IsLinkHealthy(other, peer)).IsEmpty)
                 return false;
         return true;
     }
@@ -259,7 +261,8 @@ internal sealed class SimNetwork
 
     private bool TryTransmit(NodeId from, SimWire wire, LinkQuality quality, Message original, out long wireDelay)
     {
-        if (!ReferenceEquals(_messageInWriter, original)) EncodeToWriter(_world.Nodes[from.Index].Program.Level, original);
+        if (!ReferenceEquals(_messageInWriter, original))
+            EncodeToWriter(_world.Nodes[from.Index].Program.Level, original);
         var fate = wire.Transmit(_writer.Written, quality, out wireDelay);
         if (fate == TransmitResult.Corrupted) CorruptedCount++;
         return fate == TransmitResult.Arrives;

@@ -232,12 +232,13 @@ internal sealed class SimNode : IWorldPart, IClock
         LeftCleanly = false;
         _awaitsSpace = false;
         Clients = new SimClients { LossCount = Clients.LossCount };
-        Ports ports = new(this, Program, Disk, _world.FenceDevices.PortOf(Id), Agents, Clients, new SimPinger(_world, this))
-        {
-            ClusterFile = ClusterFile,
-            BootNotes = _bootNotes.ForBoot(BootCount),
-            Witnesses = new SimWitnessPort(_world, this),
-        };
+        Ports ports =
+            new(this, Program, Disk, _world.FenceDevices.PortOf(Id), Agents, Clients, new SimPinger(_world, this))
+            {
+                ClusterFile = ClusterFile,
+                BootNotes = _bootNotes.ForBoot(BootCount),
+                Witnesses = new SimWitnessPort(_world, this),
+            };
         var now = _world.Simulation.Now;
         var stack = _world.BuildStack(Id);
         var host = new NodeHost(Id, stack, ports, _world)
@@ -332,7 +333,8 @@ internal sealed class SimNode : IWorldPart, IClock
     public void SetProcessingTime(SpanDistribution? processingTime)
     {
         _inbox.ProcessingTime = processingTime;
-        _world.Truth.OnImpairmentChanged(Id, new Told("slow", processingTime is null ? "is as quick as before" : "becomes slow"));
+        _world.Truth.OnImpairmentChanged(
+            Id, new Told("slow", processingTime is null ? "is as quick as before" : "becomes slow"));
     }
 
     /// <summary>Stops the clock until it has been thawed as often as it was frozen.</summary>

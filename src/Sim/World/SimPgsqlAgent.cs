@@ -41,7 +41,8 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
     /// Whether this copy was added after the first promotion and has not streamed since. Its data is then unknown.
     /// </summary>
     public bool HasUnknownStatus => ReadAttribute(StatusAttributeOf(node.Id)) is null
-        && !world.Configuration.AllNodes.Where(other => ReadAttribute(StatusAttributeOf(other)) is not (null or Disconnected)).IsEmpty;
+        && !world.Configuration.AllNodes
+            .Where(other => ReadAttribute(StatusAttributeOf(other)) is not (null or Disconnected)).IsEmpty;
 
     /// <summary>
     /// The nodes that this node believes present. A quorate node without a view is a remote node, and assumes all.
@@ -81,7 +82,8 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
             || (isActive && call is { Action: AgentAction.Monitor, Interval.Ticks: 0 });
         if (Primaries.Contains(node.Id))
         {
-            if (ReadAttribute(StatusAttributeOf(node.Id)) != Latest) yield return new(StatusAttributeOf(node.Id), Latest);
+            if (ReadAttribute(StatusAttributeOf(node.Id)) != Latest)
+                yield return new(StatusAttributeOf(node.Id), Latest);
             if (setsScore) yield return new(ScoreAttributeOf(node.Id), PrimaryScore);
             foreach (var other in world.Configuration.AllNodes - node.Id)
             foreach (var change in UpdateStandby(other))
@@ -90,7 +92,8 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
         }
 
         if (setsScore) yield return new(ScoreAttributeOf(node.Id), NoScore);
-        if (call.Action is AgentAction.Start or AgentAction.Monitor && !Primaries.Overlaps(Members) && IsPromotionCandidate)
+        if (call.Action is AgentAction.Start or AgentAction.Monitor && !Primaries.Overlaps(Members)
+            && IsPromotionCandidate)
             yield return new(ScoreAttributeOf(node.Id), PrimaryScore);
     }
 
@@ -115,14 +118,16 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
         if (isSynchronous || !database.IsSynchronous) database.SetSuccessors(node.Id, successors + standby);
         // Of several asynchronous standbys it is not known in advance which will be ahead.
         var score = isSynchronous || world.Configuration.AllNodes.Count <= 2 ? SuccessorScore : NoScore;
-        foreach (var change in SetStatusAndScore(standby, isSynchronous ? Synchronous : Asynchronous, score)) yield return change;
+        foreach (var change in SetStatusAndScore(standby, isSynchronous ? Synchronous : Asynchronous, score))
+            yield return change;
     }
 
     /// <summary>Sets another node's status and score. The score of an absent node is left unchanged.</summary>
     private IEnumerable<AttributeValue> SetStatusAndScore(NodeId other, string status, string score)
     {
         if (ReadAttribute(StatusAttributeOf(other)) != status) yield return new(StatusAttributeOf(other), status);
-        if (Members.Contains(other) && ReadAttribute(ScoreAttributeOf(other)) is { } currentScore && currentScore != score)
+        if (Members.Contains(other) && ReadAttribute(ScoreAttributeOf(other)) is { } currentScore
+            && currentScore != score)
             yield return new(ScoreAttributeOf(other), score);
     }
 
@@ -144,7 +149,8 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
         world.Truth.Prohibitions.Attributes.SendRequest(node, new SetAttribute(name, value, TimeSpan.Zero), answer =>
         {
             if (answer is not AttributeSet result || isKilled()) return;
-            if (result.Outcome == StateOutcome.Done || name.Owner == NameOf(node.Id)) WriteAttributes(changes, isKilled, onDone);
+            if (result.Outcome == StateOutcome.Done || name.Owner == NameOf(node.Id))
+                WriteAttributes(changes, isKilled, onDone);
             else onDone(false);
         });
     }

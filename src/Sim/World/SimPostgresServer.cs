@@ -105,7 +105,8 @@ internal sealed class SimPostgresServer(
 
     public CopyDetails Details => Link.BuildDetails(Math.Max(_streamEndsAtMs, _replayedAtMs)) with
     {
-        History = IsPositionFinal ? Wal?.History : null, HasHistoryWithoutWal = _targetTimeline?.Number > Wal?.Timeline.Number,
+        History = IsPositionFinal ? Wal?.History : null,
+        HasHistoryWithoutWal = _targetTimeline?.Number > Wal?.Timeline.Number,
         StallDuration = TimeSpan.FromMilliseconds(Now - _progressAtMs),
         HasTriedBackup = _hasTriedBackup, HasFetchFailed = _hasFetchFailed, Replacement = Worker.Replacement,
         Work = Worker.Work,
@@ -122,7 +123,8 @@ internal sealed class SimPostgresServer(
     public long LastAcknowledgedWrite => (_rule.IsAlone ? Wal?.End : AwaitedStandbys.Max(each => each.Wal?.End)) ?? 0;
 
     private IEnumerable<SimPostgresServer> AwaitedStandbys =>
-        replication.Servers.Where(each => (each._source ?? each._misledPrimary) == this && _rule.Awaited.Contains(each.Name));
+        replication.Servers
+            .Where(each => (each._source ?? each._misledPrimary) == this && _rule.Awaited.Contains(each.Name));
 
     private bool IsFlushing => IsPrimary && !HasFault(DatabaseFault.CannotFlush);
 
@@ -130,7 +132,8 @@ internal sealed class SimPostgresServer(
 
     private bool IsInRecovery => !IsDown && !IsPrimary;
 
-    private bool AcceptsSessions => IsPrimary || (_report.Server == ServerState.Standby && !HasFault(DatabaseFault.RefusesSessions));
+    private bool AcceptsSessions =>
+        IsPrimary || (_report.Server == ServerState.Standby && !HasFault(DatabaseFault.RefusesSessions));
 
     private bool IsPositionFinal => IsDown || (IsInRecovery && !Link.HasReceiver && _report.Job != CopyJob.Fetch);
 
@@ -146,8 +149,11 @@ internal sealed class SimPostgresServer(
     public LocalCopy BuildReport() => BuildDataReport() with
     {
         Version = version, StartedIn = _startRound, Job = Worker.Job == CopyJob.None ? _report.Job : Worker.Job,
-        CanResume = IsDown && _wasStoppedCleanlyAsPrimary && Wal is not null && !IsIncomplete && replication.HasSettings,
-        Facts = AcceptsSessions && replication.HasSettings ? ServerFacts.None with { LowersLimits = _hasRaisedLimit } : null,
+        CanResume =
+            IsDown && _wasStoppedCleanlyAsPrimary && Wal is not null && !IsIncomplete && replication.HasSettings,
+        Facts = AcceptsSessions && replication.HasSettings
+            ? ServerFacts.None with { LowersLimits = _hasRaisedLimit }
+            : null,
         Level = ProtocolLevel.Newest, Room = IsDiskFull ? DiskRoom.Full : DiskRoom.Enough,
     };
 
@@ -156,7 +162,8 @@ internal sealed class SimPostgresServer(
     {
         var source = procedure.From is { } from ? replication.GetOrAddServer(node, from.Version) : null;
         Stop(isClean: false);
-        Worker.BeginJob(record, procedure, (Wal, _report), RetainedWal, source?.Name == record.Primary ? source?.Wal : null);
+        Worker.BeginJob(
+            record, procedure, (Wal, _report), RetainedWal, source?.Name == record.Primary ? source?.Wal : null);
         Wal = null;
         _report = LocalCopy.Empty with { Data = CopyData.Partial };
         _wasStoppedCleanlyAsPrimary = false;
@@ -343,7 +350,8 @@ internal sealed class SimPostgresServer(
     {
         if (Wal is not { } previousWal || IsIncomplete || IsDown)
             throw new InvariantViolation("a copy is promoted that is down, or lacks data");
-        return BecomePrimary(new SimWal(new SimTimeline(previousWal.Timeline.System, timeline, previousWal), previousWal.End + 1), rule);
+        return BecomePrimary(
+            new SimWal(new SimTimeline(previousWal.Timeline.System, timeline, previousWal), previousWal.End + 1), rule);
     }
 
     public void AppendWrites(long elapsedMs)
@@ -386,7 +394,8 @@ internal sealed class SimPostgresServer(
         _misledPrimary = null;
         // A server cannot follow another database. A copy without data can use any source.
         if (source?.Wal?.Timeline.System != (Wal ?? source?.Wal)?.Timeline.System) source = null;
-        if (Link.IsCheckDue) Link.EndCheck(source?.Wal is { } wal ? new(wal.History, source.RetainsWalFrom(Wal)) : null);
+        if (Link.IsCheckDue)
+            Link.EndCheck(source?.Wal is { } wal ? new(wal.History, source.RetainsWalFrom(Wal)) : null);
         // The server starts a WAL receiver only when replay has run out of WAL.
         var mayReceive = !IsReplaying || previousSource == source;
         if (IsRepairing) CompleteJobIfDue(source);
@@ -410,7 +419,8 @@ internal sealed class SimPostgresServer(
 
     private bool HasFault(DatabaseFault fault) => faults.Contains(fault);
 
-    private bool RetainsWalFrom(SimWal? from) => from?.End >= _oldestWrite && from?.End >= Wal?.End - SlotRetainedWrites;
+    private bool RetainsWalFrom(SimWal? from) =>
+        from?.End >= _oldestWrite && from?.End >= Wal?.End - SlotRetainedWrites;
 
     private void ReloadSettings()
     {
@@ -434,7 +444,8 @@ internal sealed class SimPostgresServer(
 
         if (_targetTimeline?.Parent is { } fork && sourceWal.UpTo(fork.End + 1).Timeline != _targetTimeline) return;
         _targetTimeline = sourceWal.Timeline;
-        if (_targetTimeline.Number > _report.NewestTimeline) _report = _report with { NewestTimeline = _targetTimeline.Number };
+        if (_targetTimeline.Number > _report.NewestTimeline)
+            _report = _report with { NewestTimeline = _targetTimeline.Number };
         if (source.RetainsWalFrom(ownWal)) _source = source;
         else _streamEndsAtMs = 0;
     }
@@ -465,7 +476,8 @@ internal sealed class SimPostgresServer(
     /// </summary>
     private void EndFetch(SimWal? archived)
     {
-        if (Wal is not { } ownWal || archived is not { } history || ownWal.CommonPrefixLength(history) < ownWal.End) return;
+        if (Wal is not { } ownWal || archived is not { } history || ownWal.CommonPrefixLength(history) < ownWal.End)
+            return;
         _hasFetchFailed = random.Below(8) == 7 || HasFault(DatabaseFault.CannotFlush);
         if (_hasFetchFailed) return;
         Wal = history.UpTo(ownWal.End + WritesPerFetch);
@@ -484,5 +496,7 @@ internal sealed class SimPostgresServer(
     }
 
     private SimPostgresServer? FindReachableServer(NodeId other) =>
-        replication.Servers[other.Index] is { AcceptsSessions: true } server && replication.AreConnected(node, other) ? server : null;
+        replication.Servers[other.Index] is { AcceptsSessions: true } server && replication.AreConnected(node, other)
+            ? server
+            : null;
 }

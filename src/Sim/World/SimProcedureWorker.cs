@@ -144,8 +144,10 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
     {
         SimWal? requestedWal;
         if (goal.UndoesRestore && record.Restored is { } lastRestore)
-            requestedWal = replication.Archive.FindLatest(lastRestore.FormerSystem, lastRestore.Procedure.FormerEnd.Timeline, _replacedData);
-        else if (goal.TakesAllWal) requestedWal = replication.Archive.FindLatest(record.System, record.Timeline, _setAsideData.Wal);
+            requestedWal = replication.Archive
+                .FindLatest(lastRestore.FormerSystem, lastRestore.Procedure.FormerEnd.Timeline, _replacedData);
+        else if (goal.TakesAllWal)
+            requestedWal = replication.Archive.FindLatest(record.System, record.Timeline, _setAsideData.Wal);
         else requestedWal = replication.Writes.FindRestoreTarget(goal.Time);
         if (requestedWal is not { } target) return null;
         var reached = replication.Archive.Replay(target, [.. _setAsideWal, .. _replacedWal, .. _fetchedWal]);

@@ -78,7 +78,8 @@ internal sealed class SimQuorumDisk(World world, string path)
 
         NodeSet.Of(node).MakeRoomIn(ref _sectors);
         _sectors[node.Index] = call.Sector;
-        if (QuorumDiskDevice.DecodeSector(call.Sector) is { } sector) world.Witnesses.OnLedgerStored(path, sector.Register.Ledger);
+        if (QuorumDiskDevice.DecodeSector(call.Sector) is { } sector)
+            world.Witnesses.OnLedgerStored(path, sector.Register.Ledger);
     }
 
     private void CompleteCall(QuorumDiskCall call, WitnessExchange exchange)
@@ -90,7 +91,8 @@ internal sealed class SimQuorumDisk(World world, string path)
             StoreSector(node, call);
 
         if (HasFault(WitnessFaultKind.Cut)) exchange.StartTimer();
-        else if (HasFault(WitnessFaultKind.Down) || HasFault(WitnessFaultKind.CrashOnWrite)) ReplyWithIoError(call, exchange);
+        else if (HasFault(WitnessFaultKind.Down) || HasFault(WitnessFaultKind.CrashOnWrite))
+            ReplyWithIoError(call, exchange);
         else if (HasFault(WitnessFaultKind.Slow)) exchange.SendRequest(path, ReplyWithSectors);
         else ReplyWithSectors();
         var nextIndex = _queuedCalls.FindIndex(each => each.Exchange.Node == node && !each.Exchange.IsFinished);

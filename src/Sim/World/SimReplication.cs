@@ -107,7 +107,8 @@ internal sealed class SimReplication : IDatabaseTruth
 
     public SimPostgresServer GetOrAddServer(NodeId node, int version)
     {
-        if (_serversOfAllVersions.Find(each => each.Name.Node == node && each.Version == version) is { } existing) return existing;
+        if (_serversOfAllVersions.Find(each => each.Name.Node == node && each.Version == version) is { } existing)
+            return existing;
         _serversOfAllVersions.Add(new SimPostgresServer(this, node, _random[node.Index], version, _faults[node.Index]));
         return _serversOfAllVersions[^1];
     }
@@ -131,7 +132,8 @@ internal sealed class SimReplication : IDatabaseTruth
     /// Records a restart command, because the operator's command justifies each stop that its procedure needs, however
     /// late.
     /// </summary>
-    public void OnProcedureAdvancing() => _world.Truth.CommandRecorder.Record(OperatorAction.Restart, node: default, _resource);
+    public void OnProcedureAdvancing() =>
+        _world.Truth.CommandRecorder.Record(OperatorAction.Restart, node: default, _resource);
 
     /// <summary>
     /// Reports that two copies have different WAL at the same positions of one timeline, which nothing else would

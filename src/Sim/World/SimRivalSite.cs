@@ -72,8 +72,10 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
     {
         var now = Now;
         var cleanStopAt = Now + TimeSpan.FromSeconds(1);
-        if (_client.GetLeaseStateAt(now) == LeaseState.Held) _resourcesStopAt = _client.Lease.Until + ticket.AcquireAfter;
-        else if (_client.GetLeaseStateAt(now) == LeaseState.Draining && cleanStopAt < _resourcesStopAt) _resourcesStopAt = cleanStopAt;
+        if (_client.GetLeaseStateAt(now) == LeaseState.Held)
+            _resourcesStopAt = _client.Lease.Until + ticket.AcquireAfter;
+        else if (_client.GetLeaseStateAt(now) == LeaseState.Draining && cleanStopAt < _resourcesStopAt)
+            _resourcesStopAt = cleanStopAt;
         var shouldBeActive = now < _resourcesStopAt;
         if (IsActive != shouldBeActive)
         {

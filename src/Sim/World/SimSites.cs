@@ -29,7 +29,8 @@ internal sealed class SimSites : ITicketTruth
                 TicketTerm.None, Holder: "", TicketTerm.None, TimeSpan.Zero, IsQuarantined: false);
             foreach (var arbiter in ticket.Arbiters) world.Witnesses.GetArbiter(arbiter.Host).Preload(record);
             foreach (var site in ticket.Sites.Where(each => each != world.Configuration.Name))
-                _rivals.Add(site == OtherCluster?.Name ? OtherCluster.RivalFor(ticket) : new SimRivalSite(world, site, ticket));
+                _rivals.Add(
+                    site == OtherCluster?.Name ? OtherCluster.RivalFor(ticket) : new SimRivalSite(world, site, ticket));
         }
 
         foreach (var rivalSite in _rivals.OfType<SimRivalSite>()) rivalSite.Advance();
@@ -80,7 +81,8 @@ internal sealed class SimSites : ITicketTruth
     /// <summary>Makes the rival sites perform an act. Returns an action that ends it.</summary>
     public Action Perform(OtherSiteAction act)
     {
-        var rivals = act == OtherSiteAction.AcquireTicket ? [.. _rivals.DistinctBy(each => each.Ticket)] : _rivals.ToList();
+        var rivals =
+            act == OtherSiteAction.AcquireTicket ? [.. _rivals.DistinctBy(each => each.Ticket)] : _rivals.ToList();
         var endActions = rivals.ConvertAll(rival => rival.Perform(act));
         return () => endActions.ForEach(end => end());
     }

@@ -45,7 +45,8 @@ internal sealed class SimWire(World world, string name)
             var isQueueFull = quality.Bandwidth > 0 && !TryEnqueue(size, quality, now);
             var isTooLarge = quality.DropLarger > 0 && size > quality.DropLarger;
             if (isQueueFull || isTooLarge) result = TransmitResult.Lost;
-            else if (result == TransmitResult.Arrives && GetRandom().Happens(quality.Corrupt)) result = TransmitResult.Corrupted;
+            else if (result == TransmitResult.Arrives && GetRandom().Happens(quality.Corrupt))
+                result = TransmitResult.Corrupted;
             remainingBytes -= MaxPayloadBytes;
         }
         while (remainingBytes > 0);

@@ -24,7 +24,8 @@ internal sealed class SimWitnessPort(World world, SimNode node) : IWitnesses
                 break;
             case QuorumDiskCall request:
                 witnesses.GetDisk(request.Device)
-                    .HandleCall(request, CreateExchange(new QuorumDiskReply(call.Id, Identity: 0, Sectors: [], TimeoutReason)));
+                    .HandleCall(
+                        request, CreateExchange(new QuorumDiskReply(call.Id, Identity: 0, Sectors: [], TimeoutReason)));
                 break;
             default:
                 Invariant.That(call is HeuristicsCall);
@@ -33,7 +34,8 @@ internal sealed class SimWitnessPort(World world, SimNode node) : IWitnesses
 
                 // A ping that gets no answer fails only at its timeout.
                 if (fault != "" && witnesses.RandomSource.CoinFlip()) duration = long.MaxValue;
-                CreateExchange(new HeuristicsReply(call.Id, TimeoutReason)).SendReply(duration, new HeuristicsReply(call.Id, fault));
+                CreateExchange(new HeuristicsReply(call.Id, TimeoutReason))
+                    .SendReply(duration, new HeuristicsReply(call.Id, fault));
                 break;
         }
 

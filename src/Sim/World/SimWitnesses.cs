@@ -108,7 +108,8 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
         }
     }
 
-    public bool HasFault(WitnessFaultKind kind, string name, NodeId? node = null) => FindFault(kind, name, node) is not null;
+    public bool HasFault(WitnessFaultKind kind, string name, NodeId? node = null) =>
+        FindFault(kind, name, node) is not null;
 
     public bool FailsHeuristics(NodeId node) =>
         _faults.Exists(fault => fault.Kind == WitnessFaultKind.Heuristics && fault.Affects(fault.Name, node));
@@ -129,7 +130,8 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
         if (ledger.Grants is not [.., var grant] || Grants.Contains(grant)) return;
         if (CopiedGenerations.Contains(ledger.Generation)) return;
         Grants.Add(grant);
-        if (Clones.Exists(clone => grant.Members == NodeSet.Of(clone.Node) && IsOriginalActive(clone.Node, clone.Since)))
+        if (Clones.Exists(
+            clone => grant.Members == NodeSet.Of(clone.Node) && IsOriginalActive(clone.Node, clone.Since)))
             StolenGrants.Add(grant);
         var members = world.Configuration.NamesOf(grant.Members & world.Configuration.AllNodes);
         world.Report(node: null, new Told("witness", $"the witness {name} votes for {members} in view {grant.View}"));
@@ -144,7 +146,8 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     /// Returns whether the original node cannot have requested a vote for itself alone, and has polled the witness ever
     /// since its clone started.
     /// </summary>
-    private bool IsOriginalActive(NodeId node, long clonedAt) => world.Truth.LastFaultAt <= clonedAt && IsReachableFrom(node)
+    private bool IsOriginalActive(NodeId node, long clonedAt) =>
+        world.Truth.LastFaultAt <= clonedAt && IsReachableFrom(node)
         && world.Nodes[node.Index].IsHealthy && world.Truth.Beliefs.IsQuorate(node)
         && world.Truth.Beliefs.ViewOf(node) is { Members.Count: > 1 };
 

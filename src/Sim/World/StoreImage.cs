@@ -38,7 +38,8 @@ internal sealed class StoreImage
     {
         var copy = new StoreImage
         {
-            _snapshot = _snapshot, _currentRecords = new StoredRecords(_currentRecords), _lastCompactedBatch = _lastCompactedBatch, _lastBatch = _lastBatch,
+            _snapshot = _snapshot, _currentRecords = new StoredRecords(_currentRecords),
+            _lastCompactedBatch = _lastCompactedBatch, _lastBatch = _lastBatch,
             _snapshotBytes = _snapshotBytes, _isHeaderBad = _isHeaderBad, JournalBytes = JournalBytes,
         };
         copy._journal.AddRange(_journal);
@@ -105,13 +106,16 @@ internal sealed class StoreImage
         for (; validCount < _journal.Count && _journal[validCount].StoredNumber > Slot.Unwritten; validCount++)
             if (_journal[validCount].StoredNumber != _lastCompactedBatch + validCount + 1)
                 return StoreOpenResult.Refuse(
-                    $"record {_journal[validCount].StoredNumber} follows record {_lastCompactedBatch + validCount}: a part of the store is missing");
+                    $"record {_journal[validCount].StoredNumber} follows record {_lastCompactedBatch + validCount}: a "
+                    + $"part of the store is missing");
         for (var laterPosition = validCount; laterPosition < _journal.Count; laterPosition++)
             if (_journal[laterPosition].StoredNumber > _lastCompactedBatch + validCount)
                 return StoreOpenResult.Refuse(
-                    $"record {_lastCompactedBatch + validCount + 1} is lost, but record {_journal[laterPosition].StoredNumber} is whole");
+                    $"record {_lastCompactedBatch + validCount + 1} is lost, but record "
+                    + $"{_journal[laterPosition].StoredNumber} is whole");
         if (validCount < _journal.Count && _journal[validCount].StoredNumber == Slot.Corrupted)
-            return StoreOpenResult.Refuse($"record {_lastCompactedBatch + validCount + 1} was written whole, but its checksum is wrong");
+            return StoreOpenResult.Refuse(
+                $"record {_lastCompactedBatch + validCount + 1} was written whole, but its checksum is wrong");
         var torn = _journal.Count - validCount;
         for (var i = validCount; i < _journal.Count; i++) JournalBytes -= BatchHeaderLength + _journal[i].Change.Length;
         if (torn > 0)
@@ -129,7 +133,8 @@ internal sealed class StoreImage
     private void Corrupt(int position, long storedNumber)
     {
         if (position < 0) _isHeaderBad = true;
-        else if (_journal[position].StoredNumber != Slot.Unwritten) _journal[position] = _journal[position] with { StoredNumber = storedNumber };
+        else if (_journal[position].StoredNumber != Slot.Unwritten)
+            _journal[position] = _journal[position] with { StoredNumber = storedNumber };
     }
 
     private void Add(in Slot slot)
@@ -151,8 +156,8 @@ internal sealed class StoreImage
 
     /// <param name="Change">The change that was written for this position, whatever the position holds now.</param>
     /// <param name="StoredNumber">
-    /// The batch number that is read at this position, or <see cref="Unwritten"/> (torn or erased), or <see cref="Corrupted"/>
-    /// (written completely, then corrupted).
+    /// The batch number that is read at this position, or <see cref="Unwritten"/> (torn or erased), or
+    /// <see cref="Corrupted"/> (written completely, then corrupted).
     /// </param>
     private readonly record struct Slot(StoreChange Change, long StoredNumber)
     {

@@ -96,7 +96,8 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
         }
 
         node.PowerOff("is reset by its watchdog");
-        world.Simulation.Schedule(TimeSpan.TicksPerMillisecond, new ScheduledEvent(this, BootCode, Number: _timerGeneration));
+        world.Simulation
+            .Schedule(TimeSpan.TicksPerMillisecond, new ScheduledEvent(this, BootCode, Number: _timerGeneration));
     }
 
     private void StartNextCall()
@@ -138,7 +139,8 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
         return _isResetting ? PowerOutcome.Off : PowerOutcome.On;
     }
 
-    private void SendReply(int component, PowerReply reply) => node.Schedule(delay: 0, NodeInput.Reply, component, reply);
+    private void SendReply(int component, PowerReply reply) =>
+        node.Schedule(delay: 0, NodeInput.Reply, component, reply);
 
     /// <summary>Restarts the timer, which makes the previous expiry stale.</summary>
     private void Feed()

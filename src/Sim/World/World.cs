@@ -179,7 +179,8 @@ internal sealed class World : IHostObserver
         return index >= 0 ? index : IndexOf(resource.Id);
     }
 
-    public int IndexOf(string resource) => Configuration.FindResource(ResourceAliases.GetOriginalId(resource, Configuration));
+    public int IndexOf(string resource) =>
+        Configuration.FindResource(ResourceAliases.GetOriginalId(resource, Configuration));
 
     /// <summary>Gives all nodes power at once; their daemons start one soon after the other.</summary>
     public void Start()
@@ -223,7 +224,8 @@ internal sealed class World : IHostObserver
     {
         StepCount++;
         var type = Types.Get(input.Event);
-        if (type.Tag >= 0 && !CoverageCounter.Coverage.TryCountMessage(type.Tag)) throw SimNetwork.CreateUnreadableError(input.Event);
+        if (type.Tag >= 0 && !CoverageCounter.Coverage.TryCountMessage(type.Tag))
+            throw SimNetwork.CreateUnreadableError(input.Event);
         var machine = Nodes[node.Index];
         Trace.AddStep(Simulation.Now, node, component, _roles[component], input.Event, type.Hash, machine.Digest);
         Simulation.Recorder?.RecordStep(node, component, input.Event);
@@ -240,7 +242,8 @@ internal sealed class World : IHostObserver
         // exception is a lost commit: two correct logs can then contradict each other, and the check rightly reports
         // it.
         if (raised is PeerMisbehaved misbehaviour && !Options.HasFaultyPeer
-            && !(misbehaviour is { IsSenderAtFault: false, Message: Groups.SnapshotOffered } && Exemptions.Copies.IsDamaged))
+            && !(misbehaviour is { IsSenderAtFault: false, Message: Groups.SnapshotOffered }
+                && Exemptions.Copies.IsDamaged))
             throw new InvariantViolation(
                 $"{_roles[component]} drops a {misbehaviour.Message.GetType().Name} of a correct peer\n"
                 + $"  with receiver = {node}, sender = {misbehaviour.Node}, message = {misbehaviour.Message}");
@@ -255,11 +258,13 @@ internal sealed class World : IHostObserver
         else if (raised is LifeOver ending)
             Nodes[node.Index].RestartDaemon(ending.Why, (ending as IncarnationRefused)?.Last ?? 0);
         else if (raised is FailureNoticed failure && Nodes[node.Index].Stack is { Context: var context })
-            Truth.OnResourceFailed(IndexOf(context.Configuration.Resources[failure.Resource]), node, failure.LeavesNode);
+            Truth.OnResourceFailed(
+                IndexOf(context.Configuration.Resources[failure.Resource]), node, failure.LeavesNode);
         if (raised is NodeDeparted or LeftCluster)
         {
             var departedNode = (raised as NodeDeparted)?.Node ?? node;
-            Exemptions.Quorums.HasNodeLeftWithDeletedResource |= Truth.Copies.RunsDeletedResource(Nodes[departedNode.Index].Program.File, departedNode);
+            Exemptions.Quorums.HasNodeLeftWithDeletedResource |=
+                Truth.Copies.RunsDeletedResource(Nodes[departedNode.Index].Program.File, departedNode);
         }
         Transitions.OnEvent(node, raised);
         Truth.Prohibitions.OnRaised(node, raised);

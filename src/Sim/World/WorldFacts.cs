@@ -146,7 +146,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public int DiskOf(NodeId node, ulong incarnation) => world.Nodes[node.Index].Disk.ReplacementCountIn(incarnation);
 
     public ulong GetClusterId(NodeId node) =>
-        world.Nodes[node.Index].Stack?.Components.OfType<WitnessClient>().FirstOrDefault()?.StoredState.Cluster?.Id ?? 0;
+        world.Nodes[node.Index].Stack?.Components.OfType<WitnessClient>().FirstOrDefault()?.StoredState.Cluster?.Id
+            ?? 0;
 
     public bool HasEvidenceOfCluster(NodeId node) =>
         world.Nodes[node.Index].Program is { Evidence.Cluster: not 0 } or { File.Properties.IsFounded: true };
@@ -200,7 +201,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public long? DateOn(NodeId node) => world.Nodes[node.Index].Date;
 
     public (bool MayBeOver, bool IsOver) GetExpiryState(int group, long expiresAt) =>
-        (world.Truth.Lifetimes.MayHaveExpired(group, expiresAt), world.Truth.Lifetimes.HasCertainlyExpired(group, expiresAt));
+        (world.Truth.Lifetimes.MayHaveExpired(group, expiresAt),
+            world.Truth.Lifetimes.HasCertainlyExpired(group, expiresAt));
 
     public IReadOnlyList<ClusterConfiguration> Revisions => world.EditedConfigurations;
 
@@ -215,7 +217,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public bool IsFencingPending => world.Nodes.Any(node => node.Stack?.Of<IFencing>().Pending.IsEmpty == false);
 
-    public bool IsFenceDeviceBusy => Enumerable.Range(0, world.FenceDevices.Count).Any(i => world.FenceDevices[i].IsBusy);
+    public bool IsFenceDeviceBusy =>
+        Enumerable.Range(0, world.FenceDevices.Count).Any(i => world.FenceDevices[i].IsBusy);
 
     public NodeSet Detached => world.Truth.Beliefs.Detached;
 
@@ -271,7 +274,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
             || world.Files.Exists(file => file.Properties.MaintenanceMode);
         return mayBeLeftRunning
             ? NodeSet.Empty
-            : ActiveOn(resource).Where(node => FileOn(node).FindResource(ResourceAliases.FindCurrentId(FileOn(node), id)) < 0);
+            : ActiveOn(resource)
+                .Where(node => FileOn(node).FindResource(ResourceAliases.FindCurrentId(FileOn(node), id)) < 0);
     }
 
     public bool IsChanging(int group, NodeId coordinator)
@@ -327,7 +331,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public NodeSet KnownOffOn(NodeId node) => world.Truth.Beliefs.KnownOffOn(node);
 
     public bool NeedsOperatorToChooseHistory => world.Nodes.Any(
-        node => !DivergenceAdviceReader.FindStoresToDrop(world, node).IsEmpty || DivergenceAdviceReader.SuggestsForcePromote(node));
+        node => !DivergenceAdviceReader.FindStoresToDrop(world, node).IsEmpty
+            || DivergenceAdviceReader.SuggestsForcePromote(node));
 
     public IWitnessTruth Witness => world.Witnesses;
 
@@ -336,7 +341,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public HealthLevel? HealthOn(NodeId node) =>
         world.Nodes[node.Index] is { HasManager: true, Stack: { } stack } machine
         && stack.Of<IManager>().IsCoordinator
-            ? StatusBuilder.EvaluateHealth(new HostFacts(stack, machine.Date, MachineFacts.Simulated), machine.Now).Level
+            ? StatusBuilder.EvaluateHealth(
+                new HostFacts(stack, machine.Date, MachineFacts.Simulated), machine.Now).Level
             : null;
 
     public TimingOptions GetTiming(NodeId node) => world.Nodes[node.Index].Program.File.Timing;
@@ -387,11 +393,14 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public long? WellSince(NodeId node)
     {
         var machine = world.Truth.Machines[node.Index];
-        return machine.HasGoodLinks && SoundSince(node) is { } healthySince ? Math.Max(healthySince, machine.LinksFaultyAt) : null;
+        return machine.HasGoodLinks && SoundSince(node) is { } healthySince
+            ? Math.Max(healthySince, machine.LinksFaultyAt)
+            : null;
     }
 
     public long? FaultlessSince(NodeId node) =>
-        SoundSince(node) is { } healthySince && world.Truth.Machines[node.Index].LinksHealthySince is { } linksHealthySince
+        SoundSince(node) is { } healthySince
+            && world.Truth.Machines[node.Index].LinksHealthySince is { } linksHealthySince
             ? Math.Max(healthySince, linksHealthySince)
             : null;
 

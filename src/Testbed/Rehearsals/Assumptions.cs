@@ -41,7 +41,8 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
             configuration.Groups.Where(each => !each.IsLookedAfter || configuration.Properties.MaintenanceMode);
         if (Rehearsal.FormatList(unmanaged.Select(ClientService.GetServiceId)) is [_, ..] ids)
             yield return $"{ids}: rehearsed as managed. While unmanaged or in maintenance, nothing is recovered.";
-        var stopped = configuration.Groups.Select(ClientService.GetServiceId).Except(cluster.Services.Select(each => each.Id));
+        var stopped =
+            configuration.Groups.Select(ClientService.GetServiceId).Except(cluster.Services.Select(each => each.Id));
         if (Rehearsal.FormatList(stopped) is [_, ..] disabled) yield return $"{disabled}: disabled, and not rehearsed.";
         foreach (var group in configuration.Groups.Where(each => each is { Started: true, StartedMembers: > 0 }))
             if (group.Members.Skip(group.StartedMembers).Select(each => each.Id).ToList() is [var first, ..] idle)

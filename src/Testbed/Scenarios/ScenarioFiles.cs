@@ -35,8 +35,9 @@ internal static class ScenarioFiles
         var invalidCount = 0;
         var results = Find(names).Select(path => (Path: Path.GetFullPath(path), Result: Read(path))).ToList();
         // A cluster file may be in the same folder as the scenarios that refer to it. Skip it: it is not a scenario.
-        var clusterFiles = results.Select(each => each.Result.Value?.ExternalClusterSource?.ClusterFile).OfType<string>()
-            .Select(Path.GetFullPath).ToHashSet();
+        var clusterFiles =
+            results.Select(each => each.Result.Value?.ExternalClusterSource?.ClusterFile).OfType<string>()
+                .Select(Path.GetFullPath).ToHashSet();
         foreach (var (_, result) in results.Where(each => !clusterFiles.Contains(each.Path)))
         {
             InputFiles.PrintDiagnostics(result.Diagnostics, terminal);

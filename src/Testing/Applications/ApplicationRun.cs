@@ -16,7 +16,8 @@ internal sealed class ApplicationRun
     private readonly StoreServer _store;
     private readonly Random _seeds;
 
-    public ApplicationRun(ISimulatedApplication application, SerialPool pool, World world, ActionScheduler script, ulong seed)
+    public ApplicationRun(
+        ISimulatedApplication application, SerialPool pool, World world, ActionScheduler script, ulong seed)
     {
         _application = application;
         _processes = new ApplicationProcess?[world.Nodes.Length];

@@ -18,7 +18,8 @@ internal sealed record StoreRequest(
 }
 
 /// <summary>Simulates the external store of one run, including the delay and loss of requests and replies.</summary>
-internal sealed class StoreServer(World world, ActionScheduler script, StoreOptions options, Random random, Action onWritten)
+internal sealed class StoreServer(
+    World world, ActionScheduler script, StoreOptions options, Random random, Action onWritten)
 {
     private ulong _greatestToken;
 

@@ -52,7 +52,8 @@ internal static class InviteCommand
                     var applier = new ConfigurationApplier(cluster, terminal, new());
                     var key = ParseAndCheck(fileBytes, added.Name, current, applier).KeyFile;
                     var goal = new ProcedureGoal(
-                        ProcedureKind.AddNode, NodeContact.FromConfiguration(new NodeId((byte)edit.Number), added), added.Zone, key);
+                        ProcedureKind.AddNode, NodeContact.FromConfiguration(new NodeId((byte)edit.Number), added),
+                        added.Zone, key);
 
                     // Do a dry run first, so that the key is not handed out for a change that would be refused.
                     await new ProcedureClient(cluster, goal, isForced).RunAsync(isDryRun: true);

@@ -10,7 +10,8 @@ namespace Ocf.Changes;
 /// <summary>
 /// Returns the settings that differ between two configurations and that a node can apply only by restarting.
 /// </summary>
-internal delegate IReadOnlyList<string> RestartSettingsFinder(ClusterConfiguration current, ClusterConfiguration next, int level);
+internal delegate IReadOnlyList<string> RestartSettingsFinder(
+    ClusterConfiguration current, ClusterConfiguration next, int level);
 
 /// <summary>
 /// This node's knowledge of the cluster (view, quorum, fencing state and generation), shared by the classes that handle
@@ -64,7 +65,8 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
     public int Level => View?.Level ?? ProtocolLevel.Oldest;
 
     /// <summary>The members and attached remote nodes. Empty on a remote node that is not attached.</summary>
-    public NodeSet PresentNodes => View is { } view && (IsQuorate || !IsRemote) ? view.Nodes | view.Remotes : NodeSet.Empty;
+    public NodeSet PresentNodes =>
+        View is { } view && (IsQuorate || !IsRemote) ? view.Nodes | view.Remotes : NodeSet.Empty;
 
     /// <inheritdoc cref="AbsentNodeTracker.IsReported"/>
     public bool IsFencingStateKnown => _standings.IsReported || !_hasFencingReported;
@@ -102,7 +104,8 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
         if (decided.View.Id != View?.Id) Quorum = ViewQuorum.ForView(decided.View, Configuration);
         (View, IsQuorate) = decided;
         _standings.OnView(View);
-        AbsentSinceOff = IsQuorate ? ((AbsentSinceOff | KnownOff) & Configuration.AllNodes) - PresentNodes : NodeSet.Empty;
+        AbsentSinceOff =
+            IsQuorate ? ((AbsentSinceOff | KnownOff) & Configuration.AllNodes) - PresentNodes : NodeSet.Empty;
     }
 
     public void Apply(ElectorateEstablished established) => Quorum = Quorum?.WithEstablished(established.Electorate);
@@ -150,7 +153,8 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
     {
         var staying = (PresentNodes & Configuration.MemberNodes) - node;
         if (staying.IsEmpty) return false;
-        return new QuorumForecast(Quorum, MembersReachingWitness: null).WouldHaveQuorumAfterLeave(Configuration, staying);
+        return new QuorumForecast(Quorum, MembersReachingWitness: null)
+            .WouldHaveQuorumAfterLeave(Configuration, staying);
     }
 
     /// <summary>Returns a new id for a call or a timer.</summary>

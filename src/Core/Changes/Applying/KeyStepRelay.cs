@@ -37,7 +37,8 @@ internal sealed class KeyStepRelay(ChangeContext context, RevisionFollower follo
             case KeyReply reply when _runningSteps.Remove(reply.Id, out var call):
                 effects.Send(call.From, new KeyStepDone(call.Wanted.Incarnation, call.Wanted.Id, reply.Result));
                 break;
-            case KeyStepDone done when done.Incarnation == _incarnation && _pendingCallbacks.Remove(done.Id, out var onResult):
+            case KeyStepDone done
+                when done.Incarnation == _incarnation && _pendingCallbacks.Remove(done.Id, out var onResult):
                 onResult(done.Result, effects);
                 break;
             case ChangeTimer timer when _pendingCallbacks.Remove(timer.Id, out var onResult):
@@ -80,8 +81,10 @@ internal sealed class KeyStepRelay(ChangeContext context, RevisionFollower follo
         if (context.Level < FeatureLevel.KeyRotation)
             return new(
                 $"a rotation needs protocol level {FeatureLevel.KeyRotation}; first upgrade all nodes", Arbiters: []);
-        if (node is not { } target || !context.PresentNodes.Contains(target)) return CreateTransientFailure("it is away");
-        if (_pendingCallbacks.Count == MaxPendingSteps) return CreateTransientFailure($"{MaxPendingSteps} steps wait at this node");
+        if (node is not { } target || !context.PresentNodes.Contains(target))
+            return CreateTransientFailure("it is away");
+        if (_pendingCallbacks.Count == MaxPendingSteps)
+            return CreateTransientFailure($"{MaxPendingSteps} steps wait at this node");
         return null;
     }
 
@@ -94,7 +97,8 @@ internal sealed class KeyStepRelay(ChangeContext context, RevisionFollower follo
         if (requiredRevision > context.Revision)
         {
             var reason = follower.LagReason ?? $"it does not run change {requiredRevision} yet";
-            effects.Send(from, new KeyStepDone(peerRequest.Incarnation, peerRequest.Id, CreateTransientFailure(reason)));
+            effects.Send(
+                from, new KeyStepDone(peerRequest.Incarnation, peerRequest.Id, CreateTransientFailure(reason)));
             return;
         }
 

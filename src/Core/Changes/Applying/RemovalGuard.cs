@@ -125,7 +125,8 @@ internal sealed class RemovalGuard(ChangeContext context)
     {
         var isStuck = isAwaitingRemoval && UsesProofs && context is { IsQuorate: false, IsRemote: false };
         if (!isStuck && _reportedLost.IsEmpty) return;
-        var lost = isStuck ? (_proofsRequestedFor - context.PresentNodes).Where(node => MayFenceWithoutQuorum(now, node)) : NodeSet.Empty;
+        var lost = isStuck ? (_proofsRequestedFor - context.PresentNodes)
+            .Where(node => MayFenceWithoutQuorum(now, node)) : NodeSet.Empty;
         if (lost != _reportedLost) effects.Raise(new RemovedNodesLost(lost));
         _reportedLost = lost;
     }
@@ -138,7 +139,8 @@ internal sealed class RemovalGuard(ChangeContext context)
     {
         var nodes = context.Configuration.AllNodes;
         _proofsRequestedFor = nodes - next.AllNodes;
-        if (UsesProofs) effects.Send((nodes & next.MemberNodes) - context.Self, new RemovalProofWanted(_proofsRequestedFor));
+        if (UsesProofs)
+            effects.Send((nodes & next.MemberNodes) - context.Self, new RemovalProofWanted(_proofsRequestedFor));
     }
 
     /// <summary>
@@ -147,7 +149,8 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// </summary>
     public void RequestProofs(NodeId unknownNode, Effects effects)
     {
-        if (UsesProofs && !_proofsRequestedFor.IsEmpty) effects.Send(unknownNode, new RemovalProofWanted(_proofsRequestedFor));
+        if (UsesProofs && !_proofsRequestedFor.IsEmpty)
+            effects.Send(unknownNode, new RemovalProofWanted(_proofsRequestedFor));
     }
 
     /// <summary>
@@ -157,7 +160,8 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// </summary>
     public void NotifyRemovedNodes(ulong revision, Effects effects)
     {
-        if (context is { IsQuorate: false, Level: >= FeatureLevel.RemovalProofs } && _proofsRequestedFor.Overlaps(context.PresentNodes))
+        if (context is { IsQuorate: false, Level: >= FeatureLevel.RemovalProofs }
+            && _proofsRequestedFor.Overlaps(context.PresentNodes))
             effects.Send(_proofsRequestedFor & context.PresentNodes, new NodeRemoved(revision));
     }
 
@@ -194,7 +198,8 @@ internal sealed class RemovalGuard(ChangeContext context)
 
     private void OnStarted(Started started)
     {
-        foreach (var (node, incarnation) in started.Records.OfType<RemovalRecord>()) RecordEndedIncarnation(node, incarnation);
+        foreach (var (node, incarnation) in started.Records.OfType<RemovalRecord>())
+            RecordEndedIncarnation(node, incarnation);
     }
 
     private void OnProofRequest(NodeId from, RemovalProofWanted request, Effects effects)
@@ -251,7 +256,8 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// Whether a majority has formed a view without the nodes, so that no later incarnation of them can have quorum.
     /// </summary>
     private bool IsRemovalSettled(NodeSet nodes) =>
-        _lastSettledChange is var (settledRevision, remainingNodes) && settledRevision > context.Revision && !remainingNodes.Overlaps(nodes);
+        _lastSettledChange is var (settledRevision, remainingNodes) && settledRevision > context.Revision
+            && !remainingNodes.Overlaps(nodes);
 
     private void SetDismissedNodes(NodeSet nodes, Effects effects)
     {

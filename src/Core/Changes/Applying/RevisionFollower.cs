@@ -82,7 +82,9 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     /// this node.
     /// </summary>
     public string? FailureReason =>
-        _phase != Phase.AwaitingRemoval && _pending is [.., { ExcludesThisNode: false } last] ? last.FailureCause : null;
+        _phase != Phase.AwaitingRemoval && _pending is [.., { ExcludesThisNode: false } last]
+            ? last.FailureCause
+            : null;
 
     /// <summary>
     /// The id of the pending call that reads keys or writes the file, and so may hang; zero if there is none.
@@ -227,9 +229,11 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     {
         if (context.IsRemote) _canApplyLive &= context.GetSettingsRequiringRestart(file.Cluster).Count == 0;
         // If no other setting demands a restart, only a changed key can.
-        var settings = _canApplyLive ? "key-file" : string.Join(", ", context.GetSettingsRequiringRestart(file.Cluster));
+        var settings =
+            _canApplyLive ? "key-file" : string.Join(", ", context.GetSettingsRequiringRestart(file.Cluster));
         _canApplyLive &= keepsKey;
-        var action = _canApplyLive ? "applies it and goes on" : $"starts again with it, for {settings}; resources go on";
+        var action =
+            _canApplyLive ? "applies it and goes on" : $"starts again with it, for {settings}; resources go on";
         effects.Raise(new RevisionProgress($"{current}, by {file.By}: this node {action}"));
         if (TryStartInstall(current, file, effects)) return;
         AwaitRemoval(file, effects);
@@ -251,7 +255,8 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         Invariant.That(RunningFile is not null);
         if (!removalGuard.TryDismiss(file.Cluster, effects)) return false;
         // The view may have changed during the wait.
-        if (_phase == Phase.AwaitingRemoval) _canApplyLive &= context.GetSettingsRequiringRestart(file.Cluster).Count == 0;
+        if (_phase == Phase.AwaitingRemoval)
+            _canApplyLive &= context.GetSettingsRequiringRestart(file.Cluster).Count == 0;
         if (_canApplyLive && RunningFile.KeyFiles.All(file.KeyFiles.Contains))
         {
             Install(current, file, effects);
@@ -278,7 +283,8 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         // (a-change-needs-no-space-for-the-cluster-file).
         var mayWriteLater = _canApplyLive && RunningFile?.KeyFiles.SequenceEqual(file.KeyFiles) == true
             && GetIrreversibleSettings(context.Configuration).SequenceEqual(GetIrreversibleSettings(next));
-        effects.Ask(new InstallRevision(EnterPhase(Phase.Installing), file, next, _canApplyLive) { MayWriteLater = mayWriteLater });
+        effects.Ask(new InstallRevision(
+            EnterPhase(Phase.Installing), file, next, _canApplyLive) { MayWriteLater = mayWriteLater });
     }
 
     private void MarkFailed(Pending failed, string reason, Effects effects)

@@ -15,8 +15,8 @@ namespace Ocf.Changes;
 /// <remarks>
 /// This folder takes a cluster file from a request to a committed revision. <c>ChangeQueue</c> runs one
 /// <c>ChangeAttempt</c> at a time. <c>ChangeRules</c>, <c>RenameRules</c> and <c>TicketChangeRules</c> object to unsafe
-/// changes. <c>MemberPreflightCheck</c> asks the members whether they can run the file, and <c>PreflightCheckResponder</c> answers on each
-/// of them.
+/// changes. <c>MemberPreflightCheck</c> asks the members whether they can run the file, and
+/// <c>PreflightCheckResponder</c> answers on each of them.
 /// </remarks>
 internal sealed class ChangeAttempt(
     ChangeContext context, RevisionFollower follower, NodeStageTracker stages, ChangeConfiguration request)
@@ -146,11 +146,14 @@ internal sealed class ChangeAttempt(
     {
         if (Answer is not null || IsInvalidated || MayHaveCommitted) return;
         var hasViewChanged = _canCommit && context.View?.Id != _view;
-        var hasConfigurationChanged = _baseConfiguration is not null && !ReferenceEquals(_baseConfiguration, context.Configuration);
+        var hasConfigurationChanged =
+            _baseConfiguration is not null && !ReferenceEquals(_baseConfiguration, context.Configuration);
         IsInvalidated = hasViewChanged || hasConfigurationChanged;
-        if (IsInvalidated || _awaitedCallId is not null || _writer is not null || !follower.IsIdleOrAwaitingRemoval) return;
+        if (IsInvalidated || _awaitedCallId is not null || _writer is not null || !follower.IsIdleOrAwaitingRemoval)
+            return;
         if (_isReadingAttributes || _learnerTrial is { IsFinished: false }) return;
-        if (_file is not { } file || follower.RunningFile is not { } running || _memberTrial is { IsFinished: false }) return;
+        if (_file is not { } file || follower.RunningFile is not { } running || _memberTrial is { IsFinished: false })
+            return;
         if (MustWaitForModeCopy(running, file, effects)) return;
         if (_history is not { } history)
         {
@@ -165,11 +168,13 @@ internal sealed class ChangeAttempt(
             _unappliedRevisions.Add((nextRevision, null));
             StartCall(new ParseRevision(context.NextId(), history.Read(nextRevision)), effects);
         }
-        else if (_canCommit && GetNewestValidRevision(running) is var (number, newest) && newest?.Content == file.Content)
+        else if (_canCommit && GetNewestValidRevision(running) is var (number, newest)
+            && newest?.Content == file.Content)
         {
             Decide(ChangeOutcome.Unchanged, number);
         }
-        else if (CheckExpectedRevision() && !MustWaitForVotes(file) && !MustWaitForPruning(file) && TryPassChecks(running, file, effects))
+        else if (CheckExpectedRevision() && !MustWaitForVotes(file) && !MustWaitForPruning(file)
+            && TryPassChecks(running, file, effects))
         {
             Commit(running, file, history, effects);
         }
@@ -268,7 +273,8 @@ internal sealed class ChangeAttempt(
     /// Whether a change of votes must wait until the view uses the running configuration's votes. The safety rules
     /// compare only the old and new votes, and would miss a view that still uses a third set.
     /// </summary>
-    private bool MustWaitForVotes(ParsedFile file) => _canCommit && VoteChange.IsBetween(context.Configuration, file.Cluster)
+    private bool MustWaitForVotes(ParsedFile file) =>
+        _canCommit && VoteChange.IsBetween(context.Configuration, file.Cluster)
         && context.View?.Votes != VoteChange.HashOf(context.Configuration)
         // A single node keeps its votes until an added node joins, and must be able to revert that change.
         && (file.Cluster.MemberNodes.Count > 1 || context.View?.Votes != VoteChange.HashOf(file.Cluster));
@@ -278,7 +284,8 @@ internal sealed class ChangeAttempt(
     /// revision made obsolete once all members run it. An earlier change would pass them on to a new resource or node
     /// of the same name (a-resource-that-is-created-again-is-not-disabled).
     /// </summary>
-    private bool MustWaitForPruning(ParsedFile file) => _canCommit && !request.IsDryRun && context.Decisions is { } logged
+    private bool MustWaitForPruning(ParsedFile file) =>
+        _canCommit && !request.IsDryRun && context.Decisions is { } logged
         && DecisionLog.ReadState(logged)?.WouldReviveDecision(context.Configuration, file.Cluster) == true;
 
     /// <summary>
@@ -288,7 +295,8 @@ internal sealed class ChangeAttempt(
     private ChangeInspected? TryInspect(ParsedFile running, ParsedFile file, Effects effects)
     {
         if (_inspection is not null) return _inspection;
-        var resources = request.SkipsAgents ? [] : ChangeRules.FindRedefinedResources(context.Configuration, file.Cluster);
+        var resources =
+            request.SkipsAgents ? [] : ChangeRules.FindRedefinedResources(context.Configuration, file.Cluster);
         var key = ChangeRules.FindRemainingKeyIndex(running, file);
         if (resources.Count == 0 && key is null) return new ChangeInspected(Id: 0, ParameterErrors: [], NodeSet.Empty);
         StartCall(new InspectChange(context.NextId(), resources, key), effects);
@@ -305,10 +313,13 @@ internal sealed class ChangeAttempt(
         _settingsRequiringRestart = context.GetSettingsRequiringRestart(file.Cluster);
         _objections =
         [
-            .. rules.FindObjections(), .. rules.CheckSize(file.Text), .. rules.CheckKeys(running, file, inspected.WithoutKey),
-            .. _unappliedRevisions.SelectMany(each => rules.CheckAgainstUnappliedRevision(each.Number, each.File?.Cluster)),
+            .. rules.FindObjections(), .. rules.CheckSize(file.Text),
+            .. rules.CheckKeys(running, file, inspected.WithoutKey),
+            .. _unappliedRevisions.SelectMany(
+                each => rules.CheckAgainstUnappliedRevision(each.Number, each.File?.Cluster)),
             .. inspected.ParameterErrors.Select(error => new Objection(error, CanBeForced: true)),
-            .. _memberTrial?.Objections ?? [], .. _renameRules?.FindObjections() ?? [], .. _learnerTrial?.FindObjections(!request.IsProcedureStep) ?? [],
+            .. _memberTrial?.Objections ?? [], .. _renameRules?.FindObjections() ?? [],
+            .. _learnerTrial?.FindObjections(!request.IsProcedureStep) ?? [],
             .. context.Level >= FeatureLevel.Tombstones ? Tombstones.FindObjections(stages, file.Cluster) : [],
         ];
         var (number, newest) = GetNewestValidRevision(running);
@@ -321,7 +332,8 @@ internal sealed class ChangeAttempt(
         // The operator may be forcing another objection, and must not override the loss of quorum unknowingly.
         if (request.IsProcedureStep || _objections.Count(each => each.CanBeForced) > 1)
             _objections =
-                _objections.ConvertAll(each => each == rules.QuorumLossObjection ? each with { CanBeForced = false } : each);
+                _objections.ConvertAll(
+                    each => each == rules.QuorumLossObjection ? each with { CanBeForced = false } : each);
     }
 
     /// <summary>Decides the request if it must be refused or is a dry run. Otherwise it may be committed.</summary>
@@ -342,10 +354,12 @@ internal sealed class ChangeAttempt(
         var isFirst = !history.Numbers.Any() && running.Text.Length <= RevisionEntries.GetMaxTextLength(context.Level);
         var revision = isFirst
             ? new AgreedText(Number: 0, running.Text)
-            : new AgreedText(Math.Max(context.Revision, history.GetHighestPossibleNumber(_historyStateRevision)) + 1, file.Text);
+            : new AgreedText(
+                Math.Max(context.Revision, history.GetHighestPossibleNumber(_historyStateRevision)) + 1, file.Text);
         var preparations = isFirst
             ? null
-            : _renameRules?.GetPreparatoryCommands(revision.Number).Concat(stages.GetPreparatoryCommands(file.Cluster, revision.Number));
+            : _renameRules?.GetPreparatoryCommands(revision.Number)
+                .Concat(stages.GetPreparatoryCommands(file.Cluster, revision.Number));
         _writer = new RevisionWriter(revision, history, request.Author, preparations);
         WriteNextCommand(_writer, effects);
     }

@@ -33,7 +33,8 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
         if (context.IsRemote)
             return CreateFailure(context, ChangeOutcome.Refused, "a remote node only runs resources: ask on a member");
         if (queuedCount >= MaxQueuedRequests)
-            return CreateFailure(context, ChangeOutcome.Unavailable, $"{MaxQueuedRequests} changes wait at this node; try again");
+            return CreateFailure(
+                context, ChangeOutcome.Unavailable, $"{MaxQueuedRequests} changes wait at this node; try again");
         if (timeout <= TimeSpan.Zero || timeout > ChangeState.MaxPatience)
             return CreateFailure(context, ChangeOutcome.Invalid, "the timeout must be above zero, and at most an hour");
         return null;
@@ -122,7 +123,8 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
         var attempt = index == 0 ? _attempt : null;
         var isUnknown = attempt is not null && (_isInDoubt || attempt.MayHaveCommitted);
         var reason = $"timed out: {attempt?.WaitReason ?? "earlier changes are under way"}";
-        CompleteChange(index, CreateFailure(context, isUnknown ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable, reason), effects);
+        CompleteChange(index,
+            CreateFailure(context, isUnknown ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable, reason), effects);
     }
 
     /// <summary>
@@ -150,7 +152,8 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
     }
 
     /// <summary>A queued request, with the id of its timeout timer and the view in which it arrived.</summary>
-    private sealed record Waiting(long TimerId, ViewId? View, ChangeConfiguration Request, Action<ChangeDecided>? OnDecided)
+    private sealed record Waiting(
+        long TimerId, ViewId? View, ChangeConfiguration Request, Action<ChangeDecided>? OnDecided)
     {
         public void SendAnswer(ChangeDecided answer, Effects effects)
         {

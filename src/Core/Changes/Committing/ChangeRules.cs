@@ -65,13 +65,16 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// <summary>
     /// The objection to removing a node that is still a member. It is the only one that the node's leaving resolves.
     /// </summary>
-    public static Objection CreateStillMemberObjection(string node) => new($"'{node}' is a member; first run: ocf node leave {node}");
+    public static Objection CreateStillMemberObjection(string node) =>
+        new($"'{node}' is a member; first run: ocf node leave {node}");
 
     /// <summary>Returns the objections that follow from the two configurations and the state of the cluster.</summary>
     public IReadOnlyList<Objection> FindObjections() => _current.Name != next.Name
         ? [new Objection($"the file is that of the cluster '{next.Name}', not '{_current.Name}'")]
-        : [.. CheckNodeIdentities(), .. CheckRemovedNodes(), .. CheckQuorum(), .. CheckNodeLossTolerance(), .. CheckFencing(),
-            .. CheckWatchdogs(), .. CheckElectorate(), .. CheckGroupsOnOlderReleases(), .. CheckAlerts(), .. CheckFencingArming(),
+        : [.. CheckNodeIdentities(), .. CheckRemovedNodes(), .. CheckQuorum(), .. CheckNodeLossTolerance(),
+            .. CheckFencing(),
+            .. CheckWatchdogs(), .. CheckElectorate(), .. CheckGroupsOnOlderReleases(), .. CheckAlerts(),
+            .. CheckFencingArming(),
             .. CheckConstraints(), .. CheckDlm(), .. TicketChangeRules.FindObjections(_current, next, context.Level)];
 
     /// <summary>
@@ -93,7 +96,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// <param name="currentResourceCount">
     /// The current number of resources. A cluster that is above the limit may keep that many.
     /// </param>
-    public static IEnumerable<Objection> CheckSize(ClusterConfiguration file, string packed, int level, int currentResourceCount)
+    public static IEnumerable<Objection> CheckSize(
+        ClusterConfiguration file, string packed, int level, int currentResourceCount)
     {
         if (file.Resources.Count > Math.Max(ChangeConfiguration.MaxResources, currentResourceCount))
             yield return new Objection(
@@ -106,7 +110,9 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     }
 
     /// <summary>Checks a change of keys. Any two nodes must have a key in common at every moment.</summary>
-    /// <param name="nodesWithoutKey">The nodes that have not proved that they hold the <see cref="FindRemainingKeyIndex"/>.</param>
+    /// <param name="nodesWithoutKey">
+    /// The nodes that have not proved that they hold the <see cref="FindRemainingKeyIndex"/>.
+    /// </param>
     public IEnumerable<Objection> CheckKeys(ParsedFile running, ParsedFile file, NodeSet nodesWithoutKey)
     {
         if (running.KeyFiles is [var old, ..] && !running.KeyFiles.Any(file.KeyFiles.Contains))
@@ -123,7 +129,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                 $"'{_current.NameOf(node)}' does not have the key in {key}, and would be fenced; copy the key there, "
                 + "and start that node again")
             : FindOldKeyObjection(_current, node) ?? new Objection(
-                $"'{_current.NameOf(node)}' is away and may not have the key in {key}; it could come back only with that "
+                $"'{_current.NameOf(node)}' is away and may not have the key in {key}; it could come back "
+                + $"only with that "
                 + "key and this file copied to it",
                 CanBeForced: true));
     }
@@ -138,8 +145,10 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     private IEnumerable<Objection> CheckGroupsOnOlderReleases() =>
         from @group in context.Level < FeatureLevel.Definitions ? _current.Groups : []
         let nextGroup = next.FindGroup(@group.Id) is >= 0 and var index ? next.Groups[index] : null
-        where nextGroup is null || (next.UnprobedBy(nextGroup) - _current.UnprobedBy(@group)).Overlaps(_current.AllNodes)
-            || @group.Members.Any(each => !nextGroup.Has(each.Id) || FindMatchingResource(each, next)?.HasSameDefinition(each) != true)
+        where nextGroup is null
+            || (next.UnprobedBy(nextGroup) - _current.UnprobedBy(@group)).Overlaps(_current.AllNodes)
+            || @group.Members.Any(
+                each => !nextGroup.Has(each.Id) || FindMatchingResource(each, next)?.HasSameDefinition(each) != true)
         select new Objection(
             $"a node of an earlier release would not stop '{@group.Id}' for this change; finish the upgrade, or force "
             + $"the change after: ocf resource disable {@group.Id}", CanBeForced: true);
@@ -163,13 +172,16 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             if (_current.FindNode(name) is { } existing && existing != node)
                 yield return new Objection(
                     $"'{name}' would get another number; write 'number: {existing.Index}' into its settings");
-            else if (_current.FindNode(name) == node && _current.RemoteNodes.Contains(node) != next.RemoteNodes.Contains(node))
+            else if (_current.FindNode(name) == node
+                && _current.RemoteNodes.Contains(node) != next.RemoteNodes.Contains(node))
                 yield return new Objection($"'remote' of '{name}' cannot change; remove the node, and add it anew");
             else if (_current.FindNode(name) == node && _current.NameOf(node) != name)
-                yield return new Objection($"the name of a node cannot change its case; write '{_current.NameOf(node)}'");
+                yield return new Objection(
+                    $"the name of a node cannot change its case; write '{_current.NameOf(node)}'");
             else if (_current.AllNodes.Contains(node) && _current.NameOf(node) != name)
                 yield return new Objection(
-                    $"'{name}' would get the number {node.Index} of '{_current.NameOf(node)}'; give it its own 'number'");
+                    $"'{name}' would get the number {node.Index} of '{_current.NameOf(node)}'; give it its "
+                    + $"own 'number'");
         }
     }
 
@@ -210,7 +222,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                 && !context.PresentNodes.Contains(_current.MemberNodes))
                 yield return new Objection("with 'two-node' a node is removed only while both members are there");
         }
-        else if (context.IsQuorate && QuorumForecast.IsLostByChange(_current, next, context.Quorum, context.PresentNodes))
+        else if (context.IsQuorate
+            && QuorumForecast.IsLostByChange(_current, next, context.Quorum, context.PresentNodes))
         {
             yield return QuorumLossObjection;
         }
@@ -250,7 +263,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         }
 
         foreach (var node in next.AllNodes)
-            if (!HasFencingDevice(next, node) && (!_current.AllNodes.Contains(node) || HasFencingDevice(_current, node)))
+            if (!HasFencingDevice(next, node)
+                && (!_current.AllNodes.Contains(node) || HasFencingDevice(_current, node)))
                 yield return new Objection(
                     $"no device could fence '{next.NameOf(node)}', so nothing that it runs could be recovered",
                     CanBeForced: true);
@@ -299,7 +313,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             var nextWatchdog = ArmedBoot.Create(boot: "", next.FindWatchdog(node));
             if (currentWatchdog == nextWatchdog) continue;
             var hasEverRun = context.View?.LastLifeOf(node) > 0;
-            if (hasEverRun && CheckWatchdog(node, currentWatchdog, nextWatchdog) is { } objection) yield return objection;
+            if (hasEverRun && CheckWatchdog(node, currentWatchdog, nextWatchdog) is { } objection)
+                yield return objection;
         }
     }
 
@@ -314,7 +329,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         // Terms are the settings of the watchdog. They are default if the node has none.
         if (context.Level >= FeatureLevel.ArmedWatchdogs)
         {
-            var mayAbsentPeerRelyOnIt = isPresent && currentWatchdog.Terms != default && PairRules.MayStartAlone(_current)
+            var mayAbsentPeerRelyOnIt =
+                isPresent && currentWatchdog.Terms != default && PairRules.MayStartAlone(_current)
                 && !context.PresentNodes.Contains(_current.MemberNodes);
             return mayAbsentPeerRelyOnIt
                 ? new Objection($"'{name}' would be reset, because its peer may rely on its present watchdog; "
@@ -327,7 +343,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                 + "while it runs; finish the upgrade", CanBeForced: true);
         // An absent node still runs its old watchdog. That is safe if the file has none, or one of the same kind that
         // is no faster.
-        var isCovered = nextWatchdog.Terms == default || (currentWatchdog.Terms != default && currentWatchdog.Terms.HasPill == nextWatchdog.Terms.HasPill
+        var isCovered = nextWatchdog.Terms == default
+            || (currentWatchdog.Terms != default && currentWatchdog.Terms.HasPill == nextWatchdog.Terms.HasPill
             && currentWatchdog.Terms.Timeout <= nextWatchdog.Terms.Timeout);
         return isCovered
             ? null

@@ -36,11 +36,16 @@ internal static class DeviceCorrection
     {
         var next = file.Fencing.FirstOrDefault(each => each.Id == current.Id);
         if (next is null || next.IsWatchdog || current.IsWatchdog) return current;
-        var isSameKind = (current.Cuts, current.IsHeuristic, current.IsKdump) == (next.Cuts, next.IsHeuristic, next.IsKdump);
+        var isSameKind =
+            (current.Cuts, current.IsHeuristic, current.IsKdump) == (next.Cuts, next.IsHeuristic, next.IsKdump);
         // Parameters meant for other targets could power off the wrong machine and report the peer as fenced.
-        if (!isSameKind || current.Targets != next.Targets || !current.Resources.SequenceEqual(next.Resources)) return current;
+        if (!isSameKind || current.Targets != next.Targets || !current.Resources.SequenceEqual(next.Resources))
+            return current;
         var hasChanged =
-            current.Agent != next.Agent || current.Timeout != next.Timeout || !current.Parameters.SequenceEqual(next.Parameters);
-        return hasChanged ? current with { Agent = next.Agent, Parameters = next.Parameters, Timeout = next.Timeout } : current;
+            current.Agent != next.Agent || current.Timeout != next.Timeout
+                || !current.Parameters.SequenceEqual(next.Parameters);
+        return hasChanged
+            ? current with { Agent = next.Agent, Parameters = next.Parameters, Timeout = next.Timeout }
+            : current;
     }
 }

@@ -54,7 +54,8 @@ internal sealed class MemberPreflightCheck(ChangeContext context, ParsedFile fil
         switch (input.Event)
         {
             case FileTried ownResult when ownResult.Id == _id:
-                RecordResult(context.Self, new TrialResult(_view, _id, ownResult.Error, ownResult.Doubt, ownResult.Key));
+                RecordResult(
+                    context.Self, new TrialResult(_view, _id, ownResult.Error, ownResult.Doubt, ownResult.Key));
                 break;
             case TrialResult result when (result.View, result.Trial) == (_view, _id):
                 RecordResult(input.From, result);

@@ -5,8 +5,8 @@ using Ocf.Nodes;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Answers the <see cref="MemberPreflightCheck"/> of other nodes. It keeps one file per sender and has at most one check per
-/// sender in progress, so work cannot pile up on a machine that hangs.
+/// Answers the <see cref="MemberPreflightCheck"/> of other nodes. It keeps one file per sender and has at most one
+/// check per sender in progress, so work cannot pile up on a machine that hangs.
 /// </summary>
 internal sealed class PreflightCheckResponder(ChangeContext context)
 {

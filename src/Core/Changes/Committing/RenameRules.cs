@@ -46,9 +46,11 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
         // Below this protocol level commands are not passed on, so object if any command concerns a renamed group.
         if (context is not { Level: < FeatureLevel.Renames, Decisions: { } loggedCommands }) yield break;
         if (DecisionLog.ReadState(loggedCommands) is not { } state) yield break;
-        if (Array.Find(_groupSuccessors, each => Regrouping.InheritCommands(state, [each]) != state) is { From: { } oldGroupId })
+        if (Array.Find(_groupSuccessors, each => Regrouping.InheritCommands(state, [each]) != state)
+            is { From: { } oldGroupId })
             yield return new Objection(
-                $"the commands about '{oldGroupId}' would end with this change; first upgrade all nodes", CanBeForced: true);
+                $"the commands about '{oldGroupId}' would end with this change; first upgrade all nodes",
+                CanBeForced: true);
     }
 
     /// <summary>
@@ -60,18 +62,22 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
         // demoted.
         foreach (var (resource, newId) in _renamedPromotables)
         foreach (var node in next.Names)
-        foreach (var (oldName, newName) in PromotionScores.GetAttributeNames(node, resource.Id).Zip(PromotionScores.GetAttributeNames(node, newId)))
+        foreach (var (oldName, newName) in PromotionScores.GetAttributeNames(node, resource.Id)
+            .Zip(PromotionScores.GetAttributeNames(node, newId)))
         {
             var source = FindAttributeEntry(oldName);
             if (source.Value == FindAttributeEntry(newName).Value) continue;
             var kind = source.Value is null ? StateActionKind.Remove : StateActionKind.Set;
-            yield return new StateCommand([new(oldName.Key, source.Revision)], [new(kind, newName.Key, source.Value ?? "")]);
+            yield return new StateCommand(
+                [new(oldName.Key, source.Revision)], [new(kind, newName.Key, source.Value ?? "")]);
         }
 
         if (context.Level < FeatureLevel.Renames) yield break;
         foreach (var (part, heirs) in _groupSuccessors.Chunk(Regrouping.MaxHeirs).Index())
-            yield return StateCommand.Of(DecisionLog.BuildRegroupingWrite(new(revision, Regrouping.ComputeIdHash(next), heirs), part));
+            yield return StateCommand.Of(
+                DecisionLog.BuildRegroupingWrite(new(revision, Regrouping.ComputeIdHash(next), heirs), part));
     }
 
-    private ClusterEntry FindAttributeEntry(AttributeName name) => (Attributes ?? []).FirstOrDefault(each => each.Key == name.Key);
+    private ClusterEntry FindAttributeEntry(AttributeName name) =>
+        (Attributes ?? []).FirstOrDefault(each => each.Key == name.Key);
 }

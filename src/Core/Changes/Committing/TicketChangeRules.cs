@@ -8,7 +8,8 @@ namespace Ocf.Changes;
 /// </summary>
 internal static class TicketChangeRules
 {
-    public static IEnumerable<Objection> FindObjections(ClusterConfiguration current, ClusterConfiguration next, int protocolLevel)
+    public static IEnumerable<Objection> FindObjections(
+        ClusterConfiguration current, ClusterConfiguration next, int protocolLevel)
     {
         foreach (var added in next.ArbitratedTickets.Where(each => current.FindArbitratedTicket(each.Id) is null))
             if (protocolLevel < FeatureLevel.Tickets)
@@ -29,7 +30,8 @@ internal static class TicketChangeRules
                 yield return new Objection(
                     $"the sites of the ticket '{ticket.Id}' and the number of its arbiters cannot change; "
                     + "add a ticket of another name, grant it, and then change the constraints");
-            else if (nextTicket is not null && ticket.Arbiters.FirstOrDefault(each => !HasArbiter(nextTicket, each)) is { } droppedArbiter)
+            else if (nextTicket is not null
+                && ticket.Arbiters.FirstOrDefault(each => !HasArbiter(nextTicket, each)) is { } droppedArbiter)
                 yield return new Objection(
                     $"another site could still get the ticket '{ticket.Id}' from {droppedArbiter.Host}; "
                     + "stop that arbiter permanently before you replace it", CanBeForced: true);

@@ -6,7 +6,8 @@ namespace Ocf.Changes;
 /// Serves the <see cref="CancelProcedure"/> requests of this node's clients. It only marks the procedure as cancelled.
 /// The driver ends it, because only the driver knows whether a revision is about to enter the log.
 /// </summary>
-internal sealed class CancellationRequestHandler(ChangeContext context, RevisionFollower follower, ProcedureDriver driver)
+internal sealed class CancellationRequestHandler(
+    ChangeContext context, RevisionFollower follower, ProcedureDriver driver)
 {
     private readonly List<Call> _calls = [];
 
@@ -15,8 +16,10 @@ internal sealed class CancellationRequestHandler(ChangeContext context, Revision
     public void Step(in Input input, Effects effects)
     {
         if (input.Event is CancelProcedure request) OnRequest(request, effects);
-        if (input.Event is not ChangeTimer timer || _calls.Find(each => each.TimerId == timer.Id) is not { } call) return;
-        CompleteCall(call, CreateAnswer(ChangeOutcome.Unknown, $"timed out: '{call.Goal.Command}' has not ended yet"), effects);
+        if (input.Event is not ChangeTimer timer || _calls.Find(each => each.TimerId == timer.Id) is not { } call)
+            return;
+        CompleteCall(
+            call, CreateAnswer(ChangeOutcome.Unknown, $"timed out: '{call.Goal.Command}' has not ended yet"), effects);
     }
 
     public void Advance(Effects effects)
@@ -43,7 +46,8 @@ internal sealed class CancellationRequestHandler(ChangeContext context, Revision
     /// <summary>Returns the refusal if the cluster cannot cancel anything now; else null.</summary>
     private ChangeDecided? FindClusterRefusal()
     {
-        if (!context.IsQuorate) return CreateAnswer(ChangeOutcome.Unavailable, "this node has no quorum; see 'ocf status'");
+        if (!context.IsQuorate)
+            return CreateAnswer(ChangeOutcome.Unavailable, "this node has no quorum; see 'ocf status'");
         if (context.Level < FeatureLevel.Cancellations)
             return CreateAnswer(ChangeOutcome.Refused, $"that needs protocol level {FeatureLevel.Cancellations}");
         return null;
@@ -55,8 +59,10 @@ internal sealed class CancellationRequestHandler(ChangeContext context, Revision
         var command = call.Goal.Command;
         if (driver.LatestProcedure is not { } procedure || procedure.Goal != call.Goal)
             return CreateAnswer(ChangeOutcome.Unknown, $"another procedure has followed '{command}'; see 'ocf status'");
-        if (procedure.State == ProcedureState.Done) return CreateAnswer(ChangeOutcome.Refused, $"'{command}' has finished");
-        if (!procedure.IsOpen) return CreateAnswer(ChangeOutcome.Committed, $"'{command}' is cancelled{GetFollowUpAdvice(call.Goal)}");
+        if (procedure.State == ProcedureState.Done)
+            return CreateAnswer(ChangeOutcome.Refused, $"'{command}' has finished");
+        if (!procedure.IsOpen)
+            return CreateAnswer(ChangeOutcome.Committed, $"'{command}' is cancelled{GetFollowUpAdvice(call.Goal)}");
         if (follower.RunningFile is null || !follower.IsIdleOrAwaitingRemoval) return null;
         if (!driver.CanCancel)
             return CreateAnswer(ChangeOutcome.Refused, $"'{command}' has changed the configuration, and has to finish");

@@ -10,7 +10,8 @@ namespace Ocf.Changes;
 /// steps.
 /// </summary>
 /// <param name="isArbiterWaitOver">The wait for arbiters is over, so a forced rotation continues without them.</param>
-internal sealed class KeyRotationRound(ProcedureDependencies dependencies, Procedure procedure, bool isCheck, bool isArbiterWaitOver)
+internal sealed class KeyRotationRound(
+    ProcedureDependencies dependencies, Procedure procedure, bool isCheck, bool isArbiterWaitOver)
     : ProcedureRound(dependencies, procedure, isCheck)
 {
     private readonly NodeId[] _nodes = [.. dependencies.Context.PresentNodes];
@@ -37,7 +38,8 @@ internal sealed class KeyRotationRound(ProcedureDependencies dependencies, Proce
 
     protected override RoundResult? Run(ParsedFile running, Effects effects)
     {
-        if (running.KeyFiles is not [var key, ..]) return EndWithReason(RoundResult.Refused, "the cluster file names no key");
+        if (running.KeyFiles is not [var key, ..])
+            return EndWithReason(RoundResult.Refused, "the cluster file names no key");
         // The running keys show the step: the old key alone, both keys, or the new key alone. An empty NewKey means
         // that the round generates the key.
         var isFirstStep = key == Goal.OldKey && key != Goal.NewKey;
@@ -50,7 +52,8 @@ internal sealed class KeyRotationRound(ProcedureDependencies dependencies, Proce
         var resultOnObstacle = isFirstStep || IsCheck ? RoundResult.Blocked : RoundResult.Again;
         if (RunOnAllNodes(KeyAction.Inspect, file: "", effects) is not { } reports) return null;
         if (DescribeFailures(reports) is { } failure)
-            return EndWithReason(IsCheck && reports.Any(each => each.IsTransient) ? RoundResult.Again : resultOnObstacle, failure);
+            return EndWithReason(
+                IsCheck && reports.Any(each => each.IsTransient) ? RoundResult.Again : resultOnObstacle, failure);
         Remarks.Clear();
         Remarks.AddRange(FindAbsentNodeObjections());
         if (!IsCheck || isFirstStep) Remarks.AddRange(FindUnreachedArbiterObjections(reports, isFirstStep));
@@ -65,10 +68,11 @@ internal sealed class KeyRotationRound(ProcedureDependencies dependencies, Proce
     }
 
     /// <summary>Objects to each absent node, because it would miss the new key.</summary>
-    private IEnumerable<Objection> FindAbsentNodeObjections() => (Cluster.AllNodes - Context.PresentNodes).Select(node =>
-        ChangeRules.FindOldKeyObjection(Cluster, node) ?? new Objection(
-            $"{Cluster.NameOf(node)} is away and would miss the new key, and could return only by 'ocf cluster "
-            + "destroy' and 'ocf node add'; start all nodes", CanBeForced: true));
+    private IEnumerable<Objection> FindAbsentNodeObjections() =>
+        (Cluster.AllNodes - Context.PresentNodes).Select(node =>
+            ChangeRules.FindOldKeyObjection(Cluster, node) ?? new Objection(
+                $"{Cluster.NameOf(node)} is away and would miss the new key, and could return only by 'ocf cluster "
+                + "destroy' and 'ocf node add'; start all nodes", CanBeForced: true));
 
     /// <summary>
     /// Objects to each arbiter that no node reaches. An arbiter can learn the new key only through the old one, and
@@ -78,7 +82,8 @@ internal sealed class KeyRotationRound(ProcedureDependencies dependencies, Proce
         GetArbiterAddresses(Cluster).Except(reports.SelectMany(each => each.Arbiters))
             .Select(arbiter => new Objection(
                 $"no node reaches the arbiter {arbiter}, which would miss the new key; start it, or afterwards run "
-                + "'ocf arbiter request', and 'admit' with --force there", CanBeForced: isFirstStep || isArbiterWaitOver));
+                + "'ocf arbiter request', and 'admit' with --force there",
+                CanBeForced: isFirstStep || isArbiterWaitOver));
 
     /// <summary>
     /// Generates the new key and stores it on all nodes, unless the goal names one. Then submits the revision with both
@@ -104,7 +109,8 @@ internal sealed class KeyRotationRound(ProcedureDependencies dependencies, Proce
         }
 
         return EditAndSubmit(
-            id => new EditKeys(id, running.Content, _generatedKey?.File ?? Goal.NewKey, Goal.OldKey), RoundResult.Refused,
+            id => new EditKeys(id, running.Content, _generatedKey?.File ?? Goal.NewKey, Goal.OldKey),
+            RoundResult.Refused,
             effects);
     }
 

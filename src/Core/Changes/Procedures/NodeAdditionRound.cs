@@ -4,8 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Changes;
 
 /// <summary>
-/// A round of the procedure that adds a node. It commits a single revision, once the <see cref="LearnerConnectivityCheck"/> has
-/// succeeded.
+/// A round of the procedure that adds a node. It commits a single revision, once the
+/// <see cref="LearnerConnectivityCheck"/> has succeeded.
 /// </summary>
 internal sealed class NodeAdditionRound(ProcedureDependencies dependencies, Procedure procedure, bool isCheck)
     : ProcedureRound(dependencies, procedure, isCheck)

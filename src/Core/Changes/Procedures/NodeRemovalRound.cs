@@ -26,8 +26,9 @@ internal sealed class NodeRemovalRound(ProcedureDependencies dependencies, Proce
     private RemovalConsidered? _forecastRequest;
     private RemovalForeseen? _forecast;
 
-    private string QuorumLossMessage => $"the others would have no quorum without {Goal.Name}; bring back what 'ocf quorum' "
-        + $"shows as missing, or first run: ocf node votes {Goal.Name} 0";
+    private string QuorumLossMessage =>
+        $"the others would have no quorum without {Goal.Name}; bring back what 'ocf quorum' "
+            + $"shows as missing, or first run: ocf node votes {Goal.Name} 0";
 
     public override void Handle(Event @event)
     {
@@ -39,12 +40,15 @@ internal sealed class NodeRemovalRound(ProcedureDependencies dependencies, Proce
     protected override RoundResult? Run(ParsedFile running, Effects effects)
     {
         if (Cluster.FindNode(Goal.Name) is not { } node)
-            return AreVotesInForce ? RoundResult.Reached : EndWithReason(RoundResult.Again, "not all members run the change yet");
+            return AreVotesInForce
+                ? RoundResult.Reached
+                : EndWithReason(RoundResult.Again, "not all members run the change yet");
         if (node == Context.Self && IsCheck)
             return EndWithReason(RoundResult.Refused, $"this is {Goal.Name}; run the command on a node that stays");
         var isPresent = Context.PresentNodes.Contains(node);
         if (isPresent && !IsCheck) return MakeNodeLeave(node, effects);
-        _changeResult ??= EditAndSubmit(id => new EditOutNode(id, running.Content, Goal.Name), RoundResult.Blocked, effects);
+        _changeResult ??=
+            EditAndSubmit(id => new EditOutNode(id, running.Content, Goal.Name), RoundResult.Blocked, effects);
         // If the node is still present, this round is only a check. It goes on to check the leave, unless the change
         // has an objection that cannot be forced.
         var shouldCheckLeave = isPresent && _changeResult is RoundResult.Acceptable or RoundResult.Blocked
@@ -74,11 +78,13 @@ internal sealed class NodeRemovalRound(ProcedureDependencies dependencies, Proce
 
         return obstacle switch
         {
-            LeaveObstacle.StillDraining => EndWithReason(RoundResult.Again, $"the resources of {Goal.Name} are still moving"),
+            LeaveObstacle.StillDraining =>
+                EndWithReason(RoundResult.Again, $"the resources of {Goal.Name} are still moving"),
             LeaveObstacle.Unmanaged => EndWithReason(
                 RoundResult.Refused,
                 $"{Goal.Name} would leave resources running that are unmanaged or in maintenance; end that first"),
-            LeaveObstacle.Quorum => EndWithReason(IsCheck ? RoundResult.Refused : RoundResult.Blocked, QuorumLossMessage),
+            LeaveObstacle.Quorum =>
+                EndWithReason(IsCheck ? RoundResult.Refused : RoundResult.Blocked, QuorumLossMessage),
             LeaveObstacle.FailedStop =>
                 EndWithReason(RoundResult.Refused, $"{Goal.Name} could not stop all its resources; see 'ocf status'"),
             _ => HasBlockingObjection ? RoundResult.Refused : RoundResult.Acceptable,

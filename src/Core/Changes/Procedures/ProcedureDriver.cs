@@ -11,9 +11,10 @@ namespace Ocf.Changes;
 /// release could not take over, so while one is in the cluster the procedure is kept only in memory.
 /// </summary>
 /// <remarks>
-/// This folder runs the changes that take several steps. <c>ProcedureRequestHandler</c> and <c>CancellationRequestHandler</c> serve the
-/// clients, and <c>ProcedureDriver</c> runs one <c>ProcedureRound</c> after another. <c>NodeAdditionRound</c>,
-/// <c>NodeRemovalRound</c> and <c>KeyRotationRound</c> have the steps for adding a node, removing one, and rotating the key.
+/// This folder runs the changes that take several steps. <c>ProcedureRequestHandler</c> and
+/// <c>CancellationRequestHandler</c> serve the clients, and <c>ProcedureDriver</c> runs one <c>ProcedureRound</c> after
+/// another. <c>NodeAdditionRound</c>, <c>NodeRemovalRound</c> and <c>KeyRotationRound</c> have the steps for adding a
+/// node, removing one, and rotating the key.
 /// </remarks>
 internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
 {
@@ -59,9 +60,10 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     public bool IsActive => LatestProcedure is { IsOpen: true } || !_drainingNodes.IsEmpty;
 
     /// <summary>The node that the open procedure removes.</summary>
-    public NodeId? NodeBeingRemoved => LatestProcedure is { IsOpen: true, Goal: { Kind: ProcedureKind.RemoveNode } goal }
-        ? _context.Configuration.FindNode(goal.Name)
-        : null;
+    public NodeId? NodeBeingRemoved =>
+        LatestProcedure is { IsOpen: true, Goal: { Kind: ProcedureKind.RemoveNode } goal }
+            ? _context.Configuration.FindNode(goal.Name)
+            : null;
 
     /// <summary>The finding that a procedure driven by this node is overdue; else null.</summary>
     public Finding? StallWarning => LatestProcedure is { State: ProcedureState.Stalled } last && IsDriverOf(last)
@@ -72,7 +74,8 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
 
     /// <summary>The finding that a procedure is under way; null if none is open.</summary>
     public Finding? ProgressNotice => LatestProcedure is { IsOpen: true } last
-        ? (CanCancel && _context.Level >= FeatureLevel.Cancellations ? UnderWayFinding : FinishingFinding).Of(last.Goal.Command)
+        ? (CanCancel && _context.Level >= FeatureLevel.Cancellations ? UnderWayFinding : FinishingFinding)
+            .Of(last.Goal.Command)
         : null;
 
     /// <summary>Whether the open procedure has committed no revision yet, as far as this node knows.</summary>
@@ -80,7 +83,8 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     {
         { Kind: ProcedureKind.RemoveNode } => NodeBeingRemoved is not null,
         { Kind: ProcedureKind.AddNode } goal => _context.Configuration.FindNode(goal.Name) is null,
-        { Kind: ProcedureKind.RotateKey } goal => dependencies.Follower.RunningFile?.KeyFiles is [var key] && key == goal.OldKey,
+        { Kind: ProcedureKind.RotateKey } goal =>
+            dependencies.Follower.RunningFile?.KeyFiles is [var key] && key == goal.OldKey,
         _ => false,
     };
 
@@ -91,11 +95,14 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         {
             ProcedureKind.AddNode => new NodeAdditionRound(dependencies, procedure, checkStack is not null),
             ProcedureKind.RemoveNode => new NodeRemovalRound(dependencies, procedure, checkStack),
-            ProcedureKind.RotateKey => new KeyRotationRound(dependencies, procedure, checkStack is not null, isArbiterWaitOver),
+            ProcedureKind.RotateKey =>
+                new KeyRotationRound(dependencies, procedure, checkStack is not null, isArbiterWaitOver),
             _ => throw new InvariantViolation($"{procedure.Goal.Kind} has no steps"),
         };
 
-    /// <summary>Replaces <see cref="LatestProcedure"/>, unless the view changes or another member does so first.</summary>
+    /// <summary>
+    /// Replaces <see cref="LatestProcedure"/>, unless the view changes or another member does so first.
+    /// </summary>
     public void Store(Procedure next, Effects effects)
     {
         Invariant.That(!IsStoring);
@@ -142,14 +149,16 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     public void Advance(Instant now, Effects effects)
     {
         UpdateDrainingNodes(effects);
-        if (LatestProcedure is not { IsOpen: true } procedure || !_context.IsStateCurrent || !IsDriverOf(procedure)) return;
+        if (LatestProcedure is not { IsOpen: true } procedure || !_context.IsStateCurrent || !IsDriverOf(procedure))
+            return;
         if (_timerId == 0)
         {
             _timerId = _context.NextId();
             effects.After(_context.Configuration.Timing.Heartbeat, new ChangeTimer(_timerId));
         }
         if (IsStoring) return;
-        if (_drivingSince is null || _currentStep.Revision != _context.Revision) _currentStep = (_context.Revision, now);
+        if (_drivingSince is null || _currentStep.Revision != _context.Revision)
+            _currentStep = (_context.Revision, now);
         _drivingSince ??= now;
         var isOverdue = now - _drivingSince.Value >= procedure.Timeout;
 
@@ -179,7 +188,8 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         if (_round.Result is not null) return;
         _round.Advance(effects);
         var isSlow = procedure.Goal.Kind == ProcedureKind.RotateKey && now - _currentStep.Since >= MaxRotationStep;
-        if (GetStateAfterRound(_round.Result, isOverdue, isSlow) is { } state) EnterState(state, procedure, _round.Remarks, effects);
+        if (GetStateAfterRound(_round.Result, isOverdue, isSlow) is { } state)
+            EnterState(state, procedure, _round.Remarks, effects);
     }
 
     /// <summary>
@@ -190,7 +200,8 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     private void UpdateDrainingNodes(Effects effects)
     {
         if (!_context.IsStateCurrent || _context.Level < FeatureLevel.Stages) return;
-        var nodes = NodeBeingRemoved is { } node && _context.KeepsQuorumWithout(node) ? NodeSet.Of(node) : NodeSet.Empty;
+        var nodes =
+            NodeBeingRemoved is { } node && _context.KeepsQuorumWithout(node) ? NodeSet.Of(node) : NodeSet.Empty;
         if (nodes == _drainingNodes) return;
         _drainingNodes = nodes;
         effects.Raise(new NodesDraining(nodes));

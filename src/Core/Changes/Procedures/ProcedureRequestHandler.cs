@@ -137,7 +137,8 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
     {
         string reason;
         if (call.IsFollowing) reason = "the cluster goes on with it";
-        else if (driver.LatestProcedure is { State: ProcedureState.Running } other) reason = $"'{other.Goal.Command}' is under way";
+        else if (driver.LatestProcedure is { State: ProcedureState.Running } other)
+            reason = $"'{other.Goal.Command}' is under way";
         else reason = "a quorum or a member has not answered";
         return CreateAnswer(
             call.WasSubmitted || call.MayHaveBegun ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable,

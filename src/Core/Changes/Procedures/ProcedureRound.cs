@@ -26,7 +26,8 @@ internal enum RoundResult
 
 /// <summary>The collaborators that the rounds of a procedure use.</summary>
 internal sealed record ProcedureDependencies(
-    ChangeContext Context, RevisionFollower Follower, ChangeQueue ChangeQueue, KeyStepRelay KeyRelay, Tombstones Tombstones);
+    ChangeContext Context, RevisionFollower Follower, ChangeQueue ChangeQueue, KeyStepRelay KeyRelay,
+    Tombstones Tombstones);
 
 /// <summary>
 /// The preliminary check of a procedure, or one attempt at its next step. A round is valid for one view and one
@@ -82,7 +83,8 @@ internal abstract class ProcedureRound(ProcedureDependencies dependencies, Proce
 
     public void Advance(Effects effects)
     {
-        if (Result is null && !HasPendingChange && dependencies.Follower is { IsIdleOrAwaitingRemoval: true, RunningFile: { } running })
+        if (Result is null && !HasPendingChange
+            && dependencies.Follower is { IsIdleOrAwaitingRemoval: true, RunningFile: { } running })
             Result = Run(running, effects);
     }
 
@@ -102,7 +104,8 @@ internal abstract class ProcedureRound(ProcedureDependencies dependencies, Proce
     /// <summary>Edits the running file, and has the result validated or committed. A round does that once.</summary>
     /// <param name="resultOnRefusal">What a refusal means at this step.</param>
     /// <returns>The result of the round, or null while the edit or the change is in progress.</returns>
-    protected RoundResult? EditAndSubmit(Func<long, EditFile> createEditCall, RoundResult resultOnRefusal, Effects effects)
+    protected RoundResult? EditAndSubmit(
+        Func<long, EditFile> createEditCall, RoundResult resultOnRefusal, Effects effects)
     {
         if (_editCallId == 0)
         {

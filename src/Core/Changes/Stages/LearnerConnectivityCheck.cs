@@ -8,7 +8,8 @@ namespace Ocf.Changes;
 /// Keeps the nodes that a file adds as learners until each has completed a round trip with every member. Otherwise a
 /// node behind a firewall would raise the quorum threshold and be fenced (a-learner-behind-a-firewall-changes-nothing).
 /// </summary>
-internal sealed class LearnerConnectivityCheck(ChangeContext context, NodeStageTracker stages, ClusterConfiguration next)
+internal sealed class LearnerConnectivityCheck(
+    ChangeContext context, NodeStageTracker stages, ClusterConfiguration next)
 {
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(20);
 
@@ -24,7 +25,8 @@ internal sealed class LearnerConnectivityCheck(ChangeContext context, NodeStageT
     /// <param name="timeout">The timeout of the request. At least half of it is left for the commit.</param>
     public void Begin(TimeSpan timeout, Effects effects)
     {
-        foreach (var node in _learners) effects.Raise(context.RestrictToCurrentView(stages.CreateInviteCommand(node, next), this));
+        foreach (var node in _learners)
+            effects.Raise(context.RestrictToCurrentView(stages.CreateInviteCommand(node, next), this));
         effects.After(new TimeSpan(Math.Min(timeout.Ticks / 2, MaxWait.Ticks)), new ChangeTimer(_timerId));
     }
 

@@ -67,7 +67,8 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
         if (!_isLeaving || !IsBeingRemoved || IsRemoved) return;
         _latestStage = new StageRecord(NodeStage.Removed, context.GenerationNumber, Revision: 0, Position: 0);
         effects.Write(_latestStage);
-        if (context.Level >= FeatureLevel.Tombstones) effects.Send(context.PresentNodes - context.Self, new StageStored());
+        if (context.Level >= FeatureLevel.Tombstones)
+            effects.Send(context.PresentNodes - context.Self, new StageStored());
     }
 
     private void OnStarted(Started started, Effects effects)
@@ -109,7 +110,8 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
         // pair.
         var isOutdated = report.Stage == NodeStage.Removed && !(isComparableRemoval && context.IsStateCurrent)
             && (report.Revision <= context.Revision || report.Revision < follower.NewestRevision);
-        var isOlderThanLast = (report.Revision, report.Position).CompareTo((_latestStage.Revision, _latestStage.Position)) < 0;
+        var isOlderThanLast =
+            (report.Revision, report.Position).CompareTo((_latestStage.Revision, _latestStage.Position)) < 0;
         if (isOutdated || isOlderThanLast) return;
         var previous = _latestStage;
         var wasRemoved = IsRemoved;
@@ -124,7 +126,8 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
         var reachedBefore = _lastLearnerReport.Position == report.Position ? _lastLearnerReport.Members : NodeSet.Empty;
         _lastLearnerReport = new LearnerReport(report.Position, report.IsHeard ? reachedBefore + from : reachedBefore);
         // Tell all reached members when the set has grown, and otherwise only answer the sender.
-        effects.Send(_lastLearnerReport.Members == reachedBefore ? NodeSet.Of(from) : _lastLearnerReport.Members, _lastLearnerReport);
+        effects.Send(_lastLearnerReport.Members == reachedBefore ? NodeSet.Of(from) : _lastLearnerReport.Members,
+            _lastLearnerReport);
     }
 
     /// <summary>

@@ -14,8 +14,9 @@ namespace Ocf.Changes;
 /// </summary>
 /// <remarks>
 /// This folder follows each node from learner to voter to removed. <c>NodeStageTracker</c> tracks the other nodes, and
-/// <c>LocalStageTracker</c> tracks this one. <c>LearnerConnectivityCheck</c> tests a new node before it votes, <c>Tombstones</c> records
-/// removed nodes, and <c>ResourceStartHold</c> delays starts while a removed node may still run resources.
+/// <c>LocalStageTracker</c> tracks this one. <c>LearnerConnectivityCheck</c> tests a new node before it votes,
+/// <c>Tombstones</c> records removed nodes, and <c>ResourceStartHold</c> delays starts while a removed node may still
+/// run resources.
 /// </remarks>
 internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower follower)
 {
@@ -76,7 +77,8 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         var previous = FindTrackedEntry(node)?.Entry;
         var wasRemoved = previous is { Stage: NodeStage.Removed } or { WasRemoved: true };
         var entry = new StageEntry(
-            NodeStage.Learner, NodeContact.FromConfiguration(node, next.Nodes[node.Index]), context.Revision + 1, context.Self,
+            NodeStage.Learner, NodeContact.FromConfiguration(node, next.Nodes[node.Index]), context.Revision + 1,
+            context.Self,
             wasRemoved, previous?.Revision ?? 0, previous?.KeyFile ?? "", previous?.Tombstone ?? TombstoneState.Open,
             previous?.RetiredKey ?? default);
         return StateCommand.Of(EntryCodec.CreateWriteAction(entry.Key, entry), CreateClearAttributesAction(entry));
@@ -87,7 +89,8 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         from node in context.Configuration.AllNodes - next.AllNodes
         let contact = NodeContact.FromConfiguration(node, context.Configuration.Nodes[node.Index])
         where context.Level >= FeatureLevel.Stages
-        let hasStoredRemoval = _removalStoredByIncarnation[node.Index] > 0 && _removalStoredByIncarnation[node.Index] == context.View?.LastLifeOf(node)
+        let hasStoredRemoval = _removalStoredByIncarnation[node.Index] > 0
+            && _removalStoredByIncarnation[node.Index] == context.View?.LastLifeOf(node)
         let entry = new StageEntry(
             NodeStage.Removed, contact, revision, context.Self, Revision: FindTrackedEntry(node)?.Entry.Revision ?? 0,
             KeyFile: follower.RunningFile?.KeyFiles.FirstOrDefault() ?? "",
@@ -131,7 +134,8 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         _timerId = context.NextId();
         effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timerId));
         if (!hasTimerFired || isChanging || _isSettling || follower.NewestRevision != context.Revision) return;
-        if (_entries.Values.FirstOrDefault(each => MustSettle(each.Entry)) is { } unsettled) SettleEntry(unsettled, effects);
+        if (_entries.Values.FirstOrDefault(each => MustSettle(each.Entry)) is { } unsettled)
+            SettleEntry(unsettled, effects);
     }
 
     private void OnTimer(Effects effects)
@@ -203,7 +207,8 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         entry is { Stage: NodeStage.Removed, Awaits: 0 } ? 0 : entry.Revision;
 
     private void UpdateReachableOutsiders(Effects effects) => effects.Ask(
-        new ReachOutsiders(context.NextId(), _outsiders) { AcceptsStrangers = _acceptsStrangers, Keys = _removedNodeKeys });
+        new ReachOutsiders(
+            context.NextId(), _outsiders) { AcceptsStrangers = _acceptsStrangers, Keys = _removedNodeKeys });
 
     /// <summary>Sends a stage report to the node if it is a learner that is not configured yet.</summary>
     private void ProbeLearner(Known tracked, Effects effects)
@@ -227,7 +232,8 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
 
     private void SendStageReport(Known tracked, Effects effects) => effects.Send(
         tracked.Entry.Node.Id,
-        CreateStageReport(tracked.Entry.Stage, tracked.Entry.Node.Name, tracked.Position, tracked.ReachedMembers is not null) with
+        CreateStageReport(
+            tracked.Entry.Stage, tracked.Entry.Node.Name, tracked.Position, tracked.ReachedMembers is not null) with
         {
             RemovedBy = tracked.Entry is { Stage: NodeStage.Removed, Awaits: 0 } ? tracked.Entry.Revision : 0,
             Generation = context.GenerationNumber,
@@ -256,7 +262,9 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         var isFailedAddition = stage == NodeStage.Removed && entry is { Stage: NodeStage.Learner, WasRemoved: false };
         var actions = new List<StateAction>
         {
-            isFailedAddition ? new(StateActionKind.Remove, entry.Key) : EntryCodec.CreateWriteAction(entry.Key, settled),
+            isFailedAddition
+                ? new(StateActionKind.Remove, entry.Key)
+                : EntryCodec.CreateWriteAction(entry.Key, settled),
         };
         if (cluster.FindNode(entry.Node.Name) is null) actions.Add(CreateClearAttributesAction(entry));
         var nextRevisionKey = ConfigurationChanges.KeyOf(Math.Max(entry.Awaits, context.Revision + 1));

@@ -38,7 +38,8 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
     private long _timerId;
 
     public IEnumerable<Finding> Findings =>
-        _activeRemovedNodes.Select(node => RemovedNodeActiveFinding.About(stages.FindEntry(node)?.Node.Name ?? $"{node.Index}"));
+        _activeRemovedNodes.Select(
+            node => RemovedNodeActiveFinding.About(stages.FindEntry(node)?.Node.Name ?? $"{node.Index}"));
 
     public void Step(in Input input, Effects effects)
     {
@@ -63,7 +64,8 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
     public void Advance(Instant now, Effects effects)
     {
         if (!_activeRemovedNodes.IsEmpty)
-            _activeRemovedNodes = (_activeRemovedNodes - context.Configuration.AllNodes).Where(node => now < _activeUntil[node.Index]);
+            _activeRemovedNodes =
+                (_activeRemovedNodes - context.Configuration.AllNodes).Where(node => now < _activeUntil[node.Index]);
         _hasAppliedStoredRevision |= _hasStateBeenCurrent && HasFinishedWithStoredRevision();
         var isWaitingForRemovedNodes = !_activeRemovedNodes.IsEmpty || now < _listenDeadline;
         if (isWaitingForRemovedNodes && _timerId == 0)
@@ -78,7 +80,8 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
 
     /// <summary>Whether the node runs the stored revision, or knows it and can get no further with it alone.</summary>
     private bool HasFinishedWithStoredRevision() =>
-        context.Revision >= _storedRevision || (follower.NewestRevision >= _storedRevision && follower.IsIdleOrAwaitingRemoval);
+        context.Revision >= _storedRevision
+            || (follower.NewestRevision >= _storedRevision && follower.IsIdleOrAwaitingRemoval);
 
     /// <summary>
     /// Notes the newest stored revision, and starts listening for removed nodes for one token. The network delivers a
@@ -106,7 +109,8 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
         bool? isActive = received.Message switch
         {
             Heartbeat { History.State: ServiceState.Serving } => true,
-            Heartbeat { History.State: not ServiceState.Yielded } when _activeRemovedNodes.Contains(received.Node) => true,
+            Heartbeat { History.State: not ServiceState.Yielded } when _activeRemovedNodes.Contains(received.Node) =>
+                true,
             StageWanted stageRequest when isSuspected => stageRequest.IsStopping,
             _ => null,
         };

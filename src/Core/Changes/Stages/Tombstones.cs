@@ -181,7 +181,8 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         }
 
         var wiped = Array.ConvertAll(
-            notWiped, each => (each.Entry with { Tombstone = TombstoneState.Wiped, RetiredKey = default }, each.Position));
+            notWiped,
+            each => (each.Entry with { Tombstone = TombstoneState.Wiped, RetiredKey = default }, each.Position));
         effects.Raise(context.RestrictToCurrentView(CreateReplaceCommand(wiped), request));
     }
 
@@ -191,10 +192,13 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         if (context.IsRemote || !context.IsStateCurrent)
             return CreateAnswer(ChangeOutcome.Unavailable, "this node is no member with quorum; see 'ocf status'");
         if (context.Level < FeatureLevel.Tombstones)
-            return CreateAnswer(ChangeOutcome.Refused, $"that needs protocol level {FeatureLevel.Tombstones}; upgrade first");
+            return CreateAnswer(
+                ChangeOutcome.Refused, $"that needs protocol level {FeatureLevel.Tombstones}; upgrade first");
         if (matchCount == 0 && context.Configuration.FindNode(request.Node) is not null)
-            return CreateAnswer(ChangeOutcome.Refused, $"'{request.Node}' is configured; first remove it without --wiped");
-        if (matchCount == 0) return CreateAnswer(ChangeOutcome.Invalid, $"the cluster has removed no node '{request.Node}'");
+            return CreateAnswer(
+                ChangeOutcome.Refused, $"'{request.Node}' is configured; first remove it without --wiped");
+        if (matchCount == 0)
+            return CreateAnswer(ChangeOutcome.Invalid, $"the cluster has removed no node '{request.Node}'");
         if (notWipedCount == 0) return CreateAnswer(ChangeOutcome.Unchanged);
         if (request.IsDryRun) return CreateAnswer(ChangeOutcome.Acceptable);
         return null;

@@ -78,7 +78,9 @@ public readonly partial record struct AttributeName(
         // StateLimits.Below is the separator of a key's parts. Counting first avoids splitting other keys.
         if (key.AsSpan(Prefix.Length).Count(StateLimits.Below) != 2) return null;
         if (key[Prefix.Length..].Split(StateLimits.Below) is not [var scope, var owner, var name]) return null;
-        return IsValidPart(scope) && IsValidPart(owner) && IsValidPart(name) ? new AttributeName(scope, owner, name) : null;
+        return IsValidPart(scope) && IsValidPart(owner) && IsValidPart(name)
+            ? new AttributeName(scope, owner, name)
+            : null;
     }
 
     /// <summary>

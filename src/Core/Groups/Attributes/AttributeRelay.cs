@@ -74,10 +74,12 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
             case AttributesWanted subscription when CanServe(from, subscription.View) && !_subscribers.Contains(from):
                 OnAttributesWanted(from, effects);
                 break;
-            case CommandRelayed request when CanServe(from, request.View) && request.Number > _lastReceivedCommand[from.Index]:
+            case CommandRelayed request
+                when CanServe(from, request.View) && request.Number > _lastReceivedCommand[from.Index]:
                 OnCommandRelayed(from, request, effects);
                 break;
-            case ComponentCommandDone { Purpose: RelayedSubmission submission } done when CanServe(submission.From, submission.Request.View):
+            case ComponentCommandDone { Purpose: RelayedSubmission submission } done
+                when CanServe(submission.From, submission.Request.View):
                 OnCommandDone(submission, done, effects);
                 break;
             case ComponentCommandDone:
@@ -178,7 +180,8 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
             {
                 _lastSentPage[node.Index]++;
                 effects.Send(
-                    node, new AttributesRelayed(_coordinatedView.Id, _lastSentPage[node.Index], isWhole, IsLast: false, page));
+                    node, new AttributesRelayed(
+                        _coordinatedView.Id, _lastSentPage[node.Index], isWhole, IsLast: false, page));
                 page = [];
                 bytes = 0;
             }
@@ -190,7 +193,8 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
 
         Invariant.That(page.Count <= AttributesRelayed.MaxEntries);
         _lastSentPage[node.Index]++;
-        effects.Send(node, new AttributesRelayed(_coordinatedView.Id, _lastSentPage[node.Index], isWhole, IsLast: true, page));
+        effects.Send(
+            node, new AttributesRelayed(_coordinatedView.Id, _lastSentPage[node.Index], isWhole, IsLast: true, page));
     }
 
     /// <summary>Submits a remote node's command, guarded by a conditional update of its marker entry.</summary>
@@ -206,11 +210,13 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         }
 
         // The marker's value is "INCARNATION NUMBER", which identifies the command.
-        var markerValue = string.Create(CultureInfo.InvariantCulture, $"{_coordinatedView.LastLifeOf(from)} {request.Number}");
+        var markerValue =
+            string.Create(CultureInfo.InvariantCulture, $"{_coordinatedView.LastLifeOf(from)} {request.Number}");
         var command = new StateCommand(
             [.. request.Command.Conditions, new(MarkerKeyOf(from), revision)],
             [.. request.Command.Actions, new(StateActionKind.Set, MarkerKeyOf(from), markerValue)]);
-        effects.Raise(new ComponentCommand(command, new RelayedSubmission(from, request, markerValue, revision), MarkerKeyOf(from)));
+        effects.Raise(new ComponentCommand(
+            command, new RelayedSubmission(from, request, markerValue, revision), MarkerKeyOf(from)));
     }
 
     private void OnCommandDone(RelayedSubmission submission, ComponentCommandDone done, Effects effects)
@@ -220,17 +226,20 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         var markerRevision = marker?.Changed ?? 0;
         Invariant.That(markerRevision >= submission.ExpectedRevision); // Otherwise it would be retried forever.
         // An earlier coordinator may have brought the same command to the log first.
-        var result = marker?.Value == submission.MarkerValue ? new StateResult(StateOutcome.Done, marker.Changed) : done.Result;
+        var result =
+            marker?.Value == submission.MarkerValue ? new StateResult(StateOutcome.Done, marker.Changed) : done.Result;
         // Retry if the command may have failed only because the marker had another revision than expected.
         if (result.Outcome != StateOutcome.Done && markerRevision != submission.ExpectedRevision)
             Submit(submission.From, submission.Request, markerRevision, effects);
         else
-            effects.Send(submission.From, new RelayedCommandDone(submission.Request.View, submission.Request.Number, result));
+            effects.Send(
+                submission.From, new RelayedCommandDone(submission.Request.View, submission.Request.Number, result));
     }
 
     /// <summary>
     /// A remote node's command that this node has submitted, with the value that it writes to the marker and the
     /// revision that it expects the marker to have.
     /// </summary>
-    private sealed record RelayedSubmission(NodeId From, CommandRelayed Request, string MarkerValue, ulong ExpectedRevision);
+    private sealed record RelayedSubmission(
+        NodeId From, CommandRelayed Request, string MarkerValue, ulong ExpectedRevision);
 }

@@ -16,8 +16,8 @@ namespace Ocf.Groups;
 /// its own data current: a late write of a permanent attribute loses to any write made meanwhile.
 /// <para>
 /// This folder keeps the attributes of nodes and of the cluster. <c>NodeAttributes</c> is the component on a member;
-/// <c>PendingAttributeChanges</c> buffers its uncommitted changes, and <c>AttributeDebouncer</c> debounces them. A remote node
-/// runs <c>RemoteAttributes</c>, which <c>AttributeRelay</c> serves from the coordinator.
+/// <c>PendingAttributeChanges</c> buffers its uncommitted changes, and <c>AttributeDebouncer</c> debounces them. A
+/// remote node runs <c>RemoteAttributes</c>, which <c>AttributeRelay</c> serves from the coordinator.
 /// </para>
 /// </remarks>
 public sealed class NodeAttributes(NodeId self, ClusterConfiguration configuration) : IAttributes, IDescribed, IReported
@@ -232,7 +232,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     {
         string[] resources =
         [
-            .. _pendingChanges.All.Where(change => change.IsOverdue && change.Name.Owner == _selfName && _lastCurrentView == _view?.Id)
+            .. _pendingChanges.All
+                .Where(change => change.IsOverdue && change.Name.Owner == _selfName && _lastCurrentView == _view?.Id)
                 .Select(change => change.Name.PromotedResource).OfType<string>(),
         ];
         if (resources.SequenceEqual(_overdueScores)) return;
@@ -242,7 +243,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
     /// <summary>Returns the remote nodes of the view whose current incarnation has not registered its boot.</summary>
     private NodeSet FindUnregisteredRemotes() => _view is { Level: >= FeatureLevel.RemoteBoots } view
-        ? view.Remotes.Where(node => _registeredIncarnations.GetValueOrDefault(configuration.NameOf(node)) != view.LastLifeOf(node))
+        ? view.Remotes.Where(
+            node => _registeredIncarnations.GetValueOrDefault(configuration.NameOf(node)) != view.LastLifeOf(node))
         : NodeSet.Empty;
 
     private void OnGetAttributes(GetAttributes request, Effects effects)
@@ -278,7 +280,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             if (name.Scope != AttributeName.Transient
                 || (configuration.FindNode(name.Owner) is { } node && present.Contains(node)))
                 Put(name, value);
-        foreach (var change in _pendingChanges.All.Where(each => each.Name.Owner == _selfName)) Put(change.Name, change.Value);
+        foreach (var change in _pendingChanges.All.Where(each => each.Name.Owner == _selfName))
+            Put(change.Name, change.Value);
         foreach (var node in configuration.AllNodes)
         foreach (var (key, value) in configuration.Nodes[node.Index].Attributes)
         {
@@ -297,10 +300,12 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
     private bool IsValid(SetAttribute request)
     {
-        if (!request.Name.IsValid || request.Delay < TimeSpan.Zero || request.Delay > SetAttribute.MaxDelay) return false;
+        if (!request.Name.IsValid || request.Delay < TimeSpan.Zero || request.Delay > SetAttribute.MaxDelay)
+            return false;
         // The state of an arbitrated ticket cannot be set by a client.
         var isArbitratedTicket =
-            request.Name == AttributeName.Ticket(request.Name.Owner) && configuration.FindArbitratedTicket(request.Name.Owner) is { };
+            request.Name == AttributeName.Ticket(request.Name.Owner)
+                && configuration.FindArbitratedTicket(request.Name.Owner) is { };
         return !isArbitratedTicket;
     }
 
@@ -314,7 +319,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         // An equal value in an outdated copy proves nothing: a ticket may have been granted since, and a primary sets
         // the promotion scores of other nodes.
         var isCopyReliable = !_isCatchingUp && (isOwn ? IsOwnCopyReliable : _wasCurrent);
-        if (immediateOutcome is null && isCopyReliable && _pendingChanges.Find(request.Name.Key) is null && Find(request.Name) == request.Value)
+        if (immediateOutcome is null && isCopyReliable && _pendingChanges.Find(request.Name.Key) is null
+            && Find(request.Name) == request.Value)
             immediateOutcome = StateOutcome.Done;
         if (immediateOutcome is { } outcome)
         {
@@ -352,7 +358,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private void OnRoutersCounted(RoutersCounted counted, Effects effects)
     {
         Invariant.That(counted.Reached is not < 0);
-        SetMeasuredAttribute(new AttributeName(AttributeName.Transient, _selfName, RoutersAttribute), counted.Reached?.ToString(), effects);
+        SetMeasuredAttribute(new AttributeName(AttributeName.Transient, _selfName, RoutersAttribute),
+            counted.Reached?.ToString(), effects);
     }
 
     /// <summary>
@@ -393,7 +400,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     {
         if (result.Outcome == StateOutcome.Done) change.ExpectedRevision = change.IsRemoving ? 0 : result.Revision;
         // Within one view a node's own write to its attribute wins, so it retries after a conflict.
-        change.HasNewerValue |= result.Outcome == StateOutcome.Conflict && change.Name.Owner == _selfName && !change.IsLate;
+        change.HasNewerValue |=
+            result.Outcome == StateOutcome.Conflict && change.Name.Owner == _selfName && !change.IsLate;
         if (_pendingChanges.Complete(change, result.Outcome, effects)) Submit(change, effects);
     }
 
@@ -436,7 +444,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         {
             var entry = changed.Entries[i];
             if (entry.Key == _bootKey) _committedBootId = entry.Value;
-            if (AttributeRelay.ParseMarker(entry) is var (remote, incarnation)) _registeredIncarnations[remote] = incarnation;
+            if (AttributeRelay.ParseMarker(entry) is var (remote, incarnation))
+                _registeredIncarnations[remote] = incarnation;
             if (AttributeName.Of(entry.Key) is not { } name) continue;
             Invariant.That(entry.Value is not null || !changed.IsWhole);
             if (entry.Value is null) _committed.Remove(entry.Key);
@@ -450,7 +459,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
         // After the first load, register this boot if the state has another one. A remote node always registers it,
         // because the coordinator waits for that.
-        if (!_hasLoadedEntries && (_committedBootId != _bootId || configuration.RemoteNodes.Contains(self))) RenewBoot(effects);
+        if (!_hasLoadedEntries && (_committedBootId != _bootId || configuration.RemoteNodes.Contains(self)))
+            RenewBoot(effects);
         _hasLoadedEntries = true;
         _wasCurrent = _wasCurrent || changed.IsCurrent;
         if (values.Count > 0 || changed.IsWhole)

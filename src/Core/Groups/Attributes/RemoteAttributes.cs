@@ -52,7 +52,8 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
             case ComponentCommand command when AttributeRelay.MayBeRelayed(command.Command):
                 OnComponentCommand(command, effects);
                 break;
-            case RelayedCommandDone done when done.View == _view?.Id && done.Number == _completedCommands + 1 && _pendingCommands.Count > 0:
+            case RelayedCommandDone done
+                when done.View == _view?.Id && done.Number == _completedCommands + 1 && _pendingCommands.Count > 0:
                 OnCommandDone(done, effects);
                 break;
             case ComponentCommand or RelayDue:
@@ -69,7 +70,8 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
 
     private void OnComponentCommand(ComponentCommand command, Effects effects)
     {
-        if (command.Purpose is not null || _pendingCommands.Count < MaxPendingCommands) _pendingCommands.Enqueue(command);
+        if (command.Purpose is not null || _pendingCommands.Count < MaxPendingCommands)
+            _pendingCommands.Enqueue(command);
         if (_pendingCommands.Count == 1) SendOldestCommand(effects);
     }
 
@@ -122,7 +124,8 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
 
         _previousPage = relayed.IsLast ? null : relayed;
         _receivedPages++;
-        _receivedEntries.AddRange(relayed.Entries.Select(entry => new ClusterEntry(entry.Key, entry.Value, entry.Revision)));
+        _receivedEntries.AddRange(
+            relayed.Entries.Select(entry => new ClusterEntry(entry.Key, entry.Value, entry.Revision)));
         if (!relayed.IsLast) return;
         effects.Raise(new ClusterEntriesChanged(_receivedEntries, relayed.IsWhole, IsCurrent: !_wasCurrent));
         ReportDecisions(relayed.IsWhole, effects);

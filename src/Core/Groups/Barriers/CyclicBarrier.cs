@@ -8,7 +8,8 @@ namespace Ocf.Groups;
 /// generation is the serial party. A broken barrier ends the sessions of all its parties, so that no party enters later
 /// and waits alone.
 /// </summary>
-internal sealed class CyclicBarrier(StateEditor state, string key) : SessionStateMachine<BarrierHead, PartyEntry>(state, key)
+internal sealed class CyclicBarrier(StateEditor state, string key)
+    : SessionStateMachine<BarrierHead, PartyEntry>(state, key)
 {
     /// <summary>The barrier breaks if stragglers are not known to be off after this time.</summary>
     private static readonly TimeSpan FenceTimeout = TimeSpan.FromMinutes(2);
@@ -65,7 +66,8 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : SessionStat
 
     protected override void OnCancel(Party member, ulong requestNumber)
     {
-        if (member.Data.Request.Number == requestNumber) EndWait(member, CreateAnswer(BarrierOutcome.Withdrawn, member));
+        if (member.Data.Request.Number == requestNumber)
+            EndWait(member, CreateAnswer(BarrierOutcome.Withdrawn, member));
     }
 
     /// <summary>
@@ -139,7 +141,8 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : SessionStat
         Invariant.That(Head.Condemned.IsEmpty == (Head.Accuser == 0));
         if (!Head.Condemned.IsEmpty)
         {
-            if (!WaitingParties.Any(party => party.Id == Head.Accuser)) BreakBarrier(BarrierOutcome.TimedOut, Head.Condemned);
+            if (!WaitingParties.Any(party => party.Id == Head.Accuser))
+                BreakBarrier(BarrierOutcome.TimedOut, Head.Condemned);
             return;
         }
 
@@ -149,7 +152,8 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : SessionStat
             Party[] parties = Head.Rules.Parties switch
             {
                 BarrierParties.Count => [.. WaitingParties.Take(Head.Count)],
-                BarrierParties.Nodes => [.. WaitingParties.Where(IsInCurrentGeneration).DistinctBy(party => party.Call.Node)],
+                BarrierParties.Nodes =>
+                    [.. WaitingParties.Where(IsInCurrentGeneration).DistinctBy(party => party.Call.Node)],
                 _ => [.. WaitingParties.Where(IsInCurrentGeneration)],
             };
             if (parties.Length < Head.Count || !Stragglers.IsEmpty) return;

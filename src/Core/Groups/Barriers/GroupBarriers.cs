@@ -17,7 +17,8 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
     internal const string KeyPrefix = "barriers/";
 
     public static StateProcedure Procedure { get; } =
-        new SessionProcedure<BarrierHead, PartyEntry>(KeyPrefix, (state, key) => new CyclicBarrier(state, key), IsValidCall);
+        new SessionProcedure<BarrierHead, PartyEntry>(
+            KeyPrefix, (state, key) => new CyclicBarrier(state, key), IsValidCall);
 
     public static ComponentKind Kind { get; } = new("barriers", "replicated", Family: 25)
     {

@@ -176,7 +176,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
             case ChangeGiven given when CheckSupersedesNewest(input.From, given.Number, given.Text, effects):
                 AdoptRevision(new AgreedText(given.Number, given.Text), effects);
                 break;
-            case RevisionPart part when part.Index > 0 || CheckSupersedesNewest(input.From, part.Number, part.Text, effects):
+            case RevisionPart part
+                when part.Index > 0 || CheckSupersedesNewest(input.From, part.Number, part.Text, effects):
                 OnRevisionPart(input, part, effects);
                 break;
             case RevisionPartWanted(var number, var index):
@@ -267,7 +268,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private void OnRevisionPart(in Input input, RevisionPart part, Effects effects)
     {
         if (_fetcher.Receive(input, part, configuration.Timing, effects) is not { } revision) return;
-        if (CheckSupersedesNewest(input.From, revision.Number, revision.Text, effects)) AdoptRevision(revision, effects);
+        if (CheckSupersedesNewest(input.From, revision.Number, revision.Text, effects))
+            AdoptRevision(revision, effects);
     }
 
     private void OnPartWanted(NodeId from, ulong number, int index, Effects effects)
@@ -289,7 +291,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         {
             case Started started:
                 _sendsNoRevisions = isRemote && started.Generation is { Ancestors.Count: > 0 };
-                if (started.HasLeftoverClusterFile) _leftoverFile = (started with { Records = [] }, input.Now, NodeSet.Empty);
+                if (started.HasLeftoverClusterFile)
+                    _leftoverFile = (started with { Records = [] }, input.Now, NodeSet.Empty);
                 break;
             case ClusterIdentified:
                 _leftoverFile = null;
@@ -344,7 +347,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// Asks a peer for newer revisions. A node that drops its hand-edited file also asks for that revision itself.
     /// </summary>
     private void RequestRevisions(NodeId peer, Effects effects) =>
-        effects.Send(peer, new ChangeWanted(_discardsManualEdit ? _newest.Number - 1 : _newest.Number, DigestOf(_newest)));
+        effects.Send(
+            peer, new ChangeWanted(_discardsManualEdit ? _newest.Number - 1 : _newest.Number, DigestOf(_newest)));
 
     private ulong DigestOf(AgreedText revision)
     {
@@ -365,7 +369,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
             effects.Send(to, new ChangeGiven(number, text));
         else
             effects.Send(
-                to, new RevisionPart(number, DigestOf(revision), partIndex, partCount, RevisionEntries.PartOf(text, partIndex)));
+                to, new RevisionPart(
+                    number, DigestOf(revision), partIndex, partCount, RevisionEntries.PartOf(text, partIndex)));
     }
 
     /// <summary>
@@ -377,7 +382,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         var running = configuration.Agreed;
         if (running.Number > after) SendRevision(to, running, partIndex: 0, effects);
         var willFetchParts = running.Number > after && RevisionEntries.CountParts(running.Text) > 1;
-        if (!willFetchParts && _newest.Number > Math.Max(after, running.Number)) SendRevision(to, _newest, partIndex: 0, effects);
+        if (!willFetchParts && _newest.Number > Math.Max(after, running.Number))
+            SendRevision(to, _newest, partIndex: 0, effects);
         if (Settled.Number > 0 && _level >= FeatureLevel.ConfigurationChanges) effects.Send(to, Settled);
     }
 

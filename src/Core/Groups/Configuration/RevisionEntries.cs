@@ -48,7 +48,8 @@ internal sealed class RevisionEntries
     }
 
     /// <summary>Returns the maximum length of a revision's text at a protocol level.</summary>
-    public static int GetMaxTextLength(int level) => StateLimits.Value * (level < FeatureLevel.RevisionParts ? 1 : MaxParts);
+    public static int GetMaxTextLength(int level) =>
+        StateLimits.Value * (level < FeatureLevel.RevisionParts ? 1 : MaxParts);
 
     public static int CountParts(string text) => (text.Length + StateLimits.Value - 1) / StateLimits.Value;
 
@@ -100,7 +101,8 @@ internal sealed class RevisionEntries
     public ulong GetHighestPossibleNumber(ulong stateRevision)
     {
         // Revision 0 is written just before the first change, and so after any takeover.
-        var writtenAt = NewestNumber == 0 ? 0 : Math.Min(stateRevision, _entries[ConfigurationChanges.KeyOf(NewestNumber)].Changed);
+        var writtenAt =
+            NewestNumber == 0 ? 0 : Math.Min(stateRevision, _entries[ConfigurationChanges.KeyOf(NewestNumber)].Changed);
         var takeovers = (stateRevision - writtenAt) / (EpochGaps.Takeover * EpochGaps.RevisionsPerEpoch);
         return NewestNumber + takeovers * (EpochGaps.Takeover / EpochGaps.EpochsPerChange);
     }
@@ -121,7 +123,8 @@ internal sealed class RevisionEntries
         var bytes = next.Text.Length;
         foreach (var number in Numbers.Reverse())
         {
-            var partKeys = Enumerable.Range(0, MaxParts).Select(i => PartKeyOf(number, i)).TakeWhile(_entries.ContainsKey);
+            var partKeys =
+                Enumerable.Range(0, MaxParts).Select(i => PartKeyOf(number, i)).TakeWhile(_entries.ContainsKey);
             string[] keys = [.. partKeys.Reverse(), ConfigurationChanges.KeyOf(number)];
             bytes += keys.Sum(key => ValueOf(key).Length);
             count++;

@@ -24,7 +24,8 @@ internal sealed class RevisionWriter(
     private readonly Queue<StateCommand> _preparations = new(preparations ?? []);
     private readonly Queue<StateAction> _writes = new(RevisionEntries.CreateWrites(revision));
     private readonly List<StateCondition> _conditions =
-        new() { history.CreateUnchangedCondition(revision.Number), history.CreateUnchangedCondition(history.NewestNumber) };
+        new() { history.CreateUnchangedCondition(revision.Number),
+            history.CreateUnchangedCondition(history.NewestNumber) };
 
     private readonly string[] _expiredKeys = [.. history.GetKeysToEvict(revision).Take(MaxRemovals)];
 

@@ -50,7 +50,8 @@ internal sealed class DeliveryBuffer(SubscriptionList subscriptions, GroupQuorum
     public void ReleaseAnswers(Effects effects)
     {
         Invariant.That(IsAllDelivered); // Otherwise a message would overtake the loss of quorum.
-        foreach (var subscription in _held) subscription.ReleaseAnswers(quorum.IsQuorate(subscription.Group) == true, effects);
+        foreach (var subscription in _held)
+            subscription.ReleaseAnswers(quorum.IsQuorate(subscription.Group) == true, effects);
         _held.Clear();
     }
 }

@@ -10,7 +10,8 @@ namespace Ocf.Groups;
 /// The coordinator plans where each previous order ends, and names a member that has all of it. Members fetch what they
 /// lack and confirm, and the coordinator then starts the new order.
 /// </summary>
-internal sealed class FlushProtocol(NodeId self, ClusterConfiguration configuration, View view, ItemStream previousStream)
+internal sealed class FlushProtocol(
+    NodeId self, ClusterConfiguration configuration, View view, ItemStream previousStream)
 {
     // The interval between resends doubles with each attempt, up to this many times.
     private const int MaxBackoffExponent = 6;
@@ -34,7 +35,8 @@ internal sealed class FlushProtocol(NodeId self, ClusterConfiguration configurat
     /// <summary>Whether a message of this view is consistent with this member's state.</summary>
     public bool IsConsistent(NodeId from, Message message) => message switch
     {
-        EndsPlanned planned => _plan is not null || IsConsistent(planned.Ends.LastOrDefault(end => end.Members.Contains(self))),
+        EndsPlanned planned =>
+            _plan is not null || IsConsistent(planned.Ends.LastOrDefault(end => end.Members.Contains(self))),
         ItemsWanted wanted => wanted.Last == previousStream.Id && previousStream.HasItemAt(wanted.From),
         // This node has the whole order up to its own last item, so none of its own items can be missing.
         ItemsAgain resent => _plan is { } plan && from == plan.Source && resent.First == previousStream.Received + 1
@@ -151,7 +153,8 @@ internal sealed class FlushProtocol(NodeId self, ClusterConfiguration configurat
                     effects.Send(node, new EndsWanted(view.Id));
         }
 
-        if (_reports[self.Index] is null) effects.Send(view.Coordinator, new OrderEnds(view.Id, previousStream.Id, previousStream.Received));
+        if (_reports[self.Index] is null)
+            effects.Send(view.Coordinator, new OrderEnds(view.Id, previousStream.Id, previousStream.Received));
         var delay = configuration.Timing.Heartbeat * (1 << attempt);
         effects.After(delay, new EndsDue(view.Id, Math.Min(attempt + 1, MaxBackoffExponent)));
     }

@@ -38,7 +38,8 @@ internal sealed class GroupClients
         _stateTransfers = new StateTransfers(table, _subscriptions, outgoing, _longMessages);
         _mergeAnnouncements = new MergeAnnouncements(table, outgoing, _longMessages);
         Senders = new GroupSenders(table, _subscriptions, outgoing, Quorum);
-        _memberChanges = new MemberChangeHandler(table, _subscriptions, outgoing, _longMessages, _stateTransfers, Quorum, Senders);
+        _memberChanges =
+            new MemberChangeHandler(table, _subscriptions, outgoing, _longMessages, _stateTransfers, Quorum, Senders);
     }
 
     public GroupSenders Senders { get; }
@@ -84,7 +85,8 @@ internal sealed class GroupClients
     /// <summary>Prepares for the delivery of the view's remaining items.</summary>
     /// <param name="together">The nodes that move from the old view to the new one together with this node.</param>
     public void EndView(NodeSet together) =>
-        _viewEndNotice = together.Contains(_currentView?.Nodes ?? NodeSet.Empty) ? null : new GroupViewEnds(_packedViewId, together);
+        _viewEndNotice =
+            together.Contains(_currentView?.Nodes ?? NodeSet.Empty) ? null : new GroupViewEnds(_packedViewId, together);
 
     /// <summary>
     /// Begins a new view. Members are removed if their nodes are not in it, or come from a different previous view.
@@ -108,7 +110,8 @@ internal sealed class GroupClients
             if (_longMessages.Abandon(group, from, effects)) _stateTransfers.RequestMissingStates(group);
         }
         foreach (var (group, gone) in lostMembers)
-            _memberChanges.ReportGone(group, [.. gone.Select(id => new MemberGone(id, GoneReason.NodeGone))], _packedViewId, effects);
+            _memberChanges.ReportGone(
+                group, [.. gone.Select(id => new MemberGone(id, GoneReason.NodeGone))], _packedViewId, effects);
         if (_mergeAnnouncements.TryFinishMerge()) CompleteMerge(effects);
         Quorum.RequestAllDecisions(_packedViewId, position: 0, effects);
         foreach (var subscription in _subscriptions.All)
@@ -151,7 +154,8 @@ internal sealed class GroupClients
 
         ReportViewEnd(item.Group, effects);
         if (refusal is null) Dispatch(item, effects);
-        else if (item.IsRest && _longMessages.Abandon(item.Group, item.From, effects)) _stateTransfers.RequestMissingStates(item.Group);
+        else if (item.IsRest && _longMessages.Abandon(item.Group, item.From, effects))
+            _stateTransfers.RequestMissingStates(item.Group);
         if (!item.IsMessage) Quorum.UpdateGroupNodes(item.Group, _packedViewId, position, effects);
     }
 
@@ -172,7 +176,8 @@ internal sealed class GroupClients
     {
         if (_viewEndNotice is null) return;
         Invariant.That(_viewEndNotice.View == _packedViewId);
-        foreach (var subscription in _subscriptions.GetByGroup(group)) subscription.ReportViewEnd(_viewEndNotice, effects);
+        foreach (var subscription in _subscriptions.GetByGroup(group))
+            subscription.ReportViewEnd(_viewEndNotice, effects);
     }
 
     /// <summary>Dispatches a delivered item by its kind, and notifies the clients that it concerns.</summary>
@@ -222,9 +227,11 @@ internal sealed class GroupClients
         // A request for the group's state may have been waiting for the last part.
         if (item is { IsRest: true, IsPart: false }) _stateTransfers.RequestMissingStates(item.Group);
         if (!isDeliverable) return;
-        Outsider? outsider = item.Process is { } process ? new(_node.Configuration.NameOf(item.From.Node), process) : null;
+        Outsider? outsider =
+            item.Process is { } process ? new(_node.Configuration.NameOf(item.From.Node), process) : null;
         var message = new MessageTold(
-            item.From, item.Content, item.IsPart, item.IsRest, item.Number, _packedViewId, item.IsSafe, item.About, outsider);
+            item.From, item.Content, item.IsPart, item.IsRest, item.Number, _packedViewId, item.IsSafe, item.About,
+            outsider);
         ProgramCall? recipient = item.Kind == GroupItemKind.Said ? null : item.To;
         Deliveries.BufferMessage(item.Group, message, recipient);
     }

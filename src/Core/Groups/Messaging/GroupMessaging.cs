@@ -10,14 +10,14 @@ namespace Ocf.Groups;
 /// partition, with or without quorum, and writes nothing to disk.
 /// </summary>
 /// <remarks>
-/// Within a view the nodes order their items by taking <see cref="TurnProtocol"/>. Between views <c>FlushProtocol</c> brings
-/// them to the same end of the previous order. The total order is also causal and FIFO, so weaker guarantees need no
-/// separate mechanism. A message that must not be delivered before all nodes have it is sent as safe.
+/// Within a view the nodes order their items by taking <see cref="TurnProtocol"/>. Between views <c>FlushProtocol</c>
+/// brings them to the same end of the previous order. The total order is also causal and FIFO, so weaker guarantees
+/// need no separate mechanism. A message that must not be delivered before all nodes have it is sent as safe.
 /// <para>
-/// This folder implements process groups on a total order of messages. <c>Sequencer</c> and <c>Turns</c> make the order
-/// within a view, <c>ItemStream</c> buffers it, and <c>FlushProtocol</c> flushes it between views. <c>GroupTable</c>
-/// derives the members of each group from that order. <c>GroupClients</c> connects the local clients, each through a
-/// <c>GroupSubscription</c>.
+/// This folder implements process groups on a total order of messages. <c>Sequencer</c> and <c>TurnProtocol</c> make
+/// the order within a view, <c>ItemStream</c> buffers it, and <c>FlushProtocol</c> flushes it between views.
+/// <c>GroupTable</c> derives the members of each group from that order. <c>GroupClients</c> connects the local clients,
+/// each through a <c>GroupSubscription</c>.
 /// </para>
 /// </remarks>
 public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog

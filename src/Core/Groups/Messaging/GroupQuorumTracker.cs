@@ -16,7 +16,8 @@ internal sealed class GroupQuorumTracker(GroupTable table, SubscriptionList subs
     public const int MaxDynamicVotingGroups = 128;
 
     // By group: the nodes that have members now, and where in the total order the group's first member joined.
-    private readonly SortedDictionary<string, (NodeSet Now, GroupNodes First)> _nodesByGroup = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, (NodeSet Now, GroupNodes First)> _nodesByGroup =
+        new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, bool> _isQuorateByGroup = new(StringComparer.Ordinal);
 
     /// <summary>
@@ -32,7 +33,8 @@ internal sealed class GroupQuorumTracker(GroupTable table, SubscriptionList subs
     /// Whether another group with these rules may be created. Only dynamic voting (<c>LastView</c>) has a limit.
     /// </summary>
     public bool HasRoomFor(GroupRules rules) => rules.Quorum != GroupQuorumRule.LastView
-        || table.GroupNames.Count(group => table.RulesOf(group)?.Quorum == GroupQuorumRule.LastView) < MaxDynamicVotingGroups;
+        || table.GroupNames
+            .Count(group => table.RulesOf(group)?.Quorum == GroupQuorumRule.LastView) < MaxDynamicVotingGroups;
 
     /// <summary>
     /// Applies a quorum decision and reports it to the clients. It is ignored if the group was removed, or created
@@ -62,7 +64,8 @@ internal sealed class GroupQuorumTracker(GroupTable table, SubscriptionList subs
     /// <param name="view">The packed id of the current view.</param>
     /// <param name="position">The position of the last delivered item in that view's total order.</param>
     /// <param name="raiseIfUnchanged">Whether to raise the event even if nothing has changed.</param>
-    public void UpdateGroupNodes(string group, ulong view, ulong position, Effects effects, bool raiseIfUnchanged = false)
+    public void UpdateGroupNodes(
+        string group, ulong view, ulong position, Effects effects, bool raiseIfUnchanged = false)
     {
         var rules = table.RulesOf(group);
         if (rules is { Quorum: GroupQuorumRule.None } && !_nodesByGroup.ContainsKey(group)) return;
@@ -88,7 +91,8 @@ internal sealed class GroupQuorumTracker(GroupTable table, SubscriptionList subs
     private void ForgetGroup(string group, Effects effects)
     {
         _nodesByGroup.Remove(group);
-        if (_isQuorateByGroup.Remove(group, out var wasQuorate) && wasQuorate) ReportQuorum(group, isQuorate: false, effects);
+        if (_isQuorateByGroup.Remove(group, out var wasQuorate) && wasQuorate)
+            ReportQuorum(group, isQuorate: false, effects);
         Invariant.That(_isQuorateByGroup.Count <= _nodesByGroup.Count);
     }
 

@@ -6,7 +6,8 @@ namespace Ocf.Groups;
 /// Validates the send requests of this node's clients, and turns them into items (paper 4.3.3). A long message is
 /// limited in both size and time, because every receiver buffers its parts, and new members wait for its end.
 /// </summary>
-internal sealed class GroupSenders(GroupTable table, SubscriptionList subscriptions, OutgoingItemQueue outgoing, GroupQuorumTracker quorum)
+internal sealed class GroupSenders(
+    GroupTable table, SubscriptionList subscriptions, OutgoingItemQueue outgoing, GroupQuorumTracker quorum)
 {
     /// <summary>
     /// A client counts as hung if all its requests are answered and it sends no further part for this long.
@@ -33,7 +34,8 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
 
         var from = subscription?.Id ?? outgoing.CreateClientId();
         // The receivers already know the process of a member.
-        var process = subscription is { IsMember: true, HasMemberList: true } ? null : subscription?.Process ?? request.Process;
+        var process =
+            subscription is { IsMember: true, HasMemberList: true } ? null : subscription?.Process ?? request.Process;
         for (var i = 0; i < request.Messages.Count; i++)
         {
             var content = request.Messages[i];
@@ -80,7 +82,8 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
         // State transfer ignores flow control: a new member would wait forever if a part of the state were refused.
         if (quorumCheck is null || (outgoing.IsFull && request.Kind != GroupItemKind.StateGiven))
         {
-            effects.Answer(request.Call, new SaidInGroup(quorumCheck is null ? GroupOutcome.NoQuorum : GroupOutcome.Busy));
+            effects.Answer(
+                request.Call, new SaidInGroup(quorumCheck is null ? GroupOutcome.NoQuorum : GroupOutcome.Busy));
             return;
         }
 
@@ -123,8 +126,10 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
     {
         if (subscriptions.Find(timer.Group, timer.Subscription) is not { } subscription) return;
         Invariant.That(subscription.HasLongMessageTimer);
-        ClientCall? answeredCall = subscription.UnfinishedMessage?.Last is { Outcome: not null } last ? last.Call : null;
-        if (answeredCall is not null && answeredCall == timer.Answered) AbandonLongMessage(subscription, GroupOutcome.TimedOut);
+        ClientCall? answeredCall =
+            subscription.UnfinishedMessage?.Last is { Outcome: not null } last ? last.Call : null;
+        if (answeredCall is not null && answeredCall == timer.Answered)
+            AbandonLongMessage(subscription, GroupOutcome.TimedOut);
         subscription.HasLongMessageTimer = subscription.IsSendingLongMessage;
         if (subscription.HasLongMessageTimer) effects.After(LongMessageTimeout, timer with { Answered = answeredCall });
     }
@@ -162,10 +167,13 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
         // Both need an open subscription: a part, and a request that names a call, which may carry the last part.
         var lacksSubscription = subscription is null && (request.IsPart || request.Member > 0);
         if (request.Group == "" || request.Messages.Count == 0 || lacksSubscription) return GroupOutcome.Invalid;
-        if (request.Once != "" && (request.IsPart || subscription is { IsSendingLongMessage: true })) return GroupOutcome.Invalid;
+        if (request.Once != "" && (request.IsPart || subscription is { IsSendingLongMessage: true }))
+            return GroupOutcome.Invalid;
         // The rest of a long message ignores flow control, and is limited only by its total length.
         if (subscription?.UnfinishedMessage?.Bytes is { } unfinishedBytes)
-            return unfinishedBytes + request.Messages[0].Bytes.Length > SayInGroup.MaxLength ? GroupOutcome.Invalid : null;
+            return unfinishedBytes + request.Messages[0].Bytes.Length > SayInGroup.MaxLength
+                ? GroupOutcome.Invalid
+                : null;
         if (outgoing.IsFull) return GroupOutcome.Busy;
         if (table.RulesOf(request.Group) is not { IsClosed: true } rules) return null;
         // The group is closed, so only members may send. A message may follow its join at once, unless that join can

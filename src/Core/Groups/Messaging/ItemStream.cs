@@ -43,7 +43,8 @@ internal sealed class ItemStream(OrderId id)
         if (4 * unneeded < _items.Count) return;
         _items.RemoveRange(0, unneeded);
         _trimmedCount += (ulong)unneeded;
-        Invariant.That(_trimmedCount <= Stable && _trimmedCount <= Delivered); // No member or client needs the dropped items.
+        // No member or client needs the dropped items.
+        Invariant.That(_trimmedCount <= Stable && _trimmedCount <= Delivered);
     }
 
     /// <summary>

@@ -52,7 +52,8 @@ internal sealed class LongMessageTracker(SubscriptionList subscriptions)
     public bool Abandon(string group, ProgramCall from, Effects effects)
     {
         if (!StopTracking(group, from)) return false;
-        foreach (var subscription in subscriptions.GetByGroup(group)) subscription.Send(new MessageAbandoned(from), effects);
+        foreach (var subscription in subscriptions.GetByGroup(group))
+            subscription.Send(new MessageAbandoned(from), effects);
         Invariant.That(!_unfinished.Contains((group, from)));
         return true;
     }

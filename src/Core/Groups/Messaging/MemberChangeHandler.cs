@@ -35,8 +35,10 @@ internal sealed class MemberChangeHandler(
 
             if (rules.AsksMembers && item.Kind == GroupItemKind.Joined)
             {
-                if (localJoiner is { HasMemberList: false }) localJoiner.MembersAskedToAdmit = [.. table.MembersOf(item.Group).Keys];
-                foreach (var subscription in subscriptions.GetByGroup(item.Group)) subscription.ReportJoinRequest(item, effects);
+                if (localJoiner is { HasMemberList: false })
+                    localJoiner.MembersAskedToAdmit = [.. table.MembersOf(item.Group).Keys];
+                foreach (var subscription in subscriptions.GetByGroup(item.Group))
+                    subscription.ReportJoinRequest(item, effects);
                 return;
             }
 
@@ -102,7 +104,8 @@ internal sealed class MemberChangeHandler(
         if (longMessages.Abandon(item.Group, gone, effects)) stateTransfers.RequestMissingStates(item.Group);
         if (item.Kind == GroupItemKind.Abandoned || !table.Remove(item.Group, gone)) return;
         ReportGone(item.Group, [new MemberGone(gone, reason)], view, effects);
-        if (subscriptions.Find(item.Group, gone) is { } expelled) EndSubscription(expelled, GroupOutcome.Expelled, effects);
+        if (subscriptions.Find(item.Group, gone) is { } expelled)
+            EndSubscription(expelled, GroupOutcome.Expelled, effects);
     }
 
     /// <summary>

@@ -82,6 +82,7 @@ internal sealed class MergeAnnouncements(GroupTable table, OutgoingItemQueue out
                     State: member.State, About: member.StateRequestNumber, Process: member.Process));
             }
         }
-        outgoing.AddAhead(new GroupItem(GroupItemKind.Announced, Group: "", outgoing.CreateClientId(), Number: 0, Content: default));
+        outgoing.AddAhead(
+            new GroupItem(GroupItemKind.Announced, Group: "", outgoing.CreateClientId(), Number: 0, Content: default));
     }
 }

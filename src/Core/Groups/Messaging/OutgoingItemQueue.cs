@@ -60,7 +60,8 @@ internal sealed class OutgoingItemQueue(NodeId self)
     /// <summary>Queues an item. During a merge it is held back until all nodes have announced their members.</summary>
     /// <param name="item">The item, which gets its number here.</param>
     /// <param name="pendingSend">The request to answer once all its items are ordered.</param>
-    public void Add(GroupItem item, PendingSend? pendingSend = null) => Add(_isHolding ? _held : _unsent, item, pendingSend);
+    public void Add(GroupItem item, PendingSend? pendingSend = null) =>
+        Add(_isHolding ? _held : _unsent, item, pendingSend);
 
     /// <summary>Queues an item ahead of those that are held back during a merge.</summary>
     public void AddAhead(GroupItem item) => Add(_unsent, item, pendingSend: null);

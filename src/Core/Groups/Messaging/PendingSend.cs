@@ -39,5 +39,6 @@ internal sealed class PendingSend(ClientCall call, int messageCount, bool needsQ
         effects.Answer(Call, new SaidInGroup(Outcome.Value));
     }
 
-    private GroupOutcome CombineWith(GroupOutcome next) => _outcomeSoFar is null || _outcomeSoFar == next ? next : GroupOutcome.Unknown;
+    private GroupOutcome CombineWith(GroupOutcome next) =>
+        _outcomeSoFar is null || _outcomeSoFar == next ? next : GroupOutcome.Unknown;
 }

@@ -42,7 +42,8 @@ internal sealed class Sequencer(View view)
     public bool ShouldAnnounceStable => _announcedStable < _lastSafePosition && _stable > _announcedStable;
 
     /// <summary>Whether a turn can be granted: a member is waiting, and not too much is in flight.</summary>
-    public bool CanGrantTurn => _waiting.Count > 0 && _unstableBatchEnds.Count < MaxUnstableBatches && _grantedTurns - _endedTurns < MaxOpenTurns;
+    public bool CanGrantTurn => _waiting.Count > 0 && _unstableBatchEnds.Count < MaxUnstableBatches
+        && _grantedTurns - _endedTurns < MaxOpenTurns;
 
     public bool HasOpenTurn => _endedTurns < _grantedTurns;
 

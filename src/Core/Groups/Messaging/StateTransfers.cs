@@ -35,7 +35,8 @@ internal sealed class StateTransfers(
             if (!members.TryGetValue(subscription.Id, out var member) || member.State != MemberState.Wanted) continue;
             if (subscription.SendersOfMissedMessages.Count > 0 || longMessages.HasMessageSpanningMerge(group)) continue;
             // A request is still in progress. The default value stands for the request to go on without any donor.
-            if (subscription.RequestedDonor is { } previousDonor && (previousDonor == default || members.ContainsKey(previousDonor))) continue;
+            if (subscription.RequestedDonor is { } previousDonor
+                && (previousDonor == default || members.ContainsKey(previousDonor))) continue;
             var donor = table.FindStateDonor(group) ?? default;
             Invariant.That(donor != subscription.Id);
             subscription.RequestedDonor = donor;
@@ -61,7 +62,8 @@ internal sealed class StateTransfers(
             return;
         }
 
-        table.UpdateMember(item.Group, item.From, member => member with { Donor = item.To, StateRequestNumber = item.Number });
+        table.UpdateMember(
+            item.Group, item.From, member => member with { Donor = item.To, StateRequestNumber = item.Number });
         joiner?.Send(new GroupStateTold(GroupStateStep.Begins, item.To, Content: default), effects);
         var donor = subscriptions.Find(item.Group, item.To);
         Invariant.That(donor is null or { HasMemberList: true }); // Otherwise the donor would miss the request.
@@ -76,7 +78,8 @@ internal sealed class StateTransfers(
         // Ignore the state of an expelled donor, because the other members may have discarded that state.
         if (!members.TryGetValue(item.To, out var member) || !members.ContainsKey(item.From)) return;
         // The answer to an earlier request lacks what was sent between the two.
-        if (member.State != MemberState.Wanted || (member.Donor, member.StateRequestNumber) != (item.From, item.About)) return;
+        if (member.State != MemberState.Wanted || (member.Donor, member.StateRequestNumber) != (item.From, item.About))
+            return;
         if (!item.IsPart) MarkHasState(item.Group, item.To);
         var step = item.IsPart ? GroupStateStep.Part : GroupStateStep.Ends;
         subscriptions.Find(item.Group, item.To)?.Send(new GroupStateTold(step, item.From, item.Content), effects);

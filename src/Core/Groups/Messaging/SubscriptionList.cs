@@ -28,7 +28,9 @@ internal sealed class SubscriptionList
     /// Finds the subscription that a call's client has in a group, by the number of the call with which it joined.
     /// </summary>
     public GroupSubscription? Find(string group, ulong joinCallNumber, ClientCall call) =>
-        Find(call with { Number = joinCallNumber }) is { } subscription && subscription.Group == group ? subscription : null;
+        Find(call with { Number = joinCallNumber }) is { } subscription && subscription.Group == group
+            ? subscription
+            : null;
 
     public void Add(GroupSubscription subscription)
     {

@@ -39,7 +39,8 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
     public View View => view;
 
     /// <summary>Whether <see cref="Send"/> has a confirmation, a batch or a sequencer's message to send.</summary>
-    public bool HasMessagesToSend => MustConfirm || _ownTurn == _currentTurn || _sequencer is { ShouldAnnounceStable: true } or { CanGrantTurn: true };
+    public bool HasMessagesToSend => MustConfirm || _ownTurn == _currentTurn
+        || _sequencer is { ShouldAnnounceStable: true } or { CanGrantTurn: true };
 
     private bool WantsTurn => ownItems.HasUnsent && !_hasRequestedTurn;
 
@@ -52,7 +53,8 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
         OrderConfirmed { WantsTurn: true } => _sequencer?.IsWaiting(from) == false,
         // A grant must answer a request, and must not be for a past turn. The stable position, which every member has
         // confirmed, cannot be beyond what this member has received.
-        TurnGiven grant => _hasRequestedTurn && _ownTurn < _currentTurn && grant.Turn >= _currentTurn && grant.Stable <= stream.Received,
+        TurnGiven grant => _hasRequestedTurn && _ownTurn < _currentTurn && grant.Turn >= _currentTurn
+            && grant.Stable <= stream.Received,
         OrderStable stable => stable.Stable <= stream.Received,
         _ => true,
     };

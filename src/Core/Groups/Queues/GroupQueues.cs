@@ -98,7 +98,8 @@ public sealed class GroupQueues : IComponent
     private static void OnPutWithOrder(PutWithOrder put, Effects effects)
     {
         var entry = new QueuedEntry(put.Priority, Limit: (ulong)(put.Attempts ?? 0), Order: put.Order);
-        var command = CreateCommand(CreatePutAction(put.Queue, put.Text, entry), put.Once, put.Session, put.Call, put.Patience);
+        var command =
+            CreateCommand(CreatePutAction(put.Queue, put.Text, entry), put.Once, put.Session, put.Call, put.Patience);
         effects.Raise(command with { Level = FeatureLevel.QueueRetries });
     }
 
@@ -130,8 +131,10 @@ public sealed class GroupQueues : IComponent
         PutInQueue { Priority: < 0 or > PutInQueue.LowestPriority } => "a priority is from 0, the highest, to 3",
         PutInQueue put => SessionLimits.ObjectionToName(put.Queue),
         PutWithLimit { Attempts: < 1 } or PutWithOrder { Attempts: < 1 } => "a message needs at least 1 attempt",
-        PutWithLimit put => FindValidationError(new PutInQueue(put.Queue, put.Text, put.Priority, put.Once, put.Patience)),
-        PutWithOrder put => FindValidationError(new PutInQueue(put.Queue, put.Text, put.Priority, put.Once, put.Patience)),
+        PutWithLimit put =>
+            FindValidationError(new PutInQueue(put.Queue, put.Text, put.Priority, put.Once, put.Patience)),
+        PutWithOrder put =>
+            FindValidationError(new PutInQueue(put.Queue, put.Text, put.Priority, put.Once, put.Patience)),
         EditQueue edit => SessionLimits.ObjectionToName(edit.Queue),
         ListQueue list => SessionLimits.ObjectionToName(list.Queue),
         JoinQueue join => SessionLimits.ObjectionToName(join.Queue),

@@ -16,7 +16,8 @@ internal static class QueueHealth
         "messages-failed", "knows that messages have failed in the {queues}: {remedy}",
         "see 'ocf queue list QUEUE --failed'") { Form = FindingForm.Shared };
 
-    public static IEnumerable<StatusValue> GetStatus(StateEditor state) => [FailedMessages.CreateValue(FindFailedMessages(state).Count())];
+    public static IEnumerable<StatusValue> GetStatus(StateEditor state) =>
+        [FailedMessages.CreateValue(FindFailedMessages(state).Count())];
 
     /// <summary>
     /// Returns the warning about failed messages. It has no count, because members whose states briefly differ would
@@ -29,7 +30,8 @@ internal static class QueueHealth
         if (queues.Count == 0) yield break;
         var omittedSuffix = queues.Count > MaxNamedQueues ? $" and {queues.Count - MaxNamedQueues} more" : "";
         yield return FailedMessagesWarning.Of(
-            $"queue{(queues.Count > 1 ? "s" : "")} {string.Join(", ", queues.Take(MaxNamedQueues).Select(QuoteName))}{omittedSuffix}");
+            $"queue{(queues.Count > 1 ? "s" : "")} "
+            + $"{string.Join(", ", queues.Take(MaxNamedQueues).Select(QuoteName))}{omittedSuffix}");
     }
 
     private static IEnumerable<StateEntry> FindFailedMessages(StateEditor state) =>

@@ -29,13 +29,15 @@ internal sealed class QueueProcedure : StateProcedure
     internal override StateResult Execute(StateEditor state, StateAction call)
     {
         if (IsPauseTimer(call)) return new WorkQueue(state, GetQueueKey(call)).Resume(call.Key, call.Number);
-        if (!_workerSessions.Owns(call.Key)) return new WorkQueue(state, GetQueueKey(call)).Edit(call.Data.Unpack<QueueEdit>());
+        if (!_workerSessions.Owns(call.Key))
+            return new WorkQueue(state, GetQueueKey(call)).Edit(call.Data.Unpack<QueueEdit>());
         return call.Kind == StateActionKind.Publish
             ? new WorkQueue(state, call.Key).Put(call.Value, call.Data.Unpack<QueuedEntry>())
             : _workerSessions.Execute(state, call);
     }
 
-    internal override void OnHoldersLost(StateEditor state, IEnumerable<StateEntry> lost) => _workerSessions.OnHoldersLost(state, lost);
+    internal override void OnHoldersLost(StateEditor state, IEnumerable<StateEntry> lost) =>
+        _workerSessions.OnHoldersLost(state, lost);
 
     internal override TimeSpan? GetTimeout(StateEntry entry) =>
         !_workerSessions.Owns(entry.Key) && entry.Data.Unpack<QueuedEntry>() is { IsPaused: true } paused

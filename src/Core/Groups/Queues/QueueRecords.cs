@@ -40,11 +40,12 @@ public sealed partial record QueuedEntry(
     internal bool IsExhausted => CountedAttempts >= (Limit == 0 ? AttemptsBeforeBackoff : Limit);
 
     /// <summary>Whether the message keeps its place after an unfinished attempt, instead of going last.</summary>
-    internal bool KeepsPlace => Order == QueueOrder.Strict || (Order != QueueOrder.Loose && CountedAttempts < AttemptsBeforeBackoff);
+    internal bool KeepsPlace =>
+        Order == QueueOrder.Strict || (Order != QueueOrder.Loose && CountedAttempts < AttemptsBeforeBackoff);
 
     /// <summary>
-    /// The backoff before the next attempt. It is one second after <see cref="AttemptsBeforeBackoff"/> attempts, and doubles
-    /// with each further one up to the maximum.
+    /// The backoff before the next attempt. It is one second after <see cref="AttemptsBeforeBackoff"/> attempts, and
+    /// doubles with each further one up to the maximum.
     /// </summary>
     internal TimeSpan BackoffDelay
     {

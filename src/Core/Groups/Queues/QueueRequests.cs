@@ -108,7 +108,8 @@ internal sealed partial record ListQueue([Max(SessionLimits.Name)] string Queue,
 {
     public override ClientAccess Needs => ClientAccess.Read;
 
-    public ClientAnswer CreateAnswer(StateEditor state) => new WorkQueue(state, WorkQueue.Prefix + Queue).ListMessages(After);
+    public ClientAnswer CreateAnswer(StateEditor state) =>
+        new WorkQueue(state, WorkQueue.Prefix + Queue).ListMessages(After);
 }
 
 /// <summary>The answer to <see cref="ListQueue"/>: a page of messages, in the order of their numbers.</summary>

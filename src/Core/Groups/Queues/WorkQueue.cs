@@ -149,7 +149,8 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
     {
         foreach (var gone in Members.FindAll(member => !member.IsOpen)) RemoveSession(gone);
         var waitingWorkers = Members.Where(IsWaitingForMessage).OrderBy(each => each.Data.Since);
-        foreach (var (worker, message) in waitingWorkers.Zip(GetAvailableMessages()).ToArray()) AssignMessage(worker, message);
+        foreach (var (worker, message) in waitingWorkers.Zip(GetAvailableMessages()).ToArray())
+            AssignMessage(worker, message);
         Invariant.That(Members.Count(each => FindAssignedMessage(each) is not null) <= Head.Length);
         Invariant.That((Head.Length > 0) == State.FindByPrefix(_messageKeyPrefix).Any());
     }
@@ -179,7 +180,8 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
     /// Returns the message that a worker holds, if any. The empty key of an idle worker is not looked up, because a
     /// faulty peer may have put an entry under it.
     /// </summary>
-    private StateEntry? FindAssignedMessage(Worker worker) => worker.Data.Message == "" ? null : State.Find(worker.Data.Message);
+    private StateEntry? FindAssignedMessage(Worker worker) =>
+        worker.Data.Message == "" ? null : State.Find(worker.Data.Message);
 
     /// <summary>Returns the message that a worker holds, if the protocol level limits attempts; else null.</summary>
     private StateEntry? FindMessageWithAttemptLimit(Worker worker) =>
@@ -200,7 +202,8 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
         var supportsRetries = State.Level >= FeatureLevel.QueueRetries;
         if (entry.IsExhausted && supportsRetries && entry.Limit == 0) Pause(message, entry);
         else if (entry.IsExhausted) MoveToSection(message, FailedSection, entry);
-        else if (!isNodeLost && !(supportsRetries && entry.KeepsPlace)) MoveToSection(message, LastActiveSection, entry);
+        else if (!isNodeLost && !(supportsRetries && entry.KeepsPlace))
+            MoveToSection(message, LastActiveSection, entry);
     }
 
     private void Pause(StateEntry message, QueuedEntry entry)
@@ -220,7 +223,8 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
         else MoveToSection(message, $"{entry.Priority}", entry);
     }
 
-    private void UpdateMessage(StateEntry message, QueuedEntry entry) => State.Put(message.Key, message.Value, entry.Pack());
+    private void UpdateMessage(StateEntry message, QueuedEntry entry) =>
+        State.Put(message.Key, message.Value, entry.Pack());
 
     /// <summary>
     /// Moves a message to another section. A key in an active section is numbered by the current revision, so one

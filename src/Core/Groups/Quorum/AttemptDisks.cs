@@ -12,7 +12,8 @@ internal static class AttemptDisks
 {
     /// <summary>Whether any report has an unresolved attempt in which the given node had another disk.</summary>
     public static bool WasDiskReplaced(PrimaryKnown nodeReport, List<PrimaryKnown> reports) =>
-        reports.Exists(report => GetAttemptNodes(report).Contains(nodeReport.From) && GetRecordedDisk(nodeReport.From, report) != nodeReport.Disk);
+        reports.Exists(report => GetAttemptNodes(report).Contains(nodeReport.From)
+            && GetRecordedDisk(nodeReport.From, report) != nodeReport.Disk);
 
     /// <summary>
     /// Returns, by node index, each node's oldest disk among the unresolved attempts and a new attempt by the reporting
@@ -40,7 +41,8 @@ internal static class AttemptDisks
         return disks[..(Array.FindLastIndex(disks, disk => disk > 0) + 1)];
     }
 
-    private static ulong GetRecordedDisk(NodeId node, PrimaryKnown report) => report.Disks.ElementAtOrDefault(node.Index);
+    private static ulong GetRecordedDisk(NodeId node, PrimaryKnown report) =>
+        report.Disks.ElementAtOrDefault(node.Index);
 
     private static NodeSet GetAttemptNodes(PrimaryKnown report) =>
         report.Tried.Aggregate(NodeSet.Empty, (nodes, attempt) => nodes | attempt.Nodes);

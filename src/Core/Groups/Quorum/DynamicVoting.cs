@@ -42,7 +42,8 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     /// </param>
     /// <returns>The primary, if this node now knows that it is formed.</returns>
     public GroupPrimary? Begin(
-        GroupNodes groupNodes, NodeSet voters, MissingHistory missingHistory, Effects effects, NodeSet guardedNodes = default)
+        GroupNodes groupNodes, NodeSet voters, MissingHistory missingHistory, Effects effects,
+        NodeSet guardedNodes = default)
     {
         Invariant.That(groupNodes.IsAfter(_currentVote), groupNodes, _currentVote);
         _currentVote = groupNodes;
@@ -80,7 +81,8 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
         effects.Send(
             _currentVote.Nodes,
             new PrimaryKnown(
-                group, self, _currentVote, last, tried, disks, mayHaveForgottenAnyGroup || isForgotten, lastDoubtedAttempt, hadEmptyDisk, disk));
+                group, self, _currentVote, last, tried, disks, mayHaveForgottenAnyGroup || isForgotten,
+                lastDoubtedAttempt, hadEmptyDisk, disk));
     }
 
     /// <summary>
@@ -88,7 +90,8 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     /// </summary>
     public void PersistFormedPrimary(Effects effects)
     {
-        Invariant.That(history.Last == _attempt && history.Tried.Count == 0, history.Last, _attempt, history.Tried.Count);
+        Invariant.That(
+            history.Last == _attempt && history.Tried.Count == 0, history.Last, _attempt, history.Tried.Count);
         effects.Write(history);
     }
 
@@ -121,7 +124,8 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     /// Whether a primary may have been formed, or may still be formed with that node in an earlier view.
     /// </summary>
     public bool MayConcern(NodeId node, ulong view) =>
-        history.Last.Number > 0 || history.Tried.Count > 0 || (_currentVote.View < view && _currentVote.Nodes.Contains(node));
+        history.Last.Number > 0 || history.Tried.Count > 0
+            || (_currentVote.View < view && _currentVote.Nodes.Contains(node));
 
     /// <summary>Records that another node knows the group from before this node's disk or list of nodes.</summary>
     public void MarkForgotten(Effects effects)
@@ -138,7 +142,8 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
         Invariant.That(
             report.From == from && report.Group == history.Group, report.From, from, report.Group, history.Group);
         // Keep a report that is ahead until this node reaches the same position in the order.
-        if (!_reports.TryGetValue(from, out var previousReport) || !previousReport.Nodes.IsAfter(report.Nodes)) _reports[from] = report;
+        if (!_reports.TryGetValue(from, out var previousReport) || !previousReport.Nodes.IsAfter(report.Nodes))
+            _reports[from] = report;
         return Advance(effects);
     }
 
@@ -149,7 +154,8 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
         Invariant.That(
             confirmation.Nodes.Nodes.Contains(from) && confirmation.Group == history.Group,
             confirmation.Nodes.Nodes, from, confirmation.Group, history.Group);
-        if (confirmation.Nodes.IsAfter(_confirmedVotes.GetValueOrDefault(from))) _confirmedVotes[from] = confirmation.Nodes;
+        if (confirmation.Nodes.IsAfter(_confirmedVotes.GetValueOrDefault(from)))
+            _confirmedVotes[from] = confirmation.Nodes;
         return Advance(effects);
     }
 
@@ -162,10 +168,12 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
             if (!HasConfirmedAttempt(node))
                 return null;
         Invariant.That(
-            attempt.Nodes == _currentVote.Nodes && history.Tried.Contains(attempt), attempt, _currentVote.Nodes, history.Tried.Count);
+            attempt.Nodes == _currentVote.Nodes && history.Tried.Contains(attempt), attempt, _currentVote.Nodes,
+            history.Tried.Count);
         // A primary of a single node ends with that node's disk, and the group may then start afresh.
         if (history.Last.Number == 0 && attempt.Nodes.Count > 1)
-            effects.Send((history.Last.Nodes & _guardedNodes) - attempt.Nodes, new FirstPrimaryFormed(history.Group, attempt));
+            effects.Send(
+                (history.Last.Nodes & _guardedNodes) - attempt.Nodes, new FirstPrimaryFormed(history.Group, attempt));
         // Members act before this is persisted. After a crash the primary counts as an attempt that cannot be refuted.
         history = history with { Last = attempt, Tried = [], Disks = [] };
         return attempt;
@@ -196,7 +204,8 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
         var ownReport = reports.Single(report => report.From == self);
         // Nodes that could not refute the attempt persist it first. Otherwise it could stay unresolved forever without
         // them.
-        if (RemembersAttempts(ownReport) && reports.Exists(report => !RemembersAttempts(report) && !HasConfirmedAttempt(report.From))) return;
+        if (RemembersAttempts(ownReport)
+            && reports.Exists(report => !RemembersAttempts(report) && !HasConfirmedAttempt(report.From))) return;
 
         Invariant.That(reports.Count == nodes.Count, reports.Count, nodes.Count);
         var lastPrimary = reports.Select(report => report.Last).MaxBy(primary => primary.Number);
@@ -209,19 +218,26 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
                 .OrderBy(attempt => attempt.Number),
         ];
         // Before the first primary each node names the voters, and their sets may differ after a change of the cluster.
-        var lastPrimaries = reports.Select(report => report.Last).Where(primary => primary.Number == lastPrimary.Number).Distinct();
-        if (!unresolved.Concat(lastPrimaries).All(primary => primary.IsContinuedBy(GetAwareNodes(primary, reports)))) return;
+        var lastPrimaries =
+            reports.Select(report => report.Last).Where(primary => primary.Number == lastPrimary.Number).Distinct();
+        if (!unresolved.Concat(lastPrimaries).All(primary => primary.IsContinuedBy(GetAwareNodes(primary, reports))))
+            return;
         if (unresolved.Length >= MaxUnresolvedAttempts) return;
 
         // The new attempt gets a higher number than every earlier one, including those lost with a disk.
-        var highestNumber = reports.SelectMany(report => report.Tried).Append(lastPrimary).Max(primary => primary.Number);
-        if (lastPrimary.Number == 0 && !_guardedNodes.IsEmpty) highestNumber = Math.Max(highestNumber, reports.Max(GetForgottenNumberBound));
+        var highestNumber =
+            reports.SelectMany(report => report.Tried).Append(lastPrimary).Max(primary => primary.Number);
+        if (lastPrimary.Number == 0 && !_guardedNodes.IsEmpty)
+            highestNumber = Math.Max(highestNumber, reports.Max(GetForgottenNumberBound));
         _attempt = new GroupPrimary(highestNumber + 1, nodes);
         // The unresolved attempts that a new disk copies may have succeeded with the old disk.
-        if (!RemembersAttempts(ownReport) && AttemptDisks.WasDiskReplaced(ownReport, reports)) lastDoubtedAttempt = highestNumber;
-        history = history with { Last = lastPrimary, Tried = [.. unresolved, _attempt.Value], Disks = AttemptDisks.GetOldestDisks(reports) };
+        if (!RemembersAttempts(ownReport) && AttemptDisks.WasDiskReplaced(ownReport, reports))
+            lastDoubtedAttempt = highestNumber;
+        history = history with { Last = lastPrimary, Tried = [.. unresolved, _attempt.Value],
+            Disks = AttemptDisks.GetOldestDisks(reports) };
         Invariant.That(
-            highestNumber >= history.Last.Number && history.Tried.Count <= MaxUnresolvedAttempts, highestNumber, history.Last.Number, history.Tried.Count);
+            highestNumber >= history.Last.Number && history.Tried.Count <= MaxUnresolvedAttempts, highestNumber,
+            history.Last.Number, history.Tried.Count);
         effects.Raise(new GroupPrimaryTried(history.Group, _attempt.Value));
         effects.Write(history);
         effects.Send(nodes, new PrimaryTried(history.Group, _currentVote));

@@ -69,7 +69,8 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
         }
 
         // If all members are newcomers, the cluster looks new, and this node cannot tell that it has lost a disk.
-        var isNewcomer = wasRolledBack || (!_hadEmptyDisk && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes);
+        var isNewcomer =
+            wasRolledBack || (!_hadEmptyDisk && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes);
         _hadEmptyDisk |= isNewcomer;
         if (isNewcomer || _storedVoters != configuredMembers)
         {
@@ -82,8 +83,10 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
             _storedVoters = configuredMembers;
             effects.Write(new VotersRecord(_storedVoters));
         }
-        Invariant.That(configuredMembers.Contains(_awaitedNodes), configuredMembers, _awaitedNodes); // A removed node would never answer.
-        if (_awaitedNodes.Overlaps(view.Nodes)) effects.Send(_awaitedNodes & view.Nodes, new GroupNamesWanted(_view, After: ""));
+        // A removed node would never answer.
+        Invariant.That(configuredMembers.Contains(_awaitedNodes), configuredMembers, _awaitedNodes);
+        if (_awaitedNodes.Overlaps(view.Nodes))
+            effects.Send(_awaitedNodes & view.Nodes, new GroupNamesWanted(_view, After: ""));
     }
 
     /// <summary>Handles a page of a peer's group names, after the caller has marked those groups.</summary>
@@ -107,7 +110,9 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
 }
 
 /// <summary>The reasons why a node may not know of earlier primaries.</summary>
-/// <param name="MayHaveForgottenAnyGroup">Any group may be a forgotten one, because some node has yet to name its groups.</param>
+/// <param name="MayHaveForgottenAnyGroup">
+/// Any group may be a forgotten one, because some node has yet to name its groups.
+/// </param>
 /// <param name="HadEmptyDisk">The node has joined others with an empty disk, and may lack its own attempts.</param>
 /// <param name="Disk">See <see cref="PrimaryKnown.Disk"/>.</param>
 internal readonly record struct MissingHistory(bool MayHaveForgottenAnyGroup, bool HadEmptyDisk, ulong Disk = 0);

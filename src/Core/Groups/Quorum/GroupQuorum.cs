@@ -10,9 +10,9 @@ namespace Ocf.Groups;
 /// that the first member chose. A group's quorum is independent of the cluster's, unless its rule requires both.
 /// </summary>
 /// <remarks>
-/// This folder decides the quorum of process groups. <c>GroupQuorum</c> is the component, and <c>DynamicVoting</c> runs the
-/// dynamic voting that forms a <c>GroupPrimary</c> for one group. <c>AttemptDisks</c> and <c>ForgottenGroups</c> keep
-/// that voting safe when nodes lose their disks.
+/// This folder decides the quorum of process groups. <c>GroupQuorum</c> is the component, and <c>DynamicVoting</c> runs
+/// the dynamic voting that forms a <c>GroupPrimary</c> for one group. <c>AttemptDisks</c> and <c>ForgottenGroups</c>
+/// keep that voting safe when nodes lose their disks.
 /// </remarks>
 public sealed class GroupQuorum : IComponent
 {
@@ -77,10 +77,12 @@ public sealed class GroupQuorum : IComponent
                 effects.ReportInvalid(input.From, (Message)input.Event);
                 break;
             case PrimaryKnown known:
-                ActivatePrimaryIfFormed(known.Group, GetOrCreateVote(known.Group)?.Receive(input.From, known, effects), effects);
+                ActivatePrimaryIfFormed(
+                    known.Group, GetOrCreateVote(known.Group)?.Receive(input.From, known, effects), effects);
                 break;
             case PrimaryTried tried:
-                ActivatePrimaryIfFormed(tried.Group, GetOrCreateVote(tried.Group)?.Receive(input.From, tried, effects), effects);
+                ActivatePrimaryIfFormed(
+                    tried.Group, GetOrCreateVote(tried.Group)?.Receive(input.From, tried, effects), effects);
                 break;
             case FirstPrimaryFormed first:
                 GetOrCreateVote(first.Group)?.OnFirstPrimaryAnnounced(first.Primary, effects);
@@ -179,7 +181,8 @@ public sealed class GroupQuorum : IComponent
     private void OnNamesRequested(NodeId from, GroupNamesWanted request, Effects effects)
     {
         Invariant.That(from != _self, from, _self);
-        if (request.View == _view?.Id) effects.Send(from, new GroupNamesTold([.. GetNamesPage(from, request)], request.View));
+        if (request.View == _view?.Id)
+            effects.Send(from, new GroupNamesTold([.. GetNamesPage(from, request)], request.View));
         else if (request.View.CompareTo(_view?.Id ?? ViewId.None) > 0) _earlyRequests[from] = request;
     }
 
@@ -193,7 +196,8 @@ public sealed class GroupQuorum : IComponent
             _groups.Remove(changed.Group);
             _decisions.Remove(changed.Group);
             // Make any attempt in progress fail.
-            _votes.GetValueOrDefault(changed.Group)?.Begin(changed.Nodes, NodeSet.Empty, _forgottenGroups.State, effects);
+            _votes.GetValueOrDefault(changed.Group)?.Begin(
+                changed.Nodes, NodeSet.Empty, _forgottenGroups.State, effects);
             return;
         }
 
@@ -210,7 +214,8 @@ public sealed class GroupQuorum : IComponent
                 UpdateDecision(changed.Group, HasMajority(changed), effects);
                 break;
             case GroupQuorumRule.Sets:
-                UpdateDecision(changed.Group, changed.Rules.Own?.Sets.Any(changed.Nodes.Nodes.Contains) == true, effects);
+                UpdateDecision(
+                    changed.Group, changed.Rules.Own?.Sets.Any(changed.Nodes.Nodes.Contains) == true, effects);
                 break;
             case GroupQuorumRule.LastView:
                 if (!keepsCurrentPrimary) UpdateDecision(changed.Group, hasOwnQuorum: false, effects);

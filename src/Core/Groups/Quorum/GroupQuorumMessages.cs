@@ -4,7 +4,8 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Round one of dynamic voting (<see cref="DynamicVoting"/>): a node reports what it knows about the primaries of a group.
+/// Round one of dynamic voting (<see cref="DynamicVoting"/>): a node reports what it knows about the primaries of a
+/// group.
 /// </summary>
 /// <param name="Nodes">The change of the group's nodes that started this vote, and so identifies it.</param>
 /// <param name="Last">The last primary that the sender knows to have been formed.</param>

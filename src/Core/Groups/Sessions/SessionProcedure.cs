@@ -3,13 +3,15 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A procedure of the replicated state that passes each session call to the <see cref="SessionStateMachine{THead, TMember}"/> of
-/// the named barrier, voting group or queue. The key of a name is the prefix followed by that name.
+/// A procedure of the replicated state that passes each session call to the
+/// <see cref="SessionStateMachine{THead, TMember}"/> of the named barrier, voting group or queue. The key of a name is
+/// the prefix followed by that name.
 /// </summary>
 /// <param name="loadStateMachine">Reads the barrier, voting group or queue with the given key from the state.</param>
 /// <param name="isValidCall">Checks the data of a call that opens a session, or acts in one.</param>
 internal sealed class SessionProcedure<THead, TMember>(
-    string prefix, Func<StateEditor, string, SessionStateMachine<THead, TMember>> loadStateMachine, Func<SessionCall, bool> isValidCall)
+    string prefix, Func<StateEditor, string, SessionStateMachine<THead, TMember>> loadStateMachine,
+    Func<SessionCall, bool> isValidCall)
     : StateProcedure
     where THead : class, IWirePart<THead>
     where TMember : class, IWirePart<TMember>

@@ -26,7 +26,8 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
     protected THead Head { get; set; } = (state.Find(key)?.Data ?? default).Unpack<THead>();
 
     /// <summary>The sessions, in the order in which they joined.</summary>
-    protected List<Session<TMember>> Members { get; } = state.FindByPrefix(StateTopic.PrefixOf(key)).Select(ReadSession).ToList();
+    protected List<Session<TMember>> Members { get; } =
+        state.FindByPrefix(StateTopic.PrefixOf(key)).Select(ReadSession).ToList();
 
     /// <summary>
     /// The text stored in the name's own entry. While it is not empty, that entry stays after the last member has left.
@@ -72,7 +73,8 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
         {
             member.IsOpen = false;
             // A frozen node can come back without ever having seen a view without quorum.
-            SendAnswer(member.Call, new ProgramRefused(RefusalReason.Lost, "the others have lost this node"), isLast: true);
+            SendAnswer(
+                member.Call, new ProgramRefused(RefusalReason.Lost, "the others have lost this node"), isLast: true);
         }
 
         OnMembersGone(lost, hasDied: true);

@@ -83,7 +83,8 @@ internal sealed class CatchUpTracker(NodeId self, ReplicatedLog log, StateMachin
             if (!WasCurrent) StateNotifier.ReportAll(machine, isCurrent: true, effects);
             if (_joiners.Contains(self)) requests.Submit(StateCommand.Nothing, call: null, effects);
         }
-        else if (_lastReport.HaveJoinersCaughtUp == _joiners.IsEmpty && _lastReport.CatchingUp == (_returnedJoiners & _joiners))
+        else if (_lastReport.HaveJoinersCaughtUp == _joiners.IsEmpty
+            && _lastReport.CatchingUp == (_returnedJoiners & _joiners))
         {
             return;
         }

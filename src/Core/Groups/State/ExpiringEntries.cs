@@ -38,7 +38,8 @@ internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requ
     /// <summary>Updates the countdowns of the entries that an applied command has changed or aged.</summary>
     public void OnApplied(StateCommand command, Instant now)
     {
-        for (var i = 0; i < machine.Changes.Count; i++) UpdateCountdown(machine.Changes[i].Key, machine.Changes[i].After, now);
+        for (var i = 0; i < machine.Changes.Count; i++)
+            UpdateCountdown(machine.Changes[i].Key, machine.Changes[i].After, now);
         for (var i = 0; i < command.Actions.Count; i++)
             if (command.Actions[i] is { Kind: StateActionKind.Age, Key: var key })
                 UpdateCountdown(key, machine.Find(key), now);
@@ -105,17 +106,22 @@ internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requ
 
         // A record of the remaining time must not extend the countdown of the same revision.
         if (previous?.Revision == entry.Changed && previous.ExpiresAt < expiresAt) expiresAt = previous.ExpiresAt;
-        var nextRecord = now.Ticks + Math.Clamp((expiresAt - now).Ticks / 10, MinRecordIntervalTicks, MaxRecordIntervalTicks);
+        var nextRecord =
+            now.Ticks + Math.Clamp((expiresAt - now).Ticks / 10, MinRecordIntervalTicks, MaxRecordIntervalTicks);
         var due = owner is null ? Math.Min(expiresAt.Ticks, nextRecord) : expiresAt.Ticks;
         _lastSequenceNumber++;
-        var countdown = new Countdown(key, entry.Changed, expiresAt, (due, _lastSequenceNumber), IsProcedureTimer: owner is not null);
+        var countdown = new Countdown(
+            key, entry.Changed, expiresAt, (due, _lastSequenceNumber), IsProcedureTimer: owner is not null);
         _byKey.Add(key, countdown);
         _byDueTime.Add(countdown.Schedule, countdown);
     }
 
     /// <summary>The countdown of one entry, as last changed at the given revision.</summary>
-    /// <param name="Schedule">When the entry is next due: for its removal, or for a record of its remaining time.</param>
-    private sealed record Countdown(string Key, ulong Revision, Instant ExpiresAt, (long Due, long Order) Schedule, bool IsProcedureTimer);
+    /// <param name="Schedule">
+    /// When the entry is next due: for its removal, or for a record of its remaining time.
+    /// </param>
+    private sealed record Countdown(
+        string Key, ulong Revision, Instant ExpiresAt, (long Due, long Order) Schedule, bool IsProcedureTimer);
 }
 
 /// <summary>The leader's timer for the countdown that is due first.</summary>

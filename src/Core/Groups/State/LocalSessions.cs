@@ -49,7 +49,8 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
         if (Find(unseenCall) is { CanUndo: true } openCall)
         {
             _calls.Remove(openCall.Number);
-            effects.Answer(unseenCall, new ProgramRefused(RefusalReason.NotAsked, "the client has taken the request back"));
+            effects.Answer(
+                unseenCall, new ProgramRefused(RefusalReason.NotAsked, "the client has taken the request back"));
             SubmitStep(openCall, SessionStep.Cancel, openCall.Number, effects);
             return;
         }
@@ -96,7 +97,8 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
                 case SessionAnswer answer:
                     effects.Answer(call.Call, answer.Answer, answer.IsLast);
                     if (answer.IsLast) _calls.Remove(number);
-                    if (call.CanUndo && answer.Answer is not ProgramRefused) _calls[call.Session].LastUndoableCall = call;
+                    if (call.CanUndo && answer.Answer is not ProgramRefused)
+                        _calls[call.Session].LastUndoableCall = call;
                     break;
                 case SessionTimer timer:
                     Invariant.That(call.IsSession);
@@ -123,7 +125,8 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
         if (!IsStale(due)) SubmitStep(_calls[due.Session], SessionStep.Overdue, due.Revision, effects);
     }
 
-    public bool IsStale(SessionDue due) => !_calls.TryGetValue(due.Session, out var call) || call.TimerRevision != due.Revision;
+    public bool IsStale(SessionDue due) =>
+        !_calls.TryGetValue(due.Session, out var call) || call.TimerRevision != due.Revision;
 
     public void OnKnownOff(NodeSet off, Effects effects)
     {
@@ -156,7 +159,8 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     /// <summary>Submits a request that opens a session or acts in one, or refuses the request at once.</summary>
     private void SubmitRequest(SessionRequest request, bool isAvailable, Effects effects)
     {
-        var session = request.Session is { } openingCallNumber ? Find(request.Call with { Number = openingCallNumber }) : null;
+        var session =
+            request.Session is { } openingCallNumber ? Find(request.Call with { Number = openingCallNumber }) : null;
         var isKnown = session is { IsSession: true } && session.Key.StartsWith(request.Key, StringComparison.Ordinal);
         var step = session is null ? SessionStep.Open : SessionStep.Act;
         var key = session?.Key ?? request.Key;

@@ -59,7 +59,8 @@ internal sealed class LocalState(ComponentContext node)
                 _readers?.EndWatch(ended.Call);
                 return false;
             case OpenClientSession { IsLocal: true } open:
-                effects.Answer(open.Call, new ClientSessionOpened(SupportsSessions ? Machine.LastApplied.Position : null));
+                effects.Answer(
+                    open.Call, new ClientSessionOpened(SupportsSessions ? Machine.LastApplied.Position : null));
                 return true;
             case ReadState read when IsLocalKey(read.Key):
                 Readers.HandleRead(read, effects);
@@ -153,6 +154,7 @@ internal sealed class LocalState(ComponentContext node)
         return result;
     }
 
-    private int PredictSizeAfter(StateCommand command) => Machine.Bytes + CommandEvaluator.PredictChanges(Machine, command)
-        .Sum(change => (change.After?.CountBytes() ?? 0) - (change.Before?.CountBytes() ?? 0));
+    private int PredictSizeAfter(StateCommand command) =>
+        Machine.Bytes + CommandEvaluator.PredictChanges(Machine, command)
+            .Sum(change => (change.After?.CountBytes() ?? 0) - (change.Before?.CountBytes() ?? 0));
 }

@@ -67,7 +67,8 @@ internal sealed class LogMessageValidator(
     /// </summary>
     private bool IsConsistent(NodeId from, Message message) => message switch
     {
-        EntriesGiven batch => CanBeLeader(from) && CanAppend(batch) && batch.Entries.All(entry => IsPlausibleCaller(entry.Caller)),
+        EntriesGiven batch =>
+            CanBeLeader(from) && CanAppend(batch) && batch.Entries.All(entry => IsPlausibleCaller(entry.Caller)),
         SnapshotOffered { Head: var head } => CanBeLeader(from) && head.Callers.All(caller => IsPlausibleCaller(caller))
             && (head.At.Position <= machine.LastApplied.Position || head.At.Term >= machine.LastApplied.Term),
         CommitAdvanced { At: var at } =>
@@ -91,7 +92,8 @@ internal sealed class LogMessageValidator(
         var snapshotPosition = log.Snapshot.At.Position;
         if (batch.Previous.Position >= snapshotPosition && !log.Contains(batch.Previous)) return false;
         foreach (var entry in batch.Entries)
-            if (entry.At.Position >= snapshotPosition && entry.At.Position <= member.CommitIndex && !log.Contains(entry.At))
+            if (entry.At.Position >= snapshotPosition && entry.At.Position <= member.CommitIndex
+                && !log.Contains(entry.At))
                 return false;
         return true;
     }

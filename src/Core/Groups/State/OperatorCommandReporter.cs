@@ -57,8 +57,10 @@ internal sealed class OperatorCommandReporter(ReplicatedLog log, StateMachine ma
         // The log is complete once it has an entry of the view in which the report was requested.
         var completeInView = view == _requestedInView && _scannedUpTo.Term == view.Packed ? view : ViewId.None;
         var isCommitted = _lastUnappliedPosition <= machine.LastApplied.Position;
-        var areEntriesUnchanged = ReferenceEquals(entries, _lastReport.Entries) || entries.SequenceEqual(_lastReport.Entries);
-        var hasProgressed = completeInView != ViewId.None && (completeInView, isCommitted) != (_lastReport.WholeIn, _lastReport.IsAgreed);
+        var areEntriesUnchanged =
+            ReferenceEquals(entries, _lastReport.Entries) || entries.SequenceEqual(_lastReport.Entries);
+        var hasProgressed = completeInView != ViewId.None
+            && (completeInView, isCommitted) != (_lastReport.WholeIn, _lastReport.IsAgreed);
         if (areEntriesUnchanged && !hasProgressed && !_isReportRequested) return;
         _isReportRequested = false;
         _lastReport = new DecisionsLogged(entries, completeInView, isCommitted);
@@ -80,9 +82,11 @@ internal sealed class OperatorCommandReporter(ReplicatedLog log, StateMachine ma
     /// </summary>
     private ClusterEntry[] ReadEntries()
     {
-        Invariant.That(machine.LastApplied.Position >= log.Snapshot.At.Position, machine.LastApplied.Position, log.Snapshot.At.Position);
+        Invariant.That(machine.LastApplied.Position >= log.Snapshot.At.Position, machine.LastApplied.Position,
+            log.Snapshot.At.Position);
         var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var entry in machine.FindEntries(ClusterEntry.Decisions, isPrefix: true)) values[entry.Key] = entry.Value;
+        foreach (var entry in machine.FindEntries(ClusterEntry.Decisions, isPrefix: true))
+            values[entry.Key] = entry.Value;
         _lastUnappliedPosition = 0;
         for (var position = machine.LastApplied.Position + 1; position <= log.Last.Position; position++)
         {

@@ -193,7 +193,8 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
             // A key that a procedure owns accepts only calls, and no other key accepts them.
             var hasOwner = machine.FindOwner(action.Key) is not null;
             if (action.IsCall != hasOwner) return StateOutcome.Invalid;
-            if (ClusterEntry.IsOperatorCommandKey(action.Key) || LocalState.IsLocalKey(action.Key)) return StateOutcome.Invalid;
+            if (ClusterEntry.IsOperatorCommandKey(action.Key) || LocalState.IsLocalKey(action.Key))
+                return StateOutcome.Invalid;
         }
         return _commands.Count >= MaxCommands ? StateOutcome.Busy : null;
     }

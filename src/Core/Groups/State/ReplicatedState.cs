@@ -139,8 +139,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
 
     public IEnumerable<string> Warnings => this.GetFindingTexts();
 
-    IEnumerable<Finding> IFindingSource.Findings => _logMember.Findings.Concat(new StateUsage(_machine, _level).Findings)
-        .Concat(_machine.Procedures.SelectMany(each => each.GetFindings(_editor)));
+    IEnumerable<Finding> IFindingSource.Findings =>
+        _logMember.Findings.Concat(new StateUsage(_machine, _level).Findings)
+            .Concat(_machine.Procedures.SelectMany(each => each.GetFindings(_editor)));
 
     public bool IsCongested => _requests.IsCongested;
 
@@ -321,7 +322,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         switch (@event)
         {
             case OpenClientSession open:
-                effects.Answer(open.Call, new ClientSessionOpened(MaxSessions > 0 ? _machine.LastApplied.Position : null));
+                effects.Answer(
+                    open.Call, new ClientSessionOpened(MaxSessions > 0 ? _machine.LastApplied.Position : null));
                 break;
             case ChangeState change:
                 _requests.SubmitChange(new(change.ToCommand(), change.Call, change.Patience), MaxSessions, effects);
@@ -414,9 +416,11 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
             _requests.SetLeader(view, _logMember.ActiveLeader, _logMember.LocalLeader, effects);
         }
 
-        while (_machine.LastApplied.Position < _logMember.CommitIndex) Apply(_log[_machine.LastApplied.Position + 1], effects);
+        while (_machine.LastApplied.Position < _logMember.CommitIndex)
+            Apply(_log[_machine.LastApplied.Position + 1], effects);
         _notifier.EndBatch(effects);
-        Invariant.That(_machine.LastApplied.Position <= _log.Last.Position, _machine.LastApplied.Position, _log.Last.Position);
+        Invariant.That(
+            _machine.LastApplied.Position <= _log.Last.Position, _machine.LastApplied.Position, _log.Last.Position);
         _identity.AdoptCommitted(_machine.Cluster, effects);
         if (!_logMember.HasBacklog) _catchUp.ReportIfCurrent(view, effects);
 
@@ -424,8 +428,10 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         if (_logMember.View is { } currentView && _machine.LastApplied.Term == currentView.Id.Packed)
             _sessions.ReportLostNodes(currentView, effects);
 
-        foreach (var read in _requests.DequeueReadyReads(_machine.LastApplied.Position)) _readers.HandleRead(read, effects);
-        if (_mustCheckLostHolders && _logMember is { LocalLeader: { HasCommittedInView: true } localLeader, View: { } ledView })
+        foreach (var read in _requests.DequeueReadyReads(_machine.LastApplied.Position))
+            _readers.HandleRead(read, effects);
+        if (_mustCheckLostHolders
+            && _logMember is { LocalLeader: { HasCommittedInView: true } localLeader, View: { } ledView })
         {
             _mustCheckLostHolders = false;
             _holds.ReleaseLostHolders(localLeader, ledView, effects);
@@ -453,7 +459,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         // A faulty leader has accepted a request twice. The duplicate is committed, so every member applies it twice.
         if (entry.Caller is { } entryCaller && entryCaller == _machine.GetLastRequest(entryCaller.Node))
             effects.ReportInconsistent(
-                _logMember.Leader ?? _self, new CommandGiven(_leaderViewId, entryCaller.Number, entry.Command, Previous: 0));
+                _logMember.Leader ?? _self,
+                new CommandGiven(_leaderViewId, entryCaller.Number, entry.Command, Previous: 0));
         var result = _machine.Apply(entry, _editor);
         _notifier.ReportChanges(effects);
         if (entry.Caller is { } caller && caller.Node == _self && caller.Life == _requests.Incarnation)

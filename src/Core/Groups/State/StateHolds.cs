@@ -123,7 +123,8 @@ internal sealed class StateHolds(
 
         // A freed permit changes no entry of the waiters behind it, so they must be checked separately.
         if (!machine.Changes.Any(FreesPermit)) return;
-        var waiting = _holds.Where(each => each.Value is { ReportedState: HoldState.Waiting, Request.Permits: not null });
+        var waiting =
+            _holds.Where(each => each.Value is { ReportedState: HoldState.Waiting, Request.Permits: not null });
         foreach (var (number, hold) in waiting.OrderBy(each => each.Value.Key, StringComparer.Ordinal).ToArray())
             UpdateHolds(number, hold, StateOutcome.Done, effects);
     }
@@ -176,7 +177,8 @@ internal sealed class StateHolds(
 
     private ulong[] GetQueueRevisions(string placeKey)
     {
-        if (_cachedQueue is var (cachedPlace, cachedAt, queue) && cachedAt == machine.LastApplied && HoldPermit.IsInSameQueue(placeKey, cachedPlace)) return queue;
+        if (_cachedQueue is var (cachedPlace, cachedAt, queue) && cachedAt == machine.LastApplied
+            && HoldPermit.IsInSameQueue(placeKey, cachedPlace)) return queue;
         _cachedQueue = (placeKey, machine.LastApplied, HoldPermit.GetQueueRevisions(placeKey, machine));
         return _cachedQueue.Value.Line;
     }

@@ -28,7 +28,8 @@ internal sealed class StateNotifier(StateMachine machine)
     /// <summary>Raises events for what the last command has changed.</summary>
     public void ReportChanges(Effects effects)
     {
-        for (var i = 0; i < machine.AddedAuditRecords.Count; i++) _pendingAuditRecords.Add(machine.AddedAuditRecords[i]);
+        for (var i = 0; i < machine.AddedAuditRecords.Count; i++)
+            _pendingAuditRecords.Add(machine.AddedAuditRecords[i]);
         var changes = machine.Changes;
         var unmirroredCount = machine.Changes.Count;
         // Mirrored entries, such as the events that report a change, come last in the list.
@@ -76,12 +77,15 @@ internal sealed class StateNotifier(StateMachine machine)
         effects.Raise(new ClusterEntriesChanged(entries, IsWhole: true, isCurrent));
         if (isReplaced || mirrored.Count > 0 || machine.Trail.LastNumber > 0)
             effects.Raise(
-                new MirroredEntriesChanged(mirrored, Removed: [], IsWhole: true) { Audited = machine.Trail.GetRecordsAfter(0) });
+                new MirroredEntriesChanged(
+                    mirrored, Removed: [], IsWhole: true) { Audited = machine.Trail.GetRecordsAfter(0) });
     }
 
-    private void RaiseMirroredChanges(IReadOnlyList<StateEntry> written, IReadOnlyList<StateEntry> removed, Effects effects)
+    private void RaiseMirroredChanges(
+        IReadOnlyList<StateEntry> written, IReadOnlyList<StateEntry> removed, Effects effects)
     {
-        effects.Raise(new MirroredEntriesChanged(written, removed, IsWhole: false) { Audited = [.. _pendingAuditRecords] });
+        effects.Raise(
+            new MirroredEntriesChanged(written, removed, IsWhole: false) { Audited = [.. _pendingAuditRecords] });
         _pendingAuditRecords.Clear();
     }
 

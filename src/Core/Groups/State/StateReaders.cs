@@ -93,7 +93,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         _appliedRevision = machine.LastApplied.Position;
         if (machine.Changes.Count == 0) return;
         var change = new Change(
-            machine.LastApplied.Position, [.. machine.Changes], [.. machine.AddedAuditRecords], [.. machine.EvictedAuditRecords]);
+            machine.LastApplied.Position, [.. machine.Changes], [.. machine.AddedAuditRecords],
+            [.. machine.EvictedAuditRecords]);
         _recentChanges.Enqueue(change);
         _allRemovals.RecordRemovals(change.EntryChanges, change.Revision);
         if (_recentChanges.Count > MaxRecentCommands)
@@ -103,7 +104,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
             _olderRemovals.RecordRemovals(oldest.EntryChanges, _historyStartRevision);
         }
 
-        Invariant.That(_historyStartRevision < _recentChanges.Peek().Revision, _historyStartRevision, _recentChanges.Peek().Revision);
+        Invariant.That(_historyStartRevision < _recentChanges.Peek().Revision, _historyStartRevision,
+            _recentChanges.Peek().Revision);
         if (_watches.Count == 0) return;
         foreach (var (_, watch) in _watches)
         {
@@ -146,7 +148,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         // Audit records leave no marks of their removal.
         if (CoversAuditTrail(watch)) return false;
         // Each entry's version from before the recent changes is either still current, or was replaced by one of them.
-        var replaced = _recentChanges.SelectMany(change => change.EntryChanges).Select(entryChange => entryChange.Before).OfType<StateEntry>();
+        var replaced = _recentChanges.SelectMany(change => change.EntryChanges)
+            .Select(entryChange => entryChange.Before).OfType<StateEntry>();
         if (_olderRemovals.GetLastRemovalRevision(watch.Key) > watch.After) return false;
         var hasMissedOlderWrite = machine.FindEntries(watch.Key, watch.IsPrefix).Concat(replaced).Any(entry =>
             entry.Changed > watch.After && entry.Changed <= _historyStartRevision && CoversKey(watch, entry.Key));
@@ -188,10 +191,13 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
             .Where(entryChange => CoversKey(watch, entryChange.Key)).ToArray();
         if (entryChanges.Length == 0) return false;
         // If the command changed an entry twice, send only the final version.
-        if (entryChanges.Length > 1) entryChanges = [.. Enumerable.Reverse(entryChanges).DistinctBy(entryChange => entryChange.Key).Reverse()];
+        if (entryChanges.Length > 1)
+            entryChanges = [.. Enumerable.Reverse(entryChanges).DistinctBy(entryChange => entryChange.Key).Reverse()];
         Send(
-            watch, change.Revision, isWhole: false, entryChanges.Select(entryChange => entryChange.After).OfType<StateEntry>(),
-            entryChanges.Where(entryChange => entryChange.After is null).Select(entryChange => new EntryGone(entryChange.Key, entryChange.Reason)), effects);
+            watch, change.Revision, isWhole: false,
+            entryChanges.Select(entryChange => entryChange.After).OfType<StateEntry>(),
+            entryChanges.Where(entryChange => entryChange.After is null)
+                .Select(entryChange => new EntryGone(entryChange.Key, entryChange.Reason)), effects);
         return true;
     }
 
@@ -207,7 +213,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         {
             ReserveBatchSpace(entry.CountBytes());
             batchEntries.Add(
-                StateValue.ToClientEntry(entry, entry.Holder is { } holder ? node.Configuration.NameOf(holder.Node) : ""));
+                StateValue.ToClientEntry(
+                    entry, entry.Holder is { } holder ? node.Configuration.NameOf(holder.Node) : ""));
         }
 
         foreach (var removal in removals)
@@ -216,15 +223,18 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
             batchRemovals.Add(removal);
         }
 
-        Invariant.That(batchEntries.Count + batchRemovals.Count <= StatePiece.MaxParts, batchEntries.Count, batchRemovals.Count);
-        effects.Answer(read.Call, new StateTold(revision, isWhole, IsMore: false, batchEntries, batchRemovals), !read.IsWatch);
+        Invariant.That(
+            batchEntries.Count + batchRemovals.Count <= StatePiece.MaxParts, batchEntries.Count, batchRemovals.Count);
+        effects.Answer(
+            read.Call, new StateTold(revision, isWhole, IsMore: false, batchEntries, batchRemovals), !read.IsWatch);
 
         void ReserveBatchSpace(int neededBytes)
         {
             if (batchBytes >= StatePiece.Length || batchEntries.Count + batchRemovals.Count == StatePiece.MaxParts)
             {
                 effects.Answer(
-                    read.Call, new StateTold(revision, isWhole, IsMore: true, [.. batchEntries], [.. batchRemovals]), isLast: false);
+                    read.Call, new StateTold(revision, isWhole, IsMore: true, [.. batchEntries], [.. batchRemovals]),
+                    isLast: false);
                 isWhole = false;
                 batchBytes = 0;
                 batchEntries.Clear();

@@ -35,7 +35,8 @@ internal static class BranchRecovery
         {
             if (state != BranchState.Prepared) continue;
             if (TransactionEntries.ParseTransactionName(branch, domain) is not { } transaction) continue;
-            var canStillCommit = keys.Contains(commitKeyPrefix + branch) || keys.Contains(TransactionEntries.GetOpenKey(transaction));
+            var canStillCommit =
+                keys.Contains(commitKeyPrefix + branch) || keys.Contains(TransactionEntries.GetOpenKey(transaction));
             if (!canStillCommit) orders.Add(new BranchOrder(request.Participant, branch, BranchAction.Rollback));
         }
         Invariant.That(orders.All(order => order.Branch != ""));

@@ -58,9 +58,11 @@ internal sealed class InDoubtTransactions
             // An entry that is not a subordinate's is the commit entry of a branch.
             var subordinate = SubordinateEntry.Read(key, value);
             if (subordinate is null)
-                transactionsByName[ParseTransactionName(key)] = new(ParseTransactionName(key), IsPrepared: false, BeganAt(value));
+                transactionsByName[ParseTransactionName(key)] =
+                    new(ParseTransactionName(key), IsPrepared: false, BeganAt(value));
             else if (subordinate.State == SubordinateState.Prepared)
-                transactionsByName[subordinate.Name] = new(subordinate.Name, IsPrepared: true, BeganAt(subordinate.Text));
+                transactionsByName[subordinate.Name] =
+                    new(subordinate.Name, IsPrepared: true, BeganAt(subordinate.Text));
         }
         return
         [

@@ -69,7 +69,8 @@ internal sealed class StoreTable
         if (request.IsAlone) _lastVersion++;
         var version = request.IsAlone ? _lastVersion : 0;
         string[] reads = [.. request.Reads.Select(read => read.Key)];
-        var branch = new BranchRecord(_lastBranchSlot + 1, request.Branch, reads, request.Writes, version, idempotencyKey);
+        var branch =
+            new BranchRecord(_lastBranchSlot + 1, request.Branch, reads, request.Writes, version, idempotencyKey);
         effects.Write(branch);
         AddBranch(branch);
         if (!request.IsAlone) return new BranchTold(BranchState.Prepared, Why: "");
@@ -100,14 +101,18 @@ internal sealed class StoreTable
     /// <summary>Returns the reason why a branch cannot be committed, as a clause; null if it can.</summary>
     private string? FindRefusalReason(PrepareBranch request)
     {
-        Invariant.That(_preparedBranches.Count <= StoreLimits.Branches && !_preparedBranches.ContainsKey(request.Branch));
-        if (request.Branch == "" || request.Writes.Any(write => write.Key == "")) return "a branch and a key have a name";
+        Invariant.That(
+            _preparedBranches.Count <= StoreLimits.Branches && !_preparedBranches.ContainsKey(request.Branch));
+        if (request.Branch == "" || request.Writes.Any(write => write.Key == ""))
+            return "a branch and a key have a name";
         if (request.Writes.DistinctBy(write => write.Key).Count() < request.Writes.Count)
             return "it writes an entry twice";
-        if (_preparedBranches.Count == StoreLimits.Branches) return $"{StoreLimits.Branches} branches are prepared already";
+        if (_preparedBranches.Count == StoreLimits.Branches)
+            return $"{StoreLimits.Branches} branches are prepared already";
 
         // Each write takes room twice: in the branch's record and in its entry.
-        if (_usedBytes + 2 * request.Writes.Sum(write => EntryRecord.CountBytes(write.Key, write.Value)) > StoreLimits.Total)
+        if (_usedBytes
+            + 2 * request.Writes.Sum(write => EntryRecord.CountBytes(write.Key, write.Value)) > StoreLimits.Total)
             return "the store is full";
         foreach (var (key, version) in request.Reads)
             if (Read(key).Version != version) return $"'{key}' was changed since it was read";
@@ -177,6 +182,7 @@ internal sealed class StoreTable
             if (_readLockCounts[key] == 0) _readLockCounts.Remove(key);
         }
         foreach (var (key, _) in branch.Writes) _writeLockedKeys.Remove(key);
-        Invariant.That(_usedBytes >= 0 && (_preparedBranches.Count > 0 || _readLockCounts.Count + _writeLockedKeys.Count == 0));
+        Invariant.That(
+            _usedBytes >= 0 && (_preparedBranches.Count > 0 || _readLockCounts.Count + _writeLockedKeys.Count == 0));
     }
 }

@@ -19,7 +19,8 @@ internal static class SubordinateTransactions
     /// <summary>The names of the transactions whose decision is suspended.</summary>
     public static IEnumerable<string> GetInDoubtNames(IReadOnlyList<StateEntry> entries) =>
         entries.Select(entry => SubordinateEntry.Read(entry.Key, entry.Value)).OfType<SubordinateEntry>()
-            .Where(subordinate => subordinate.State == SubordinateState.Prepared).Select(subordinate => subordinate.Name);
+            .Where(subordinate => subordinate.State == SubordinateState.Prepared)
+            .Select(subordinate => subordinate.Name);
 
     /// <summary>
     /// Lists a superior's waiting branches. Heuristic decisions are included, so that the superior learns whether they
@@ -56,7 +57,8 @@ internal static class SubordinateTransactions
                 TransactionOutcome.Unavailable,
             SubordinateState.Prepared => null,
             // An administrator's request succeeds only if the entry already records that same decision.
-            var state when request.IsHeuristic => state == requestedState ? requestedOutcome : TransactionOutcome.Invalid,
+            var state when request.IsHeuristic =>
+                state == requestedState ? requestedOutcome : TransactionOutcome.Invalid,
             // Without an entry, the same decision has been carried out before, or the transaction was rolled back.
             null => requestedOutcome,
             SubordinateState.Contradicted => TransactionOutcome.Mixed,
@@ -80,7 +82,8 @@ internal static class SubordinateTransactions
             : new StateAction(StateActionKind.Remove, key);
         var rollsBack = isPrepared && !request.IsCommit;
         StateAction[] actions = [entryAction, .. rollsBack ? RevokeCommitDecision(subordinate.Name, done.Seen) : []];
-        effects.Raise(CreateReadCommand(request) with { Command = new([new StateCondition(key, entry.Changed)], actions) });
+        effects.Raise(
+            CreateReadCommand(request) with { Command = new([new StateCondition(key, entry.Changed)], actions) });
     }
 
     /// <summary>Returns the actions that remove a transaction's decision to commit from all its branches.</summary>

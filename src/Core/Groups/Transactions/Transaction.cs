@@ -54,7 +54,8 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
     /// <summary>Handles the client's report on its branches, and moves to the next phase.</summary>
     public void OnReport(ReportBranches report, Effects effects)
     {
-        var hasValidSuperiorName = report.Superior is null || TransactionEntries.IsParticipant(report.Superior.Participant);
+        var hasValidSuperiorName =
+            report.Superior is null || TransactionEntries.IsParticipant(report.Superior.Participant);
         if (_pendingReport is not null || !hasValidSuperiorName || !IsValidReport(report.Branches))
         {
             effects.Answer(report.Call, new TransactionTold(TransactionOutcome.Invalid, _branchPrefix, Orders: []));
@@ -70,12 +71,14 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
 
         _branches = report.Branches;
         if (Phase == TransactionPhase.Working) _superior = report.Superior;
-        var hasNoFailedBranch = _branches.All(branch => branch.State is not (BranchState.Refused or BranchState.Unreachable));
+        var hasNoFailedBranch =
+            _branches.All(branch => branch.State is not (BranchState.Refused or BranchState.Unreachable));
         if (Phase == TransactionPhase.Single) EndOnePhaseCommit(_branches[0].State, effects);
         else if (!hasNoFailedBranch) RollBack(TransactionOutcome.RolledBack, effects);
         else if (Phase == TransactionPhase.Working) BeginCommit(effects);
         else SubmitCommitDecision(effects);
-        Invariant.That(_pendingReport is null || Phase == TransactionPhase.Deciding || _outcome == TransactionOutcome.Mixed);
+        Invariant.That(
+            _pendingReport is null || Phase == TransactionPhase.Deciding || _outcome == TransactionOutcome.Mixed);
     }
 
     /// <summary>Refuses the transaction, because its entry could not be created, or not in time.</summary>
@@ -162,10 +165,12 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
         var expectedNames = _branches.Select(branch => (branch.Participant, branch.Branch)).ToArray();
         return Phase switch
         {
-            TransactionPhase.Working => reportedNames.Distinct().Count() == reportedNames.Length && branches.All(branch =>
-                branch.State is BranchState.Worked or BranchState.Refused && IsOwnBranch(branch)),
-            TransactionPhase.Preparing => reportedNames.SequenceEqual(expectedNames) && branches.All(branch => branch.State
-                is BranchState.Prepared or BranchState.ReadOnly or BranchState.Refused or BranchState.Unreachable),
+            TransactionPhase.Working =>
+                reportedNames.Distinct().Count() == reportedNames.Length && branches.All(branch =>
+                    branch.State is BranchState.Worked or BranchState.Refused && IsOwnBranch(branch)),
+            TransactionPhase.Preparing =>
+                reportedNames.SequenceEqual(expectedNames) && branches.All(branch => branch.State
+                    is BranchState.Prepared or BranchState.ReadOnly or BranchState.Refused or BranchState.Unreachable),
             TransactionPhase.Single => reportedNames.SequenceEqual(expectedNames) && branches[0].State
                 is BranchState.Done or BranchState.Refused or BranchState.Contradicted or BranchState.Unreachable,
             TransactionPhase.Over => branches.All(IsOwnBranch),
@@ -180,7 +185,8 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
     /// <summary>Begins the first phase, or commits in one phase if a single branch allows that.</summary>
     private void BeginCommit(Effects effects)
     {
-        Invariant.That(Phase == TransactionPhase.Working && _branches.All(branch => branch.State == BranchState.Worked));
+        Invariant.That(
+            Phase == TransactionPhase.Working && _branches.All(branch => branch.State == BranchState.Worked));
         if (_branches.Count == 0)
         {
             EndWithOutcome(TransactionOutcome.Committed, effects);
@@ -207,7 +213,8 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
 
         Invariant.That(_branches.All(branch => branch.State == BranchState.Prepared));
         Phase = TransactionPhase.Deciding;
-        effects.Raise(TransactionCommands.CreateCommitDecision(number, name, _openEntryRevision, _branches, beginRequest, _superior));
+        effects.Raise(TransactionCommands.CreateCommitDecision(
+            number, name, _openEntryRevision, _branches, beginRequest, _superior));
     }
 
     /// <summary>Ends the transaction with the result of its one-phase commit.</summary>

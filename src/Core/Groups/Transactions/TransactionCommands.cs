@@ -45,7 +45,8 @@ internal static class TransactionCommands
         var quorumGroupKey = beginRequest.QuorumOf == "" ? "" : GroupVoting.Prefix + beginRequest.QuorumOf;
 
         // The open entry's key also serves as the command's idempotency key.
-        return new ComponentCommand(new StateCommand(conditions, actions, openKey, QuorumOf: quorumGroupKey), new CommitDecisionTag(number));
+        return new ComponentCommand(
+            new StateCommand(conditions, actions, openKey, QuorumOf: quorumGroupKey), new CommitDecisionTag(number));
     }
 
     /// <summary>Removes the entry of an open transaction, so that it can no longer be committed.</summary>

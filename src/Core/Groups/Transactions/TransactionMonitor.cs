@@ -14,8 +14,9 @@ namespace Ocf.Groups;
 /// its node or a store does no harm: any client that can reach the store asks its own node how to finish the branches.
 /// <para>
 /// This folder implements two-phase commit. <c>TransactionMonitor</c> runs a <c>Transaction</c> for each one that a
-/// local client begins, and <c>Subordinates</c> handles those with a superior coordinator. <c>BranchRecovery</c>
-/// settles the branches that a failure leaves behind. <c>TransactionalStore</c> is a local store that can take part.
+/// local client begins, and <c>SubordinateTransactions</c> handles those with a superior coordinator.
+/// <c>BranchRecovery</c> settles the branches that a failure leaves behind. <c>TransactionalStore</c> is a local store
+/// that can take part.
 /// </para>
 /// </remarks>
 public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IReported, IBacklog
@@ -218,7 +219,8 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 if (transaction.IsCommitted) _committedCount++;
                 RemoveIfFinished(decision.Number, transaction);
                 break;
-            case HeuristicOutcomeTag heuristicTag when _transactions.TryGetValue(heuristicTag.Number, out var mixedTransaction):
+            case HeuristicOutcomeTag heuristicTag
+                when _transactions.TryGetValue(heuristicTag.Number, out var mixedTransaction):
                 mixedTransaction.OnHeuristicOutcomeStored(effects);
                 break;
             case DecideSubordinate decide:

@@ -22,7 +22,8 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
 
     /// <summary>The procedure that applies voting requests inside the replicated state.</summary>
     public static StateProcedure Procedure { get; } =
-        new SessionProcedure<VotingHead, VoterEntry>(Prefix, (state, key) => new VotingProtocol(state, key), IsValidCall);
+        new SessionProcedure<VotingHead, VoterEntry>(
+            Prefix, (state, key) => new VotingProtocol(state, key), IsValidCall);
 
     public static ComponentKind Kind { get; } = new("voting", "replicated", Family: 24)
     {
@@ -88,7 +89,8 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
             return;
         }
 
-        var quorum = VotingQuorum.FromRules(rules, configuration)?.WithClusterVotes(configuration.MemberNodes, GetVotesIfUnequal());
+        var quorum = VotingQuorum.FromRules(rules, configuration)?.WithClusterVotes(
+            configuration.MemberNodes, GetVotesIfUnequal());
         var voter = new VoterEntry(
             join.Text, join.Weight, Quorum: quorum, Admission: join.Weight > 0 ? join.Admission : null).Pack();
         Invariant.That(voter.Bytes.Length < StateLimits.Data);

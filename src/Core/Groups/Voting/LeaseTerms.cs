@@ -42,7 +42,8 @@ public sealed class LeaseTerms(string election, TimeSpan length)
     /// Returns the request to hold the lead. Its value is the text, followed by the length of the lease.
     /// </summary>
     public HoldEntry Candidacy(string text) => new(
-        LeadKey, text + LeaseLengthMarker + StateValue.FormatInteger(length.Ticks / TimeSpan.TicksPerMillisecond), IsExclusive: true);
+        LeadKey, text + LeaseLengthMarker + StateValue.FormatInteger(length.Ticks / TimeSpan.TicksPerMillisecond),
+        IsExclusive: true);
 
     /// <summary>
     /// Returns the change that renews the lease, on condition that the lead still has this fencing token.

@@ -9,7 +9,8 @@ namespace Ocf.Groups;
 /// are fixed when it is made, and a phase ends when each of them has voted, has missed the time limit (is tardy) or is
 /// lost. Clients that apply to become voters wait in order of arrival, and come before any other proposal.
 /// </summary>
-internal sealed class VotingProtocol(StateEditor state, string key) : SessionStateMachine<VotingHead, VoterEntry>(state, key)
+internal sealed class VotingProtocol(StateEditor state, string key)
+    : SessionStateMachine<VotingHead, VoterEntry>(state, key)
 {
     // The key of the quorum rule, which has its own entry because the head has no room for it. The key cannot collide
     // with a group's, because no name begins with the separator.
@@ -50,7 +51,8 @@ internal sealed class VotingProtocol(StateEditor state, string key) : SessionSta
     {
         Invariant.That(Members.Count > 0 || Quorum is null);
         var voter = data.Unpack<VoterEntry>();
-        if (voter.Quorum is { } requestedRule && Members.Count == 0) State.Put(_quorumRuleKey, "", requestedRule.Pack());
+        if (voter.Quorum is { } requestedRule && Members.Count == 0)
+            State.Put(_quorumRuleKey, "", requestedRule.Pack());
         if (voter.Quorum is not null && Quorum?.IsSameRuleAs(voter.Quorum) != true)
         {
             Refuse(RefusalReason.OtherRules, "the group has another quorum rule");
@@ -98,8 +100,10 @@ internal sealed class VotingProtocol(StateEditor state, string key) : SessionSta
         while (Head.Proposal is { } proposal && !ProposalVoters.Any(IsVotePending)) TallyPhase(proposal);
         var departedMembers = Members.FindAll(member => !member.IsOpen && !ProposalVoters.Contains(member));
         foreach (var member in departedMembers) RemoveSession(member);
-        if (departedMembers.Exists(member => member.Data is { Weight: > 0, IsApplicant: false })) SendVoterList(AdmittedMembers);
-        while (Head.Proposal is null && Members.Find(member => member.Data.IsApplicant) is { } nextApplicant) ProposeAdmission(nextApplicant);
+        if (departedMembers.Exists(member => member.Data is { Weight: > 0, IsApplicant: false }))
+            SendVoterList(AdmittedMembers);
+        while (Head.Proposal is null && Members.Find(member => member.Data.IsApplicant) is { } nextApplicant)
+            ProposeAdmission(nextApplicant);
         Invariant.That((Head.Proposal is null) == (Head.Phase == 0));
         if (Members.Count == 0) State.Remove(_quorumRuleKey);
         // Voters that join during a vote do not count in it, so they must not raise its quorum either.
@@ -117,7 +121,8 @@ internal sealed class VotingProtocol(StateEditor state, string key) : SessionSta
     private static NodeSet GetNodes(IEnumerable<VoterSession> voters) =>
         voters.Aggregate(NodeSet.Empty, (nodes, voter) => nodes + voter.Call.Node);
 
-    private static bool IsVotePending(VoterSession voter) => voter.IsOpen && voter.Data is { Vote: null, IsTardy: false };
+    private static bool IsVotePending(VoterSession voter) =>
+        voter.IsOpen && voter.Data is { Vote: null, IsTardy: false };
 
     /// <summary>Starts the vote on an applicant, or admits it at once if the group has no voters.</summary>
     private void ProposeAdmission(VoterSession applicant)
@@ -150,7 +155,8 @@ internal sealed class VotingProtocol(StateEditor state, string key) : SessionSta
     private void OnProposal(Proposal proposal, VoterAct action)
     {
         // A proposal brings the cluster's current members and votes, which the quorum rule adopts between votes.
-        if (Head.Proposal is null && Quorum?.WithClusterVotes(action.Nodes, action.Votes) is { } updatedRule && updatedRule != Quorum)
+        if (Head.Proposal is null && Quorum?.WithClusterVotes(action.Nodes, action.Votes) is { } updatedRule
+            && updatedRule != Quorum)
             State.Put(_quorumRuleKey, "", updatedRule.Pack());
         var availableWeight = Voters.Where(voter => voter.Id != proposal.Expel).Sum(voter => voter.Data.Weight);
 
@@ -166,7 +172,8 @@ internal sealed class VotingProtocol(StateEditor state, string key) : SessionSta
         }
         else if (availableWeight < requiredWeight)
         {
-            Refuse(RefusalReason.TooFewVoters, $"the voters have a weight of {availableWeight}, and {requiredWeight} is needed");
+            Refuse(RefusalReason.TooFewVoters,
+                $"the voters have a weight of {availableWeight}, and {requiredWeight} is needed");
         }
         else if (Quorum?.IsMetBy(GetNodes(Voters.Where(voter => voter.Id != proposal.Expel))) == false)
         {
@@ -232,7 +239,8 @@ internal sealed class VotingProtocol(StateEditor state, string key) : SessionSta
         var neededWithoutMajority = proposal.Needed > 0 ? proposal.Needed : totalWeight;
         var neededWeight = proposal.NeedsMajority ? totalWeight / 2 + 1 : neededWithoutMajority;
         Invariant.That(neededWeight > 0 && neededWeight <= totalWeight);
-        var hasEnoughSupport = votes.Where(vote => vote.Vote != Vote.Reject).Sum(vote => vote.Voter.Weight) >= neededWeight;
+        var hasEnoughSupport =
+            votes.Where(vote => vote.Vote != Vote.Reject).Sum(vote => vote.Voter.Weight) >= neededWeight;
         var survivingVoters = ProposalVoters.Where((_, index) => votes[index].Source != VoteSource.Lost);
         // A group can gain quorum only through new voters, so admitting them must not require quorum.
         var lacksQuorum = proposal.Admit == 0 && Quorum?.IsMetBy(GetNodes(survivingVoters)) == false;
@@ -283,13 +291,15 @@ internal sealed class VotingProtocol(StateEditor state, string key) : SessionSta
             VoteSource.Lost => "was lost",
             _ => message == "" ? "rejects it" : $"rejects it: {message}",
         };
-        return new ProgramRefused(source == VoteSource.Lost ? RefusalReason.TryAgain : RefusalReason.NotAdmitted, reason);
+        return new ProgramRefused(
+            source == VoteSource.Lost ? RefusalReason.TryAgain : RefusalReason.NotAdmitted, reason);
     }
 
     private void SendVoterList(IEnumerable<VoterSession> members)
     {
         Voter[] voters = [.. Voters.Select(ToVoter)];
-        foreach (var member in members) SendAnswer(member.Call, new VotersTold(member.Id, voters, Head.State, Head.Last));
+        foreach (var member in members)
+            SendAnswer(member.Call, new VotersTold(member.Id, voters, Head.State, Head.Last));
     }
 
     private Voter ToVoter(VoterSession voter) =>

@@ -38,7 +38,8 @@ public sealed partial record VotingQuorum(
     /// group exists.
     /// </summary>
     internal bool IsSameRuleAs(VotingQuorum requested) =>
-        requested == this with { Voters = HasAllNodes ? requested.Voters : Voters, Votes = requested.Votes, Last = default };
+        requested == this with { Voters = HasAllNodes ? requested.Voters : Voters, Votes = requested.Votes,
+            Last = default };
 
     /// <summary>
     /// Returns the rule with the cluster's current members and votes. A rule that names its voters is unchanged, and

@@ -53,7 +53,8 @@ internal sealed class DelegatedNames
     }
 
     /// <summary>Whether the name is still delegated, by the grant with this token.</summary>
-    public bool IsDelegatedBy(string name, ulong token) => _byName.TryGetValue(name, out var listNode) && listNode.Value.Token == token;
+    public bool IsDelegatedBy(string name, ulong token) =>
+        _byName.TryGetValue(name, out var listNode) && listNode.Value.Token == token;
 
     /// <summary>Ends the delegation of a name.</summary>
     /// <returns>The token of the delegation.</returns>

@@ -7,7 +7,8 @@ namespace Ocf.Locks;
 /// Produces this node's part of a list of locks (paper 4.5): the locks of its own clients, or its recent deadlock
 /// victims.
 /// </summary>
-internal sealed class LocalLockLister(NodeId self, OwnLockTable locks, DelegatedNames delegated, ComponentContext context)
+internal sealed class LocalLockLister(
+    NodeId self, OwnLockTable locks, DelegatedNames delegated, ComponentContext context)
 {
     private const int MaxVictims = 16;
 
@@ -62,8 +63,10 @@ internal sealed class LocalLockLister(NodeId self, OwnLockTable locks, Delegated
         // The list shows neither a lockspace's encoded rules nor the values in a restricted lockspace.
         var visibleValue = ownLock.IsLockspace || ownLock.Rules.IsRestricted ? LockValue.None : ownLock.Value;
         return new LockSeen(
-            ownLock.Key, context.Configuration.NameOf(self), ownLock.Number, ownLock.Mode, ownLock.Pending?.Mode, ownLock.Token, waitTime,
-            ownLock.AcquireRequest.Text, ownLock.AcquireRequest.Owner, ownLock.IsOrphan, context.Configuration.NameOf(decidingNode), visibleValue,
+            ownLock.Key, context.Configuration.NameOf(self), ownLock.Number, ownLock.Mode, ownLock.Pending?.Mode,
+            ownLock.Token, waitTime,
+            ownLock.AcquireRequest.Text, ownLock.AcquireRequest.Owner, ownLock.IsOrphan,
+            context.Configuration.NameOf(decidingNode), visibleValue,
             ownLock.AcquireRequest.Range);
     }
 }

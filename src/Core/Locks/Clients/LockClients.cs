@@ -9,9 +9,9 @@ namespace Ocf.Locks;
 /// </summary>
 /// <remarks>
 /// This folder holds the lock manager's work for the clients of this node. <c>LockClients</c> handles their requests,
-/// <c>LockRequestValidator</c> validates them, and <c>OwnLockTable</c> records their locks. <c>PendingLockRequests</c> sends pending
-/// requests to the masters, unless <c>DelegatedNames</c> can grant them here. <c>LockHandover</c> gives the locks to
-/// the masters of a new view.
+/// <c>LockRequestValidator</c> validates them, and <c>OwnLockTable</c> records their locks. <c>PendingLockRequests</c>
+/// sends pending requests to the masters, unless <c>DelegatedNames</c> can grant them here. <c>LockHandover</c> gives
+/// the locks to the masters of a new view.
 /// </remarks>
 internal sealed class LockClients(
     OwnLockTable locks, PendingLockRequests requests, PendingReleases releases, ComponentContext context)
@@ -70,7 +70,8 @@ internal sealed class LockClients(
         Invariant.That(!IsLeaving);
         if (lockRequest.BinaryName != default)
         {
-            if (lockRequest.Name != "") return LockTold.ForOutcome(LockOutcome.Invalid, "a lock has a name or a binary name");
+            if (lockRequest.Name != "")
+                return LockTold.ForOutcome(LockOutcome.Invalid, "a lock has a name or a binary name");
             lockRequest = lockRequest with { Name = LockName.Of(lockRequest.BinaryName.Bytes.Span) };
         }
 
@@ -78,10 +79,12 @@ internal sealed class LockClients(
         if (lockRequest.Parent != 0 && parent?.Mode is null) return LockTold.ForOutcome(LockOutcome.ParentNotGranted);
         var key = LockKey.Combine(parent?.ChildKeyPrefix, lockRequest.Name);
         var flags = (LockFlags)lockRequest.Flags;
-        if (LockRequestValidator.Validate(lockRequest, key) is { } error) return LockTold.ForOutcome(LockOutcome.Invalid, error);
+        if (LockRequestValidator.Validate(lockRequest, key) is { } error)
+            return LockTold.ForOutcome(LockOutcome.Invalid, error);
         if (flags.HasAny(LockFlags.Adopt)) return AdoptOrphan(lockRequest, key, parent, effects);
         if (!locks.HasRoomFor(key)) return LockTold.ForOutcome(LockOutcome.Full);
-        var request = new PendingLockRequest(lockRequest.Mode, flags, lockRequest.Patience, null, now) { Call = lockRequest.Call };
+        var request = new PendingLockRequest(
+            lockRequest.Mode, flags, lockRequest.Patience, null, now) { Call = lockRequest.Call };
         requests.Submit(locks.Add(key, lockRequest, parent, now), request, effects);
         return null;
     }
@@ -89,7 +92,8 @@ internal sealed class LockClients(
     /// <summary>Makes the client the holder of an orphan lock that has the requested range and mode.</summary>
     private LockTold? AdoptOrphan(TakeLock lockRequest, string key, OwnLock? parent, Effects effects)
     {
-        var orphans = Array.FindAll(locks.FindAll(key), orphan => orphan.IsOrphan && orphan.AcquireRequest.Range == lockRequest.Range);
+        var orphans = Array.FindAll(
+            locks.FindAll(key), orphan => orphan.IsOrphan && orphan.AcquireRequest.Range == lockRequest.Range);
         if (Array.Find(orphans, orphan => orphan.Mode == lockRequest.Mode && orphan.Pending is null) is not { } ownLock)
             return LockTold.ForOutcome(orphans.Length == 0 ? LockOutcome.NotFound : LockOutcome.Busy);
         Invariant.That(ownLock.Token > 0 && !ownLock.IsLockspace);
@@ -110,11 +114,13 @@ internal sealed class LockClients(
     private LockTold? OpenSpace(OpenLockspace open, Instant now, Effects effects)
     {
         var terms = open.Rules is { } rules ? EncodedLockspaceRules.Encode(rules, context.Configuration) : null;
-        if (LockRequestValidator.Validate(open, terms) is { } error) return LockTold.ForOutcome(LockOutcome.Invalid, error);
+        if (LockRequestValidator.Validate(open, terms) is { } error)
+            return LockTold.ForOutcome(LockOutcome.Invalid, error);
         Invariant.That((terms is null) == (open.Rules is null));
         var key = LockKey.ForLockspace(open.Name);
         if (!locks.HasRoomFor(key)) return LockTold.ForOutcome(LockOutcome.Full);
-        var lockRequest = new TakeLock(open.Name, LockMode.Null, InfiniteTimeout, open.Text, Owner: "") { Call = open.Call };
+        var lockRequest =
+            new TakeLock(open.Name, LockMode.Null, InfiniteTimeout, open.Text, Owner: "") { Call = open.Call };
         var ownLock = locks.Add(key, lockRequest, parent: null, now);
         ownLock.IsPrivileged = open.Needs == ClientAccess.Administer;
         var request = new PendingLockRequest(lockRequest.Mode, Flags: default, InfiniteTimeout, terms?.Content, now)
@@ -127,7 +133,8 @@ internal sealed class LockClients(
 
     private LockTold? Convert(ConvertLock convert, Instant now, Effects effects)
     {
-        if (locks.FindAcquiredBy(convert, convert.Lock) is not { } ownLock) return LockTold.ForOutcome(LockOutcome.NotFound);
+        if (locks.FindAcquiredBy(convert, convert.Lock) is not { } ownLock)
+            return LockTold.ForOutcome(LockOutcome.NotFound);
         if (ownLock is not { Mode: { } heldMode, Pending: null }) return ownLock.ToAnswer(LockOutcome.InProgress);
         if (LockRequestValidator.Validate(convert, ownLock, heldMode) is { } error)
             return ownLock.ToAnswer(LockOutcome.Invalid) with { Why = error };
@@ -137,14 +144,16 @@ internal sealed class LockClients(
         if (ownLock.Rules.IsFair && !convert.Mode.IsNoStrongerThan(heldMode)) flags |= LockFlags.QueueConversion;
         Invariant.That(!ownLock.IsLockspace && ownLock.Parent?.IsRemoved != true);
         locks.BindCall(convert.Call, ownLock);
-        var request = new PendingLockRequest(convert.Mode, flags, convert.Patience, convert.Value, now) { Call = convert.Call };
+        var request =
+            new PendingLockRequest(convert.Mode, flags, convert.Patience, convert.Value, now) { Call = convert.Call };
         requests.Submit(ownLock, request, effects);
         return null;
     }
 
     private LockTold Cancel(CancelLock cancel, Effects effects)
     {
-        if (locks.FindAcquiredBy(cancel, cancel.Lock) is not { } ownLock) return LockTold.ForOutcome(LockOutcome.NotFound);
+        if (locks.FindAcquiredBy(cancel, cancel.Lock) is not { } ownLock)
+            return LockTold.ForOutcome(LockOutcome.NotFound);
         requests.Withdraw(ownLock, cancel.IsDeadlock ? LockOutcome.Deadlock : LockOutcome.Cancelled, effects);
         Invariant.That(ownLock.Pending is null or { WithdrawalReason: not null } or { IsIrrevocable: true });
         return LockTold.ForOutcome(LockOutcome.Done);
@@ -152,7 +161,8 @@ internal sealed class LockClients(
 
     private LockTold Release(ReleaseLock release, Effects effects)
     {
-        if (locks.FindAcquiredBy(release, release.Lock) is not { } ownLock) return LockTold.ForOutcome(LockOutcome.NotFound);
+        if (locks.FindAcquiredBy(release, release.Lock) is not { } ownLock)
+            return LockTold.ForOutcome(LockOutcome.NotFound);
         if (release.Scope == ReleaseScope.Alone && (ownLock.HasChildren || ownLock.Pending is not null))
             return ownLock.ToAnswer(ownLock.HasChildren ? LockOutcome.HasChildren : LockOutcome.InProgress);
         Invariant.That(release.Scope <= ReleaseScope.Children && !ownLock.IsOrphan);

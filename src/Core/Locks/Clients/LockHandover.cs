@@ -58,7 +58,8 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
             var partValues = new List<BroughtValue>();
             var itemCount = locks.Length + values.Length;
             var nextIndex = Math.Min(startIndex, itemCount);
-            for (var bytes = 0; nextIndex < itemCount && bytes < TargetMessageBytes && partLocks.Count + partValues.Count < LockLimits.Parts; nextIndex++)
+            for (var bytes = 0; nextIndex < itemCount && bytes < TargetMessageBytes
+                && partLocks.Count + partValues.Count < LockLimits.Parts; nextIndex++)
             {
                 if (nextIndex >= locks.Length)
                 {
@@ -70,7 +71,8 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
                 {
                     var value = ownLock.WitnessedValue ?? ownLock.Value;
                     partLocks.Add(new BroughtLock(
-                        ownLock.Number, ownLock.Key, mode, ownLock.Token, value, ownLock.AcquireRequest.Range, ownLock.WitnessedValue is not null,
+                        ownLock.Number, ownLock.Key, mode, ownLock.Token, value, ownLock.AcquireRequest.Range,
+                        ownLock.WitnessedValue is not null,
                         (uint)ownLock.LifetimeFlags));
                     bytes += EstimateBytes(ownLock.Key, value);
                 }
@@ -79,7 +81,8 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
             _sentItemCount = Math.Max(_sentItemCount, nextIndex);
             Invariant.That(nextIndex > startIndex || nextIndex == itemCount);
             Invariant.That(partLocks.Count + partValues.Count <= LockLimits.Parts);
-            return new LocksBrought(view, startIndex, nextIndex, nextIndex == itemCount, partLocks, partValues, lastSpoilt);
+            return new LocksBrought(
+                view, startIndex, nextIndex, nextIndex == itemCount, partLocks, partValues, lastSpoilt);
         }
 
         private static int EstimateBytes(string name, LockValue value) =>

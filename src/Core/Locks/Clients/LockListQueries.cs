@@ -77,7 +77,8 @@ internal sealed class LockListQueries
         _openQueries.Remove(response.Number);
 
         // Another query has moved into the window.
-        if (_view is not null) _openQueries.Values.ElementAtOrDefault(MaxQueriesInFlight - 1)?.SendToMembers(_view, effects);
+        if (_view is not null)
+            _openQueries.Values.ElementAtOrDefault(MaxQueriesInFlight - 1)?.SendToMembers(_view, effects);
         if (query.IsWithdrawn) return;
         var (locks, isMore) = query.BuildResult();
         effects.Answer(query.Request.Call, new LocksListed(locks, isMore, awaitedNodes));
@@ -85,7 +86,8 @@ internal sealed class LockListQueries
 
     /// <summary>Whether a member's answer is plausible: its query is closed, or still waits for that member.</summary>
     public bool IsExpectedAnswer(NodeId from, LockListTold response) =>
-        response.Number <= _lastQueryNumber && (!_openQueries.TryGetValue(response.Number, out var query) || query.IsWaitingFor(from));
+        response.Number <= _lastQueryNumber
+            && (!_openQueries.TryGetValue(response.Number, out var query) || query.IsWaitingFor(from));
 
     private static bool SortsAfter(string name, string other) => string.CompareOrdinal(name, other) > 0;
 
@@ -126,7 +128,8 @@ internal sealed class LockListQueries
             Invariant.That(_pendingMembers.Contains(from));
             _pendingMembers -= from;
             _reportedLocks.AddRange(locks);
-            if (locks.Count == ListLocks.MaxLocks && (_completeUpToKey is null || SortsAfter(_completeUpToKey, locks[^1].Key)))
+            if (locks.Count == ListLocks.MaxLocks
+                && (_completeUpToKey is null || SortsAfter(_completeUpToKey, locks[^1].Key)))
                 _completeUpToKey = locks[^1].Key;
             return _pendingMembers.IsEmpty;
         }
@@ -137,7 +140,8 @@ internal sealed class LockListQueries
             Invariant.That(!IsInFlight && !IsWithdrawn);
             var locks = new List<LockSeen>();
             // Each group holds the locks of one name.
-            foreach (var group in _reportedLocks.GroupBy(each => each.Key).OrderBy(each => each.Key, StringComparer.Ordinal))
+            foreach (var group in _reportedLocks.GroupBy(each => each.Key)
+                .OrderBy(each => each.Key, StringComparer.Ordinal))
             {
                 var mayBeIncomplete = _completeUpToKey is not null && SortsAfter(group.Key, _completeUpToKey);
                 if (locks.Count > 0 && (mayBeIncomplete || locks.Count + group.Count() > LocksListed.MaxLocks))

@@ -20,7 +20,8 @@ internal sealed class LockPurges(
     public void Begin(PurgeLocks request, View? view, Effects effects)
     {
         var parent = locks.FindAcquiredBy(request, request.Parent) is { Mode: not null } granted ? granted : null;
-        var key = request.Name == "" ? parent?.ChildKeyPrefix ?? "" : LockKey.Combine(parent?.ChildKeyPrefix, request.Name);
+        var key =
+            request.Name == "" ? parent?.ChildKeyPrefix ?? "" : LockKey.Combine(parent?.ChildKeyPrefix, request.Name);
         var nodes = (view?.Nodes ?? NodeSet.Empty).Where(node =>
             request.Node == "" || context.Configuration.FindNode(request.Node) == node);
         if (request.Parent != 0 && parent is null)
@@ -30,13 +31,15 @@ internal sealed class LockPurges(
         else if (view is null || _openPurges.Count == MaxOpenPurges)
             effects.Answer(request.Call, LockTold.ForOutcome(LockOutcome.Unavailable));
         else if (nodes.IsEmpty)
-            effects.Answer(request.Call, LockTold.ForOutcome(LockOutcome.Invalid, "that node is no member: see 'ocf status'"));
+            effects.Answer(
+                request.Call, LockTold.ForOutcome(LockOutcome.Invalid, "that node is no member: see 'ocf status'"));
         else
         {
             Invariant.That(_openPurges.Count < MaxOpenPurges && (nodes - view.Nodes).IsEmpty);
             _lastPurgeNumber++;
             _openPurges.Add(new Purge(_lastPurgeNumber, request.Call) { PendingMembers = nodes });
-            effects.Send(nodes, new PurgeWanted(view.Id, _lastPurgeNumber, key, IsOnlyBelow: request.Name == "", request.Text));
+            effects.Send(
+                nodes, new PurgeWanted(view.Id, _lastPurgeNumber, key, IsOnlyBelow: request.Name == "", request.Text));
         }
     }
 
@@ -60,7 +63,8 @@ internal sealed class LockPurges(
         [
             .. from ownLock in locks.All
                where ownLock.IsOrphan && (request.Text == "" || ownLock.AcquireRequest.Text == request.Text)
-               where LockKey.IsDescendant(ownLock.Key, request.Key) || (ownLock.Key == request.Key && !request.IsOnlyBelow)
+               where LockKey.IsDescendant(ownLock.Key, request.Key)
+                   || (ownLock.Key == request.Key && !request.IsOnlyBelow)
                select ownLock,
         ];
         foreach (var orphan in orphans) requests.Release(orphan, isClean: false, effects);

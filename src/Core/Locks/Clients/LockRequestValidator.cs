@@ -37,7 +37,8 @@ internal static class LockRequestValidator
         if (ownLock.IsLockspace) return "a lockspace has no mode";
         if (flags.HasAny(Expedite | Adopt | Persistent | NotifyOfEach))
             return "Expedite, Adopt, Persistent and NotifyOfEach are for new locks";
-        if (flags.HasAny(QueueConversion) && isDownConversion) return "QueueConversion is for a conversion to a stronger mode";
+        if (flags.HasAny(QueueConversion) && isDownConversion)
+            return "QueueConversion is for a conversion to a stronger mode";
         if (flags.HasAny(DemoteOnDeadlock) && request.Patience == TimeSpan.Zero)
             return "DemoteOnDeadlock is for a conversion that may wait";
         if (request.Value is null && !flags.HasAny(InvalidateValue)) return Validate(flags);
@@ -51,8 +52,8 @@ internal static class LockRequestValidator
     }
 
     /// <summary>
-    /// Validates a request to open a lockspace. <paramref name="encodedRules"/> is null if the request has no rules, or if
-    /// they name an unknown node as a master.
+    /// Validates a request to open a lockspace. <paramref name="encodedRules"/> is null if the request has no rules, or
+    /// if they name an unknown node as a master.
     /// </summary>
     public static string? Validate(OpenLockspace request, EncodedLockspaceRules? encodedRules)
     {

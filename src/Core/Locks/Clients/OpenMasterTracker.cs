@@ -36,7 +36,8 @@ internal sealed class OpenMasterTracker
         if (_requestedMasters.Contains(master)) return;
 
         // Start the retry timer, unless it already runs for another master.
-        if ((_requestedMasters - _openMasters).IsEmpty) effects.After(_retryInterval, new MastersDue(_view, Attempt: 1));
+        if ((_requestedMasters - _openMasters).IsEmpty)
+            effects.After(_retryInterval, new MastersDue(_view, Attempt: 1));
         _requestedMasters += master;
         effects.Send(master, new MasterWanted(_view));
     }
@@ -56,6 +57,7 @@ internal sealed class OpenMasterTracker
         var unopened = _requestedMasters - _openMasters;
         if (unopened.IsEmpty) return;
         effects.Send(unopened, new MasterWanted(_view));
-        effects.After(_retryInterval * (1 << timer.Attempt), new MastersDue(_view, Math.Min(timer.Attempt + 1, MaxBackoffExponent)));
+        effects.After(_retryInterval * (1 << timer.Attempt),
+            new MastersDue(_view, Math.Min(timer.Attempt + 1, MaxBackoffExponent)));
     }
 }

@@ -36,7 +36,8 @@ internal sealed class OwnLock(ulong number, string key, TakeLock acquireRequest,
     public bool IsPrivileged { get; set; }
 
     /// <summary>The rules of the lock's lockspace, which are stored as the value of the lockspace's own lock.</summary>
-    public EncodedLockspaceRules Rules => Lockspace is { } space ? new EncodedLockspaceRules(space.Value.Content) : EncodedLockspaceRules.Default;
+    public EncodedLockspaceRules Rules =>
+        Lockspace is { } space ? new EncodedLockspaceRules(space.Value.Content) : EncodedLockspaceRules.Default;
 
     /// <summary>The prefix of the keys of this lock's children.</summary>
     public string ChildKeyPrefix => IsLockspace ? key + Rules.Masters : key;
@@ -142,7 +143,8 @@ internal sealed class OwnLock(ulong number, string key, TakeLock acquireRequest,
 
     /// <summary>The strongest mode within the held mode, the requested mode and the request's alternative.</summary>
     private static LockMode CommonToAllOutcomes(LockMode heldMode, PendingLockRequest request) =>
-        LockModes.StrongestCommon(LockModes.StrongestCommon(heldMode, request.Mode), request.Flags.GetAlternativeMode(request.Mode));
+        LockModes.StrongestCommon(
+            LockModes.StrongestCommon(heldMode, request.Mode), request.Flags.GetAlternativeMode(request.Mode));
 
     /// <summary>
     /// Sets a field that the lockspace's counters depend on: the lock is subtracted before the change, and added after.

@@ -5,12 +5,13 @@ namespace Ocf.Locks;
 /// <summary>The locks that clients on this node have or want, by number, by key and by call.</summary>
 internal sealed class OwnLockTable
 {
-    private static readonly Comparer<(string? Key, ulong Number)> KeyOrder = Comparer<(string? Key, ulong Number)>.Create(
-        static (left, right) =>
-        {
-            var order = CompareKeys(left.Key, right.Key);
-            return order != 0 ? order : left.Number.CompareTo(right.Number);
-        });
+    private static readonly Comparer<(string? Key, ulong Number)> KeyOrder =
+        Comparer<(string? Key, ulong Number)>.Create(
+            static (left, right) =>
+            {
+                var order = CompareKeys(left.Key, right.Key);
+                return order != 0 ? order : left.Number.CompareTo(right.Number);
+            });
 
     private readonly SortedDictionary<ulong, OwnLock> _byNumber = [];
     private readonly SortedDictionary<(ulong Session, ulong Number), OwnLock> _byCall = [];
@@ -27,8 +28,8 @@ internal sealed class OwnLockTable
     public IEnumerable<OwnLock> All => _byNumber.Values;
 
     /// <summary>
-    /// The highest number of a lock that was passed to <see cref="RecordUncleanRelease"/>. It is reported to new masters as
-    /// <see cref="LocksBrought.LastSpoilt"/>.
+    /// The highest number of a lock that was passed to <see cref="RecordUncleanRelease"/>. It is reported to new
+    /// masters as <see cref="LocksBrought.LastSpoilt"/>.
     /// </summary>
     public ulong LastUncleanNumber { get; private set; }
 
@@ -39,7 +40,8 @@ internal sealed class OwnLockTable
 
     /// <summary>Returns the lock that an earlier call of the requesting client has acquired, or null.</summary>
     public OwnLock? FindAcquiredBy(ClientRequest request, ulong callNumber) =>
-        Find(request.Call with { Number = callNumber }) is { } ownLock && ownLock.AcquireRequest.Call.Number == callNumber ? ownLock : null;
+        Find(request.Call with { Number = callNumber }) is { } ownLock
+            && ownLock.AcquireRequest.Call.Number == callNumber ? ownLock : null;
 
     public OwnLock[] FindAll(string key) => [.. EnumerateRange((key, 0), (key, ulong.MaxValue))];
 
@@ -57,9 +59,11 @@ internal sealed class OwnLockTable
 
     public OwnLock Add(string key, TakeLock acquireRequest, OwnLock? parent, Instant now)
     {
-        Invariant.That(Count < LockLimits.OnNode && (parent is null || LockKey.IsDescendant(key, parent.ChildKeyPrefix)));
+        Invariant.That(
+            Count < LockLimits.OnNode && (parent is null || LockKey.IsDescendant(key, parent.ChildKeyPrefix)));
         _lastNumber++;
-        var ownLock = new OwnLock(_lastNumber, key, acquireRequest, now) { Counters = parent?.Counters ?? GetOrAddCounters(key) };
+        var ownLock =
+            new OwnLock(_lastNumber, key, acquireRequest, now) { Counters = parent?.Counters ?? GetOrAddCounters(key) };
         ownLock.SetParent(parent);
         _byNumber.Add(ownLock.Number, ownLock);
         _byKey.Add((key, ownLock.Number));

@@ -7,7 +7,8 @@ namespace Ocf.Locks;
 /// How long the request may wait. Zero makes it a try-lock, and a negative value waits forever.
 /// </param>
 /// <param name="Value">The new lock value that the request writes; null to leave it unchanged.</param>
-internal sealed record PendingLockRequest(LockMode Mode, LockFlags Flags, TimeSpan Timeout, Payload? Value, Instant RequestedAt)
+internal sealed record PendingLockRequest(
+    LockMode Mode, LockFlags Flags, TimeSpan Timeout, Payload? Value, Instant RequestedAt)
 {
     /// <summary>
     /// The most by which a timeout is extended while a master gets ready, so that a short timeout does not miss a free

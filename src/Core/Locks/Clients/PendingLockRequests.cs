@@ -9,7 +9,8 @@ namespace Ocf.Locks;
 /// </summary>
 /// <param name="tryLockTimeout">How long a try-lock waits for its master.</param>
 internal sealed class PendingLockRequests(
-    OwnLockTable locks, LockOutbox outbox, OpenMasterTracker masters, DelegatedNames delegated, Tenure lease, TimeSpan tryLockTimeout)
+    OwnLockTable locks, LockOutbox outbox, OpenMasterTracker masters, DelegatedNames delegated, Tenure lease,
+    TimeSpan tryLockTimeout)
 {
     /// <summary>The wait after which a transaction is suspected of being deadlocked.</summary>
     public static readonly TimeSpan DeadlockSuspicionDelay = TimeSpan.FromSeconds(1);
@@ -34,7 +35,8 @@ internal sealed class PendingLockRequests(
         if (_view is not null) ownLock.Master ??= LockMasterSelector.MasterOf(ownLock.Key, _view);
 
         // A lock with an owner belongs to a transaction, which may deadlock.
-        if (ownLock.AcquireRequest.Owner != "") effects.After(DeadlockSuspicionDelay, new LongWaitDue(ownLock.Number, _lastRequestNumber));
+        if (ownLock.AcquireRequest.Owner != "")
+            effects.After(DeadlockSuspicionDelay, new LongWaitDue(ownLock.Number, _lastRequestNumber));
         SendToMaster(ownLock, request.RequestedAt, effects);
     }
 
@@ -47,7 +49,8 @@ internal sealed class PendingLockRequests(
         if (ownLock.Pending is not { WithdrawalReason: null, IsIrrevocable: false } request) return;
         Invariant.That(reason != LockOutcome.Granted && !ownLock.IsRemoved);
         request.WithdrawalReason = reason;
-        if (request.IsSent) QueueOrder(ownLock, new LockOrder(LockOrderKind.Cancel, ownLock.Number, ownLock.Key), effects);
+        if (request.IsSent)
+            QueueOrder(ownLock, new LockOrder(LockOrderKind.Cancel, ownLock.Number, ownLock.Key), effects);
         else CompleteRequest(ownLock, reason, effects);
     }
 
@@ -78,7 +81,8 @@ internal sealed class PendingLockRequests(
         Invariant.That(!ownLock.HasChildren);
         var uncleanOutcome = ownLock.Mode is null ? LockOutcome.Unavailable : LockOutcome.Lost;
         Detach(ownLock, isClean ? LockOutcome.Released : uncleanOutcome, effects);
-        if (ownLock is { IsLockspace: true, Mode: not null }) effects.Raise(new LockspaceUsed(ownLock.AcquireRequest.Name, IsOpen: false));
+        if (ownLock is { IsLockspace: true, Mode: not null })
+            effects.Raise(new LockspaceUsed(ownLock.AcquireRequest.Name, IsOpen: false));
         var parent = ownLock.Parent;
         locks.Remove(ownLock);
         SendRelease(ownLock, isClean, effects);
@@ -113,7 +117,8 @@ internal sealed class PendingLockRequests(
         else if (request.WithdrawalReason is null)
         {
             // A conversion must wait for the master's answer, because its client must know which mode it holds.
-            if (request.IsSent && ownLock.Mode is null) effects.After(PendingLockRequest.Grace, timer with { IsAfterGrace = true });
+            if (request.IsSent && ownLock.Mode is null)
+                effects.After(PendingLockRequest.Grace, timer with { IsAfterGrace = true });
             Withdraw(ownLock, request.IsSent ? LockOutcome.TimedOut : LockOutcome.Unavailable, effects);
         }
     }
@@ -130,7 +135,8 @@ internal sealed class PendingLockRequests(
         Invariant.That(ownLock.AcquireRequest.Owner != "");
         effects.After(DeadlockSuspicionDelay, timer);
         if (_view is null || now < _nextDeadlockReportAt) return;
-        _nextDeadlockReportAt = now + DeadlockSuspicionDelay / 10; // One search serves all locks, of which thousands may wait.
+        // One search serves all locks, of which thousands may wait.
+        _nextDeadlockReportAt = now + DeadlockSuspicionDelay / 10;
         effects.Send(_view.Coordinator, new DeadlockSuspected(_view.Id));
     }
 
@@ -138,7 +144,8 @@ internal sealed class PendingLockRequests(
     public OwnLock? FindWaiting(ulong number, ulong requestNumber)
     {
         Invariant.That(requestNumber <= _lastRequestNumber);
-        return locks.Find(number) is { Pending.WithdrawalReason: null } ownLock && ownLock.Pending.RequestNumber == requestNumber ? ownLock : null;
+        return locks.Find(number) is { Pending.WithdrawalReason: null } ownLock
+            && ownLock.Pending.RequestNumber == requestNumber ? ownLock : null;
     }
 
     /// <summary>
@@ -268,7 +275,8 @@ internal sealed class PendingLockRequests(
                 Release(ownLock, isClean: false, effects);
                 break;
             default:
-                Invariant.That(decision.Outcome != LockOutcome.Cancelled || ownLock.Pending?.WithdrawalReason is not null);
+                Invariant.That(
+                    decision.Outcome != LockOutcome.Cancelled || ownLock.Pending?.WithdrawalReason is not null);
                 Invariant.That(decision.Outcome != LockOutcome.Busy || ownLock.Pending?.IsTry == true);
                 CompleteRequest(ownLock, ownLock.Pending?.WithdrawalReason ?? decision.Outcome, effects);
                 break;
@@ -297,7 +305,8 @@ internal sealed class PendingLockRequests(
         // An unclean end of a writer may leave a half-finished change, which makes the value stale.
         var isUncleanWriter = !isClean && ownLock.Mode?.IsSoleWriter() == true;
         if (isUncleanWriter || writesValue) locks.RecordUncleanRelease(ownLock);
-        var newest = ownLock.Master is { } master && !masters.IsOpen(master) && lease.IsValid ? ownLock.NewestValue : null;
+        var newest =
+            ownLock.Master is { } master && !masters.IsOpen(master) && lease.IsValid ? ownLock.NewestValue : null;
         if (isUncleanWriter && newest is { } value) newest = value with { IsStale = true };
         var kind = isClean ? LockOrderKind.Release : LockOrderKind.Abandon;
         QueueOrder(ownLock, new LockOrder(kind, ownLock.Number, ownLock.Key, Newest: newest), effects);
@@ -332,18 +341,21 @@ internal sealed class PendingLockRequests(
             request.IsIrrevocable = !ownLock.IsLockspace && request.ChangesValue;
             var order = new LockOrder(
                 LockOrderKind.Ask, ownLock.Number, ownLock.Key, request.Mode, request.IsTry, request.Value,
-                (uint)(request.Flags | ownLock.LifetimeFlags), ownLock.AcquireRequest.Range, ownLock.AcquireRequest.Signal);
+                (uint)(request.Flags | ownLock.LifetimeFlags), ownLock.AcquireRequest.Range,
+                ownLock.AcquireRequest.Signal);
             QueueOrder(ownLock, order, effects);
         }
 
         if (request.ComputeDeadline() is { } deadline)
-            effects.After(deadline > now ? deadline - now : TimeSpan.Zero, new LockPatienceOver(ownLock.Number, request.RequestNumber, deadline));
+            effects.After(deadline > now ? deadline - now : TimeSpan.Zero,
+                new LockPatienceOver(ownLock.Number, request.RequestNumber, deadline));
     }
 
     private void QueueOrder(OwnLock ownLock, in LockOrder order, Effects effects)
     {
         Invariant.That((ownLock.Master is null) == (_view is null));
-        if (ownLock.Master is { } master) outbox.Add(delegated.Contains(ownLock.Key) ? outbox.Self : master, order, effects);
+        if (ownLock.Master is { } master)
+            outbox.Add(delegated.Contains(ownLock.Key) ? outbox.Self : master, order, effects);
     }
 
     /// <summary>

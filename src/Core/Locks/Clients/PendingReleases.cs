@@ -15,7 +15,8 @@ internal sealed class PendingReleases(LockOutbox outbox)
     // Batches of replies, each of which waits for the masters to confirm the messages up to its marks.
     private readonly Queue<(ReceiptMark[] Marks, Reply[] Replies)> _awaitingReceipts = [];
 
-    public void QueueAnswer(ClientCall call, LockTold response) => _unsentReplies.Add(new Reply(response, call, To: default));
+    public void QueueAnswer(ClientCall call, LockTold response) =>
+        _unsentReplies.Add(new Reply(response, call, To: default));
 
     public void QueuePurgeReply(NodeId to, PurgeDone done) => _unsentReplies.Add(new Reply(done, Call: default, to));
 

@@ -65,7 +65,8 @@ internal sealed class DeadlockDetector(View view, TimeSpan timeout)
             if (previousCycles.Any(cycle.IsSameAs))
                 effects.Send(
                     cycle.Victim.Node,
-                    new DeadlockFound(view.Id, cycle.Victim.Number, cycle.VictimRequestNumber, _graph.FormatTransactions(cycle)));
+                    new DeadlockFound(
+                        view.Id, cycle.Victim.Number, cycle.VictimRequestNumber, _graph.FormatTransactions(cycle)));
             else hasUnconfirmedCycle = true;
         }
 

@@ -40,7 +40,8 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     public bool IsNotifiedOfEachRequest => Flags.HasAny(LockFlags.NotifyOfEach);
 
     /// <summary>
-    /// The highest <see cref="RequestNumber"/> number up to which the holder has been notified of waiters since its grant.
+    /// The highest <see cref="RequestNumber"/> number up to which the holder has been notified of waiters since its
+    /// grant.
     /// </summary>
     public ulong LastNotifiedRequest { get; set; }
 
@@ -61,13 +62,16 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     /// <summary>Rebuilds a claim that another node has managed until now.</summary>
     public static LockClaim FromReturnedLock(ProgramCall id, ReturnedLock returned) => new(id, returned.Range)
     {
-        Mode = returned.Mode, Token = returned.Token, RequestedMode = returned.Wanted, Flags = (LockFlags)returned.Flags,
-        _notifiedModes = returned.Notified, IsWitness = returned.IsWitness, Signal = returned.Signal, RequestNumber = returned.Asked,
+        Mode = returned.Mode, Token = returned.Token, RequestedMode = returned.Wanted,
+        Flags = (LockFlags)returned.Flags,
+        _notifiedModes = returned.Notified, IsWitness = returned.IsWitness, Signal = returned.Signal,
+        RequestNumber = returned.Asked,
         LastNotifiedRequest = returned.HeardUpTo,
     };
 
     public ReturnedLock ToReturnedLock() =>
-        new(id.Number, Mode, Token, range, RequestedMode, (uint)Flags, _notifiedModes, IsWitness, Signal, RequestNumber, LastNotifiedRequest);
+        new(id.Number, Mode, Token, range, RequestedMode, (uint)Flags, _notifiedModes, IsWitness, Signal, RequestNumber,
+            LastNotifiedRequest);
 
     /// <summary>Whether this claim's granted mode keeps another claim from getting a mode.</summary>
     public bool Blocks(LockClaim other, LockMode? mode) =>

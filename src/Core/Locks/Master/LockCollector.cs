@@ -54,7 +54,9 @@ internal sealed class LockCollector(View view, TimeSpan retryInterval)
     private void RequestMissingParts(int attempt, Effects effects)
     {
         Invariant.That(attempt is >= 0 and <= MaxBackoffExponent);
-        foreach (var member in AwaitedMembers) effects.Send(member, new LocksWanted(view.Id, _nextOffsets[member.Index]));
-        effects.After(retryInterval * (1 << attempt), new IntakeDue(view.Id, Math.Min(attempt + 1, MaxBackoffExponent)));
+        foreach (var member in AwaitedMembers)
+            effects.Send(member, new LocksWanted(view.Id, _nextOffsets[member.Index]));
+        effects.After(
+            retryInterval * (1 << attempt), new IntakeDue(view.Id, Math.Min(attempt + 1, MaxBackoffExponent)));
     }
 }

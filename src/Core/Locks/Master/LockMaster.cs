@@ -12,9 +12,9 @@ namespace Ocf.Locks;
 /// </summary>
 /// <remarks>
 /// This folder holds the master's side of locking. <c>LockMaster</c> keeps a <c>MasteredName</c> for each name, grants
-/// by the rules of <c>LockQueue</c>, and answers through <c>LockNotifier</c>. <c>LockCollector</c> restores the locks after
-/// a new view, and <c>Delegations</c> tracks the names handed to other nodes. <c>DeadlockDetector</c> finds deadlocks in
-/// a <c>WaitGraph</c>.
+/// by the rules of <c>LockQueue</c>, and answers through <c>LockNotifier</c>. <c>LockCollector</c> restores the locks
+/// after a new view, and <c>Delegations</c> tracks the names handed to other nodes. <c>DeadlockDetector</c> finds
+/// deadlocks in a <c>WaitGraph</c>.
 /// </remarks>
 /// <param name="delegated">The names that other masters have delegated to this node.</param>
 internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames delegated)
@@ -145,13 +145,15 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
             var entry = GetOrAddEntry(grant.Delegated);
             entry.AcceptValue(grant.Value);
             var grantedLock = new ReturnedLock(
-                grant.Number, grant.Mode, grant.Token, ownLock.AcquireRequest.Range, Wanted: null, (uint)ownLock.LifetimeFlags);
+                grant.Number, grant.Mode, grant.Token, ownLock.AcquireRequest.Range, Wanted: null,
+                (uint)ownLock.LifetimeFlags);
             Restore(entry, outbox.Self, grantedLock with { IsWitness = grant.IsWitness });
             Witnesses.ScheduleAppointment(entry, effects);
         }
 
         // If this node has too many delegated names, return one that no lock uses.
-        if (delegated.NextSurplusName is { } surplus && !_names.ContainsKey(surplus)) ReturnDelegatedName(surplus, effects);
+        if (delegated.NextSurplusName is { } surplus && !_names.ContainsKey(surplus))
+            ReturnDelegatedName(surplus, effects);
     }
 
     /// <summary>Returns a delegated name, with its locks and value, to its master.</summary>
@@ -160,8 +162,10 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         var token = delegated.Remove(name);
         _names.Remove(name, out var entry);
         var master = LockMasterSelector.MasterOf(name, view);
-        Invariant.That(entry?.DeferredOrders is null && entry?.Queue.All.All(each => each.Id.Node == outbox.Self) != false);
-        ReturnedLock[][] parts = [.. (entry?.Queue.All ?? []).Select(each => each.ToReturnedLock()).Chunk(LockLimits.Parts)];
+        Invariant.That(
+            entry?.DeferredOrders is null && entry?.Queue.All.All(each => each.Id.Node == outbox.Self) != false);
+        ReturnedLock[][] parts =
+            [.. (entry?.Queue.All ?? []).Select(each => each.ToReturnedLock()).Chunk(LockLimits.Parts)];
         var value = entry?.Value ?? LockValue.None;
 
         // A name without locks still needs one message.
@@ -183,7 +187,8 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         var entry = GetOrAddEntry(returned.Name);
         foreach (var returnedLock in returned.Locks)
         {
-            if (!entry.Queue.CanRestore(LockClaim.FromReturnedLock(MakeLockId(from, returnedLock.Number), returnedLock)))
+            if (!entry.Queue
+                .CanRestore(LockClaim.FromReturnedLock(MakeLockId(from, returnedLock.Number), returnedLock)))
             {
                 outbox.Dispute(from, returned, effects);
                 return;

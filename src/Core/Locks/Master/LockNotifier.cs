@@ -60,7 +60,8 @@ internal sealed class LockNotifier(LockOutbox outbox)
         {
             foreach (var holder in queue.Granted)
             {
-                if (waiter.RequestedMode is not { } mode || holder.IsNotifiedOfEachRequest || !holder.Blocks(waiter, mode)) continue;
+                if (waiter.RequestedMode is not { } mode || holder.IsNotifiedOfEachRequest
+                    || !holder.Blocks(waiter, mode)) continue;
                 var isNewMode = holder.TryMarkNotified(mode);
                 if (isNewMode) NotifyHolder(holder, waiter, mode, effects);
             }
@@ -78,7 +79,8 @@ internal sealed class LockNotifier(LockOutbox outbox)
             if (!holder.IsNotifiedOfEachRequest) continue;
             newestFirst ??= [.. queue.Waiters.OrderByDescending(each => each.RequestNumber)];
             Invariant.That(newestFirst[^1].RequestNumber > 0);
-            foreach (var waiter in newestFirst.TakeWhile(each => each.RequestNumber > holder.LastNotifiedRequest).Reverse())
+            foreach (var waiter in newestFirst.TakeWhile(each => each.RequestNumber > holder.LastNotifiedRequest)
+                .Reverse())
                 if (waiter.RequestedMode is { } mode && holder.Blocks(waiter, mode))
                     NotifyHolder(holder, waiter, mode, effects);
             holder.LastNotifiedRequest = Math.Max(holder.LastNotifiedRequest, newestFirst[0].RequestNumber);

@@ -30,7 +30,8 @@ internal sealed class LockQueue
     public IReadOnlyList<LockClaim> Granted => _granted;
 
     /// <summary>All claims, with the waiting ones in queue order.</summary>
-    public IEnumerable<LockClaim> All => [.. _granted.Where(each => each.RequestedMode is null), .. _converting, .. _waiting];
+    public IEnumerable<LockClaim> All =>
+        [.. _granted.Where(each => each.RequestedMode is null), .. _converting, .. _waiting];
 
     /// <summary>
     /// The wait-for edges: each waiting claim waits for the holders that block it, and for the claims ahead of it.
@@ -45,7 +46,8 @@ internal sealed class LockQueue
                 if (claim.RequestedMode is { } requestedMode && !claim.Flags.HasAny(LockFlags.NoDeadlockWait))
                 {
                     foreach (var holder in _granted)
-                        if (holder.Blocks(claim, requestedMode) && holder.Blocks(claim, claim.Flags.GetAlternativeMode(requestedMode)))
+                        if (holder.Blocks(claim, requestedMode)
+                            && holder.Blocks(claim, claim.Flags.GetAlternativeMode(requestedMode)))
                             yield return new LockWait(claim.Id, holder.Id);
                     if (!claim.MayBypassQueue)
                     {

@@ -84,7 +84,8 @@ internal sealed class MasteredName(string name)
     {
         Invariant.That(DeferredOrders is null && (claim.CanBeWitness || !claim.IsWitness));
         Queue.Restore(claim);
-        if (claim.Mode?.IsSoleWriter() == true || claim.RequestedMode?.IsSoleWriter() == true) WriterActivity = WriterActivity.Stirred;
+        if (claim.Mode?.IsSoleWriter() == true || claim.RequestedMode?.IsSoleWriter() == true)
+            WriterActivity = WriterActivity.Stirred;
     }
 
     /// <summary>Removes and returns the deferred orders once all witnesses have resigned; until then, none.</summary>
@@ -101,7 +102,9 @@ internal sealed class MasteredName(string name)
     /// something that must have seen the last write has survived: a holder whose mode excludes writers, a witness, or
     /// the previous master.
     /// </summary>
-    /// <param name="wasReleasedCleanly">Whether a writer that is gone has reported all its changes to its master.</param>
+    /// <param name="wasReleasedCleanly">
+    /// Whether a writer that is gone has reported all its changes to its master.
+    /// </param>
     /// <returns>True if a value that a client wrote is known to be current only thanks to a witness.</returns>
     public bool FinishRecovery(Func<ProgramCall, bool> wasReleasedCleanly)
     {

@@ -46,7 +46,8 @@ internal sealed class ValueWitnesses(ViewId view, LockNotifier notifier)
     /// <summary>Sets a timer if the name has lost its last writer, or has locks that could be witnesses.</summary>
     public void ScheduleAppointment(MasteredName entry, Effects effects)
     {
-        if (entry.WitnessTimerId != 0 || entry.DeferredOrders is not null || entry.Queue.IsEmpty || entry.Queue.HasWriter) return;
+        if (entry.WitnessTimerId != 0 || entry.DeferredOrders is not null || entry.Queue.IsEmpty
+            || entry.Queue.HasWriter) return;
         if (entry.WriterActivity != WriterActivity.Stirred && !entry.LacksWitness) return;
         if (entry.WriterActivity == WriterActivity.Stirred) entry.WriterActivity = WriterActivity.Settling;
         Invariant.That(entry.Queue.Granted.Count > 0);

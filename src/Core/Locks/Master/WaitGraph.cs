@@ -52,7 +52,8 @@ internal sealed class WaitGraph
 
             // A cycle without a transaction is not reported. It is only broken in the graph, so the search can go on.
             var removed = victim == default ? cycle[^1] : victim;
-            if (victim != default) cycles.Add(new WaitCycle(victim, [.. cycle.Select(id => (id, GetRequestNumber(id)))]));
+            if (victim != default)
+                cycles.Add(new WaitCycle(victim, [.. cycle.Select(id => (id, GetRequestNumber(id)))]));
             var wasRemoved = successors.Remove(removed);
             Invariant.That(wasRemoved);
         }
@@ -99,7 +100,8 @@ internal sealed class WaitGraph
     {
         for (var hasDeadEnds = true; hasDeadEnds;)
         {
-            var deadEnds = successors.Where(each => !each.Value.Any(successors.ContainsKey)).Select(each => each.Key).ToArray();
+            var deadEnds =
+                successors.Where(each => !each.Value.Any(successors.ContainsKey)).Select(each => each.Key).ToArray();
             foreach (var deadEnd in deadEnds) successors.Remove(deadEnd);
             hasDeadEnds = deadEnds.Length > 0;
         }
@@ -126,7 +128,8 @@ internal sealed class WaitGraph
         }
     }
 
-    private TimeSpan GetTransactionAge(string owner) => _locks.Values.Where(each => each.Owner == owner).Max(each => each.Age);
+    private TimeSpan GetTransactionAge(string owner) =>
+        _locks.Values.Where(each => each.Owner == owner).Max(each => each.Age);
 
     private ulong GetRequestNumber(ProgramCall id) => _locks.TryGetValue(id, out var reported) ? reported.Turn : 0;
 }

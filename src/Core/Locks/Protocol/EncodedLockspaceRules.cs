@@ -14,7 +14,8 @@ internal readonly record struct EncodedLockspaceRules(Payload Content)
     /// <summary>The character that encodes zero. Each number is one character, counted from this one.</summary>
     private const char Zero = '0';
 
-    public static EncodedLockspaceRules Default { get; } = Encode(LockLimits.Value, isFair: false, isRestricted: false, masters: []);
+    public static EncodedLockspaceRules Default { get; } =
+        Encode(LockLimits.Value, isFair: false, isRestricted: false, masters: []);
 
     public int ValueLength => Content.Bytes.Span[0] - Zero;
 
@@ -23,7 +24,8 @@ internal readonly record struct EncodedLockspaceRules(Payload Content)
     public bool IsRestricted => Content.Bytes.Span[2] != Zero;
 
     /// <summary>
-    /// The masters, one character each (see <see cref="DecodeNode"/>). A node that appears twice gets twice as many names.
+    /// The masters, one character each (see <see cref="DecodeNode"/>). A node that appears twice gets twice as many
+    /// names.
     /// </summary>
     public string Masters => Encoding.ASCII.GetString(Content.Bytes.Span[3..]);
 
@@ -48,7 +50,8 @@ internal readonly record struct EncodedLockspaceRules(Payload Content)
             : null;
     }
 
-    private static EncodedLockspaceRules Encode(int valueLength, bool isFair, bool isRestricted, IEnumerable<int> masters)
+    private static EncodedLockspaceRules Encode(
+        int valueLength, bool isFair, bool isRestricted, IEnumerable<int> masters)
     {
         int[] numbers = [valueLength, isFair ? 1 : 0, isRestricted ? 1 : 0, .. masters];
         Invariant.That(numbers.All(number => char.IsAscii((char)(Zero + number))));

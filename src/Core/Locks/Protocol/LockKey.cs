@@ -18,7 +18,8 @@ internal static class LockKey
     /// Whether the text is a valid name: not empty, not too long, and without the characters 0, 1 and 2.
     /// </summary>
     public static bool IsValidName(string name, int maxBytes) =>
-        name != "" && Encoding.UTF8.GetByteCount(name) <= maxBytes && !name.AsSpan().ContainsAnyInRange('\0', NameSeparator);
+        name != "" && Encoding.UTF8.GetByteCount(name) <= maxBytes
+            && !name.AsSpan().ContainsAnyInRange('\0', NameSeparator);
 
     /// <summary>Returns the key of the lock that a client holds for as long as it has the lockspace open.</summary>
     public static string ForLockspace(string lockspace) => lockspace + LockspaceTerminator;
@@ -27,25 +28,29 @@ internal static class LockKey
 
     /// <summary>Returns the key of a lock with the given name below a parent.</summary>
     /// <param name="parentPrefix">The parent's <see cref="OwnLock.ChildKeyPrefix"/>; null for no parent.</param>
-    public static string Combine(string? parentPrefix, string name) => parentPrefix is null ? name : $"{parentPrefix}{NameSeparator}{name}";
+    public static string Combine(string? parentPrefix, string name) =>
+        parentPrefix is null ? name : $"{parentPrefix}{NameSeparator}{name}";
 
     /// <summary>
     /// Whether the key is that of a descendant. For an empty prefix: whether it is in the default lockspace.
     /// </summary>
     public static bool IsDescendant(string key, string parentPrefix) => parentPrefix == ""
         ? !key.Contains(LockspaceTerminator)
-        : key.Length > parentPrefix.Length && key[parentPrefix.Length] == NameSeparator && key.StartsWith(parentPrefix, StringComparison.Ordinal);
+        : key.Length > parentPrefix.Length && key[parentPrefix.Length] == NameSeparator
+            && key.StartsWith(parentPrefix, StringComparison.Ordinal);
 
     /// <summary>
-    /// Returns the masters encoded in a key, as in <see cref="EncodedLockspaceRules.Masters"/>; empty if any member may be the
-    /// master.
+    /// Returns the masters encoded in a key, as in <see cref="EncodedLockspaceRules.Masters"/>; empty if any member may
+    /// be the master.
     /// </summary>
     public static ReadOnlySpan<char> GetMasters(string key)
     {
         var mastersStart = key.IndexOf(LockspaceTerminator) + 1;
 
         // A key in the default lockspace has no terminator, and a lockspace's own key ends with it.
-        return mastersStart == 0 || mastersStart == key.Length ? [] : key.AsSpan(mastersStart, key.IndexOf(NameSeparator) - mastersStart);
+        return mastersStart == 0 || mastersStart == key.Length
+            ? []
+            : key.AsSpan(mastersStart, key.IndexOf(NameSeparator) - mastersStart);
     }
 
     /// <summary>Returns a key's lockspace (empty for the default one) and its names, topmost parent first.</summary>

@@ -31,7 +31,8 @@ public static class LockModes
     private static readonly byte[] CompatibleModes = [0b111111, 0b011111, 0b000111, 0b001011, 0b000011, 0b000001];
 
     /// <summary>Whether another client may hold <paramref name="other"/> while this mode is held.</summary>
-    public static bool Allows(this LockMode held, LockMode other) => (CompatibleModes[(int)held] >> (int)other & 1) != 0;
+    public static bool Allows(this LockMode held, LockMode other) =>
+        (CompatibleModes[(int)held] >> (int)other & 1) != 0;
 
     /// <summary>Whether the mode is no stronger than the other, so that a conversion to it never waits.</summary>
     internal static bool IsNoStrongerThan(this LockMode mode, LockMode other) => StrongestCommon(mode, other) == mode;
@@ -48,6 +49,8 @@ public static class LockModes
         var (weaker, stronger) = left < right ? (left, right) : (right, left);
 
         // ConcurrentWrite and ProtectedRead are the only two modes of which neither includes the other.
-        return (weaker, stronger) is (LockMode.ConcurrentWrite, LockMode.ProtectedRead) ? LockMode.ConcurrentRead : weaker;
+        return (weaker, stronger) is (LockMode.ConcurrentWrite, LockMode.ProtectedRead)
+            ? LockMode.ConcurrentRead
+            : weaker;
     }
 }

@@ -10,8 +10,8 @@ namespace Ocf.Locks;
 /// </summary>
 /// <remarks>
 /// This folder holds the requests, messages and values that the clients and masters of locks share. <c>LockKey</c>
-/// identifies a lock, <c>LockMasterSelector</c> chooses its master, and <c>LockOutbox</c> sends the messages. <c>LockMode</c>,
-/// <c>LockFlags</c> and <c>LockRange</c> describe what a request asks for.
+/// identifies a lock, <c>LockMasterSelector</c> chooses its master, and <c>LockOutbox</c> sends the messages.
+/// <c>LockMode</c>, <c>LockFlags</c> and <c>LockRange</c> describe what a request asks for.
 /// </remarks>
 internal sealed class LockOutbox(NodeId self)
 {
@@ -40,10 +40,12 @@ internal sealed class LockOutbox(NodeId self)
     public bool IsFlushed => _destinations.IsEmpty;
 
     /// <summary>Queues a request for the master of a name.</summary>
-    public void Add(NodeId master, LockOrder order, Effects effects) => ScheduleFlush(master, effects).Orders.Add(order);
+    public void Add(NodeId master, LockOrder order, Effects effects) =>
+        ScheduleFlush(master, effects).Orders.Add(order);
 
     /// <summary>Queues a decision for the node of a client.</summary>
-    public void Add(NodeId node, LockNews decision, Effects effects) => ScheduleFlush(node, effects).Decisions.Add(decision);
+    public void Add(NodeId node, LockNews decision, Effects effects) =>
+        ScheduleFlush(node, effects).Decisions.Add(decision);
 
     /// <summary>
     /// Queues a message about a whole name. It is sent after the decisions and before the requests of the same batch.
@@ -125,7 +127,8 @@ internal sealed class LockOutbox(NodeId self)
         return true;
     }
 
-    public bool IsNextInSequence(NodeId from, PostedMessage message) => message.Serial == GetPeer(from).AcceptedSerial + 1;
+    public bool IsNextInSequence(NodeId from, PostedMessage message) =>
+        message.Serial == GetPeer(from).AcceptedSerial + 1;
 
     /// <summary>
     /// Disputes a message that was accepted, and drops its remainder. That leaves a gap, so later messages are dropped
@@ -162,7 +165,8 @@ internal sealed class LockOutbox(NodeId self)
         return _unconfirmed.Select(node => new ReceiptMark(node, GetPeer(node).LastReleaseSerial));
     }
 
-    public bool HasReceipts(ReceiptMark[] marks) => marks.All(mark => GetPeer(mark.Node).AcknowledgedSerial >= mark.Serial);
+    public bool HasReceipts(ReceiptMark[] marks) =>
+        marks.All(mark => GetPeer(mark.Node).AcknowledgedSerial >= mark.Serial);
 
     /// <summary>Numbers and sends the node's waiting messages, as far as its window has room.</summary>
     private void Transmit(NodeId node, Effects effects)
@@ -177,7 +181,8 @@ internal sealed class LockOutbox(NodeId self)
         }
 
         // One extra request at a time, so that many releases do not double the messages on the link.
-        if (peer.AwaitedSerial > peer.AcknowledgedSerial && peer.ReceiptRequestedSerial == peer.AcknowledgedSerial) RequestReceipt(node, peer, effects);
+        if (peer.AwaitedSerial > peer.AcknowledgedSerial && peer.ReceiptRequestedSerial == peer.AcknowledgedSerial)
+            RequestReceipt(node, peer, effects);
         Invariant.That(peer.SentSerial - peer.AcknowledgedSerial <= WindowSize);
     }
 

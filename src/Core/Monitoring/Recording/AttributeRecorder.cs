@@ -31,8 +31,10 @@ internal sealed class AttributeRecorder(ChangeHistory history)
         if (changed.IsWhole)
         {
             // This is a full snapshot, so every known attribute that it lacks has been removed.
-            var presentKeys = new SortedSet<string>(changed.Changes.Select(each => each.Name.Key), StringComparer.Ordinal);
-            foreach (var (_, removed) in _attributes.Where(each => !presentKeys.Contains(each.Key)).ToArray()) UpdateAttribute(removed.Name, null);
+            var presentKeys =
+                new SortedSet<string>(changed.Changes.Select(each => each.Name.Key), StringComparer.Ordinal);
+            foreach (var (_, removed) in _attributes.Where(each => !presentKeys.Contains(each.Key)).ToArray())
+                UpdateAttribute(removed.Name, null);
         }
 
         // Only node attributes count, except for those that store the failures of a resource.

@@ -78,7 +78,8 @@ internal sealed class ChangeHistory(ComponentContext context, Func<long> readWal
             if (withAttributes || change.Kind != ChangeKind.AttributeChanged) changes.Add(change);
         }
 
-        return new ChangeBatch(SelfName, context.Self.Index, Incarnation, PreviousIncarnation, startAfter - after, last, changes);
+        return new ChangeBatch(
+            SelfName, context.Self.Index, Incarnation, PreviousIncarnation, startAfter - after, last, changes);
     }
 
     private static string Truncate(string text) => text.Length <= WireBounds.Text ? text : text[..WireBounds.Text];

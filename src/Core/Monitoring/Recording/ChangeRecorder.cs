@@ -35,7 +35,8 @@ internal sealed class ChangeRecorder : IHostObserver
     private Instant _now;
 
     /// <param name="nextObserver">Receives all events too.</param>
-    public ChangeRecorder(Stack stack, ChangeHistory history, IAgentRunner agents, IClock clock, IHostObserver? nextObserver)
+    public ChangeRecorder(
+        Stack stack, ChangeHistory history, IAgentRunner agents, IClock clock, IHostObserver? nextObserver)
     {
         _stack = stack;
         History = history;
@@ -78,7 +79,8 @@ internal sealed class ChangeRecorder : IHostObserver
                 StartedAt = History.WallClockMilliseconds;
                 Views.StartedAt = _now;
                 History.Add(
-                    new(ChangeKind.DaemonStarted, History.SelfName, Subject: "", "started", $"{History.SelfName} has started"));
+                    new(ChangeKind.DaemonStarted, History.SelfName, Subject: "", "started",
+                        $"{History.SelfName} has started"));
                 break;
             case AgentReply reply:
                 Instances.OnReply(reply);
@@ -136,7 +138,8 @@ internal sealed class ChangeRecorder : IHostObserver
                 break;
             case LeftCluster left:
                 var departure = left.Detaches ? "detached" : "left";
-                History.Add(new(ChangeKind.DaemonStopped, History.SelfName, Subject: "", departure, $"{History.SelfName} has {departure}"));
+                History.Add(new(ChangeKind.DaemonStopped, History.SelfName, Subject: "", departure,
+                    $"{History.SelfName} has {departure}"));
                 break;
         }
     }
@@ -145,9 +148,12 @@ internal sealed class ChangeRecorder : IHostObserver
     public IEnumerable<TransactionSummary> ListInDoubtTransactions() =>
         from monitor in _stack.Components.OfType<TransactionMonitor>()
         from transaction in monitor.InDoubt.Take(Inventory.MaxRows)
-        let beganAtSeconds = transaction.BeganAt is null ? null : Resources.Scheduling.DateConditionSyntax.ParseDateTime(transaction.BeganAt)
+        let beganAtSeconds = transaction.BeganAt is null
+            ? null
+            : Resources.Scheduling.DateConditionSyntax.ParseDateTime(transaction.BeganAt)
         select new TransactionSummary(
-            transaction.Name, transaction.IsPrepared, beganAtSeconds is { } at ? Math.Max(0, History.WallClockMilliseconds / 1000 - at) : null);
+            transaction.Name, transaction.IsPrepared,
+            beganAtSeconds is { } at ? Math.Max(0, History.WallClockMilliseconds / 1000 - at) : null);
 
     /// <summary>
     /// Records the changes that result from elapsed time alone: no first quorum yet, and transactions that stay in

@@ -23,12 +23,13 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
     public void Ask(int component, AgentCall call)
     {
         // A monitor is expected to confirm the resource's last known state, and any other action to succeed.
-        var expectedExitCode = call.Action != AgentAction.Monitor ? AgentVerdict.Success : GetState(call.Definition.Id) switch
-        {
-            ResourceState.Started => AgentVerdict.Success,
-            ResourceState.Promoted => AgentVerdict.RunningPromoted,
-            _ => AgentVerdict.NotRunning,
-        };
+        var expectedExitCode =
+            call.Action != AgentAction.Monitor ? AgentVerdict.Success : GetState(call.Definition.Id) switch
+            {
+                ResourceState.Started => AgentVerdict.Success,
+                ResourceState.Promoted => AgentVerdict.RunningPromoted,
+                _ => AgentVerdict.NotRunning,
+            };
         _runningCalls[call.Id] = (call, clock.Now, expectedExitCode);
         agents.Ask(component, call);
     }
@@ -44,9 +45,11 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
         var isOk = AgentVerdict.Exited(reply, expectedExitCode) || (isProbe && AgentVerdict.IsRunning(reply));
         var result = DescribeResult(call.Action, reply, isOk, isProbe);
         history.Add(new(
-            ChangeKind.OperationEnded, history.SelfName, id, isOk ? "ok" : "failed", $"{id} on {history.SelfName}: {result}",
+            ChangeKind.OperationEnded, history.SelfName, id, isOk ? "ok" : "failed",
+            $"{id} on {history.SelfName}: {result}",
             Operation: new OperationResult(
-                call.Action, call.Interval, reply.Outcome, reply.ExitCode, expectedExitCode, clock.Now - startedAt, reply.Reason)));
+                call.Action, call.Interval, reply.Outcome, reply.ExitCode, expectedExitCode, clock.Now - startedAt,
+                reply.Reason)));
     }
 
     /// <summary>

@@ -44,7 +44,8 @@ internal sealed class LinkRecorder(ChangeHistory history)
             var initial = history.PreviousIncarnation != 0 && evidence.Condition == PeerCondition.Alive ? "" : Up;
             if (TryUpdateState($"{node.Index} {network.Network}", networkState, initial))
                 history.Add(new(
-                    ChangeKind.LinkChanged, evidence.Node, network.Network, networkState, $"{linkDescription} is {networkState} on {network.Network}"));
+                    ChangeKind.LinkChanged, evidence.Node, network.Network, networkState,
+                    $"{linkDescription} is {networkState} on {network.Network}"));
         }
     }
 

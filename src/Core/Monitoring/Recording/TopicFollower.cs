@@ -33,7 +33,8 @@ internal sealed class TopicFollower(string topic, ChangeHistory history)
                 continue;
             }
 
-            var isNewEvent = key[_topicKey.Length] == StateTopic.Separator && StateTopic.NumberOf(key) > _lastEventNumber;
+            var isNewEvent =
+                key[_topicKey.Length] == StateTopic.Separator && StateTopic.NumberOf(key) > _lastEventNumber;
             if (!isNewEvent) continue;
             newestNumber = Math.Max(newestNumber, StateTopic.NumberOf(key));
             events ??= [];

@@ -55,15 +55,18 @@ internal sealed class ViewRecorder(ChangeHistory history)
     /// <summary>Records the lack of quorum if this incarnation has not had any within the timeout.</summary>
     public void CheckFirstQuorum(Instant now)
     {
-        if (!_hasReportedQuorum && now - StartedAt >= FirstQuorumTimeout) RecordQuorumChange(scope: "", hasQuorum: false);
+        if (!_hasReportedQuorum && now - StartedAt >= FirstQuorumTimeout)
+            RecordQuorumChange(scope: "", hasQuorum: false);
     }
 
     private void RecordQuorumChange(string scope, bool hasQuorum)
     {
         _hasReportedQuorum |= scope == "";
         history.Add(new(
-            hasQuorum ? ChangeKind.QuorumGained : ChangeKind.QuorumLost, history.SelfName, scope, hasQuorum ? "quorate" : "inquorate",
-            $"{history.SelfName} has {(hasQuorum ? "quorum" : "no quorum")}{(scope == "" ? "" : $" in zone {scope}")}"));
+            hasQuorum ? ChangeKind.QuorumGained : ChangeKind.QuorumLost, history.SelfName, scope,
+            hasQuorum ? "quorate" : "inquorate",
+            $"{history.SelfName} has "
+            + $"{(hasQuorum ? "quorum" : "no quorum")}{(scope == "" ? "" : $" in zone {scope}")}"));
     }
 
     /// <summary>Records a new view, and then the members that it has lost and gained.</summary>

@@ -31,7 +31,8 @@ internal sealed class InventoryReader(
             : null);
         var inventory = new Inventory(
             recorder.History.Incarnation, recorder.StartedAt, [.. recorder.Views.Recent], LimitRows(ReadGroups(stack)),
-            LimitRows(lockspaces), LimitRows(recorder.ListInDoubtTransactions()), LimitRows(components), LimitRows(recorder.Fencing.GetDeviceChecks(now)),
+            LimitRows(lockspaces), LimitRows(recorder.ListInDoubtTransactions()), LimitRows(components),
+            LimitRows(recorder.Fencing.GetDeviceChecks(now)),
             LimitRows(recorder.History.Counts), syncLatency(), cluster.Properties.FencingEnabled,
             cluster.Properties.MaintenanceMode, [.. clones.OfType<CloneTarget>().Take(Inventory.MaxClones)]);
         var actions = recorder.Actions.Version == knownVersion ? [] : recorder.Actions.All;
@@ -62,7 +63,8 @@ internal sealed class InventoryReader(
             GroupMemberSummary[] listed =
             [
                 .. members.Take(remainingCapacity).Select(member => new GroupMemberSummary(
-                    stack.Context.Configuration.NameOf(member.Key.Node), member.Key.Number, member.Value.Process?.Id ?? 0)),
+                    stack.Context.Configuration.NameOf(member.Key.Node), member.Key.Number,
+                    member.Value.Process?.Id ?? 0)),
             ];
             remainingCapacity -= listed.Length;
             yield return new GroupSummary(name, members.Count, quorum?.MayAct(name), listed);

@@ -23,19 +23,20 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
 
     public int WatcherCount => _watchers.Count;
 
-    public static ComponentKind CreateKind(Func<ComponentKind, bool> isBuiltIn) => new("monitoring", "local", Family: 44)
-    {
-        Interface = typeof(IMonitoring),
-        RunsOnRemoteNodes = true,
-        Create = _ => new MonitoringService(isBuiltIn),
-        Messages =
-        [
-            WatchChanges.Wire, ChangeBatch.Wire, GetInventory.Wire, InventoryPart.Wire, GetAddresses.Wire,
-            AddressesTold.Wire,
-        ],
-        Hears = [typeof(ChangesRecorded), typeof(CallEnded)],
-        Commands = [typeof(ChangesRecorded), typeof(CallEnded)],
-    };
+    public static ComponentKind CreateKind(Func<ComponentKind, bool> isBuiltIn) =>
+        new("monitoring", "local", Family: 44)
+        {
+            Interface = typeof(IMonitoring),
+            RunsOnRemoteNodes = true,
+            Create = _ => new MonitoringService(isBuiltIn),
+            Messages =
+            [
+                WatchChanges.Wire, ChangeBatch.Wire, GetInventory.Wire, InventoryPart.Wire, GetAddresses.Wire,
+                AddressesTold.Wire,
+            ],
+            Hears = [typeof(ChangesRecorded), typeof(CallEnded)],
+            Commands = [typeof(ChangesRecorded), typeof(CallEnded)],
+        };
 
     public void Attach(ChangeRecorder recorder, Func<LatencySummary> syncLatency, Action<Event> post)
     {

@@ -89,7 +89,8 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         foreach (var peer in members - self)
             state.Add(
                 $"to {state.NameOf(peer)}",
-                $"stream {_outboxes[peer.Index].Stream}, {_outboxes[peer.Index].Unacknowledged.Count} unacknowledged, next in "
+                $"stream {_outboxes[peer.Index].Stream}, {_outboxes[peer.Index].Unacknowledged.Count} "
+                + $"unacknowledged, next in "
                 + $"{_inboxes[peer.Index].NextSequence}");
     }
 
@@ -136,7 +137,8 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
     {
         if (data.To != _incarnation || !members.Contains(from)) return; // For an earlier incarnation of this node.
         var inbox = _inboxes[from.Index];
-        var isFromOldStream = data.From < inbox.PeerIncarnation || (data.From == inbox.PeerIncarnation && data.Stream < inbox.Stream);
+        var isFromOldStream =
+            data.From < inbox.PeerIncarnation || (data.From == inbox.PeerIncarnation && data.Stream < inbox.Stream);
         if (isFromOldStream) return;
         if (data.From > inbox.PeerIncarnation || data.Stream > inbox.Stream) inbox.StartStream(data.From, data.Stream);
         Invariant.That(inbox.PeerIncarnation == data.From && inbox.Stream == data.Stream);
@@ -160,10 +162,12 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
     {
         if (!members.Contains(from)) return;
         var outbox = _outboxes[from.Index];
-        if (acknowledge.To != _incarnation || acknowledge.From != outbox.PeerIncarnation || acknowledge.Stream != outbox.Stream) return;
+        if (acknowledge.To != _incarnation || acknowledge.From != outbox.PeerIncarnation
+            || acknowledge.Stream != outbox.Stream) return;
         if (acknowledge.Sequence < outbox.FirstSequence) return;
         Invariant.That(outbox.IsTimerSet || outbox.Unacknowledged.Count == 0);
-        var acknowledgedCount = (int)Math.Min(acknowledge.Sequence - outbox.FirstSequence + 1, (ulong)outbox.Unacknowledged.Count);
+        var acknowledgedCount =
+            (int)Math.Min(acknowledge.Sequence - outbox.FirstSequence + 1, (ulong)outbox.Unacknowledged.Count);
         outbox.Unacknowledged.RemoveRange(0, acknowledgedCount);
         outbox.FirstSequence += (ulong)acknowledgedCount;
         Invariant.That(outbox.FirstSequence > acknowledge.Sequence || outbox.Unacknowledged.Count == 0);
@@ -178,7 +182,8 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
     {
         Invariant.That(timer.Peer != self);
         var outbox = _outboxes[timer.Peer.Index];
-        Invariant.That(timer.Stream <= outbox.Stream); // Otherwise the timer of an ended stream would become valid again.
+        // Otherwise the timer of an ended stream would become valid again.
+        Invariant.That(timer.Stream <= outbox.Stream);
         if (timer.Stream != outbox.Stream) return;
         outbox.IsTimerSet = outbox.Unacknowledged.Count > 0;
         if (!outbox.IsTimerSet) return;
@@ -189,7 +194,8 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         {
             outbox.RetryCount = Math.Min(outbox.RetryCount + 1, MaxBackoffExponent);
             if (outbox.RetryCount >= AttemptsToStall) effects.Raise(new DeliveryStalled(NodeSet.Of(timer.Peer)));
-            for (var i = 0; i < Math.Min(WindowSize, outbox.Unacknowledged.Count); i++) Transmit(timer.Peer, i, effects);
+            for (var i = 0; i < Math.Min(WindowSize, outbox.Unacknowledged.Count); i++)
+                Transmit(timer.Peer, i, effects);
         }
 
         outbox.FirstSequenceAtLastTimer = outbox.FirstSequence;
@@ -218,7 +224,8 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         Invariant.That(_reachable.Contains(peer) && outbox.PeerIncarnation > 0);
         Invariant.That(position < Math.Min(WindowSize, outbox.Unacknowledged.Count));
         var sequence = outbox.FirstSequence + (ulong)position;
-        effects.Send(peer, new Data(_incarnation, outbox.PeerIncarnation, outbox.Stream, sequence, outbox.Unacknowledged[position]));
+        effects.Send(peer,
+            new Data(_incarnation, outbox.PeerIncarnation, outbox.Stream, sequence, outbox.Unacknowledged[position]));
     }
 
     private TimeSpan ResendDelay(int attempt)
@@ -288,7 +295,8 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
 
         public void StartStream(ulong peerIncarnation, ulong stream)
         {
-            Invariant.That(peerIncarnation > PeerIncarnation || (peerIncarnation == PeerIncarnation && stream > Stream));
+            Invariant.That(
+                peerIncarnation > PeerIncarnation || (peerIncarnation == PeerIncarnation && stream > Stream));
             _outOfOrder = null;
             PeerIncarnation = peerIncarnation;
             Stream = stream;

@@ -96,7 +96,8 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
             effects.Raise(result);
         }
 
-        if (comparison.Result.Difference == "") effects.Send(differs.Node, new SettingsWanted(comparison.ComparedCount));
+        if (comparison.Result.Difference == "")
+            effects.Send(differs.Node, new SettingsWanted(comparison.ComparedCount));
     }
 
     private void OnSettingsWanted(NodeId from, SettingsWanted request, Effects effects)

@@ -108,7 +108,8 @@ public sealed partial record Electorate(
         // The nodes have exactly half of the votes, so the remaining rules break the tie.
         var preference = PlugIn == "" ? 0 : AskPlugIn(nodes, cluster);
         if (preference != 0) return QuorumVerdict.FromResult(preference > 0, DecidingRule.PlugIn);
-        if (!TieBreaker.IsEmpty) return QuorumVerdict.FromResult(nodes.Contains(TieBreaker), DecidingRule.AutoTieBreaker);
+        if (!TieBreaker.IsEmpty)
+            return QuorumVerdict.FromResult(nodes.Contains(TieBreaker), DecidingRule.AutoTieBreaker);
         return Witness == WitnessScope.None
             ? QuorumVerdict.FromResult(isWon: false, DecidingRule.Majority)
             : new QuorumVerdict(Identity == 0 ? QuorumOutcome.Lost : QuorumOutcome.NeedsWitness, DecidingRule.Witness);

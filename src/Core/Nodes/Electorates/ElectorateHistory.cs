@@ -45,7 +45,8 @@ public sealed partial record ElectorateHistory(
         var withLaterEstablished = Attempts[0].SortKey.CompareTo(other.Attempts[0].SortKey) >= 0 ? this : other;
         var withNewestAttempt = Attempts[^1].SortKey.CompareTo(other.Attempts[^1].SortKey) >= 0 ? this : other;
         var established = withLaterEstablished.Attempts[0];
-        return new([established, .. withNewestAttempt.Attempts.Where(attempt => attempt.SortKey.CompareTo(established.SortKey) > 0)], withLaterEstablished.Informed);
+        return new([established, .. withNewestAttempt.Attempts
+            .Where(attempt => attempt.SortKey.CompareTo(established.SortKey) > 0)], withLaterEstablished.Informed);
     }
 
     /// <summary>

@@ -47,13 +47,17 @@ public sealed partial record ViewElectorates(
 
         // An electorate without rules is a placeholder for the votes of the promised configuration.
         history = new ElectorateHistory(
-            [.. history.Attempts.Select(each => each.Electorate.IsMajorityOnly ? each with { Electorate = majorityOnly } : each)],
+            [.. history.Attempts
+                .Select(each => each.Electorate.IsMajorityOnly ? each with { Electorate = majorityOnly } : each)],
             history.HasMajorityOnlyElectorate ? NodeSet.Empty : history.Informed | informed);
 
         // The view has a target only if all members want the same electorate.
         var wantedByMember = members.Select(node => getReport(node)?.Wanted ?? majorityOnly);
-        var target = wantedByMember.All(each => each == wantedByMember[0]) ? wantedByMember[0].AsSuccessorOf(history.Newest, members) : null;
-        return new ViewElectorates(history, target, configuration.MemberNodes, newestKnownView, caughtUpMembers, inherits);
+        var target = wantedByMember.All(each => each == wantedByMember[0])
+            ? wantedByMember[0].AsSuccessorOf(history.Newest, members)
+            : null;
+        return new ViewElectorates(
+            history, target, configuration.MemberNodes, newestKnownView, caughtUpMembers, inherits);
     }
 
     /// <summary>

@@ -35,7 +35,8 @@ internal static class WitnessAddress
     /// <summary>Parses the text that <see cref="Format"/> returns. Returns null if it names no witness.</summary>
     public static WitnessOptions? Parse(string address) => address.Split('\n') switch
     {
-        [ArbiterTag, var host, var port, var key] when ushort.TryParse(port, CultureInfo.InvariantCulture, out var number)
+        [ArbiterTag, var host, var port, var key]
+            when ushort.TryParse(port, CultureInfo.InvariantCulture, out var number)
             => new QuorumDeviceOptions(new ArbiterAddress(host, number, key)),
         [DisksTag, .. { Length: > 0 and <= QuorumDiskOptions.MaxDevices } paths] => new QuorumDiskOptions(paths),
         _ => null,

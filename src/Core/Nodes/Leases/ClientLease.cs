@@ -95,7 +95,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
                 break;
             case VotesChanged:
                 // A sole member's endless lease gets a normal length if there are now other members.
-                if (_lease is { Until.Ticks: long.MaxValue } endless) Renew(now, endless.View, now + LeaseLength, effects);
+                if (_lease is { Until.Ticks: long.MaxValue } endless)
+                    Renew(now, endless.View, now + LeaseLength, effects);
                 break;
             case Reconfigured changed:
                 OnReconfigured(now, changed.Next, effects);
@@ -310,7 +311,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         foreach (var lost in Members - view.Nodes - previouslyExpired)
         {
             var reporters = view.Nodes.Where(node =>
-                _peers[node.Index].LastRequest is { } lastRequest && lastRequest.View == view.Id && lastRequest.Expired.Contains(lost));
+                _peers[node.Index].LastRequest is { } lastRequest && lastRequest.View == view.Id
+                    && lastRequest.Expired.Contains(lost));
             if (IsWriteQuorum(reporters, view)) _expiredNodes += lost;
         }
 

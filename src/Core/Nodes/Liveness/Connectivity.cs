@@ -112,7 +112,8 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
     internal NodeSet FindUnknownTo(NodeSet peers, ClusterConfiguration configuration)
     {
         var unknown = NodeSet.Empty;
-        foreach (var peer in FindDifferingPeers(peers & Reachable, configuration)) unknown |= configuration.AllNodes - Said[peer.Index].Hears - peer;
+        foreach (var peer in FindDifferingPeers(peers & Reachable, configuration))
+            unknown |= configuration.AllNodes - Said[peer.Index].Hears - peer;
         return unknown;
     }
 

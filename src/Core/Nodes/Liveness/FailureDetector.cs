@@ -8,7 +8,8 @@ namespace Ocf.Nodes;
 /// dead after a token, and lossy if many heartbeats are missing. An optional per-link detector may shorten these
 /// timeouts.
 /// </summary>
-internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func<NodeId, ILinkDetector?>? createLinkDetector)
+internal sealed class FailureDetector(
+    NodeSet others, TimingOptions timing, Func<NodeId, ILinkDetector?>? createLinkDetector)
 {
     private PeerState[] _peers = new PeerState[others.IndexLimit];
 
@@ -205,7 +206,8 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         foreach (var peer in others)
         {
             this[peer].ForgetLosses();
-            this[peer].Detector = !Pace.IsInTransition && this[peer].WasEverHeard ? createLinkDetector?.Invoke(peer) : null;
+            this[peer].Detector =
+                !Pace.IsInTransition && this[peer].WasEverHeard ? createLinkDetector?.Invoke(peer) : null;
         }
     }
 

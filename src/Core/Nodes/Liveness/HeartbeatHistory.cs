@@ -71,6 +71,7 @@ internal struct HeartbeatHistory
         // Shift the empty counters out, and fill the oldest intervals with one heartbeat each. Clearing the lowest bit
         // of the shift rounds it down to whole counters.
         var silentBits = Math.Min(BitOperations.TrailingZeroCount(_arrivalCounters) & ~1, 2 * (WindowLength + 1));
-        _arrivalCounters = (_arrivalCounters >> silentBits) | (OneInEveryCounter << (2 * (WindowLength + 1) - silentBits));
+        _arrivalCounters =
+            (_arrivalCounters >> silentBits) | (OneInEveryCounter << (2 * (WindowLength + 1) - silentBits));
     }
 }

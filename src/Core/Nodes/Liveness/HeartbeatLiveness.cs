@@ -14,7 +14,8 @@ namespace Ocf.Nodes;
 /// This folder finds out which nodes hear each other. <c>HeartbeatLiveness</c> exchanges the heartbeats,
 /// <c>FailureDetector</c> judges each peer, and <c>Connectivity</c> is the result that membership reads.
 /// <see cref="PeerCompatibility"/>, <c>HistoryFilter</c> and <c>IncarnationFilter</c> reject peers that must not join.
-/// <c>NetworkMonitor</c>, <c>PacketSizeProber</c>, <c>SlowDiskDetector</c> and <c>ProcessorMonitor</c> detect partial faults.
+/// <c>NetworkMonitor</c>, <c>PacketSizeProber</c>, <c>SlowDiskDetector</c> and <c>ProcessorMonitor</c> detect partial
+/// faults.
 /// </remarks>
 /// <param name="configuration">The hash of this node's <see cref="SettingList"/>.</param>
 /// <param name="detectors">Creates the detector for the link from a peer. Without one, the timeout is a token.</param>
@@ -66,8 +67,9 @@ public sealed class HeartbeatLiveness(
 
     public IEnumerable<string> Warnings => this.GetFindingTexts();
 
-    IEnumerable<Finding> IFindingSource.Findings => Reports.Findings.Concat(_historyFilter.FindingsAbout(_others, nameOf))
-        .Concat(_incarnationFilter.FindingsAbout(_others, nameOf));
+    IEnumerable<Finding> IFindingSource.Findings =>
+        Reports.Findings.Concat(_historyFilter.FindingsAbout(_others, nameOf))
+            .Concat(_incarnationFilter.FindingsAbout(_others, nameOf));
 
     public IEnumerable<StatusValue> Status => Reports.GetStatusValues();
 
@@ -198,7 +200,8 @@ public sealed class HeartbeatLiveness(
         switch (input.Event)
         {
             case IncarnationTooLow low when low.Incarnation == _incarnation && low.Last > _incarnation:
-                if (_departure.HasBegun || !_compatibility.SupportedLevels.Contains(FeatureLevel.IncarnationFloors)) break;
+                if (_departure.HasBegun || !_compatibility.SupportedLevels.Contains(FeatureLevel.IncarnationFloors))
+                    break;
                 effects.Raise(new IncarnationRefused(
                     $"had a higher incarnation before, as {nameOf(input.From)} remembers: its disk is new or has gone "
                     + "back, and its clock may be behind", low.Last));
@@ -252,7 +255,8 @@ public sealed class HeartbeatLiveness(
         // Check the history first: the incarnations that we remember do not apply to a node from another history.
         var hasSameHistory = _historyFilter.TryAdmit(now, from, heartbeat, _lastHeartbeats[self.Index], effects);
         _historyFilter.UpdateRivals(now, _others, _peers.Pace.Token, effects);
-        if (!hasSameHistory || !_incarnationFilter.TryAdmit(from, heartbeat, peer.Incarnation, Hears.Contains(from), effects)) return;
+        if (!hasSameHistory
+            || !_incarnationFilter.TryAdmit(from, heartbeat, peer.Incarnation, Hears.Contains(from), effects)) return;
         if (!_compatibility.CheckCompatible(now, from, heartbeat, _lastHeartbeats[from.Index], _beacon.Level, effects))
         {
             // Answer at once: a starting peer listens for little more than one heartbeat, and then serves alone.
@@ -343,8 +347,10 @@ public sealed class HeartbeatLiveness(
 
         // Also probe ignored peers. Otherwise their links would stay narrow, and the probation would never end.
         var probed = Hears | (_peers.Returning & (_ignored?.Peers ?? NodeSet.Empty));
-        _sizeProbes.OnHeartbeatTimer(_peers.Processor.IsSlow ? NodeSet.Empty : probed, _lastHeartbeats, _roundTrips, _peers.Pace.Heartbeat, effects);
-        if (_beacon.Level >= FeatureLevel.NetworkBeats) Reports.Networks?.SendBeats(Hears, _incarnation, _heartbeatCount, effects);
+        _sizeProbes.OnHeartbeatTimer(_peers.Processor.IsSlow ? NodeSet.Empty : probed, _lastHeartbeats, _roundTrips,
+            _peers.Pace.Heartbeat, effects);
+        if (_beacon.Level >= FeatureLevel.NetworkBeats)
+            Reports.Networks?.SendBeats(Hears, _incarnation, _heartbeatCount, effects);
         if (_compatibility.SupportedLevels.Contains(FeatureLevel.KeepAlives))
             KeepAliveSender.RequestKeepAlives(_peers.FindKeepAliveTargets(now), _lastHeartbeats, _incarnation, effects);
         _peers.ScheduleSilenceCheck(now, effects);
@@ -433,13 +439,16 @@ public sealed class HeartbeatLiveness(
         var narrow = _sizeProbes.StableNarrowPeers & Doubts;
         var history = _beacon.Level >= FeatureLevel.Identity ? _historyFilter.OwnReport : null;
         var isUpToDate = ReferenceEquals(previousHeartbeat.History, history) && previousHeartbeat.Round == round
-            && previousHeartbeat.Hears == Hears && previousHeartbeat.Doubts == Doubts && previousHeartbeat.HasSlowProcessor == isSlow
+            && previousHeartbeat.Hears == Hears && previousHeartbeat.Doubts == Doubts
+            && previousHeartbeat.HasSlowProcessor == isSlow
             && previousHeartbeat.Narrow == narrow && previousHeartbeat.HasStalled == _sizeProbes.HasStalled
             && ReferenceEquals(_sentBeacon, _beacon);
         if (!isUpToDate)
             _lastHeartbeats[self.Index] = new Heartbeat(
-                _incarnation, _compatibility.ConfigurationHash, Hears, _beacon.Value, _compatibility.SupportedLevels.Oldest,
-                _compatibility.SupportedLevels.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, Echo: null, narrow,
+                _incarnation, _compatibility.ConfigurationHash, Hears, _beacon.Value,
+                _compatibility.SupportedLevels.Oldest,
+                _compatibility.SupportedLevels.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow,
+                Echo: null, narrow,
                 _sizeProbes.HasStalled, _historyFilter.Generation, history, history is null ? 0 : Watchdog);
         _sentBeacon = _beacon;
         var outgoing = _lastHeartbeats[self.Index];
@@ -454,7 +463,8 @@ public sealed class HeartbeatLiveness(
         Invariant.That(!Hears.Contains(self));
         Invariant.That(_lastHeartbeats[self.Index].Hears == Hears);
         Reports.HasUpdates = true;
-        var connectivity = new Connectivity(self, [.. _lastHeartbeats]) { Returning = _peers.Returning, Flapping = _peers.Flapping };
+        var connectivity =
+            new Connectivity(self, [.. _lastHeartbeats]) { Returning = _peers.Returning, Flapping = _peers.Flapping };
         _impairment.Update(connectivity, _peers.HasCarrier, effects);
         effects.Raise(new ConnectivityChanged(connectivity));
     }

@@ -27,8 +27,8 @@ internal sealed class HeartbeatTiming(TimingOptions timing)
     public bool IsInTransition { get; private set; }
 
     /// <summary>
-    /// Starts the transition to new timing options. <paramref name="appliedEverywhereAt"/> is the time by which the other nodes
-    /// will have applied them.
+    /// Starts the transition to new timing options. <paramref name="appliedEverywhereAt"/> is the time by which the
+    /// other nodes will have applied them.
     /// </summary>
     public void ApplyTiming(Instant now, TimingOptions next, Instant appliedEverywhereAt)
     {

@@ -47,7 +47,8 @@ internal sealed partial record HistoryDiffers(ulong Incarnation) : Message
 /// Rejects a heartbeat of the given incarnation, because the sender remembers a later one, <c>Last</c>.
 /// </summary>
 [Wire(1, 30), Since(FeatureLevel.IncarnationFloors)]
-internal sealed partial record IncarnationTooLow(ulong Incarnation, [Max(Incarnations.MaxReported)] ulong Last) : Message
+internal sealed partial record IncarnationTooLow(ulong Incarnation, [Max(Incarnations.MaxReported)] ulong Last)
+    : Message
 {
     internal override int PeerLevel => FeatureLevel.IncarnationFloors;
 }

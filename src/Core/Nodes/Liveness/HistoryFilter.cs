@@ -37,7 +37,8 @@ internal sealed class HistoryFilter
         "run 'ocf status' on {peer} for the reason");
 
     private static readonly FindingKind PeerOutdated = new(
-        "peer-before-recovery", "keeps {peer} out, whose data are from before a recovery or restore: {remedy}", WipeDataRemedy);
+        "peer-before-recovery", "keeps {peer} out, whose data are from before a recovery or restore: {remedy}",
+        WipeDataRemedy);
 
     private Peer?[] _peers = [];
     private RivalsChanged _rivals = RivalsChanged.None;
@@ -106,7 +107,8 @@ internal sealed class HistoryFilter
         if (isRefused) effects.Send(from, new HistoryDiffers(ownHeartbeat.Incarnation));
         peer.Relation = isRefused || peer.ForeignIncarnation == peerHeartbeat.Incarnation
             ? HistoryRelation.Foreign
-            : new Lineage(OwnReport.Cluster, Generation, ownHeartbeat.Level).GetRelationOf(Lineage.FromHeartbeat(peerHeartbeat));
+            : new Lineage(OwnReport.Cluster, Generation, ownHeartbeat.Level)
+                .GetRelationOf(Lineage.FromHeartbeat(peerHeartbeat));
         peer.LastHeardAt = now;
         peer.Generation = peerHeartbeat.Generation;
         peer.State = peerHeartbeat.History?.State ?? ServiceState.Idle;
@@ -175,8 +177,10 @@ internal sealed class HistoryFilter
     private Finding? ExplainRejection(Peer peer, string name) => peer switch
     {
         { Relation: HistoryRelation.Same, HasStoodDown: false } => null,
-        { Relation: HistoryRelation.Descendant or HistoryRelation.Sibling, Generation.Lost.IsEmpty: true } => PeerRestored.About(name),
-        { Relation: HistoryRelation.Foreign } => PeerOfOtherCluster.About(name, peer.HasStoodDown ? WipeDataRemedy : ChooseSideRemedy),
+        { Relation: HistoryRelation.Descendant or HistoryRelation.Sibling, Generation.Lost.IsEmpty: true } =>
+            PeerRestored.About(name),
+        { Relation: HistoryRelation.Foreign } =>
+            PeerOfOtherCluster.About(name, peer.HasStoodDown ? WipeDataRemedy : ChooseSideRemedy),
         { Relation: HistoryRelation.Sibling } when Generation is not { Lost.IsEmpty: true } =>
             PeerOfOtherRecovery.About(name, peer.HasStoodDown ? WipeDataRemedy : ChooseSideRemedy),
         { Relation: HistoryRelation.Descendant } => PeerRecovered.About(name),

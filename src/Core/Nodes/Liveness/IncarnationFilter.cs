@@ -25,19 +25,22 @@ internal sealed class IncarnationFilter
     /// <summary>Merges in a list of incarnations by node index, keeping the higher number for each node.</summary>
     public void MergeIncarnations(IReadOnlyList<ulong> incarnations)
     {
-        if (incarnations.Count > _highestIncarnations.Length) Array.Resize(ref _highestIncarnations, incarnations.Count);
-        for (var i = 0; i < incarnations.Count; i++) _highestIncarnations[i] = Math.Max(_highestIncarnations[i], incarnations[i]);
+        if (incarnations.Count > _highestIncarnations.Length)
+            Array.Resize(ref _highestIncarnations, incarnations.Count);
+        for (var i = 0; i < incarnations.Count; i++)
+            _highestIncarnations[i] = Math.Max(_highestIncarnations[i], incarnations[i]);
     }
 
     /// <summary>
     /// Returns whether a heartbeat's incarnation is high enough, and sends a rejection if not. A delayed packet of an
-    /// earlier incarnation is rejected too, but later incarnations ignore that rejection. <paramref name="highestHeard"/> is
-    /// the highest incarnation of the peer that this node has heard, and <paramref name="isHeard"/> is true if that
-    /// incarnation is still running.
+    /// earlier incarnation is rejected too, but later incarnations ignore that rejection.
+    /// <paramref name="highestHeard"/> is the highest incarnation of the peer that this node has heard, and
+    /// <paramref name="isHeard"/> is true if that incarnation is still running.
     /// </summary>
     public bool TryAdmit(NodeId from, Heartbeat heartbeat, ulong highestHeard, bool isHeard, Effects effects)
     {
-        var minIncarnation = Math.Max(highestHeard, from.Index < _highestIncarnations.Length ? _highestIncarnations[from.Index] : 0);
+        var minIncarnation =
+            Math.Max(highestHeard, from.Index < _highestIncarnations.Length ? _highestIncarnations[from.Index] : 0);
         _rejectedOldReleases -= from;
         if (heartbeat.Incarnation >= minIncarnation) return true;
         if (heartbeat.Newest < FeatureLevel.IncarnationFloors)

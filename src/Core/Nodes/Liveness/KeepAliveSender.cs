@@ -29,16 +29,18 @@ internal static class KeepAliveSender
         Invariant.That(heartbeatInterval > TimeSpan.Zero, heartbeatInterval);
 
         // Divide the heartbeat interval by the target time, rounding up.
-        var packetCount = (int)Math.Min((heartbeatInterval.Ticks - 1) / TargetInterval.Ticks + 1, MaxPacketsPerHeartbeat);
+        var packetCount =
+            (int)Math.Min((heartbeatInterval.Ticks - 1) / TargetInterval.Ticks + 1, MaxPacketsPerHeartbeat);
         var interval = new TimeSpan(heartbeatInterval.Ticks / packetCount);
         if (packetCount > 1) effects.After(interval, new KeepAliveDue(interval, packetCount - 1));
     }
 
     /// <summary>
-    /// Sends a keep-alive to the peers, and schedules the next one. <paramref name="lastHeartbeats"/> has the last heartbeat of
-    /// each peer, by node index.
+    /// Sends a keep-alive to the peers, and schedules the next one. <paramref name="lastHeartbeats"/> has the last
+    /// heartbeat of each peer, by node index.
     /// </summary>
-    public static void Send(KeepAliveDue timer, NodeSet peers, Heartbeat[] lastHeartbeats, ulong incarnation, Effects effects)
+    public static void Send(
+        KeepAliveDue timer, NodeSet peers, Heartbeat[] lastHeartbeats, ulong incarnation, Effects effects)
     {
         Invariant.That(timer.Left > 0, timer.Left);
         effects.Send(FilterSupporting(peers, lastHeartbeats), new KeepAlive(incarnation));

@@ -33,7 +33,8 @@ internal readonly record struct Lineage(ulong ClusterId, ClusterGeneration? Gene
     /// </summary>
     private bool HasAncestry => Level >= FeatureLevel.Ancestry && (ClusterId != 0 || Generation is not null);
 
-    public static Lineage FromHeartbeat(Heartbeat heartbeat) => new(heartbeat.History?.Cluster ?? 0, heartbeat.Generation, heartbeat.Level);
+    public static Lineage FromHeartbeat(Heartbeat heartbeat) =>
+        new(heartbeat.History?.Cluster ?? 0, heartbeat.Generation, heartbeat.Level);
 
     /// <summary>
     /// Returns how the other history is related to this one. The generation numbers decide only if ancestry cannot.
@@ -44,8 +45,10 @@ internal readonly record struct Lineage(ulong ClusterId, ClusterGeneration? Gene
         if (GenerationNumber == other.GenerationNumber) return HistoryRelation.Same;
 
         // Twins come from the same recovery command, run on two survivors. The one with the higher number wins.
-        var comparesByNumber = !HasAncestry || !other.HasAncestry || Generation?.IsFromSameRecoveryAs(other.Generation) == true;
-        if (comparesByNumber) return other.GenerationNumber > GenerationNumber ? HistoryRelation.Descendant : HistoryRelation.Ancestor;
+        var comparesByNumber =
+            !HasAncestry || !other.HasAncestry || Generation?.IsFromSameRecoveryAs(other.Generation) == true;
+        if (comparesByNumber)
+            return other.GenerationNumber > GenerationNumber ? HistoryRelation.Descendant : HistoryRelation.Ancestor;
         if (other.Generation?.Ancestors.Contains(GenerationNumber) == true) return HistoryRelation.Descendant;
         if (Generation?.Ancestors.Contains(other.GenerationNumber) == true) return HistoryRelation.Ancestor;
         return HistoryRelation.Sibling;

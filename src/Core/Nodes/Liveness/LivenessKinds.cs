@@ -48,7 +48,8 @@ public static class LivenessKinds
     public static ComponentKind With(string name, Func<ComponentContext, NodeId, ILinkDetector?> detectorOf) =>
         Fixed with { Name = name, Create = node => CreateComponent(node, peer => detectorOf(node, peer)) };
 
-    private static HeartbeatLiveness CreateComponent(ComponentContext node, Func<NodeId, ILinkDetector?>? createDetector) => new(
+    private static HeartbeatLiveness CreateComponent(
+        ComponentContext node, Func<NodeId, ILinkDetector?>? createDetector) => new(
         node.Self, node.Configuration.AllNodes, node.Configuration.Timing, SettingList.Of(node.Configuration).Hash,
         peer => node.Configuration.NameOf(peer), createDetector, node.Configuration.Networks)
     {

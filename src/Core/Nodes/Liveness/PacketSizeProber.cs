@@ -5,8 +5,8 @@ namespace Ocf.Nodes;
 /// <summary>
 /// Detects narrow links, which carry heartbeats but lose large packets (paper 4.2.1), as a router with a small MTU
 /// does. When a delivery stalls, each end asks the other for a large and a small probe. If only small ones arrive, both
-/// ends test all their links, which shows which end is at fault. <see cref="RoutineProbeScheduler"/> can also start such a
-/// test.
+/// ends test all their links, which shows which end is at fault. <see cref="RoutineProbeScheduler"/> can also start
+/// such a test.
 /// </summary>
 /// <remarks>
 /// A single large probe ends a test, and the next pair is requested only when the previous one has arrived. More probes
@@ -94,7 +94,8 @@ internal sealed class PacketSizeProber(NodeId self)
     /// Sends the probes and probe requests that are due at a heartbeat. A narrow link is tested until it has healed.
     /// </summary>
     /// <remarks><paramref name="lastHeartbeats"/> has the last heartbeat of each node, by node index.</remarks>
-    public void OnHeartbeatTimer(NodeSet peers, Heartbeat[] lastHeartbeats, RoundTripTracker roundTrips, TimeSpan heartbeatInterval, Effects effects)
+    public void OnHeartbeatTimer(NodeSet peers, Heartbeat[] lastHeartbeats, RoundTripTracker roundTrips,
+        TimeSpan heartbeatInterval, Effects effects)
     {
         AdvanceCounters();
 
@@ -125,11 +126,13 @@ internal sealed class PacketSizeProber(NodeId self)
             _passed = NodeSet.Empty;
             _stalled &= _underTest | NarrowPeers;
         }
-        if (_beatsInPeriod % BeatsPerToken == 0) _awaitingProbes = NodeSet.Empty; // The request or reply may have been lost.
+        // The request or reply may have been lost.
+        if (_beatsInPeriod % BeatsPerToken == 0) _awaitingProbes = NodeSet.Empty;
     }
 
     private void SendRoutineProbes(
-        NodeSet peers, Heartbeat[] lastHeartbeats, RoundTripTracker roundTrips, TimeSpan heartbeatInterval, Effects effects)
+        NodeSet peers, Heartbeat[] lastHeartbeats, RoundTripTracker roundTrips, TimeSpan heartbeatInterval,
+        Effects effects)
     {
         peers &= lastHeartbeats[self.Index].Hears;
         var targets = _routine.SelectPeersNearNewBreaks(peers, lastHeartbeats);

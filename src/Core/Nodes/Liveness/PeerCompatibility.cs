@@ -48,7 +48,8 @@ internal sealed class PeerCompatibility(ulong configurationHash, TimingOptions t
     /// </summary>
     /// <param name="lastCompatible">The last compatible heartbeat from that node.</param>
     /// <param name="level">The protocol level in force on this node.</param>
-    public bool CheckCompatible(Instant now, NodeId from, Heartbeat heartbeat, Heartbeat lastCompatible, int level, Effects effects)
+    public bool CheckCompatible(
+        Instant now, NodeId from, Heartbeat heartbeat, Heartbeat lastCompatible, int level, Effects effects)
     {
         Invariant.That(SupportedLevels.Contains(level));
 
@@ -107,6 +108,8 @@ internal sealed class PeerCompatibility(ulong configurationHash, TimingOptions t
         if (!SupportedLevels.Contains(heartbeat.Level))
             return $"it is at protocol level {heartbeat.Level}, and this node speaks {SupportedLevels}";
         var peerLevels = new LevelRange(heartbeat.Oldest, heartbeat.Newest);
-        return peerLevels.Contains(level) ? "" : $"this node is at protocol level {level}, and that one speaks {peerLevels}";
+        return peerLevels.Contains(level)
+            ? ""
+            : $"this node is at protocol level {level}, and that one speaks {peerLevels}";
     }
 }

@@ -88,7 +88,8 @@ public sealed partial record PeerEvidence(
                 reasons.Add($"no {signOfActivity} within {Silence.Ticks / TimeSpan.TicksPerMillisecond} ms");
             if (IsPortClosed) reasons.Add("its machine reports that the process has ended");
             if (LacksCarrier) reasons.Add("the link of this node is down");
-            if (IsLossy) reasons.Add($"{Missed} of its last {HeartbeatHistory.WindowLength} heartbeats were lost or late");
+            if (IsLossy)
+                reasons.Add($"{Missed} of its last {HeartbeatHistory.WindowLength} heartbeats were lost or late");
             if (IsLossyThere) reasons.Add("it misses many heartbeats of this node");
             if (IsOneWay) reasons.Add("it receives nothing from this node");
             reasons.AddRange(Networks.Select(network => network.Complaint).OfType<string>());

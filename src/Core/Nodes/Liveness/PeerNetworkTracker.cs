@@ -4,9 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Tracks, for <see cref="NetworkMonitor"/>, on which networks the <see cref="NetworkBeat"/> messages of one peer arrive
-/// (paper 4.2.1). Only beats that arrived on at least one network count, so a dead peer or a partition is not mistaken
-/// for a network's fault.
+/// Tracks, for <see cref="NetworkMonitor"/>, on which networks the <see cref="NetworkBeat"/> messages of one peer
+/// arrive (paper 4.2.1). Only beats that arrived on at least one network count, so a dead peer or a partition is not
+/// mistaken for a network's fault.
 /// </summary>
 internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
 {
@@ -68,7 +68,8 @@ internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
         return current switch
         {
             NetworkCondition.Up when (missedBits & LastFiveMask) == LastFiveMask => NetworkCondition.Down,
-            NetworkCondition.Up or NetworkCondition.Down when hasLastBeatArrived && missedCount >= MissedToBecomeLossy =>
+            NetworkCondition.Up or NetworkCondition.Down
+                when hasLastBeatArrived && missedCount >= MissedToBecomeLossy =>
                 NetworkCondition.Lossy,
             _ when missedBits == WindowMask => NetworkCondition.Down,
             _ => missedCount <= MissedToRecover ? NetworkCondition.Up : current,

@@ -9,7 +9,8 @@ namespace Ocf.Nodes;
 /// <param name="lastHeartbeats">By node index: the last heartbeat of each peer.</param>
 /// <param name="networks">The names of the networks; empty if there is only one.</param>
 internal sealed class PeerReporter(
-    NodeId self, NodeSet others, FailureDetector detector, RoundTripTracker roundTrips, SlowDiskDetector disk, PacketSizeProber probes,
+    NodeId self, NodeSet others, FailureDetector detector, RoundTripTracker roundTrips, SlowDiskDetector disk,
+    PacketSizeProber probes,
     Heartbeat[] lastHeartbeats, Func<NodeId, string> nameOf, IReadOnlyList<string> networks)
 {
     public static readonly Gauge ImpairedLinks = new("liveness", "impaired links");
@@ -157,8 +158,10 @@ internal sealed class PeerReporter(
         Invariant.That(state.WasEverHeard == (assessment.Condition != PeerCondition.Unknown));
         var silence = state.WasEverHeard && state.SilentSince < now ? now - state.SilentSince : TimeSpan.Zero;
         return new PeerEvidence(
-            nameOf(peer), assessment.Condition, silence, detector.GetSuspicionPercent(peer, silence), state.MissedHeartbeats, state.IsPortClosed,
-            assessment.IsLossy, assessment.IsLossyThere, assessment.IsOneWay, assessment.HasSlowDisk, assessment.HasSlowProcessor,
+            nameOf(peer), assessment.Condition, silence, detector.GetSuspicionPercent(peer, silence),
+            state.MissedHeartbeats, state.IsPortClosed,
+            assessment.IsLossy, assessment.IsLossyThere, assessment.IsOneWay, assessment.HasSlowDisk,
+            assessment.HasSlowProcessor,
             isHeard ? roundTrips.GetLastRoundTrip(peer) : null, assessment.LacksCarrier,
             isHeard && Networks is not null ? Networks.GetEvidence(peer, now) : []);
     }

@@ -119,7 +119,8 @@ internal struct PeerState
 
     /// <summary>
     /// Whether the link has been up for long enough since it last flapped. The required time doubles with each flap.
-    /// If <paramref name="isNeededForMajority"/> is true, because the members are not a majority, one token is always enough.
+    /// If <paramref name="isNeededForMajority"/> is true, because the members are not a majority, one token is always
+    /// enough.
     /// </summary>
     public readonly bool HasStabilized(Instant now, TimeSpan token, bool isNeededForMajority)
     {
@@ -156,7 +157,8 @@ internal struct PeerState
     {
         var withoutOutage = _beats;
         withoutOutage.ForgetSilence();
-        if (withoutOutage.MissedCount > MissedToRecover || now - _outageForgivenAt < TokensBetweenOutages * token) return;
+        if (withoutOutage.MissedCount > MissedToRecover || now - _outageForgivenAt < TokensBetweenOutages * token)
+            return;
         _beats = withoutOutage;
         _outageForgivenAt = now;
     }

@@ -3,9 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// The persistent state of a node as an acceptor in <see cref="AgreementProtocol"/>, as in Paxos: the newest epoch in which it
-/// promised to take part, and for each node the newest incarnation with which it agreed to be in a view. Both are
-/// written before they are sent, and never decrease, even across crashes.
+/// The persistent state of a node as an acceptor in <see cref="AgreementProtocol"/>, as in Paxos: the newest epoch in
+/// which it promised to take part, and for each node the newest incarnation with which it agreed to be in a view. Both
+/// are written before they are sent, and never decrease, even across crashes.
 /// </summary>
 internal sealed class AcceptorState(NodeSet configured)
 {

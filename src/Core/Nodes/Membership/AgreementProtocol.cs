@@ -62,8 +62,11 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         Invariant.That(members.Contains(state.Self), members, state.Self);
         Invariant.That(Proposal is null && !state.IsListeningOrDeparted, Proposal?.Epoch, state.Phase);
         var level = Math.Max(promise.HighestSeenLevel, state.GetCommonLevel(members));
-        var votes = level < FeatureLevel.VoteChanges ? 0 : state.Votes.GetHashToPropose(members - state.Self, state.Connectivity);
-        Proposal = new Proposal(new Propose(promise.NextEpoch, members, state.GetProposalIncarnations(members), level, votes));
+        var votes = level < FeatureLevel.VoteChanges
+            ? 0
+            : state.Votes.GetHashToPropose(members - state.Self, state.Connectivity);
+        Proposal =
+            new Proposal(new Propose(promise.NextEpoch, members, state.GetProposalIncarnations(members), level, votes));
         _promisedMembers = members;
         GivePromise(Proposal.Propose, state.Self, effects);
         state.PublishBeacon(promise.Level, effects);
@@ -79,9 +82,11 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     public void OnRetransmitTimer(Instant now, RepeatDue timer, Effects effects)
     {
         Invariant.That(timer.Epoch <= promise.Epoch, timer.Epoch, promise.Epoch);
-        if (timer.Epoch != promise.Epoch || state.View?.Id == promise.PromisedView || state.IsListeningOrDeparted) return;
+        if (timer.Epoch != promise.Epoch || state.View?.Id == promise.PromisedView || state.IsListeningOrDeparted)
+            return;
         Invariant.That(state.Phase != MembershipPhase.Promised || Proposal is null, state.Phase, Proposal?.Epoch);
-        var awaited = Proposal is null ? state.FindPeersInView(promise.PromisedView) : Proposal.AwaitedMembers - state.Self;
+        var awaited =
+            Proposal is null ? state.FindPeersInView(promise.PromisedView) : Proposal.AwaitedMembers - state.Self;
         if (Proposal is not null)
         {
             effects.Send(awaited, Proposal.Propose);
@@ -130,13 +135,15 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         {
             Invariant.That(!proposal.AwaitedMembers.IsEmpty, proposal.Epoch);
             var elapsed = now - proposal.SentAt;
-            if (elapsed >= state.GetAgreementTimeout(proposal.Propose.Members)) return proposal.AwaitedMembers - state.Self;
+            if (elapsed >= state.GetAgreementTimeout(proposal.Propose.Members))
+                return proposal.AwaitedMembers - state.Self;
             var members = state.View?.Nodes ?? NodeSet.Empty;
             var newcomers = proposal.AwaitedMembers - members - state.Self;
             // A newcomer with a slow disk gets more time, unless another newcomer has accepted or appeared since, and
             // would be fenced while it waits (scenario a-newcomer-does-not-wait-for-another-with-a-stalled-disk).
             if (newcomers.Overlaps(state.Contacts.SlowDisks)
-                && members.Contains((proposal.Propose.Members | state.Contacts.FindOwnGroup(out _)) - proposal.AwaitedMembers))
+                && members.Contains(
+                    (proposal.Propose.Members | state.Contacts.FindOwnGroup(out _)) - proposal.AwaitedMembers))
                 newcomers -= state.Contacts.SlowDisks;
             return elapsed >= state.Timing.Consensus ? newcomers : NodeSet.Empty;
         }
@@ -171,7 +178,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
 
         // The promised view may be on its way, and a node that it leaves out must not draw its members away.
         var hasJustPromised = state.Phase == MembershipPhase.Promised && now - _promisedAt < state.Timing.Heartbeat;
-        if (hasJustPromised && !_promisedMembers.Contains(from) && state.Contacts.HasOutrightQuorum(_promisedMembers)) return;
+        if (hasJustPromised && !_promisedMembers.Contains(from) && state.Contacts.HasOutrightQuorum(_promisedMembers))
+            return;
         // Links drop messages between nodes that are not yet in contact, so wait. The proposer will retry soon.
         var newcomers = propose.Members - (state.View?.Nodes ?? NodeSet.Empty) - state.Self;
         if (state.Connectivity?.Reachable.Contains(newcomers) == false) return;
@@ -414,7 +422,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
 
     private void SendAccept(NodeSet to, Effects effects)
     {
-        Invariant.That(promise.Epoch > 0 && state.EligibleMembers.Contains(to), promise.Epoch, state.EligibleMembers, to);
+        Invariant.That(
+            promise.Epoch > 0 && state.EligibleMembers.Contains(to), promise.Epoch, state.EligibleMembers, to);
         if (!to.IsEmpty) effects.Send(to, CreateAccept(), state.Timing.Heartbeat);
     }
 
@@ -423,7 +432,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         var joinedEpoch = state.View?.BornOf(state.Self) ?? 0;
         Invariant.That(joinedEpoch <= promise.Epoch, joinedEpoch, promise.Epoch);
         return new Accept(
-            promise.Epoch, state.Incarnation, joinedEpoch, state.Beacon, promise.LastSeen, promise.HasNewStore, promise.Level,
+            promise.Epoch, state.Incarnation, joinedEpoch, state.Beacon, promise.LastSeen, promise.HasNewStore,
+            promise.Level,
             promise.PreviousPromisedView.Packed, state.Pair.RequiredNodes, state.Electorates.Report, promise.Memory,
             promise.MustNotFoundCluster && promise.Level >= FeatureLevel.Identity, state.Pair.LastPairView,
             state.Pair.PairEndedAfterView);

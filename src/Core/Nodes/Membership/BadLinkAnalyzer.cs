@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Decides, for <see cref="ContactGraph"/>, which end of a bad link is at fault (paper 4.2.3). A bad link is one that loses
-/// many heartbeats, unlike a broken link, which carries none.
+/// Decides, for <see cref="ContactGraph"/>, which end of a bad link is at fault (paper 4.2.3). A bad link is one that
+/// loses many heartbeats, unlike a broken link, which carries none.
 /// </summary>
 /// <param name="heardNodes">This node, and the nodes that it or its contacts hear.</param>
 internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet heardNodes, VoteCounter votes)

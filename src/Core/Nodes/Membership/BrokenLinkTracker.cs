@@ -74,7 +74,8 @@ internal sealed class BrokenLinkTracker
             contacts[second.Index] += first;
         }
 
-        Invariant.That(members.Contains(EndsInGracePeriod | ExpiredEnds) && !EndsInGracePeriod.Overlaps(ExpiredEnds), members, EndsInGracePeriod, ExpiredEnds);
+        Invariant.That(members.Contains(EndsInGracePeriod | ExpiredEnds) && !EndsInGracePeriod.Overlaps(ExpiredEnds),
+            members, EndsInGracePeriod, ExpiredEnds);
     }
 
     /// <summary>Rebuilds the list of broken links, and starts the grace period of each new one.</summary>

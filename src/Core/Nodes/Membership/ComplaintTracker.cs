@@ -36,7 +36,8 @@ internal sealed class ComplaintTracker(MembershipState state)
     private bool _isRenewalPending;
 
     public IEnumerable<Finding> Findings =>
-        _complaints.Select(each => each.LastInvalidMessage).OfType<PeerMisbehaved>().Select(last => CreateFinding(last, state.Configuration));
+        _complaints.Select(each => each.LastInvalidMessage).OfType<PeerMisbehaved>()
+            .Select(last => CreateFinding(last, state.Configuration));
 
     /// <summary>
     /// This node, if it should hand over coordination; otherwise empty. Some messages go only to the coordinator, so if
@@ -67,7 +68,9 @@ internal sealed class ComplaintTracker(MembershipState state)
             foreach (var complaint in _complaints)
                 if (complaint.ExcludedUntil is not null && complaint.Incarnation == state.IncarnationOf(complaint.Node))
                     nodes += complaint.Node;
-            return state.Contacts.HasOutrightQuorum((view.Nodes & connectivity.Reachable) - nodes) ? nodes : NodeSet.Empty;
+            return state.Contacts.HasOutrightQuorum((view.Nodes & connectivity.Reachable) - nodes)
+                ? nodes
+                : NodeSet.Empty;
         }
     }
 
@@ -89,7 +92,8 @@ internal sealed class ComplaintTracker(MembershipState state)
         if (!misbehavior.IsSenderAtFault || now < complaint.NextAccusationAt) return;
         complaint.NextAccusationAt = now + state.Timing.Heartbeat;
         if (state.View is { Level: >= FeatureLevel.Complaints } view)
-            effects.Send(view.Nodes - state.Self - misbehavior.Node, new PeerAccused(misbehavior.Node, complaint.Incarnation));
+            effects.Send(
+                view.Nodes - state.Self - misbehavior.Node, new PeerAccused(misbehavior.Node, complaint.Incarnation));
         AddAccuser(now, complaint, state.Self, effects);
     }
 

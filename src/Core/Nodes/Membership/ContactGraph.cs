@@ -99,7 +99,9 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         var isViewRecent = TrackViewAge(now, view, effects);
         _precedence.Update(_candidates, connectivity, view, isViewRecent, SlowDisks, GetRankingVotes(view));
         var ownViewMembers = _precedence.GetNodesInSameView(self);
-        QuorateMembers = _votes.Quorum is not null && HasOutrightQuorum(ownViewMembers) ? ownViewMembers : _precedence.MajorityMembers;
+        QuorateMembers = _votes.Quorum is not null && HasOutrightQuorum(ownViewMembers)
+            ? ownViewMembers
+            : _precedence.MajorityMembers;
         var mayHaveQuorum = !QuorateMembers.IsEmpty || HasOutrightQuorum(view?.Nodes ?? NodeSet.Empty);
         _heardIndirectly = mayHaveQuorum ? NodeSet.Empty : _candidates - connectivity.Hears - self;
         _hasEarlierRelease = false;
@@ -126,10 +128,12 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         FindMutualContacts(connectivity);
         if (view is not null) UpdateBrokenLinks(now, connectivity, view, effects);
         _lossy = view?.Level >= FeatureLevel.BadLinks
-            ? LossySelector.SelectNodesToDrop(now, links, QuorateMembers, view.InSameLifeAs(connectivity), configuration.Timing.Token)
+            ? LossySelector.SelectNodesToDrop(
+                now, links, QuorateMembers, view.InSameLifeAs(connectivity), configuration.Timing.Token)
             : NodeSet.Empty;
         var hasSuccessor = MembersWithPendingBreaks.IsEmpty && !(QuorateMembers - _lossy - SlowDisks).IsEmpty;
-        _losingLargePackets = hasSuccessor && !_lossy.IsEmpty ? _lossy & connectivity.NarrowAmong(QuorateMembers) : NodeSet.Empty;
+        _losingLargePackets =
+            hasSuccessor && !_lossy.IsEmpty ? _lossy & connectivity.NarrowAmong(QuorateMembers) : NodeSet.Empty;
         LeaveOutSlowDisks();
         Invariant.That(_candidates.Contains(self) && _heardNodes.Contains(_candidates), _candidates, self, _heardNodes);
     }
@@ -140,7 +144,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         // A node that only others hear is first assumed to hear everyone. The last loop removes the one-way contacts.
         foreach (var node in _candidates)
         {
-            var heardByNode = connectivity.Hears.Contains(node) ? connectivity.Said[node.Index].Hears : _candidates - node;
+            var heardByNode =
+                connectivity.Hears.Contains(node) ? connectivity.Said[node.Index].Hears : _candidates - node;
             _contactsOf[node.Index] = _candidates & heardByNode;
         }
 
@@ -156,7 +161,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     /// </summary>
     private void LeaveOutSlowDisks()
     {
-        _omittedSlowNodes = HasLostMember && !DispensableSlowNodes.Contains(self) ? DispensableSlowNodes & _candidates : NodeSet.Empty;
+        _omittedSlowNodes =
+            HasLostMember && !DispensableSlowNodes.Contains(self) ? DispensableSlowNodes & _candidates : NodeSet.Empty;
         _candidates -= _omittedSlowNodes;
         if (_omittedSlowNodes.IsEmpty) return;
 
@@ -174,7 +180,9 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     /// of a broken link thus stays with the better connected side, instead of pulling two halves into views that cannot
     /// last.
     /// </summary>
-    /// <param name="isOutsideBestGroup">True if better connected nodes form a group without this node, or exclude it.</param>
+    /// <param name="isOutsideBestGroup">
+    /// True if better connected nodes form a group without this node, or exclude it.
+    /// </param>
     public NodeSet FindOwnGroup(out bool isOutsideBestGroup)
     {
         isOutsideBestGroup = _isExcluded;
@@ -204,7 +212,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         // never propose. So pass over both ends (scenario the-end-of-a-cut-that-stays-need-not-know-why). If this node
         // is an end itself, it has seen the evidence, and the others may be waiting for it to lead
         // (scenario the-end-of-a-cut-that-knows-why-leads).
-        if (_brokenLinks.IsOverdue && _lossy.Contains(FindHighestRanked(_brokenLinks.ExpiredEnds))) connected -= _brokenLinks.ExpiredEnds - self;
+        if (_brokenLinks.IsOverdue && _lossy.Contains(FindHighestRanked(_brokenLinks.ExpiredEnds)))
+            connected -= _brokenLinks.ExpiredEnds - self;
         return connected.IsEmpty ? oldest : FindHighestRanked(connected);
     }
 
@@ -250,7 +259,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     private bool HasBeenReplaced(Instant now, View? view, Effects effects)
     {
         Invariant.That(_heardNodes.Contains(QuorateMembers), _heardNodes, QuorateMembers);
-        var isSuperseded = view is { Level: >= FeatureLevel.BadLinks } && !QuorateMembers.IsEmpty && HasOutrightQuorum(view.Nodes)
+        var isSuperseded =
+            view is { Level: >= FeatureLevel.BadLinks } && !QuorateMembers.IsEmpty && HasOutrightQuorum(view.Nodes)
             && _precedence.ViewOf(QuorateMembers.Lowest).CompareTo(view.Id) > 0;
         if (!isSuperseded)
         {
@@ -358,7 +368,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     /// </remarks>
     private bool IsPreferred(NodeId node, NodeId other)
     {
-        if (_heardIndirectly.Contains(node) != _heardIndirectly.Contains(other)) return _heardIndirectly.Contains(other);
+        if (_heardIndirectly.Contains(node) != _heardIndirectly.Contains(other))
+            return _heardIndirectly.Contains(other);
         if (_withBadLinks.Contains(node) != _withBadLinks.Contains(other)) return _withBadLinks.Contains(other);
         return _precedence.RanksBefore(node, other);
     }

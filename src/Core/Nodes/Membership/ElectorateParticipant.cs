@@ -35,7 +35,8 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
         {
             if (_promisedLevel < FeatureLevel.Electorates) return null;
             if (_stored is null && !Electorate.IsNeededBy(PromisedConfiguration)) return null;
-            return new ElectorateReport(History, CaughtUpView.Packed, Electorate.FromConfiguration(PromisedConfiguration, _promisedMembers));
+            return new ElectorateReport(
+                History, CaughtUpView.Packed, Electorate.FromConfiguration(PromisedConfiguration, _promisedMembers));
         }
     }
 
@@ -77,7 +78,8 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
     {
         if (ReferenceEquals(latest, configuration) || VoteChange.IsBetween(latest, configuration)) return false;
         if (!Electorate.IsNeededBy(latest) && !Electorate.IsNeededBy(configuration)) return false;
-        return Electorate.FromConfiguration(latest, _promisedMembers) != Electorate.FromConfiguration(configuration, _promisedMembers);
+        return Electorate.FromConfiguration(latest, _promisedMembers) != Electorate.FromConfiguration(
+            configuration, _promisedMembers);
     }
 
     public void OnInstalled(View view)
@@ -139,7 +141,8 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
     /// </summary>
     public void OnQuorumConfirmed(Effects effects)
     {
-        if (_view?.Electorates is { } electorates && _lastReady is null) Store(electorates.History, CaughtUpView, effects);
+        if (_view?.Electorates is { } electorates && _lastReady is null)
+            Store(electorates.History, CaughtUpView, effects);
     }
 
     /// <summary>
@@ -183,7 +186,8 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
         var hasPromisedLaterView = _promisedView != proposed.View;
         NeedsNewView |= hasPromisedLaterView || (proposed.Attempt > 1 && History.Attempts.Count > 1);
         if (NeedsNewView) return;
-        Store(History.WithAttempt(new(proposed.View.Packed, proposed.Attempt, proposed.Electorate)), CaughtUpView, effects);
+        Store(History.WithAttempt(new(proposed.View.Packed, proposed.Attempt, proposed.Electorate)), CaughtUpView,
+            effects);
         SendReady(proposed.Attempt, effects);
     }
 

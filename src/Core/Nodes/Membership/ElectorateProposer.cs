@@ -4,8 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// The coordinator's part of the protocol in <see cref="ElectorateParticipant"/>. It proposes one electorate (an attempt) at
-/// a time, and commits it when all members have stored it. Each view has its own instance.
+/// The coordinator's part of the protocol in <see cref="ElectorateParticipant"/>. It proposes one electorate (an
+/// attempt) at a time, and commits it when all members have stored it. Each view has its own instance.
 /// </summary>
 internal sealed class ElectorateProposer(View view)
 {
@@ -40,7 +40,8 @@ internal sealed class ElectorateProposer(View view)
         // Once all heirs have stored a handover, send it to the leaving members too.
         if (_withheldHandover is var (attempt, leaving) && !leaving.IsEmpty && _awaitedMembers == leaving)
             effects.Send(leaving, attempt);
-        if (_awaitedMembers.IsEmpty && _isAttemptInProgress) effects.Send(view.Nodes, new ElectorateCommitted(view.Id, _attemptNumber));
+        if (_awaitedMembers.IsEmpty && _isAttemptInProgress)
+            effects.Send(view.Nodes, new ElectorateCommitted(view.Id, _attemptNumber));
     }
 
     public void OnShrinkDue() => _mayShrink = true;
@@ -63,19 +64,22 @@ internal sealed class ElectorateProposer(View view)
     public void ReportWitnessReachability(ulong enrolledIdentity, Effects effects)
     {
         var reaching =
-            view.Nodes.Where(node => enrolledIdentity != 0 && _reports[node.Index] is { } report && ReachesWitness(report, enrolledIdentity));
+            view.Nodes.Where(node => enrolledIdentity != 0 && _reports[node.Index] is { } report
+                && ReachesWitness(report, enrolledIdentity));
         if (reaching == _reachingWitness) return;
         _reachingWitness = reaching;
         effects.Raise(new WitnessReached(view.Id, reaching));
     }
 
     /// <summary>Proposes the next electorate, if one is needed and no attempt is under way.</summary>
-    public void ProposeNextIfNeeded(ViewQuorum quorum, ElectorateHistory history, ClusterConfiguration cluster, Effects effects)
+    public void ProposeNextIfNeeded(
+        ViewQuorum quorum, ElectorateHistory history, ClusterConfiguration cluster, Effects effects)
     {
         if (_isAttemptInProgress || !_awaitedMembers.IsEmpty || quorum.Target is not { } target) return;
         if (_mayShrink) target = target.ShrinkTo(view.Nodes);
         if (target.Witness != WitnessScope.None) target = WithWitnessIdentity(target, history.Newest);
-        if (target.TryHandOverTo(_heirs, cluster) is { } handover) target = handover with { HandedOverIn = view.Id.Packed };
+        if (target.TryHandOverTo(_heirs, cluster) is { } handover)
+            target = handover with { HandedOverIn = view.Id.Packed };
         if (target.Decide(view.Nodes, cluster).IsLost || history.ChooseNextAttempt(target) is not { } next) return;
         _isAttemptInProgress = true;
         _awaitedMembers = view.Nodes;
@@ -105,7 +109,8 @@ internal sealed class ElectorateProposer(View view)
     private Electorate WithWitnessIdentity(Electorate target, Electorate newest)
     {
         var witnessReports = _reports.OfType<VoterReady>().Where(report => report.Identity != 0).ToArray();
-        if (witnessReports.Any(report => !report.IsDegraded)) witnessReports = [.. witnessReports.Where(report => !report.IsDegraded)];
+        if (witnessReports.Any(report => !report.IsDegraded))
+            witnessReports = [.. witnessReports.Where(report => !report.IsDegraded)];
         if (witnessReports is not [var first, ..]) return target;
 
         // Require one identity, or members that reach different stores would enrol them alternately.

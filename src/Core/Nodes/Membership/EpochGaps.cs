@@ -54,7 +54,8 @@ internal static class EpochGaps
     /// <paramref name="seconds"/> is negative. Without the extra day, two recoveries would then repeat each other's
     /// fencing tokens (scenario two-recoveries-differ-although-the-founders-clock-was-ahead).
     /// </summary>
-    public static ulong MaxViewsSinceFounding(long seconds) => MaxViewsWithin(Math.Min(seconds, 0) + SecondsPerDay) + MaxViewsWithin(seconds);
+    public static ulong MaxViewsSinceFounding(long seconds) =>
+        MaxViewsWithin(Math.Min(seconds, 0) + SecondsPerDay) + MaxViewsWithin(seconds);
 
     /// <summary>Returns the epoch at which a generation begins. A generation's number is a packed view id.</summary>
     public static ulong FirstEpochOf(ClusterGeneration? generation) => ViewId.FromPacked(generation?.Number ?? 0).Epoch;

@@ -15,8 +15,11 @@ internal sealed class LeaderRanking(NodeSet configured)
     public NodeSet MajorityMembers { get; private set; }
 
     /// <summary>Recomputes the order from a connectivity snapshot.</summary>
-    /// <param name="isViewRecent">True if the view is so recent that members that have not installed it are about to.</param>
-    public void Update(NodeSet nodes, Connectivity connectivity, View? view, bool isViewRecent, NodeSet slowDisks, VoteCounter votes)
+    /// <param name="isViewRecent">
+    /// True if the view is so recent that members that have not installed it are about to.
+    /// </param>
+    public void Update(
+        NodeSet nodes, Connectivity connectivity, View? view, bool isViewRecent, NodeSet slowDisks, VoteCounter votes)
     {
         Invariant.That(nodes.Contains(connectivity.Self), nodes, connectivity.Self);
         nodes.MakeRoomIn(ref _ranks);
@@ -58,7 +61,9 @@ internal sealed class LeaderRanking(NodeSet configured)
         if (nodeRank.View == otherRank.View)
         {
             if (nodeRank.IsSlow != otherRank.IsSlow) return otherRank.IsSlow;
-            return nodeRank.OlderMemberCount != otherRank.OlderMemberCount ? nodeRank.OlderMemberCount < otherRank.OlderMemberCount : node.Index < other.Index;
+            return nodeRank.OlderMemberCount != otherRank.OlderMemberCount
+                ? nodeRank.OlderMemberCount < otherRank.OlderMemberCount
+                : node.Index < other.Index;
         }
         if (MajorityMembers.Contains(node) != MajorityMembers.Contains(other)) return MajorityMembers.Contains(node);
         if (nodeRank.Members.Count != otherRank.Members.Count) return nodeRank.Members.Count > otherRank.Members.Count;

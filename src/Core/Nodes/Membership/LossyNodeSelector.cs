@@ -25,7 +25,8 @@ internal sealed class LossyNodeSelector(BrokenLinkTracker brokenLinks)
     /// <summary>Returns the nodes to leave out first.</summary>
     /// <param name="members">The members of a view with a majority; empty if there is no such view.</param>
     /// <param name="observers">The members of this node's view that have not restarted.</param>
-    public NodeSet SelectNodesToDrop(Instant now, BadLinkAnalyzer links, NodeSet members, NodeSet observers, TimeSpan token)
+    public NodeSet SelectNodesToDrop(
+        Instant now, BadLinkAnalyzer links, NodeSet members, NodeSet observers, TimeSpan token)
     {
         Invariant.That(brokenLinks.FaultyNode.Count <= 1, brokenLinks.FaultyNode);
         var lossy = links.FindLossyNodes(members);
@@ -36,11 +37,14 @@ internal sealed class LossyNodeSelector(BrokenLinkTracker brokenLinks)
         UpdateSuspects(now, lossy, links.AffectedNodes, token);
         if (lossy.Overlaps(brokenLinks.ExpiredEnds)) return lossy;
 
-        var blamed = brokenLinks.FaultyNode.IsEmpty ? links.FindWorseEnd(brokenLinks.ExpiredEnds, members) : brokenLinks.FaultyNode;
+        var blamed = brokenLinks.FaultyNode.IsEmpty
+            ? links.FindWorseEnd(brokenLinks.ExpiredEnds, members)
+            : brokenLinks.FaultyNode;
 
         // Fall back on earlier evidence if it blames only one end, because the lossy links of a node may seem good
         // throughout a break (scenario earlier-losses-tell-which-end-is-lossy).
-        if (blamed.IsEmpty && links.AreEqualPair(brokenLinks.ExpiredEnds) && !_suspects.Contains(brokenLinks.ExpiredEnds))
+        if (blamed.IsEmpty && links.AreEqualPair(brokenLinks.ExpiredEnds)
+            && !_suspects.Contains(brokenLinks.ExpiredEnds))
             blamed = _suspects & brokenLinks.ExpiredEnds;
         return !blamed.IsEmpty && links.MayLeaveOut(lossy | blamed) ? lossy | blamed : lossy;
     }

@@ -14,11 +14,11 @@ namespace Ocf.Nodes;
 /// both facts survive a crash. So two different member lists never share a view id, even if messages are lost, delayed
 /// or duplicated.
 /// <para>
-/// This folder turns connectivity into an agreed <c>View</c>. <see cref="ContactGraph"/> decides which nodes can form one,
-/// <see cref="ViewChangeGracePeriod"/> decides when, and <see cref="AgreementProtocol"/> runs the protocol with each node's
-/// <see cref="AcceptorState"/>.
-/// <c>BrokenLinkTracker</c>, <c>BadLinkAnalyzer</c> and <c>LossyNodeSelector</c> choose whom to leave out when links fail.
-/// <c>ElectorateParticipant</c> replaces the electorates by which <c>ViewQuorum</c> judges a view.
+/// This folder turns connectivity into an agreed <c>View</c>. <see cref="ContactGraph"/> decides which nodes can form
+/// one, <see cref="ViewChangeGracePeriod"/> decides when, and <see cref="AgreementProtocol"/> runs the protocol with
+/// each node's <see cref="AcceptorState"/>. <c>BrokenLinkTracker</c>, <c>BadLinkAnalyzer</c> and
+/// <c>LossyNodeSelector</c> choose whom to leave out when links fail. <c>ElectorateParticipant</c> replaces the
+/// electorates by which <c>ViewQuorum</c> judges a view.
 /// </para>
 /// </remarks>
 public sealed class Membership : IMembership, IDescribed, IFindingSource
@@ -88,7 +88,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     {
         get
         {
-            if (View is not { } view || view.Level >= _state.SupportedLevels.Newest || view.Nodes == _state.EligibleMembers)
+            if (View is not { } view || view.Level >= _state.SupportedLevels.Newest
+                || view.Nodes == _state.EligibleMembers)
                 return [];
             var missingFeatures = view.Level < FeatureLevel.ReplicatedState
                 ? "; locks, groups and the replicated state need level 2"
@@ -178,7 +179,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 return StepMessage(input, effects);
             case RepeatDue due:
                 _agreement.OnRetransmitTimer(input.Now, due, effects);
-                return !_agreement.FindOverdueNodes(input.Now).IsEmpty; // A deadline may have grown since its timer was set.
+                // A deadline may have grown since its timer was set.
+                return !_agreement.FindOverdueNodes(input.Now).IsEmpty;
             case MemoryDue:
                 _promise.Persist(effects);
                 return false;
@@ -292,7 +294,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     private bool TryAdoptLevel(int level, Effects effects)
     {
         var isAlone = View is null ? Phase == MembershipPhase.Listening : View.Members.Count == 1;
-        if (!_promise.HasNewStore || !isAlone || level <= _promise.Level || !_state.SupportedLevels.Contains(level)) return false;
+        if (!_promise.HasNewStore || !isAlone || level <= _promise.Level || !_state.SupportedLevels.Contains(level))
+            return false;
         // Keep the level while a promise is pending, because the promise includes it.
         if (View is not null && View.Id != _promise.PromisedView) return false;
         _promise.RaiseLevel(level, effects);
@@ -366,7 +369,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         {
             var leader = _state.Contacts.ChooseLeader(group);
             if (leader != _state.Self) AwaitLeader(leader, group, now, effects);
-            else if (_agreement.MayProposeAt(now) && !ShouldWaitForBrokenLink(group)) _agreement.BeginProposal(group & Reachable, effects);
+            else if (_agreement.MayProposeAt(now) && !ShouldWaitForBrokenLink(group))
+                _agreement.BeginProposal(group & Reachable, effects);
         }
     }
 

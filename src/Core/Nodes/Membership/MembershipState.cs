@@ -78,8 +78,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public bool HasLostMessages { get; set; }
 
     /// <summary>
-    /// Whether a change, such as one of the configuration, needs a new view. Unlike <see cref="HasLostMessages"/>, this is no
-    /// reason to leave out a member with bad links (scenario a-change-evicts-no-member-with-bad-links).
+    /// Whether a change, such as one of the configuration, needs a new view. Unlike <see cref="HasLostMessages"/>, this
+    /// is no reason to leave out a member with bad links (scenario a-change-evicts-no-member-with-bad-links).
     /// </summary>
     public bool IsOutdated { get => field || Electorates.NeedsNewView; private set; }
 
@@ -88,7 +88,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// reach each other.
     /// </summary>
     public bool NeedsViewRenewal =>
-        (HasLostMessages || IsOutdated || HasMemberAhead() || AreNewVotesReady) && Contacts.MembersWithPendingBreaks.IsEmpty;
+        (HasLostMessages || IsOutdated || HasMemberAhead() || AreNewVotesReady)
+            && Contacts.MembersWithPendingBreaks.IsEmpty;
 
     public RefusalTracker Refusals { get; } = new(configuration.AllNodes, configuration.Timing.Consensus);
 
@@ -136,7 +137,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
             connectivity.Said[self.Index].Incarnation, Incarnation);
         _unfilteredConnectivity = connectivity;
         // Remote nodes must not influence who is a member, and liveness may not know of a removal yet.
-        var hasIneligibleNodes = !LatestConfiguration.RemoteNodes.IsEmpty || !EligibleMembers.Contains(connectivity.HeardBy(EligibleMembers));
+        var hasIneligibleNodes = !LatestConfiguration.RemoteNodes.IsEmpty
+            || !EligibleMembers.Contains(connectivity.HeardBy(EligibleMembers));
         // A remote node rejects a view with a member that it has not added yet, and would be fenced for that.
         var unknownToRemotes = _added & FindNodesUnknownTo(View?.Remotes ?? NodeSet.Empty);
         Connectivity = hasIneligibleNodes ? connectivity.Among(EligibleMembers - unknownToRemotes) : connectivity;
@@ -156,7 +158,9 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     /// <summary>The remote nodes that a view of these members could name.</summary>
     private NodeSet FindEligibleRemotes(NodeSet members) =>
-        LatestConfiguration.RemoteNodes.IsEmpty ? NodeSet.Empty : (LatestConfiguration.RemoteNodes & EligibleNodes) - FindNodesUnknownTo(members);
+        LatestConfiguration.RemoteNodes.IsEmpty
+            ? NodeSet.Empty
+            : (LatestConfiguration.RemoteNodes & EligibleNodes) - FindNodesUnknownTo(members);
 
     public void Apply(NodesDismissed dismissed)
     {
@@ -171,7 +175,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         var previous = LatestConfiguration;
         Pair.OnReconfigured(previous, next);
         _added |= next.AllNodes - previous.AllNodes;
-        IsOutdated |= View is { } view && (view.Level < FeatureLevel.ChangesInView || ChangesMembership(previous, next));
+        IsOutdated |=
+            View is { } view && (view.Level < FeatureLevel.ChangesInView || ChangesMembership(previous, next));
         _pendingConfiguration = next;
         _configuredMembers = next.MemberNodes;
         Votes.ApplyConfiguration(next);
@@ -203,7 +208,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public void Apply(RemotesWanted wanted)
     {
-        Invariant.That(LatestConfiguration.RemoteNodes.Contains(wanted.Nodes), LatestConfiguration.RemoteNodes, wanted.Nodes);
+        Invariant.That(
+            LatestConfiguration.RemoteNodes.Contains(wanted.Nodes), LatestConfiguration.RemoteNodes, wanted.Nodes);
         // This node is the coordinator that requests the handover, so it is among the members that must not coordinate.
         Invariant.That(wanted.Yielding.IsEmpty || wanted.Yielding.Contains(self), wanted.Yielding, self);
         _requestedRemotes = wanted.Nodes;
@@ -233,7 +239,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     /// <summary>Makes the choice of groups use the current electorates.</summary>
     /// <returns>True if that changes how nodes are weighed.</returns>
-    public bool UpdateVoteCounting() => Contacts.UseVotes(Electorates.Quorum, Electorates.HasWonQuorum ? View?.Nodes : null);
+    public bool UpdateVoteCounting() =>
+        Contacts.UseVotes(Electorates.Quorum, Electorates.HasWonQuorum ? View?.Nodes : null);
 
     public void InstallView(View view)
     {
@@ -294,7 +301,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
             if (propose.LifeOf(member) != IncarnationOf(member))
                 return false;
         var addsNodes = View?.Nodes.Contains(propose.Members) != true;
-        if (propose.Votes != 0 && addsNodes && propose.Votes != Votes.GetHashToPropose(propose.Members - self, Connectivity))
+        if (propose.Votes != 0 && addsNodes
+            && propose.Votes != Votes.GetHashToPropose(propose.Members - self, Connectivity))
             return false;
         return FindEligibleRemotes(propose.Members).Contains(propose.GetNodesWithRemotes() - propose.Members);
     }
@@ -363,7 +371,9 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public int GetCommonLevel(NodeSet members, NodeSet neverJoined = default)
     {
         // A configuration with remote nodes implies their protocol level, because no earlier release can read it.
-        var minLevel = LatestConfiguration.RemoteNodes.IsEmpty ? SupportedLevels.Oldest : Math.Max(SupportedLevels.Oldest, FeatureLevel.RemoteNodes);
+        var minLevel = LatestConfiguration.RemoteNodes.IsEmpty
+            ? SupportedLevels.Oldest
+            : Math.Max(SupportedLevels.Oldest, FeatureLevel.RemoteNodes);
         if (!(members | neverJoined).Contains(_configuredMembers)) return Math.Min(minLevel, SupportedLevels.Newest);
         var newest = SupportedLevels.Newest;
         foreach (var remote in LatestConfiguration.RemoteNodes - neverJoined)
@@ -387,7 +397,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         // Ask for no view while a link is broken. A leader that has not learned of the break would renew it in vain at
         // every round trip (scenario a-member-that-loses-packets-is-excluded-alone,
         // a-view-is-not-renewed-again-while-a-link-stays-broken).
-        var asksForView = (HasLostMessages && (Contacts.MembersWithPendingBreaks | _unreachedMembers).IsEmpty) || IsOutdated;
+        var asksForView =
+            (HasLostMessages && (Contacts.MembersWithPendingBreaks | _unreachedMembers).IsEmpty) || IsOutdated;
         var isMajority = View is not null && Contacts.HasOutrightQuorum(View.Nodes);
         var beacon = Beacon | (asksForView ? ViewId.Spent : 0);
         var announcement = (beacon, level, RefusedNodes, isMajority);

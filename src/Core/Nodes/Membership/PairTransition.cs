@@ -6,9 +6,9 @@ namespace Ocf.Nodes;
 /// <summary>
 /// Keeps quorum safe while a cluster changes to or from <c>two-node</c>, like the joint consensus of Raft (paper
 /// 4.2.4). One node of a pair is a quorum by itself, which need not overlap with a majority under other votes. So after
-/// such a change both nodes of the pair are <see cref="RequiredNodes"/>: a view has quorum only if it includes them. That
-/// lasts until this node's log has caught up in such a view. By then both have the new votes on disk, and this node has
-/// everything that either committed alone.
+/// such a change both nodes of the pair are <see cref="RequiredNodes"/>: a view has quorum only if it includes them.
+/// That lasts until this node's log has caught up in such a view. By then both have the new votes on disk, and this
+/// node has everything that either committed alone.
 /// </summary>
 /// <remarks>
 /// There is a shortcut when the pair is dissolved. A node may already have those commits, because it caught up in a

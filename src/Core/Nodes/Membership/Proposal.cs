@@ -41,7 +41,8 @@ internal sealed class Proposal(Propose propose)
     /// <param name="quorateView">The founder's view, if it has quorum under its electorates; otherwise null.</param>
     public View BuildView(NodeId founder, NodeSet demoted, ClusterConfiguration votes, View? quorateView)
     {
-        Invariant.That(AwaitedMembers.IsEmpty && propose.Members.Contains(founder), AwaitedMembers, propose.Members, founder);
+        Invariant.That(
+            AwaitedMembers.IsEmpty && propose.Members.Contains(founder), AwaitedMembers, propose.Members, founder);
         var continuedView = _accepts[founder.Index]?.View ?? 0;
         if (continuedView == 0) continuedView = _accepts.Max(accept => accept?.View ?? 0);
 
@@ -82,7 +83,8 @@ internal sealed class Proposal(Propose propose)
         // Where only electorates with rules are in force, no node of a pair can be a quorum by 'two-node'.
         if (electorates?.History.HasMajorityOnlyElectorate == false) required = NodeSet.Empty;
         return new View(
-            id, ordered, lastSeen, propose.Level, followsDirectly ? continuedView : 0, FindRemoteNodes(lastSeen), propose.Votes, required,
+            id, ordered, lastSeen, propose.Level, followsDirectly ? continuedView : 0, FindRemoteNodes(lastSeen),
+            propose.Votes, required,
             electorates, rolledBack, onlyJoins);
     }
 
@@ -119,8 +121,10 @@ internal sealed class Proposal(Propose propose)
 
         // The view inherits the quorum of the previous one if it has all its members, and none of them has promised
         // another view in between.
-        var inherits = quorateView is not null && propose.Members.Contains(quorateView.Nodes) && quorateView.Members.All(member =>
-            _accepts[member.Node.Index] is { } accept && accept.View == quorateView.Id.Packed && accept.Before <= accept.View);
+        var inherits =
+            quorateView is not null && propose.Members.Contains(quorateView.Nodes) && quorateView.Members.All(member =>
+                _accepts[member.Node.Index] is { } accept && accept.View == quorateView.Id.Packed
+                    && accept.Before <= accept.View);
         return ViewElectorates.Combine(propose.Members, votes, ReportOf, inherits);
 
         ElectorateReport? ReportOf(NodeId node)

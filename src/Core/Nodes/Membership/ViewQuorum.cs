@@ -37,7 +37,9 @@ internal sealed class ViewQuorum
     /// <summary>
     /// The nodes that may not have learnt that the plain majority is no longer in force, and may still count one.
     /// </summary>
-    public NodeSet UninformedNodes => _electorates.History.HasMajorityOnlyElectorate ? NodeSet.Empty : _electorates.Configured - _electorates.History.Informed;
+    public NodeSet UninformedNodes => _electorates.History.HasMajorityOnlyElectorate
+        ? NodeSet.Empty
+        : _electorates.Configured - _electorates.History.Informed;
 
     /// <summary>
     /// The quorum ruling for this view. Members with empty disks count only if no node is missing, or if they are
@@ -47,10 +49,12 @@ internal sealed class ViewQuorum
     {
         get
         {
-            if (Members.Contains(_electorates.Configured)) return QuorumVerdict.FromResult(isWon: true, DecidingRule.Majority);
+            if (Members.Contains(_electorates.Configured))
+                return QuorumVerdict.FromResult(isWon: true, DecidingRule.Majority);
 
             // A view founds a cluster if no member has data, and no earlier view has made an attempt.
-            var isFirst = InForce is [{ IsMajorityOnly: true }] || _electorates.History.Attempts[^1].View == _view.Id.Packed;
+            var isFirst =
+                InForce is [{ IsMajorityOnly: true }] || _electorates.History.Attempts[^1].View == _view.Id.Packed;
             var isFounding = MembersWithData.IsEmpty && InForce[0].IsMajorityOnly && isFirst;
             var ruling = Decide(isFounding ? Members : MembersWithData);
             if (ruling.Outcome != QuorumOutcome.NeedsWitness) return ruling;
@@ -94,7 +98,8 @@ internal sealed class ViewQuorum
 
     /// <summary>Whether the absent nodes can never win by themselves, wherever the tie-breaker or vote goes.</summary>
     public bool OverlapsAllLaterQuorums => InForce.Append(Electorate.FromConfiguration(_cluster, Members))
-        .All(electorate => Members.Contains(electorate.Voters & _electorates.Configured) || OverlapsEveryQuorum(electorate, Members));
+        .All(electorate =>
+            Members.Contains(electorate.Voters & _electorates.Configured) || OverlapsEveryQuorum(electorate, Members));
 
     private NodeSet Members => _view.Nodes - _view.Remotes;
 
@@ -122,7 +127,8 @@ internal sealed class ViewQuorum
         var isTargetReached = established == enrolledTarget || established == enrolledTarget?.ShrinkTo(Members)
             || established.HandedOverIn == _view.Id.Packed;
         var target = isTargetReached ? established : Target;
-        return ForView(_view, _electorates with { History = history, Target = target, Known = _view.Id.Packed }, _cluster);
+        return ForView(
+            _view, _electorates with { History = history, Target = target, Known = _view.Id.Packed }, _cluster);
     }
 
     /// <summary>
@@ -139,7 +145,9 @@ internal sealed class ViewQuorum
     public QuorumVerdict PredictNextRuling(NodeSet nodes)
     {
         var current = Decide(nodes);
-        return ReachableTarget?.Decide(nodes, _cluster) is { } underTarget && underTarget.Outcome < current.Outcome ? underTarget : current;
+        return ReachableTarget?.Decide(nodes, _cluster) is { } underTarget && underTarget.Outcome < current.Outcome
+            ? underTarget
+            : current;
     }
 
     /// <summary>Whether this view can establish an electorate by which these members win, and ask no witness.</summary>
@@ -172,12 +180,14 @@ internal sealed class ViewQuorum
             if (electorate.Decide(upToDate, _cluster).Outcome == QuorumOutcome.Won) return true;
 
             // The witness vouches only for all members together, and only if the view needed its vote.
-            return queried == Members && NeedsWitness(electorate, upToDate) && NeedsWitness(electorate, MembersWithData);
+            return queried == Members && NeedsWitness(electorate, upToDate)
+                && NeedsWitness(electorate, MembersWithData);
         });
     }
 
     private static ViewQuorum? ForView(View view, ViewElectorates electorates, ClusterConfiguration cluster) =>
-        electorates is { History.Attempts: [{ Electorate.IsMajorityOnly: true }], Target: null or { IsMajorityOnly: true } }
+        electorates
+            is { History.Attempts: [{ Electorate.IsMajorityOnly: true }], Target: null or { IsMajorityOnly: true } }
             ? null
             : new ViewQuorum(view, electorates, cluster);
 

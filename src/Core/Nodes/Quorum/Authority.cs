@@ -79,7 +79,9 @@ internal sealed class Authority(ClusterConfiguration configuration)
                 // The peer may know that this node has left, and would later continue without what this node committed
                 // alone.
                 var ignoresNewProof = IsLeaving && PairRules.SurvivorCommitsAlone(configuration);
-                _nodesWithoutDaemon = ignoresNewProof ? _nodesWithoutDaemon & _standings.Current.WithoutDaemon : _standings.Current.WithoutDaemon;
+                _nodesWithoutDaemon = ignoresNewProof
+                    ? _nodesWithoutDaemon & _standings.Current.WithoutDaemon
+                    : _standings.Current.WithoutDaemon;
                 break;
             case VotesChanged changed:
                 configuration = changed.Configuration;

@@ -9,7 +9,8 @@ namespace Ocf.Nodes;
 /// </summary>
 internal static class ElectorateFindings
 {
-    private const string StartOrRecoverRemedy = "start the absent nodes, or go on without them by 'ocf cluster recover'";
+    private const string StartOrRecoverRemedy =
+        "start the absent nodes, or go on without them by 'ocf cluster recover'";
 
     private static readonly FindingKind LevelTooLow = new(
         "quorum-rules-need-level",
@@ -37,11 +38,13 @@ internal static class ElectorateFindings
         "tie-lost", "has no quorum, because it loses the tie to the side of {nodes}; {remedy}", StartOrRecoverRemedy);
 
     private static readonly FindingKind TieLostByPlugIn = new(
-        "tie-lost-by-plug-in", "has no quorum, because it loses the tie by the plug-in '{name}'; {remedy}", StartOrRecoverRemedy);
+        "tie-lost-by-plug-in", "has no quorum, because it loses the tie by the plug-in '{name}'; {remedy}",
+        StartOrRecoverRemedy);
 
     private static readonly FindingKind WitnessNotEnrolled = new(
         "witness-not-enrolled",
-        "cannot win the tie, because no arbiter or quorum disk is enrolled with the cluster yet; {remedy}", StartOrRecoverRemedy);
+        "cannot win the tie, because no arbiter or quorum disk is enrolled with the cluster yet; {remedy}",
+        StartOrRecoverRemedy);
 
     private static readonly FindingKind LastVotersAbsent = new(
         "last-voters-absent",
@@ -82,8 +85,10 @@ internal static class ElectorateFindings
 
         // Weighing gives 1 for a majority, 0 for a tie, and -1 for a minority.
         var isDueToHandover =
-            denying.HandedOverIn != 0 && (denying.Witness == WitnessScope.All || denying.CompareToHalf(view.Nodes) == 0);
-        if (isDueToHandover) return [VoteHandedOver.Of(FormatNames(denying.TieBreaker.IsEmpty ? denying.Voters : denying.TieBreaker))];
+            denying.HandedOverIn != 0
+                && (denying.Witness == WitnessScope.All || denying.CompareToHalf(view.Nodes) == 0);
+        if (isDueToHandover)
+            return [VoteHandedOver.Of(FormatNames(denying.TieBreaker.IsEmpty ? denying.Voters : denying.TieBreaker))];
         return rule switch
         {
             DecidingRule.AutoTieBreaker => [TieLost.Of(FormatNames(denying.TieBreaker))],
@@ -91,7 +96,8 @@ internal static class ElectorateFindings
             DecidingRule.Witness => [WitnessNotEnrolled.Of()],
             DecidingRule.Majority when denying.Voters != Electorate.CreateMajorityOnly(cluster).Voters =>
                 [LastVotersAbsent.Of(FormatNames(denying.Voters))],
-            DecidingRule.Majority when denying.IsMajorityOnly && quorum.Target?.CompareToHalf(view.Nodes) >= 0 => [PlainMajorityNeeded.Of()],
+            DecidingRule.Majority when denying.IsMajorityOnly && quorum.Target?.CompareToHalf(view.Nodes) >= 0 =>
+                [PlainMajorityNeeded.Of()],
             _ => [],
         };
 

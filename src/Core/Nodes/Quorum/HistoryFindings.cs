@@ -13,11 +13,13 @@ namespace Ocf.Nodes;
 /// True if the members with new disks had enough votes to commit by themselves before they lost their data.
 /// </param>
 internal readonly record struct HistoryFindings(
-    Started Started, ClusterConfiguration Cluster, QuorumDecided? Decision, RivalsChanged Rivals, bool MustNotFoundCluster,
+    Started Started, ClusterConfiguration Cluster, QuorumDecided? Decision, RivalsChanged Rivals,
+    bool MustNotFoundCluster,
     bool MayHaveLostWrites)
 {
-    private const string BackUpAndWipeRemedy = "save what only it may have with 'ocf cluster backup --local FILE', then stop it, move "
-        + "its data directory away and start it again";
+    private const string BackUpAndWipeRemedy =
+        "save what only it may have with 'ocf cluster backup --local FILE', then stop it, move "
+            + "its data directory away and start it again";
 
     internal static readonly FindingKind NodeRemoved = new(
         "node-removed", "has stood down, because it was removed from the cluster, or has left for that: {remedy}",
@@ -73,7 +75,8 @@ internal readonly record struct HistoryFindings(
         if (Started.Generation?.Role == GenerationRole.StoodDown) return [RecoveredWithoutNode.Of()];
         if (!Started.StoodDownFor.IsEmpty) return [StoodDownForRival.Of(FormatNames(Started.StoodDownFor))];
         if (Decision is null) return fallback;
-        if (Decision.Quorate) return [.. CollectForQuorateView(Decision.View), .. Started.Generation is null ? fallback : []];
+        if (Decision.Quorate)
+            return [.. CollectForQuorateView(Decision.View), .. Started.Generation is null ? fallback : []];
         return ExplainMissingQuorum(Decision.View) is { } finding ? [finding] : fallback;
     }
 

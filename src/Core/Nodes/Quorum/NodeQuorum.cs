@@ -118,7 +118,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
         {
             if (_context is null || _started is null) return WaitFindings;
             var history =
-                new HistoryFindings(_started, _context.Configuration, _lastDecision, _rivals, MustNotFoundCluster, _mayHaveLostWrites);
+                new HistoryFindings(
+                    _started, _context.Configuration, _lastDecision, _rivals, MustNotFoundCluster, _mayHaveLostWrites);
             var findings = history.CollectOr(WaitFindings);
             if (_lastDecision is null || IsBlockedByHistory) return findings;
             return findings.Concat(ElectorateFindings.Collect(_lastDecision, Quorum, _context.Configuration));
@@ -147,7 +148,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     /// The nodes known to run no daemon. Only fencing's report for the current view counts, because wait-for-all never
     /// starts again once it has ended.
     /// </summary>
-    private NodeSet NodesWithoutDaemon => _standings.IsReported ? _standings.Current.WithoutDaemon & _configured : NodeSet.Empty;
+    private NodeSet NodesWithoutDaemon =>
+        _standings.IsReported ? _standings.Current.WithoutDaemon & _configured : NodeSet.Empty;
 
     private IEnumerable<Finding> WaitFindings
     {
@@ -359,7 +361,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
         if (hasVotes && PairRules.MayStartAlone(_context?.Configuration.Quorum, View.Level)) IsWaiting = false;
         // Known-off nodes end the wait only with enough votes. Fewer members may believe a node to be off that has
         // worked since.
-        if (View.Id == _allSeenIn || (hasVotes && (View.Nodes | NodesWithoutDaemon).Contains(_configured))) IsWaiting = false;
+        if (View.Id == _allSeenIn || (hasVotes && (View.Nodes | NodesWithoutDaemon).Contains(_configured)))
+            IsWaiting = false;
         var witness = _context?.Configuration.Quorum.Witness;
         var isPending = _voteWait.Update(View.Id, IsQuorate, mayWin && !hasVotes, witness, effects);
         PublishDecision(new QuorumDecided(View, !IsWaiting && hasVotes) { IsPending = isPending }, effects);

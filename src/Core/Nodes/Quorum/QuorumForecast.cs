@@ -37,7 +37,8 @@ internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Membe
 
         // Without electorates, judge by the cluster file. Any nonzero identity makes its witness count as enrolled.
         var ruling = Rules?.PredictNextRuling(nodes)
-            ?? (Electorate.FromConfiguration(cluster, cluster.MemberNodes) with { Identity = 1 }).Decide(nodes, cluster);
+            ?? (Electorate.FromConfiguration(cluster, cluster.MemberNodes) with { Identity = 1 })
+                .Decide(nodes, cluster);
         if (ruling.Outcome == QuorumOutcome.Won) return true;
         return !ruling.IsLost && MembersReachingWitness?.Overlaps(nodes) != false;
     }

@@ -20,7 +20,8 @@ internal readonly record struct Standings(ViewId View, NodeSet Off, NodeSet Fenc
     public Standings CarryOver(View? previous, View next)
     {
         var present = next.Nodes | next.Remotes;
-        var returned = WithoutDaemon.Where(node => present.Contains(node) || next.LastLifeOf(node) != previous?.LastLifeOf(node));
+        var returned =
+            WithoutDaemon.Where(node => present.Contains(node) || next.LastLifeOf(node) != previous?.LastLifeOf(node));
         return new Standings(next.Id, Off - returned, Fenced - returned, Ended - returned);
     }
 }

@@ -145,11 +145,13 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     {
         Invariant.That(connectivity.Self == self && !configuration.RemoteNodes.Contains(self));
         _refusals.RemoveExpired(now);
-        var coordinatedView = _lastDecision is { Quorate: true, View: var view } && view.Coordinator == self ? view : null;
+        var coordinatedView =
+            _lastDecision is { Quorate: true, View: var view } && view.Coordinator == self ? view : null;
         if (coordinatedView is not null) CheckAttachments(now, connectivity, coordinatedView, effects);
         var nodes = FindAttachableNodes(connectivity, coordinatedView);
         var request =
-            _lastRequest with { Nodes = nodes, Yielding = _handoverPolicy.FindMembersToDemote(now, connectivity, coordinatedView, effects) };
+            _lastRequest with { Nodes = nodes,
+                Yielding = _handoverPolicy.FindMembersToDemote(now, connectivity, coordinatedView, effects) };
         var isOutdated = coordinatedView is { Level: >= FeatureLevel.RemoteNodes }
             && (_needsNewView || nodes != coordinatedView.Remotes || !request.Yielding.IsEmpty);
         var outdated = isOutdated ? coordinatedView : FindViewWithLostRemote(connectivity);
@@ -171,8 +173,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     }
 
     /// <summary>
-    /// Returns the remote nodes that the next view should list. <paramref name="coordinatedView"/> is the view with quorum that
-    /// this node coordinates, or null.
+    /// Returns the remote nodes that the next view should list. <paramref name="coordinatedView"/> is the view with
+    /// quorum that this node coordinates, or null.
     /// </summary>
     private NodeSet FindAttachableNodes(Connectivity connectivity, View? coordinatedView)
     {
@@ -180,7 +182,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
 
         // Add no remote node that some node of the view does not have in its configuration yet.
         if (_lastDecision?.View is { } currentView)
-            nodes -= connectivity.FindUnknownTo(currentView.Nodes | currentView.Remotes, configuration) - currentView.Remotes;
+            nodes -= connectivity.FindUnknownTo(
+                currentView.Nodes | currentView.Remotes, configuration) - currentView.Remotes;
         if (coordinatedView is not null) nodes -= _rivals.FindAttachedToRival(nodes, connectivity, coordinatedView);
         foreach (var node in nodes)
         {

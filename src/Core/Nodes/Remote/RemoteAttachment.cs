@@ -14,8 +14,8 @@ namespace Ocf.Nodes;
 /// members fence it.
 /// <para>
 /// This folder attaches remote nodes, which run resources without voting. <c>RemoteAttachment</c> runs on the remote
-/// node, and <c>AttachedNodes</c> on the members. <c>RemoteHandoverPolicy</c> looks for a coordinator that reaches them better,
-/// and <c>RivalAttachments</c> chooses between the halves of a split pair.
+/// node, and <c>AttachedNodes</c> on the members. <c>RemoteHandoverPolicy</c> looks for a coordinator that reaches them
+/// better, and <c>RivalAttachments</c> chooses between the halves of a split pair.
 /// </para>
 /// </remarks>
 public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configuration)
@@ -221,6 +221,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         Invariant.That(LastViewId != ViewId.None && (needsNewView || View?.Id == LastViewId));
         _needsNewView = needsNewView;
         effects.Raise(
-            new BeaconSet(LastViewId.Packed | (needsNewView ? ViewId.Spent : 0), _level, NodeSet.Empty, IsMajority: false));
+            new BeaconSet(
+                LastViewId.Packed | (needsNewView ? ViewId.Spent : 0), _level, NodeSet.Empty, IsMajority: false));
     }
 }

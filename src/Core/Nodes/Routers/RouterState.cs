@@ -64,7 +64,8 @@ internal sealed class RouterState(string address, Instant lastReplyAt)
         Condition,
         Silence: now - lastReplyAt,
         Suspicion: 100 * MissedInRow / MissesUntilDead,
-        Missed: BitOperations.PopCount(_missedBits << (32 - HeartbeatHistory.WindowLength)), // Shifts the older pings out.
+        // Shifts the older pings out.
+        Missed: BitOperations.PopCount(_missedBits << (32 - HeartbeatHistory.WindowLength)),
         IsPortClosed: false,
         IsLossy: false,
         IsLossyThere: false,

@@ -107,13 +107,15 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
         Invariant.That(addresses.Count <= ClusterProperties.MaxRouters);
 
         // Keep the state of the routers that stay configured.
-        _routers = [.. addresses.Select(address => Array.Find(_routers, old => old.Address == address) ?? new(address, now))];
+        _routers =
+            [.. addresses.Select(address => Array.Find(_routers, old => old.Address == address) ?? new(address, now))];
 
         // A router counts as dead only after more pings than fit in the token timeout. Otherwise an outage that a long
         // token tolerates would still move the resources that depend on the routers.
         var pingsToOutlastToken = (timing.Token.Ticks - 1) / PingInterval.Ticks + 2;
         var missesPerToken = timing.UsesFastDetection ? 0 : (int)Math.Min(pingsToOutlastToken, MaxPingsInToken);
-        foreach (var router in _routers) router.MissesUntilDead = Math.Max(RouterState.MinMissesUntilDead, missesPerToken);
+        foreach (var router in _routers)
+            router.MissesUntilDead = Math.Max(RouterState.MinMissesUntilDead, missesPerToken);
         if (!_isTimerSet && _routers.Length > 0) PingAll(now, effects);
     }
 

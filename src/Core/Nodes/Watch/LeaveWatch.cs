@@ -188,7 +188,8 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         foreach (var peer in next.Nodes - node.Self)
             if (_watchers.ContainsKey((peer, default)))
                 SendStep((peer, default), effects);
-        foreach (var ((from, _), (view, message)) in earlyMessages ?? []) ReceivePeerMessage(from, view, message, effects);
+        foreach (var ((from, _), (view, message)) in earlyMessages ?? [])
+            ReceivePeerMessage(from, view, message, effects);
     }
 
     /// <summary>
@@ -306,7 +307,8 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     {
         Invariant.That(_watchers.ContainsKey(watcher));
         if (watcher.Node == node.Self) effects.Answer(watcher.Call, _currentStep, isLast: false);
-        else if (_currentStep is { Number: > 0, Step: not LeaveStep.Completed } && _view?.Contains(watcher.Node) == true)
+        else if (_currentStep is { Number: > 0, Step: not LeaveStep.Completed }
+            && _view?.Contains(watcher.Node) == true)
             effects.Send(watcher.Node, new LeaveProgress(_view.Id, _currentStep.Step, _currentStep.Number));
     }
 

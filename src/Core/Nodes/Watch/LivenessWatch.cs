@@ -32,7 +32,8 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
     /// removed and added again has the same name and another number.
     /// </summary>
     internal IEnumerable<PeerEvidence> Peers =>
-        _evidenceByNode.Where((peer, index) => peer is not null && node.Configuration.FindNode(peer.Node)?.Index == index)
+        _evidenceByNode.Where(
+            (peer, index) => peer is not null && node.Configuration.FindNode(peer.Node)?.Index == index)
             .OfType<PeerEvidence>();
 
     public void Step(in Input input, Effects effects)

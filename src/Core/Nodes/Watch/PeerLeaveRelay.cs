@@ -109,7 +109,8 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
     private void MarkFinished(NodeId peer, OpenStep step, ClientCall watch, Effects effects)
     {
         Invariant.That(_clients.Count > 0);
-        if (step.PendingClients.Remove(watch) && step.PendingClients.Count < ReportThreshold) ReportToPeers(NodeSet.Of(peer), effects);
+        if (step.PendingClients.Remove(watch) && step.PendingClients.Count < ReportThreshold)
+            ReportToPeers(NodeSet.Of(peer), effects);
     }
 
     private LeaveStepTold NotifyClients(LeaveStep step, string peer, Effects effects)

@@ -43,7 +43,8 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
             DecidingRule.AutoTieBreaker => "auto-tie-breaker",
             DecidingRule.Witness => _cluster.Quorum.Disk is null ? "device" : "disk",
             _ when DecidingElectorate.Zones.Count > 0 => "zones",
-            _ when DecidingElectorate.Shrinks && DecidingElectorate.Voters != Electorate.CreateMajorityOnly(_cluster).Voters => "last-man-standing",
+            _ when DecidingElectorate.Shrinks
+                && DecidingElectorate.Voters != Electorate.CreateMajorityOnly(_cluster).Voters => "last-man-standing",
             _ => "majority",
         },
     };
@@ -87,7 +88,8 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
         if (_builtInQuorum is null || !IsQuorate || remaining == _members) return LossEffect.Unknown;
         if (PairRules.HalfHasQuorum(_cluster) && _builtInQuorum.Quorum is null && !remaining.IsEmpty)
             return _cluster.Properties.FencingEnabled ? LossEffect.NeedsFencing : LossEffect.KeepsQuorum;
-        return (_builtInQuorum.Quorum?.PredictNextRuling(remaining) ?? DecidingElectorate.Decide(remaining, _cluster)).Outcome switch
+        return (_builtInQuorum.Quorum?.PredictNextRuling(remaining)
+            ?? DecidingElectorate.Decide(remaining, _cluster)).Outcome switch
         {
             QuorumOutcome.Won => LossEffect.KeepsQuorum,
             // Another member may reach a witness that this node does not.

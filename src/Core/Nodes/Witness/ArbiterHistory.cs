@@ -22,7 +22,8 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
 
     public NodeSet GetClonedNodes(Instant now) => _cloneDetector.GetClonedNodes(now);
 
-    public bool Matches(PartitionReport report) => report.BelongsToHistory(Record.Ledger.Generation, Record.Owner, Record.IsOriginal);
+    public bool Matches(PartitionReport report) =>
+        report.BelongsToHistory(Record.Ledger.Generation, Record.Owner, Record.IsOriginal);
 
     public void OnDisconnected(NodeId node)
     {
@@ -47,7 +48,8 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
         var verdict = updated.Standing == VoteStanding.Superseded
             ? new VoteVerdict(report.View, updated.Identity, VoteOutcome.OlderGeneration)
             : _contest.JudgeClaim(now, node, updated.Ledger, updated.Identity, poll.Terms);
-        if (verdict.Outcome == VoteOutcome.Granted) updated = updated with { Ledger = updated.Ledger.WithGrant(report) };
+        if (verdict.Outcome == VoteOutcome.Granted)
+            updated = updated with { Ledger = updated.Ledger.WithGrant(report) };
         if (updated != Record)
         {
             Record = updated;

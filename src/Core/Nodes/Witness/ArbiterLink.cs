@@ -70,7 +70,8 @@ internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCallId)
             Rival = _lastVerdict?.Rival ?? 0, WasSuperseded = _lastVerdict?.Outcome == VoteOutcome.OlderGeneration,
         };
         _pendingCallIds.Add(nextCallId());
-        effects.Ask(new ArbiterCall(_pendingCallIds[^1], arbiter, poll, TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs)));
+        effects.Ask(
+            new ArbiterCall(_pendingCallIds[^1], arbiter, poll, TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs)));
     }
 
     public VoteVerdict? OnReply(Instant now, Reply reply, Effects effects)

@@ -70,7 +70,8 @@ internal sealed class CloneDetector
     private Process AddProcess(Process next)
     {
         var processesOfNode = _processes.FindAll(each => each.Node == next.Node);
-        if (processesOfNode.Count == MaxProcessesPerNode && processesOfNode.MinBy(each => each.LastPollAt) is { } oldest) _processes.Remove(oldest);
+        if (processesOfNode.Count == MaxProcessesPerNode
+            && processesOfNode.MinBy(each => each.LastPollAt) is { } oldest) _processes.Remove(oldest);
         _processes.Add(next);
         return next;
     }

@@ -65,7 +65,8 @@ internal sealed class DiskTenantTracker(NodeId self)
     private Tenant ClassifyOwnSector(
         Instant now, QuorumSector? ownSector, bool isOwnChanged, QuorumSector[] changed, VotePoll poll)
     {
-        if (ownSector is null || ownSector.Report.Provenance?.Process == poll.Report.Provenance?.Process) return Tenant.Own;
+        if (ownSector is null || ownSector.Report.Provenance?.Process == poll.Report.Provenance?.Process)
+            return Tenant.Own;
 
         // Another process wrote the sector last: an earlier incarnation, or the original of which this is a clone.
         if (isOwnChanged || (Tenant == Tenant.Original && IsStillClone(now, changed, poll))) return Tenant.Original;
@@ -92,7 +93,8 @@ internal sealed class DiskTenantTracker(NodeId self)
         bool IsOwn(QuorumSector sector) =>
             ownReport.Provenance is { IsAwaited: true } || sector.Report.Provenance is { IsAwaited: true }
                 ? sector.Report.Generation == ownReport.Generation
-                : sector.Report.BelongsToHistory(ownReport.Generation, ownReport.Cluster, ownReport.Provenance is { IsOriginal: true });
+                : sector.Report.BelongsToHistory(
+                    ownReport.Generation, ownReport.Cluster, ownReport.Provenance is { IsOriginal: true });
     }
 
     /// <summary>
@@ -107,7 +109,8 @@ internal sealed class DiskTenantTracker(NodeId self)
         var isParentGeneration = ownReport.Provenance is { Parent: { } parent } provenance
             && foreign.All(each => each.Report.BelongsToHistory(parent, provenance.Cluster, provenance.IsOriginal));
         var isUsed = changed.Any(each => foreign.Contains(each)
-            && (each.Report.State != PartitionState.Inquorate || (each.Report.Claim is not null && !isParentGeneration)));
+            && (each.Report.State != PartitionState.Inquorate
+                || (each.Report.Claim is not null && !isParentGeneration)));
         if (isUsed || Tenant != Tenant.Foreign) _foreignUsedAt = now;
 
         // Wait two leases, and one more for each member with a lower index, so that only one member erases the disk.

@@ -27,7 +27,8 @@ internal sealed partial record GrantLedger(
     /// <summary>
     /// Returns the ledger for a generation. It is empty for a newer one, because a recovery voids the earlier history.
     /// </summary>
-    public GrantLedger ForGeneration(ulong generation) => generation > Generation ? new GrantLedger(generation, Grants: []) : this;
+    public GrantLedger ForGeneration(ulong generation) =>
+        generation > Generation ? new GrantLedger(generation, Grants: []) : this;
 
     public bool HasGranted(PartitionReport report) =>
         report.Generation == Generation && Newest == new WitnessGrant(report.View, report.Members);

@@ -4,8 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// One device of <see cref="QuorumDiskLink"/>. Each I/O call reads all sectors, after writing this node's sector if that
-/// is allowed. At most one call is in progress.
+/// One device of <see cref="QuorumDiskLink"/>. Each I/O call reads all sectors, after writing this node's sector if
+/// that is allowed. At most one call is in progress.
 /// </summary>
 internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> nextCallId)
 {
@@ -87,7 +87,8 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
         // any disk for its own, so it rereads once it has one. See the scenario
         // a-cluster-that-is-founded-late-inherits-no-vote.
         var isReadRecent = now - _lastReadAt <= TimeSpan.FromMilliseconds(2L * poll.Terms.LeaseMs);
-        var mayWrite = isReadRecent && _clusterAtLastRead == poll.Report.Cluster && !poll.Report.IsAnonymous && !IsDuplicatePath;
+        var mayWrite =
+            isReadRecent && _clusterAtLastRead == poll.Report.Cluster && !poll.Report.IsAnonymous && !IsDuplicatePath;
         var shouldErase = mayWrite && _tenancy.IsAbandoned && poll.Report.State == PartitionState.Quorate;
         _isWriting = mayWrite && IsReached && _tenancy.Tenant == Tenant.Own;
         var identity = _isWriting || shouldErase ? _identity : 0; // Zero makes the call read only.

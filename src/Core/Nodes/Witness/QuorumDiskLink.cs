@@ -20,7 +20,8 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
         "quorum-disk-named-twice", "finds the same quorum disk under two paths; {remedy}", "name each disk once");
 
     // The configured devices, and then the former ones whose vote the view needs.
-    private readonly List<QuorumDiskDevice> _devices = [.. paths.Select(path => new QuorumDiskDevice(self, path, nextCallId))];
+    private readonly List<QuorumDiskDevice> _devices =
+        [.. paths.Select(path => new QuorumDiskDevice(self, path, nextCallId))];
     private readonly VoteContest _contest = new();
 
     // For each node: the highest beat (write counter) read so far, and until when its beats are no sign of life.
@@ -37,9 +38,10 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
     public string Name => "the quorum disk";
 
     /// <summary>The combined tags of the working devices; zero until each device has answered or failed.</summary>
-    public ulong Identity => IsReached && !HasDuplicatePaths && ConfiguredDevices.All(each => each.IsReached || each.Fault != "")
-        ? DiskTags.Pack(ConfiguredDevices.Where(each => each.IsReached).Select(each => each.Tag))
-        : 0;
+    public ulong Identity =>
+        IsReached && !HasDuplicatePaths && ConfiguredDevices.All(each => each.IsReached || each.Fault != "")
+            ? DiskTags.Pack(ConfiguredDevices.Where(each => each.IsReached).Select(each => each.Tag))
+            : 0;
 
     public bool IsReached => 2 * ConfiguredDevices.Count(device => device.IsReached) > paths.Count;
 
@@ -50,7 +52,8 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
 
     private IEnumerable<QuorumDiskDevice> ConfiguredDevices => _devices.Take(paths.Count);
 
-    private bool HasDuplicatePaths => ConfiguredDevices.Any(device => device.Tag != 0 && ConfiguredDevices.Count(each => each.Tag == device.Tag) > 1);
+    private bool HasDuplicatePaths =>
+        ConfiguredDevices.Any(device => device.Tag != 0 && ConfiguredDevices.Count(each => each.Tag == device.Tag) > 1);
 
     public bool CanVoteAs(ulong identity) => AreMajority(ConfiguredDevices.Where(each => each.IsReached), identity);
 
@@ -88,7 +91,8 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
         {
             var isForDevice = device.OnReply(now, diskReply, poll);
             if (!isForDevice || !device.IsReached) continue;
-            device.IsDuplicatePath = _devices.Exists(other => other != device && !other.IsDuplicatePath && other.Tag == device.Tag);
+            device.IsDuplicatePath =
+                _devices.Exists(other => other != device && !other.IsDuplicatePath && other.Tag == device.Tag);
             if (poll.Report.IsAnonymous) continue;
             RecordReports(now, device, poll);
             verdict = AdvanceClaim(now, poll);
@@ -153,9 +157,11 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
     {
         var report = poll.Report;
         var identity = report.Claim?.Identity ?? Identity;
-        if (report.Claim is not { } claim) return FindLatestLedger([.. _devices], identity).CheckClaim(report, identity);
+        if (report.Claim is not { } claim)
+            return FindLatestLedger([.. _devices], identity).CheckClaim(report, identity);
 
-        var devices = _devices.Where(each => !each.IsDuplicatePath && DiskTags.Unpack(identity).Contains(each.Tag)).ToArray();
+        var devices =
+            _devices.Where(each => !each.IsDuplicatePath && DiskTags.Unpack(identity).Contains(each.Tag)).ToArray();
         if (!AreMajority(devices, identity))
             return _devices.TrueForAll(each => each.IsReached)
                 ? new VoteVerdict(report.View, Identity, VoteOutcome.NotEnrolled)
@@ -194,8 +200,10 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
             return verdict with { Outcome = VoteOutcome.Deferred };
 
         // Phase one: once a majority of the devices has stored the ballot, propose the ledger with this claim.
-        _attempt ??= new Attempt(NextBallotAbove(Math.Max(highestBallot, devices.Max(each => each.RegisterToWrite.Promised))));
-        var isPromised = AreMajority(devices.Where(device => device.StoredRegister.Promised == _attempt.Ballot), identity);
+        _attempt ??=
+            new Attempt(NextBallotAbove(Math.Max(highestBallot, devices.Max(each => each.RegisterToWrite.Promised))));
+        var isPromised =
+            AreMajority(devices.Where(device => device.StoredRegister.Promised == _attempt.Ballot), identity);
         if (isPromised) _attempt = _attempt with { Proposal = ledger.WithGrant(report) };
         _attempt.QueueWrites(devices, identity);
         return null;

@@ -50,15 +50,19 @@ internal sealed class VoteContest
         if (verdict.Outcome != VoteOutcome.Granted || ledger.HasGranted(report)) return verdict;
 
         var live = FilterNodes(GetLiveNodes(now), each => each.Report.Generation == report.Generation);
-        var isObsolete = !FilterNodes(live & report.Members, each => each.Report.View.Packed > report.View.Packed).IsEmpty;
+        var isObsolete =
+            !FilterNodes(live & report.Members, each => each.Report.View.Packed > report.View.Packed).IsEmpty;
         var isOverdue = now - claimedAt >= TimeSpan.FromMilliseconds(terms.TimeoutMs);
-        var ownSide = BuildSide(report.Members, FilterNodes(live, each => each.Report.View == report.View), pendingScore: FailedScore);
-        var isBest = now >= trustedAt && EnumerateRivals(report, live, ledger, identity).All(rival => ownSide.Beats(rival, terms));
+        var ownSide = BuildSide(
+            report.Members, FilterNodes(live, each => each.Report.View == report.View), pendingScore: FailedScore);
+        var isBest = now >= trustedAt
+            && EnumerateRivals(report, live, ledger, identity).All(rival => ownSide.Beats(rival, terms));
         return !isObsolete && (isBest || isOverdue) ? verdict : verdict with { Outcome = VoteOutcome.Deferred };
     }
 
     /// <summary>Returns the best case for each rival side.</summary>
-    private IEnumerable<Side> EnumerateRivals(PartitionReport claimant, NodeSet live, GrantLedger ledger, ulong identity)
+    private IEnumerable<Side> EnumerateRivals(
+        PartitionReport claimant, NodeSet live, GrantLedger ledger, ulong identity)
     {
         var others = FilterNodes(live - claimant.Members, each => !each.Report.Members.IsEmpty);
         foreach (var node in others)
@@ -69,7 +73,8 @@ internal sealed class VoteContest
                 // This rival's next view may contain all the other nodes, and will run the heuristics again.
                 var bestScore = report.Heuristics == HeuristicsResult.Off ? NeutralScore : PassedScore;
                 yield return new Side(
-                    (others | report.Members) - claimant.Members, others.Count, bestScore * others.Count, SumWeights(others));
+                    (others | report.Members) - claimant.Members, others.Count, bestScore * others.Count,
+                    SumWeights(others));
             }
             else if (ledger.CheckClaim(report, identity).Outcome == VoteOutcome.Granted)
             {

@@ -67,7 +67,9 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
     private static Namesakes FindNamesakes(Instant now, ArbiterHistory history, List<ArbiterHistory> histories)
     {
         if (!history.GetClonedNodes(now).IsEmpty) return Namesakes.Copy;
-        return histories.Exists(each => each != history && IsActive(each, now)) ? Namesakes.OtherCluster : Namesakes.None;
+        return histories.Exists(each => each != history && IsActive(each, now))
+            ? Namesakes.OtherCluster
+            : Namesakes.None;
     }
 
     public void RemoveCluster(string cluster, Effects effects)
@@ -108,13 +110,15 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
 
     /// <summary>Adds a history, evicting a silent one if necessary.</summary>
     /// <returns>Null if there is no room. A history that still polls is never evicted.</returns>
-    private ArbiterHistory? TryAddHistory(Instant now, string name, List<ArbiterHistory> histories, VotePoll poll, Effects effects)
+    private ArbiterHistory? TryAddHistory(
+        Instant now, string name, List<ArbiterHistory> histories, VotePoll poll, Effects effects)
     {
         if (histories.Count == 0 && _clusters.Count >= MaxClusters) return null;
         if (histories.Count >= MaxHistories)
         {
             // Evict the longest silent history, preferring those that never had quorum or are superseded.
-            var silent = histories.Where(each => now - each.LastPollAt > TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs));
+            var silent =
+                histories.Where(each => now - each.LastPollAt > TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs));
             if (silent.MinBy(each => (each.Record.Standing == VoteStanding.Served, each.LastPollAt)) is not { } evicted)
                 return null;
             histories.Remove(evicted);

@@ -378,7 +378,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private void EndVoteWait(Effects effects)
     {
         _voteDeadline = null;
-        if (_voteRequest?.View == ViewId && !_voteRequest.Identities.All(HasVoteOf)) effects.Raise(new VoteMissed(ViewId));
+        if (_voteRequest?.View == ViewId && !_voteRequest.Identities.All(HasVoteOf))
+            effects.Raise(new VoteMissed(ViewId));
     }
 
     private bool HasVoteOf(ulong identity) => _votes.Contains(new VoteRelayed(ViewId, identity));
@@ -395,7 +396,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private VoteClaim? PrepareNextClaim()
     {
         var claim = FindNextClaim();
-        var enrolled = claim is null ? null : _voteRequest?.InForce.LastOrDefault(each => each.Identity == claim.Identity);
+        var enrolled =
+            claim is null ? null : _voteRequest?.InForce.LastOrDefault(each => each.Identity == claim.Identity);
         Links.SelectVoter(claim?.Identity ?? 0, enrolled?.Address ?? "");
         return claim;
     }
@@ -462,13 +464,15 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     {
         VoteOutcome.Deferred when !_isQuorate => VoteDeferredFinding.Of(witness),
         VoteOutcome.Behind when !_lastVerdict.Needed.IsEmpty =>
-            VoteHeldByOthersFinding.Of(witness, string.Join(", ", _lastVerdict.Needed.Select(node.Configuration.NameOf))),
+            VoteHeldByOthersFinding.Of(
+                witness, string.Join(", ", _lastVerdict.Needed.Select(node.Configuration.NameOf))),
         VoteOutcome.Behind => AbsentNodesFinding.Of(witness),
         VoteOutcome.NotEnrolled => NotEnrolledFinding.Of(witness),
         VoteOutcome.OlderGeneration => OlderGenerationFinding.Of(witness),
         VoteOutcome.Full => ArbiterFullFinding.Of(witness, $"{VoteService.MaxClusters}", $"{VoteService.MaxHistories}"),
         VoteOutcome.Noted when _lastVerdict.Newest.Packed > ViewId.Packed && _isQuorate && !IsViewChanging =>
-            LaterViewFinding.Of(witness, Link is QuorumDiskLink ? "ocf quorum disk init --force" : "ocf arbiter remove"),
+            LaterViewFinding.Of(
+                witness, Link is QuorumDiskLink ? "ocf quorum disk init --force" : "ocf arbiter remove"),
         _ => null,
     };
 }

@@ -72,7 +72,8 @@ internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, Step
     {
         Invariant.That(instance.IsPrimitive);
         if (!IsReachable(node) || instance.IsBlocked || state.Options.Maintenance) return;
-        if (node.Connection?.Container is { } container && table.GetSteps(container).Start is { IsPossible: false }) return;
+        if (node.Connection?.Container is { } container && table.GetSteps(container).Start is { IsPossible: false })
+            return;
         if (instance is { IsOrphan: true, IsManaged: false }) return;
         var failures = new FailCount(state, instance, node);
         var isOutdated = _changes.HasOutdatedFailure(instance, node);

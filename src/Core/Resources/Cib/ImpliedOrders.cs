@@ -36,7 +36,8 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
             Order(FindActions(resource, "probe"), FindActions(resource, "stop"));
         if (resource.IsPrimitive) AddPrimitiveEdges(resource);
         else if (resource is { Clone: not null, Definition.IsImplied: true })
-            OrderOnNodes([.. resource.Children.SelectMany(each => FindActions(each.LeadPrimitive, "probe"))], FindActions(resource, "start"));
+            OrderOnNodes([.. resource.Children.SelectMany(each => FindActions(each.LeadPrimitive, "probe"))],
+                FindActions(resource, "start"));
         else if (resource.Kind != ResourceKind.Bundle && state.HasQuirk(Quirk.ChangesInPhases)) OrderPhases(resource);
 
         var isSequential = resource is { Clone: not null, Definition.IsImplied: false }
@@ -55,11 +56,13 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     private void OrderPhases(Instance resource)
     {
         var stops = FindActions(resource, "stop");
-        Order(FindActions(resource, "demote").Concat(stops.Where(stop => stop.IsPseudo).SelectMany(FindFencingActions)), stops);
+        Order(FindActions(resource, "demote").Concat(stops.Where(stop => stop.IsPseudo).SelectMany(FindFencingActions)),
+            stops);
         Order(FindActions(resource, "demote", "stop"), FindActions(resource, "start"));
         Order(FindActions(resource, "start"), FindActions(resource, "promote"));
         if (resource.Clone is not null) Order(FindActions(resource, "probe"), FindActions(resource, "start"));
-        if (resource.Clone is { Notifies: true }) Order(FindActions(resource, "start", "promote"), FindActions(resource, "monitor"));
+        if (resource.Clone is { Notifies: true })
+            Order(FindActions(resource, "start", "promote"), FindActions(resource, "monitor"));
     }
 
     /// <summary>Starts and promotes a clone's instances one by one, and stops and demotes them in reverse.</summary>
@@ -79,9 +82,11 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         Order(FindActions(primitive, "probe"), FindActions(primitive, "reload-agent", "migrate_to"));
         Order(FindActions(primitive, "probe", "stop", "demote", "reload-agent"), FindActions(primitive, "monitor"));
         if (primitive.IsOrphan) Order(FindActions(primitive, "clear_failcount"), FindActions(primitive, "stop"));
-        if (primitive.Target?.Connection is { IsActive: false } connection) Order(FindActions(connection, "start"), FindActions(primitive, "stop"));
+        if (primitive.Target?.Connection is { IsActive: false } connection)
+            Order(FindActions(connection, "start"), FindActions(primitive, "stop"));
         var fences = primitive.NeedsFencing ? [] : _actionsByTask[(null, state.Options.FencingAction)];
-        Order(fences.Where(fence => fence.Node is { } lost && !primitive.IsKnownOn[lost.Index]), FindActions(primitive, "start"));
+        Order(fences.Where(fence => fence.Node is { } lost && !primitive.IsKnownOn[lost.Index]),
+            FindActions(primitive, "start"));
     }
 
     /// <summary>
@@ -90,8 +95,10 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     /// </summary>
     private void OrderAntiColocated(Instance leaving, Role leavingRole, Instance arriving, Role arrivingRole)
     {
-        if ((leavingRole, arrivingRole) != (Role.Unknown, Role.Unknown) && !state.HasQuirk(Quirk.RivalRolesWait)) return;
-        var ends = leavingRole == Role.Promoted ? FindActions(leaving, "demote") : FindActions(leaving, "stop", "probe");
+        if ((leavingRole, arrivingRole) != (Role.Unknown, Role.Unknown) && !state.HasQuirk(Quirk.RivalRolesWait))
+            return;
+        var ends =
+            leavingRole == Role.Promoted ? FindActions(leaving, "demote") : FindActions(leaving, "stop", "probe");
         OrderOnNodes(ends, FindActions(arriving, arrivingRole == Role.Promoted ? "promote" : "start"));
     }
 
@@ -100,7 +107,8 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         // The task "on" unfences the node.
         Order(actionsByTask["stop"], [.. actionsByTask["on"]]);
         if (state.Options.CountsCapacity && state.HasQuirk(Quirk.CapacityIsFreedFirst))
-            Order(actionsByTask["stop"], [.. actionsByTask["start"].SelectMany(start => FindActions(start.Instance, "start", "migrate_to"))]);
+            Order(actionsByTask["stop"],
+                [.. actionsByTask["start"].SelectMany(start => FindActions(start.Instance, "start", "migrate_to"))]);
 
         // The remaining edges concern a remote or guest node and its connection.
         if (node.Connection is not { } connection) return;
@@ -142,7 +150,8 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     private static void OrderInSequence(IEnumerable<ClusterAction[]> batches)
     {
         var nonEmptyBatches = batches.Where(batch => batch.Length > 0).ToList();
-        foreach (var (earlierActions, laterActions) in nonEmptyBatches.Zip(nonEmptyBatches.Skip(1))) Order(earlierActions, laterActions);
+        foreach (var (earlierActions, laterActions) in nonEmptyBatches.Zip(nonEmptyBatches.Skip(1)))
+            Order(earlierActions, laterActions);
     }
 
     /// <summary>Orders each earlier action before the later ones that run on the same node.</summary>

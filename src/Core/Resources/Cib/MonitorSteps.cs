@@ -39,7 +39,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
             }
 
             if (node is null || !AppliesToRole(operation.Role, role)) continue;
-            var mustStart = isStarting || IsReconnected(node) || !HasCurrentMonitor(instance, node, operation.IntervalMs);
+            var mustStart =
+                isStarting || IsReconnected(node) || !HasCurrentMonitor(instance, node, operation.IntervalMs);
             if (!mustStart) continue;
             var monitor = graph.Add("monitor", instance, node, isRequired: true, "recurring", operation.IntervalMs);
             if (isStarting && steps.Start is { } start) ClusterAction.Connect(start, monitor, Link.Order);
@@ -64,7 +65,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     /// migrates.
     /// </summary>
     private bool IsReconnected(Node node) => !node.IsOnline
-        || (node.Connection is { } connection && table.GetSteps(connection) is { Start.IsPlanned: true, IsMigrating: false });
+        || (node.Connection is { } connection
+            && table.GetSteps(connection) is { Start.IsPlanned: true, IsMigrating: false });
 
     /// <summary>Returns the node on which the resource keeps running; null if it stops or runs nowhere.</summary>
     private static Node? FindUnchangedNode(ResourceSteps steps)
@@ -84,7 +86,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     };
 
     /// <summary>Whether a monitor applies to a role. One without a role applies to all but the promoted role.</summary>
-    private static bool AppliesToRole(Role monitorRole, Role role) => monitorRole == Role.Unknown ? role != Role.Promoted : monitorRole == role;
+    private static bool AppliesToRole(Role monitorRole, Role role) =>
+        monitorRole == Role.Unknown ? role != Role.Promoted : monitorRole == role;
 
     private static bool HasRunningMonitor(Instance instance, Node node, long intervalMs)
     {
@@ -110,7 +113,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         {
             var operation = operations[index];
             if (operation.IntervalMs != intervalMs || !IsRunningMonitor(operation, lastChangeCall)) continue;
-            var hasExpiredFailure = OperationReplay.HasFailed(operation) && new FailCount(state, instance, node).HasExpired;
+            var hasExpiredFailure =
+                OperationReplay.HasFailed(operation) && new FailCount(state, instance, node).HasExpired;
             if (hasExpiredFailure) continue;
             if (node.IsShuttingDown || !_changes.HasChanged(instance, node, operation)) return true;
         }
@@ -127,7 +131,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         var operations = instance.Records[node.Index]?.Operations ?? [];
         var last = int.MinValue;
         for (var index = 0; index < operations.Count; index++)
-            if (operations[index].Task is "stop" or "start" || (!ignoresRoleChanges && operations[index].Task is "promote" or "demote"))
+            if (operations[index].Task is "stop" or "start"
+                || (!ignoresRoleChanges && operations[index].Task is "promote" or "demote"))
                 last = Math.Max(last, operations[index].Call);
         return last;
     }
@@ -160,14 +165,16 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
                 if (operations[index] is not { Name: "monitor", Enabled: true } operation
                     || operation.IntervalMs != runningMonitor.IntervalMs) continue;
                 isConfigured = true;
-                isWanted |= role != Role.Unknown && operation.Role != Role.Stopped && AppliesToRole(operation.Role, role);
+                isWanted |=
+                    role != Role.Unknown && operation.Role != Role.Stopped && AppliesToRole(operation.Role, role);
             }
 
             if (isWanted || (stopsHere && isConfigured)) continue;
             // Pacemaker treats an outdated monitor of the other role as already ended.
             if (isConfigured && role != Role.Unknown && _changes.HasChanged(instance, node, runningMonitor)) continue;
             if (isConfigured || state.Options.StopOrphanActions)
-                graph.Add("cancel", instance, node, isRequired: true, "no longer configured", runningMonitor.IntervalMs);
+                graph.Add(
+                    "cancel", instance, node, isRequired: true, "no longer configured", runningMonitor.IntervalMs);
         }
     }
 

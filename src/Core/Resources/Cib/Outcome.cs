@@ -32,7 +32,9 @@ internal sealed class Outcome(ClusterState state, Transition transition)
     }
 
     /// <summary>Returns the state before and after the plan, and the steps, of each primitive that has steps.</summary>
-    /// <param name="plannedActions">The public form of each action of <paramref name="ordered"/>, at the same index.</param>
+    /// <param name="plannedActions">
+    /// The public form of each action of <paramref name="ordered"/>, at the same index.
+    /// </param>
     public IEnumerable<InstanceChange> ListChanges(ClusterAction[] ordered, PlannedAction[] plannedActions)
     {
         var steps = ordered.ToLookup(each => each.Instance, each => plannedActions[each.ExecutionIndex]);
@@ -49,9 +51,11 @@ internal sealed class Outcome(ClusterState state, Transition transition)
     /// </summary>
     private bool IsUnlisted(Instance resource) => state.HasQuirk(Quirk.LeftBehindIsUnlisted) && !resource.IsPrimitive
         && Array.Exists(resource.Primitives, IsUnmanagedOnOfflineNodes)
-        && Array.TrueForAll(resource.Primitives, each => IsUnmanagedOnOfflineNodes(each) || GetFinalPlacement(each).Nodes.Count == 0);
+        && Array.TrueForAll(
+            resource.Primitives, each => IsUnmanagedOnOfflineNodes(each) || GetFinalPlacement(each).Nodes.Count == 0);
 
-    private static bool IsUnmanagedOnOfflineNodes(Instance instance) => instance.IsActive && !Placement.IsManaged(instance)
+    private static bool IsUnmanagedOnOfflineNodes(Instance instance) =>
+        instance.IsActive && !Placement.IsManaged(instance)
         && Array.TrueForAll(instance.RunningOn, node => !node.IsOnline);
 
     /// <summary>A replica shows the role of the resource inside and the node of its container.</summary>

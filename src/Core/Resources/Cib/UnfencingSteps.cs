@@ -21,7 +21,8 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
             var isUsable = node.IsAvailable || node is { IsOnline: true, IsUnclean: false, IsShuttingDown: false };
             if (!isUsable) continue;
             var actions = dependentActions.FindAll(action => action.Node == node);
-            if ((hasAgentChanged && !node.IsRemote) || Array.Exists(devices, device => HaveParametersChanged(device, node)))
+            if ((hasAgentChanged && !node.IsRemote)
+                || Array.Exists(devices, device => HaveParametersChanged(device, node)))
                 PlanUnfencing(node, "the device has changed", actions);
             else if (actions is [var first, ..] && node.Attributes["#node-unfenced"] is null or "0")
                 PlanUnfencing(node, $"required by {first.Instance?.Id} {first.Task}", actions);
@@ -63,7 +64,8 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
     private bool HaveParametersChanged(Instance device, Node node)
     {
         if (node.Attributes["#digests-all"] is not { } recorded || state.Input.Digest is not { } digest) return false;
-        var parameters = (state.Rules with { NodeAttributes = node.Attributes }).MergeBlocks(device.Definition.Parameters);
+        var parameters =
+            (state.Rules with { NodeAttributes = node.Attributes }).MergeBlocks(device.Definition.Parameters);
         return !parameters.All.Any(ParameterChangeDetector.IsMasked)
             && !recorded.Contains($":{device.Definition.Type}:{digest(parameters.All)}", StringComparison.Ordinal);
     }

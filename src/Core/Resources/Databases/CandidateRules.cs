@@ -81,9 +81,11 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
             return GiveUp(input);
 
         // Wait for more answers. Even a forced candidate waits a while if running copies could complete a proof.
-        var mayGetProof = input.Age < ForcedTimeout && HaveEveryWrite(answered | Reachable.Where(_state.IsServerRunning));
+        var mayGetProof =
+            input.Age < ForcedTimeout && HaveEveryWrite(answered | Reachable.Where(_state.IsServerRunning));
         var lacksProof = !HaveEveryWrite(withinReach) && (!isForced || mayGetProof);
-        if (lacksProof || AwaitsOptionalAnswer(input.Age, withinReach)) return FreezeUnlessResuming() ?? new CopyStep.Wait();
+        if (lacksProof || AwaitsOptionalAnswer(input.Age, withinReach))
+            return FreezeUnlessResuming() ?? new CopyStep.Wait();
         if (!isForced && Succession.IsAmbiguous(_state, answered)) return GiveUp(input);
         if (Local.Data == CopyData.Whole) return CatchUp(withinReach, isForced);
         // This copy has no usable data. It may create the database only if no copy that answered has any.
@@ -118,7 +120,8 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
 
     /// <summary>Whether this copy, which was stopped cleanly as the primary, continues its timeline.</summary>
     private bool WillResumeTimeline =>
-        StandbyRules.MayResume(Record, input) && Record.Forced != input.Self && HighestUsedTimeline == Local.Position.Timeline;
+        StandbyRules.MayResume(Record, input) && Record.Forced != input.Self
+            && HighestUsedTimeline == Local.Position.Timeline;
 
     /// <summary>
     /// Returns the next step that freezes this copy, or null if it will resume: a stopped server is already frozen, and
@@ -170,7 +173,8 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         ];
         var isBehind = others is [var best, ..] && Local.Position.IsBehind(best.Copy.Position);
         var skipsCatchUp = isForced && Local.Obstacle != FollowObstacle.None;
-        if (!isBehind || skipsCatchUp) return FreezeUnlessResuming() ?? new CopyStep.Commit(BuildWinningRecord(others, isForced));
+        if (!isBehind || skipsCatchUp)
+            return FreezeUnlessResuming() ?? new CopyStep.Commit(BuildWinningRecord(others, isForced));
         // A copy that is ahead of all sources seems reachable only until this copy's position is final.
         var source = Array.Find(others, each => each.Copy.IsSource && IsAhead(each.Node))?.Node;
         // Until it is frozen, a copy may only seem to be behind.
@@ -190,16 +194,19 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         var isAsync = input.Settings.Mode == ReplicationMode.Async;
         var awaited = others.Where(each => !input.NeverSyncNodes.Contains(each.Node)).Select(each => each.Name);
         var rule = isAsync ? SyncRule.Alone : SyncRule.Awaiting(awaited);
-        var copiesAtSamePosition = others.Where(each => each.Copy.Position == Local.Position).Select(each => each.Name).ToArray();
+        var copiesAtSamePosition =
+            others.Where(each => each.Copy.Position == Local.Position).Select(each => each.Name).ToArray();
         var completeCopies = FindCompleteCopies(copiesAtSamePosition, isForced);
-        var record = Record.Procedure?.Stage == DatabaseStage.Switching ? Record.WithStage(DatabaseStage.Following) : Record;
+        var record =
+            Record.Procedure?.Stage == DatabaseStage.Switching ? Record.WithStage(DatabaseStage.Following) : Record;
         var timelineStep = isForced && Record.Primary is null ? TimelinesSkippedWithoutRecord : 1;
         return record with
         {
             System = Local.System, Primary = input.Name, IsElecting = false, Forced = null, Rule = rule,
             Timeline = HighestUsedTimeline + (WillResumeTimeline ? 0 : timelineStep),
             ResumedAt = WillResumeTimeline ? Local.Position.Lsn : 0,
-            Holders = PrimaryRules.ExtendHolders(completeCopies, rule, _state.HasCopy), Near = isAsync ? copiesAtSamePosition : [],
+            Holders = PrimaryRules.ExtendHolders(completeCopies, rule, _state.HasCopy),
+            Near = isAsync ? copiesAtSamePosition : [],
             NewSystem = Local.Origin == CopyOrigin.Created && Local.System != Record.System
                 ? Local.System
                 : Record.NewSystem,

@@ -7,9 +7,9 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// This folder holds the decisions about replicated databases. <c>CopyRules</c> chooses a <c>CopyStep</c> from the
-/// <c>LocalCopy</c> and the <c>DatabaseState</c>. <c>PrimaryRules</c>, <c>StandbyRules</c> and <see cref="CandidateRules"/>
-/// cover the roles, and <c>ProcedureRules</c> and <c>ReplacementRules</c> cover procedures such as a restore.
-/// <c>Succession</c> decides whether an election can keep all writes.
+/// <c>LocalCopy</c> and the <c>DatabaseState</c>. <c>PrimaryRules</c>, <c>StandbyRules</c> and
+/// <see cref="CandidateRules"/> cover the roles, and <c>ProcedureRules</c> and <c>ReplacementRules</c> cover procedures
+/// such as a restore. <c>Succession</c> decides whether an election can keep all writes.
 /// </remarks>
 internal static class CopyRules
 {
@@ -80,7 +80,8 @@ internal static class CopyRules
     /// forever.
     /// </summary>
     private static bool IsStalled(CopyDetails details) =>
-        details.StallDuration > TimeSpan.FromSeconds(FirstStallLimitSeconds << Math.Min(details.KillCount, MaxStallLimitDoublings));
+        details.StallDuration > TimeSpan.FromSeconds(
+            FirstStallLimitSeconds << Math.Min(details.KillCount, MaxStallLimitDoublings));
 
     /// <summary>
     /// Whether the copy was rolled back by a snapshot or an in-place restore, both of which keep its id. It then has

@@ -21,7 +21,9 @@ internal sealed record CopyInput(
     /// <summary>The nodes whose copies must never be synchronous standbys.</summary>
     public NodeSet NeverSyncNodes { get; init; }
 
-    /// <summary>Whether this attempt has made no progress for too long. See <see cref="ElectionStallDetector"/>.</summary>
+    /// <summary>
+    /// Whether this attempt has made no progress for too long. See <see cref="ElectionStallDetector"/>.
+    /// </summary>
     public bool IsElectionStalled { get; init; }
 
     /// <summary>After this time the manager kills the promotion, and counts that as a failure.</summary>

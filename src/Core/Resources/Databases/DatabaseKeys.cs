@@ -13,7 +13,8 @@ internal static class DatabaseKeys
 {
     public const string RecordName = ClusterEntry.DatabaseRecordName;
 
-    public static string GetKeyPrefix(string resource) => new AttributeName(AttributeName.DatabaseScope, resource, Name: "").Key;
+    public static string GetKeyPrefix(string resource) =>
+        new AttributeName(AttributeName.DatabaseScope, resource, Name: "").Key;
 
     public static string GetRecordKey(string resource) => GetKeyPrefix(resource) + RecordName;
 

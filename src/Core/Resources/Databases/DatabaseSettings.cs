@@ -88,7 +88,8 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
 
         bool IsSet(string key) => parameter(key) is not null;
 
-        string[] ParseNames(string key) => parameter(key)?.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries) ?? [];
+        string[] ParseNames(string key) =>
+            parameter(key)?.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries) ?? [];
     }
 
     /// <summary>

@@ -75,7 +75,8 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
     /// <summary>By how many bytes that node is behind the primary's last report; null if that is not known.</summary>
     public ulong? GetLagBytes(NodeId node)
     {
-        if (ServingPrimary is not { Copy: var primary } || ReportOf(node) is not { } standby || !HasCopy(standby.Name)) return null;
+        if (ServingPrimary is not { Copy: var primary } || ReportOf(node) is not { } standby || !HasCopy(standby.Name))
+            return null;
 
         // Prefer the primary's own figure for the stream. A replayed position of zero is unknown.
         var standbyLsn = primary.Streams.Where(each => each.Copy == standby.Name)

@@ -44,7 +44,8 @@ internal sealed class ElectionStallDetector
         _lastMilestone = milestone;
         MeasureCommit(input);
         var timeWithoutProgress = input.Age - _reachedAt;
-        return input with { IsElectionStalled = timeWithoutProgress >= Timeout && timeWithoutProgress >= CommitsPerStep * _commitTime };
+        return input with { IsElectionStalled =
+            timeWithoutProgress >= Timeout && timeWithoutProgress >= CommitsPerStep * _commitTime };
     }
 
     private static Milestone GetMilestone(CopyInput input)

@@ -27,7 +27,8 @@ internal static class PrimaryRules
         if (input.Details.StallDuration > SlowFlushThreshold)
         {
             var canBeReplaced = input.Details.StallDuration > FlushTimeout
-                && Succession.FindMissingNodes(state, input.Nodes, input.Members.Where(state.IsServerRunning) - input.Self).IsEmpty;
+                && Succession.FindMissingNodes(
+                    state, input.Nodes, input.Members.Where(state.IsServerRunning) - input.Self).IsEmpty;
             return canBeReplaced ? new CopyStep.Resign(ResignReason.CannotFlush) : new CopyStep.Wait();
         }
         if (local.Rule != record.Rule) return new CopyStep.Apply(record.Rule);
@@ -39,7 +40,8 @@ internal static class PrimaryRules
         var hasReachable = streams.Any(
             each => (input.Members - input.NeverSyncNodes).Contains(each.Copy.Node) && IsReachable(each.Copy));
         var rule = ChooseRule(
-            input, [.. streams.Select(each => each.Copy).Where(MayBeSynchronous)], [.. record.Rule.Awaited.Where(MayBeSynchronous)]);
+            input, [.. streams.Select(each => each.Copy).Where(MayBeSynchronous)],
+            [.. record.Rule.Awaited.Where(MayBeSynchronous)]);
         // Every write acknowledged under an earlier rule lies before the barrier, so a standby past it has them all.
         var hasCaughtUp = rule == record.Rule
             && streams.Any(each => rule.Awaited.Contains(each.Copy) && each.Flushed >= local.Barrier);
@@ -71,7 +73,8 @@ internal static class PrimaryRules
     /// Returns the holders after a change to a new rule: the old holders plus the rule's standbys, which may have
     /// nothing yet. Returns none if a holder is unusable, because only all holders together have every write.
     /// </summary>
-    public static CopyName[] ExtendHolders(IReadOnlyList<CopyName> holders, SyncRule rule, Func<CopyName, bool> isUsable) =>
+    public static CopyName[] ExtendHolders(
+        IReadOnlyList<CopyName> holders, SyncRule rule, Func<CopyName, bool> isUsable) =>
         rule.IsAlone || holders.Count == 0 || !holders.All(isUsable)
             ? []
             : [.. holders.Union(rule.Awaited).OrderBy(each => each.Node.Index)];
@@ -86,7 +89,8 @@ internal static class PrimaryRules
         // Standbys that are already synchronous rank first.
         var ranked = streaming.OrderBy(each => !awaited.Contains(each));
         var rule = SyncRule.Awaiting(
-            ranked.Concat(input.Age < StandbyConnectGrace ? awaited : []).Where(each => input.Members.Contains(each.Node)));
+            ranked.Concat(input.Age < StandbyConnectGrace ? awaited : [])
+                .Where(each => input.Members.Contains(each.Node)));
         if (rule.Awaited.Count > 0) return rule;
         return input.Settings.Mode == ReplicationMode.Strict
             ? SyncRule.Awaiting(ranked.Concat(awaited))

@@ -20,29 +20,32 @@ internal static class ProcedureRules
         // A standby restarts by stopping its server. The primary advances the stage once all standbys are ready.
         if (input.Local.Server != ServerState.Primary)
             return IsNextToRestart(input, state, procedure) ? new CopyStep.Stop() : null;
-        var isStageComplete = GetAwaitedNodes(state, input.Nodes, input.Members).IsEmpty && procedure.AppliesTo(input.Local);
+        var isStageComplete =
+            GetAwaitedNodes(state, input.Nodes, input.Members).IsEmpty && procedure.AppliesTo(input.Local);
         return isStageComplete ? new CopyStep.Commit(AdvanceAfterStandbys(input, state.Record, procedure)) : null;
     }
 
     /// <summary>The nodes for which the present stage waits.</summary>
-    public static NodeSet GetAwaitedNodes(DatabaseState state, NodeSet nodes, NodeSet members) => state.Record.Procedure switch
-    {
-        { Stage: DatabaseStage.Checking } procedure => procedure.Unchecked,
-        { Stage: DatabaseStage.Standbys or DatabaseStage.Following } procedure =>
-            GetAwaitedStandbys(state, procedure, nodes, members)
-                .Where(node => !state.IsStreamingTo(node) || NeedsRestart(state, procedure, node)),
-        { Stage: DatabaseStage.Ready, Goal.Task: DatabaseTask.Upgrade } when state.Record.Primary is { } primary =>
-            NodeSet.Of(primary.Node),
-        { Stage: DatabaseStage.Switching or DatabaseStage.Stopping or DatabaseStage.Working } procedure =>
-            NodeSet.Of(procedure.Node),
-        _ => NodeSet.Empty,
-    };
+    public static NodeSet GetAwaitedNodes(DatabaseState state, NodeSet nodes, NodeSet members) =>
+        state.Record.Procedure switch
+        {
+            { Stage: DatabaseStage.Checking } procedure => procedure.Unchecked,
+            { Stage: DatabaseStage.Standbys or DatabaseStage.Following } procedure =>
+                GetAwaitedStandbys(state, procedure, nodes, members)
+                    .Where(node => !state.IsStreamingTo(node) || NeedsRestart(state, procedure, node)),
+            { Stage: DatabaseStage.Ready, Goal.Task: DatabaseTask.Upgrade } when state.Record.Primary is { } primary =>
+                NodeSet.Of(primary.Node),
+            { Stage: DatabaseStage.Switching or DatabaseStage.Stopping or DatabaseStage.Working } procedure =>
+                NodeSet.Of(procedure.Node),
+            _ => NodeSet.Empty,
+        };
 
     /// <summary>
     /// Returns the standbys that a procedure waits for. One that does not come back from its restart blocks the others,
     /// because a setting that keeps it down would keep them down too. The last stage waits only for members.
     /// </summary>
-    private static NodeSet GetAwaitedStandbys(DatabaseState state, DatabaseProcedure procedure, NodeSet nodes, NodeSet members) =>
+    private static NodeSet GetAwaitedStandbys(
+        DatabaseState state, DatabaseProcedure procedure, NodeSet nodes, NodeSet members) =>
         (procedure.Nodes & nodes & (procedure.Stage == DatabaseStage.Following ? members : nodes))
         .Where(node => node != state.Record.Primary?.Node);
 
@@ -73,13 +76,15 @@ internal static class ProcedureRules
     /// Returns the record once all standbys are ready. A primary that lowers a limit restarts in place, because a
     /// promoted standby would keep the higher limit.
     /// </summary>
-    private static DatabaseRecord AdvanceAfterStandbys(CopyInput input, DatabaseRecord record, DatabaseProcedure procedure)
+    private static DatabaseRecord AdvanceAfterStandbys(
+        CopyInput input, DatabaseRecord record, DatabaseProcedure procedure)
     {
         if (procedure.Stage == DatabaseStage.Following) return record.WithStage(DatabaseStage.Done);
         if (input.Local.Facts is { LowersLimits: true })
             return record with { Procedure = procedure with { Stage = DatabaseStage.Switching, Node = input.Self } };
         // A failover may have promoted a standby that had restarted.
-        return record.WithStage(input.Local.StartedIn == procedure.Round ? DatabaseStage.Following : DatabaseStage.Switching);
+        return record.WithStage(
+            input.Local.StartedIn == procedure.Round ? DatabaseStage.Following : DatabaseStage.Switching);
     }
 
     /// <summary>Runs this node's check in the checking stage, and commits its result.</summary>

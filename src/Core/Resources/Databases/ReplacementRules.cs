@@ -9,7 +9,8 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class ReplacementRules
 {
-    private const string AbsentCopyMessage = "a copy that may have newer commits has gone away; repeat it when that is back";
+    private const string AbsentCopyMessage =
+        "a copy that may have newer commits has gone away; repeat it when that is back";
 
     /// <summary>
     /// Returns the next step for a copy that is not being promoted, or null if it should continue as an ordinary
@@ -33,11 +34,14 @@ internal static class ReplacementRules
         }
 
         // A replacement has an id once its data is complete.
-        if (replacement is { Id: not 0 } && record.Primary == new CopyName(input.Self, replacement.Id)) return new CopyStep.Adopt();
+        if (replacement is { Id: not 0 } && record.Primary == new CopyName(input.Self, replacement.Id))
+            return new CopyStep.Adopt();
         // The new data's commit was for an earlier revision of the record, so it can no longer succeed.
         if (replacement is not null && replacement.Procedure != ownProcedure?.Id) return new CopyStep.PutBack();
         if (ownProcedure is not null) return DecideWorkingStep(input, state, ownProcedure);
-        return record.Procedure is { } procedure && procedure.AppliesTo(local) ? BeginProcedure(input, state, procedure) : null;
+        return record.Procedure is { } procedure && procedure.AppliesTo(local)
+            ? BeginProcedure(input, state, procedure)
+            : null;
     }
 
     /// <summary>Returns the step that starts a restore, an upgrade or an undo; null if this copy has none.</summary>
@@ -56,7 +60,8 @@ internal static class ReplacementRules
             (DatabaseStage.Ready, DatabaseTask.Upgrade) => new CopyStep.Wait(),
             (DatabaseStage.Ready, DatabaseTask.Undo) when record.Former is null =>
                 new CopyStep.Commit(record.WithStage(DatabaseStage.Following)),
-            (DatabaseStage.Ready, DatabaseTask.Undo) when !isServing && TryBuildUndoRecord(input, state) is { } previous =>
+            (DatabaseStage.Ready, DatabaseTask.Undo)
+                when !isServing && TryBuildUndoRecord(input, state) is { } previous =>
                 new CopyStep.Commit(previous),
             (DatabaseStage.Ready, DatabaseTask.Undo) => new CopyStep.Wait(),
             _ => null,
@@ -67,7 +72,8 @@ internal static class ReplacementRules
             var current = state.With(new CopyReport(input.Self, record.Election, input.Local));
             var publishedEnd = KnownWal.FromFurthestCopy(state, atLeast: default, input.Nodes).End;
             var end = KnownWal.FromFurthestCopy(current, publishedEnd, input.Nodes).End;
-            if (procedure.Goal.Time != DatabaseGoal.Latest) return EnterWorkingStage(procedure with { FormerEnd = end });
+            if (procedure.Goal.Time != DatabaseGoal.Latest)
+                return EnterWorkingStage(procedure with { FormerEnd = end });
 
             // A restore to the latest state must reach every commit. Unless this copy was the primary, it therefore
             // waits for the final positions of the other copies.
@@ -89,7 +95,8 @@ internal static class ReplacementRules
     /// <summary>Creates the new data, and ends the working stage once that has succeeded or failed.</summary>
     private static CopyStep DecideWorkingStep(CopyInput input, DatabaseState state, DatabaseProcedure procedure)
     {
-        if (input.Details.Replacement is { Id: not 0 } replacement) return CommitOrFailReplacement(input, state, procedure, replacement);
+        if (input.Details.Replacement is { Id: not 0 } replacement)
+            return CommitOrFailReplacement(input, state, procedure, replacement);
         return input.Details.Work is { Failure: { Length: > 0 } failure } work && work.Round == procedure.Round
             ? CommitFailure(state.Record, procedure, failure)
             : new CopyStep.Replace(procedure);
@@ -127,7 +134,8 @@ internal static class ReplacementRules
         CopyInput input, DatabaseState state, DatabaseProcedure procedure, Replacement replacement)
     {
         var record = state.Record;
-        var next = WithNewPrimary(record, replacement.System, replacement.Timeline, new(input.Self, replacement.Id), holders: []);
+        var next = WithNewPrimary(
+            record, replacement.System, replacement.Timeline, new(input.Self, replacement.Id), holders: []);
         // Only an upgrade has From. It saves the old record for an undo, whereas a restore records the abandoned
         // timeline.
         if (procedure.From is { } place && record.Primary is { } primary)
@@ -140,11 +148,15 @@ internal static class ReplacementRules
         var end = KnownWal.FromFurthestCopy(state, procedure.FormerEnd, input.Nodes).End;
         // If no copy had data, the history that ends here is the one that the restore has found in the archive.
         var timeline = end.Timeline != 0 ? end.Timeline : replacement.Result?.Timeline ?? record.Timeline;
-        var abandonedTimelines = (record.Left?.All ?? []).Append(new LeftTimeline(timeline, input.WallClockMicroseconds, end.Lsn));
+        var abandonedTimelines =
+            (record.Left?.All ?? []).Append(new LeftTimeline(timeline, input.WallClockMicroseconds, end.Lsn));
         return next with
         {
-            Left = replacement.System == record.System ? new([.. abandonedTimelines.TakeLast(LeftTimelines.Capacity)]) : null,
-            Restored = new(procedure with { FormerEnd = end }, record.System, replacement.OldDataFolder, replacement.Result),
+            Left = replacement.System == record.System
+                ? new([.. abandonedTimelines.TakeLast(LeftTimelines.Capacity)])
+                : null,
+            Restored =
+                new(procedure with { FormerEnd = end }, record.System, replacement.OldDataFolder, replacement.Result),
         };
     }
 
@@ -155,11 +167,15 @@ internal static class ReplacementRules
     private static DatabaseRecord? TryBuildUndoRecord(CopyInput input, DatabaseState state)
     {
         if (state.Record.Former is not { } previous) return null;
-        var record = WithNewPrimary(state.Record, previous.System, previous.Timeline, previous.Primary, previous.Holders) with
-        {
-            ResumedAt = previous.ResumedAt, Former = null, Left = null, Restored = null, NewSystem = previous.System,
-        };
-        return Succession.FindMissingNodes(state with { Record = record }, input.Nodes, input.Members).IsEmpty ? record : null;
+        var record =
+            WithNewPrimary(state.Record, previous.System, previous.Timeline, previous.Primary, previous.Holders) with
+            {
+                ResumedAt = previous.ResumedAt, Former = null, Left = null, Restored = null,
+                NewSystem = previous.System,
+            };
+        return Succession.FindMissingNodes(state with { Record = record }, input.Nodes, input.Members).IsEmpty
+            ? record
+            : null;
     }
 
     /// <summary>Returns the record in the stage <c>Following</c>, with the given copy as the last primary.</summary>

@@ -18,7 +18,8 @@ internal static class StandbyRules
         if (record.IsForeign(local) && record.Forced != input.Self)
         {
             if (local.Server != ServerState.Down) return new CopyStep.Stop();
-            if (IsSuperseded(record, local) && state.ServingPrimary is { } serving) return NextRepairStep(input, record, serving.Node);
+            if (IsSuperseded(record, local) && state.ServingPrimary is { } serving)
+                return NextRepairStep(input, record, serving.Node);
             return new CopyStep.Wait();
         }
         // Stay down, because the manager may promote this copy again. In another copy's election it must start, to send

@@ -12,8 +12,8 @@ internal static class Succession
     /// <summary>The promotion score of an instance that has the role, or is taking it.</summary>
     public const int PrimaryScore = 1000;
 
-    // The promotion scores of standbys, from the best candidate to the worst. Succession.GetPromotionScore shows when each
-    // applies.
+    // The promotion scores of standbys, from the best candidate to the worst. Succession.GetPromotionScore shows when
+    // each applies.
     private const int ForcedScore = 500;
     private const int DesignatedScore = 200;
     private const int CompleteScore = 100;
@@ -58,7 +58,8 @@ internal static class Succession
     public static NodeSet FindNodesWithinReach(DatabaseState state, NodeSet present, NodeId node)
     {
         if (state.ReportOf(node) is not { Copy: { IsFinal: true } ownCopy }) return present;
-        var furthestReachable = GetValidCopies(state, present).Where(each => each.IsSource).Append(ownCopy).Max(each => each.Position.Rank);
+        var furthestReachable =
+            GetValidCopies(state, present).Where(each => each.IsSource).Append(ownCopy).Max(each => each.Position.Rank);
         return present.Where(each => state.ReportOf(each) is not { Copy: { IsFinal: true } copy }
             || copy.Position.Rank.CompareTo(furthestReachable) <= 0);
     }
@@ -76,11 +77,13 @@ internal static class Succession
     /// moment sooner (scenario a-database-that-is-enabled-again-keeps-its-primary). It declines if its recovery takes
     /// long.
     /// </param>
-    public static int GetPromotionScore(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node, bool isHealthy = false)
+    public static int GetPromotionScore(
+        DatabaseState state, NodeSet nodes, NodeSet present, NodeId node, bool isHealthy = false)
     {
         var record = state.Record;
         var ownCopy = state.ReportOf(node)?.Copy ?? LocalCopy.Empty;
-        var hasData = ownCopy.Data == CopyData.Whole || state.ReportsOf(present).All(report => report.Copy.Data == CopyData.None);
+        var hasData =
+            ownCopy.Data == CopyData.Whole || state.ReportsOf(present).All(report => report.Copy.Data == CopyData.None);
         if (!hasData || !nodes.Contains(node) || record.Procedure is { HoldsElections: true })
             return Score.MinusInfinity;
         if (record.Forced == node) return ForcedScore;
@@ -123,7 +126,8 @@ internal static class Succession
     /// ambiguous, and its own copy is of the cluster's database.
     /// </summary>
     private static bool CanWinWithoutLoss(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
-        FindMissingNodes(state, nodes, FindNodesWithinReach(state, present, node)).IsEmpty && !IsAmbiguous(state, present)
+        FindMissingNodes(state, nodes, FindNodesWithinReach(state, present, node)).IsEmpty
+            && !IsAmbiguous(state, present)
         && !state.Record.IsForeign(state.ReportOf(node)?.Copy ?? LocalCopy.Empty);
 
     private static IEnumerable<LocalCopy> GetValidCopies(DatabaseState state, NodeSet nodes) =>

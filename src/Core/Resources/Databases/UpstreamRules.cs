@@ -36,7 +36,8 @@ internal static class UpstreamRules
 
         // Wait for a final position. Also wait while the replay process is stalled, because that process starts the
         // stream, and is restarted only while the standby is detached.
-        if (!local.IsFinal || details.StallDuration > TimeSpan.Zero || details.History is not { } ownHistory) return null;
+        if (!local.IsFinal || details.StallDuration > TimeSpan.Zero || details.History is not { } ownHistory)
+            return null;
 
         // Commits wait for the first standby, so skip the check if its WAL ends exactly where the primary's new
         // timeline begins.
@@ -44,7 +45,9 @@ internal static class UpstreamRules
         if (!details.HasFailedToStream && primary?.Forks is { Ends: [.., var fork] } && fork == ownHistory.End)
             return new CopyStep.Attach();
 
-        var step = details.CheckedUpstream is { } upstreamWal ? CompareHistories(ownHistory, upstreamWal, isPrimary: primary is not null) : null;
+        var step = details.CheckedUpstream is { } upstreamWal
+            ? CompareHistories(ownHistory, upstreamWal, isPrimary: primary is not null)
+            : null;
         // If the primary has removed WAL that this copy needs, get it from the archive. Each job fetches only some WAL,
         // so a copy that is far behind does not fill its disk.
         var mayFetch = primary is not null && input.Settings.HasArchive && !details.HasFetchFailed;

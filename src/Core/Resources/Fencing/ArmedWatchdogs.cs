@@ -148,11 +148,13 @@ internal sealed class ArmedWatchdogs(FencingState state)
         var isFileKnown = !Cluster.RemoteNodes.Contains(node)
             || (view.Level >= FeatureLevel.RemoteWatchdogs && fact.Compared >= lastIncarnation);
         // If the members' files differ, the node may have had any of them, so even its last incarnation is in doubt.
-        var doubtedIncarnation = isFileKnown && DoMembersAgree(view, fact) ? Math.Min(lastIncarnation, fact.Doubted) : lastIncarnation;
+        var doubtedIncarnation =
+            isFileKnown && DoMembersAgree(view, fact) ? Math.Min(lastIncarnation, fact.Doubted) : lastIncarnation;
         var endedIncarnation = state.OffFacts.FirstOrDefault(each => each.Node == node).Life;
         // No report is needed if every incarnation that is in doubt, or that has reported, is known to have ended.
         if (endedIncarnation >= doubtedIncarnation && endedIncarnation >= fact.Incarnation) return null;
-        if (fact.Incarnation < doubtedIncarnation) return $"the node has not reported that its watchdog is armed; {Remedy}";
+        if (fact.Incarnation < doubtedIncarnation)
+            return $"the node has not reported that its watchdog is armed; {Remedy}";
         if (fact.Armed == default) return $"the node has reported that it cannot arm its watchdog; {Remedy}";
         return fact.Armed.HasPill == device.IsPoisonPill
             ? null
@@ -211,7 +213,8 @@ internal sealed class ArmedWatchdogs(FencingState state)
         foreach (var node in WatchedRemoteNodes)
         {
             var lastIncarnation = lastSeen.ElementAtOrDefault(node.Index);
-            if (lastIncarnation > GetFact(node).Seen) SetFact(DoubtUncomparedPredecessor(lastIncarnation, GetFact(node)) with { Seen = lastIncarnation });
+            if (lastIncarnation > GetFact(node).Seen)
+                SetFact(DoubtUncomparedPredecessor(lastIncarnation, GetFact(node)) with { Seen = lastIncarnation });
         }
     }
 
@@ -223,7 +226,8 @@ internal sealed class ArmedWatchdogs(FencingState state)
     private bool CompareRemoteNodes()
     {
         if (_contacts is not { } contacts) return false;
-        var uncompared = (WatchedRemoteNodes & contacts.Reachable).Where(node => contacts.LifeOf(node) > GetFact(node).Compared);
+        var uncompared =
+            (WatchedRemoteNodes & contacts.Reachable).Where(node => contacts.LifeOf(node) > GetFact(node).Compared);
         foreach (var node in uncompared) MarkCompared(node, contacts.LifeOf(node));
         return !uncompared.IsEmpty;
     }
@@ -234,7 +238,8 @@ internal sealed class ArmedWatchdogs(FencingState state)
         if (incarnation <= known.Compared) return;
         // Nothing is known of the incarnations before the first comparison, so this one has to report.
         var doubtedIncarnation = known.Compared == 0 ? Math.Max(known.Doubted, incarnation) : known.Doubted;
-        SetFact(DoubtUncomparedPredecessor(incarnation, known with { Doubted = doubtedIncarnation }) with { Compared = incarnation });
+        SetFact(DoubtUncomparedPredecessor(incarnation, known with { Doubted = doubtedIncarnation }) with { Compared =
+            incarnation });
     }
 
     /// <summary>

@@ -47,7 +47,8 @@ internal sealed class DetachedNodes
 
     /// <summary>The nodes on which all these resources were stopped.</summary>
     public NodeSet GetNodesWithAllStopped(IReadOnlyList<Resource> resources) =>
-        NodesWithKnownResources.Where(node => resources.All(resource => StateOf(node, resource.Id) == ResourceState.Stopped));
+        NodesWithKnownResources.Where(
+            node => resources.All(resource => StateOf(node, resource.Id) == ResourceState.Stopped));
 
     public override string ToString() => Nodes.ToString();
 }

@@ -53,7 +53,8 @@ internal sealed class Detachments(FencingState state)
 
             nodes -= state.KnownOff;
             currentRecords.RemoveAll(each => !nodes.Contains(each.Fact.Node));
-            if (nodes != _cachedSnapshot.Nodes || !currentRecords.SequenceEqual(_cachedSnapshot.Records)) _cachedSnapshot = new(nodes, currentRecords);
+            if (nodes != _cachedSnapshot.Nodes || !currentRecords.SequenceEqual(_cachedSnapshot.Records))
+                _cachedSnapshot = new(nodes, currentRecords);
             return _cachedSnapshot;
         }
     }
@@ -136,7 +137,8 @@ internal sealed class Detachments(FencingState state)
 
     private void SendAnnouncement(NodeSet to, Effects effects)
     {
-        if (_resourcesLeftRunning is not null && state.View is { } view) effects.Send(to, new DetachAnnounced(view.Id, _resourcesLeftRunning));
+        if (_resourcesLeftRunning is not null && state.View is { } view)
+            effects.Send(to, new DetachAnnounced(view.Id, _resourcesLeftRunning));
     }
 
     private void OnAnnounced(NodeId from, DetachAnnounced announced, View view, Effects effects)
@@ -170,9 +172,11 @@ internal sealed class Detachments(FencingState state)
     private void ReattachIfReady(Effects effects)
     {
         if (!_records.TryGetValue(state.Self.Index, out var ownRecord) || !ownRecord.Fact.IsDetached) return;
-        if (!state.IsQuorate || state.View is not { } view || ownRecord.Fact.Incarnation >= view.IncarnationOf(state.Self)) return;
+        if (!state.IsQuorate || state.View is not { } view
+            || ownRecord.Fact.Incarnation >= view.IncarnationOf(state.Self)) return;
         if (!_hasHeldLease && Cluster.FindWatchdog(state.Self) is not null) return;
-        StoreFact(new DetachFact(state.Self, view.IncarnationOf(state.Self), IsDetached: false), instances: [], effects);
+        StoreFact(
+            new DetachFact(state.Self, view.IncarnationOf(state.Self), IsDetached: false), instances: [], effects);
         state.SendNotice(effects);
         effects.Raise(new Reattached());
     }

@@ -43,7 +43,8 @@ internal static class DlmRecovery
         var cluster = state.Configuration;
         // A node that left cleanly has released its locks only if the DLM is managed as a resource.
         if (!KernelDlm.IsUsedBy(cluster)) return $"no resource has the agent {KernelDlm.Agent}; add one as a clone";
-        if (cluster.RemoteNodes.Contains(state.Self)) return "the kernel's DLM cannot run on a remote node; ban it here";
+        if (cluster.RemoteNodes.Contains(state.Self))
+            return "the kernel's DLM cannot run on a remote node; ban it here";
         return KernelDlm.ExplainWeakFencing(cluster);
     }
 }

@@ -9,7 +9,8 @@ namespace Ocf.Resources;
 /// try it sends a fence request to an executing member and waits for the result. After a failure it backs off and
 /// retries with other members and devices in turn, until the node is confirmed off or no longer needs fencing.
 /// </summary>
-internal sealed class FenceAttempts(FencingState state, FenceLoopDetector loopDetector, ClusterConfiguration configuration)
+internal sealed class FenceAttempts(
+    FencingState state, FenceLoopDetector loopDetector, ClusterConfiguration configuration)
 {
     // An id has the incarnation in its high bits, and a counter in this many low bits.
     private const int CounterBits = 24;
@@ -120,7 +121,8 @@ internal sealed class FenceAttempts(FencingState state, FenceLoopDetector loopDe
     /// </summary>
     public void OnFenceCommand(Instant now, NodeId from, FenceOrdered command, Effects effects)
     {
-        if (!state.IsQuorateCoordinator || state.View?.Id != command.View || !configuration.AllNodes.Contains(command.Target)) return;
+        if (!state.IsQuorateCoordinator || state.View?.Id != command.View
+            || !configuration.AllNodes.Contains(command.Target)) return;
         Invariant.That(state.IsQuorate);
         _commands[command.Target.Index] = command;
         _commandReceivedAt[command.Target.Index] = now;
@@ -157,7 +159,8 @@ internal sealed class FenceAttempts(FencingState state, FenceLoopDetector loopDe
     /// </summary>
     public void OnTryDue(Instant now, FenceDue due, Effects effects)
     {
-        var isCommandRetry = FindCommand(due.Target) is not null && FindCurrentAttempt(due.Target, due.Id) is { TryNumber: > 0 };
+        var isCommandRetry =
+            FindCommand(due.Target) is not null && FindCurrentAttempt(due.Target, due.Id) is { TryNumber: > 0 };
         if (isCommandRetry && now - _commandReceivedAt[due.Target.Index] > configuration.Timing.Patience)
         {
             _commands[due.Target.Index] = null;
@@ -233,7 +236,8 @@ internal sealed class FenceAttempts(FencingState state, FenceLoopDetector loopDe
         var fencedMembers = state.FencedMembers;
         var haveStandingsChanged = LastReported.Standings != standings || LastReported.Detached != detached;
         var isRestUnchanged =
-            LastReported.Pending == pending && LastReported.Unsteady == loopDetector.Unsteady && LastReported.Members == fencedMembers;
+            LastReported.Pending == pending && LastReported.Unsteady == loopDetector.Unsteady
+                && LastReported.Members == fencedMembers;
         if (!haveStandingsChanged && isRestUnchanged) return;
         LastReported = new FencingChanged(standings.View, standings.Off, pending)
         {
@@ -252,17 +256,21 @@ internal sealed class FenceAttempts(FencingState state, FenceLoopDetector loopDe
 
     private bool NeedsFencing(NodeId target)
     {
-        var isWanted = state.IsQuorateCoordinator && (RequestedTargets.Contains(target) || FindCommand(target) is not null);
-        var isRemoved = RemovedLostNodes.Contains(target) && state.View?.Coordinator == state.Self && !state.View.Contains(target);
+        var isWanted =
+            state.IsQuorateCoordinator && (RequestedTargets.Contains(target) || FindCommand(target) is not null);
+        var isRemoved =
+            RemovedLostNodes.Contains(target) && state.View?.Coordinator == state.Self && !state.View.Contains(target);
         return (isWanted || isRemoved) && state.IsNoticeWaitOver && !state.HasEnded(target);
     }
 
     private string GetReason(NodeId target) =>
         FindCommand(target) is { } command ? $"ordered by {command.Operator}"
-        : RemovedLostNodes.Contains(target) ? $"{configuration.NameOf(target)} has returned after its removal, and was lost"
+        : RemovedLostNodes.Contains(target)
+        ? $"{configuration.NameOf(target)} has returned after its removal, and was lost"
         : Reason;
 
-    private bool IsOperatorCommand(NodeId target) => FindCommand(target) is not null && !_selfRequested.Contains(target);
+    private bool IsOperatorCommand(NodeId target) =>
+        FindCommand(target) is not null && !_selfRequested.Contains(target);
 
     /// <summary>
     /// Returns the valid fence command for the target, if any. A command does not apply to an incarnation that started
@@ -278,7 +286,8 @@ internal sealed class FenceAttempts(FencingState state, FenceLoopDetector loopDe
     private void Start(Instant now, NodeId target, Effects effects)
     {
         Invariant.That(_attempts[target.Index] is null && NeedsFencing(target));
-        var attempt = new FenceAttempt(target, AllocateId()) { DelayRandom = FenceAttempt.DeriveRandom(now, state.Self) };
+        var attempt =
+            new FenceAttempt(target, AllocateId()) { DelayRandom = FenceAttempt.DeriveRandom(now, state.Self) };
         _attempts[target.Index] = attempt;
         var delay = attempt.GetNextTryDelay(configuration.LevelsOf(target), state.Self);
         if (RequestedTargets.Contains(target)) delay += _firstTryDelay;
@@ -355,7 +364,8 @@ internal sealed class FenceAttempts(FencingState state, FenceLoopDetector loopDe
     /// Reports the result of a try. A confirmation ends the attempt, and any other outcome schedules the next try.
     /// </summary>
     /// <param name="repliedAt">The wall-clock time of the last device's reply; zero if there was none.</param>
-    private void EndTry(Instant now, FenceAttempt attempt, FenceOutcome outcome, string text, Effects effects, long repliedAt = 0)
+    private void EndTry(
+        Instant now, FenceAttempt attempt, FenceOutcome outcome, string text, Effects effects, long repliedAt = 0)
     {
         Invariant.That(state.View is not null);
         // Only a request that was sent can be confirmed.
@@ -364,7 +374,8 @@ internal sealed class FenceAttempts(FencingState state, FenceLoopDetector loopDe
         Invariant.That(_attempts[attempt.Target.Index] == attempt);
         var level = attempt.ChooseLevel(configuration.LevelsOf(attempt.Target))?.Id ?? "";
         var entry = new FenceEntry(
-            attempt.Target, state.Self, attempt.Executor, level, attempt.TryNumber, outcome, now - attempt.StartedAt, text,
+            attempt.Target, state.Self, attempt.Executor, level, attempt.TryNumber, outcome, now - attempt.StartedAt,
+            text,
             attempt.Reason, repliedAt, attempt.Id);
         FenceHistoryWriter.SendToBacklog(entry, state.View, state.Self, effects);
         if (outcome == FenceOutcome.Confirmed)
@@ -378,7 +389,8 @@ internal sealed class FenceAttempts(FencingState state, FenceLoopDetector loopDe
         // A node that was kept out gets time to join before the next try, even if that try belongs to a new attempt
         // (a-kept-out-node-has-its-time-to-join-also-after-another-view).
         if (attempt.WasTargetKeptOut) _joinDeadlines[attempt.Target.Index] = now + configuration.Timing.Patience;
-        var pause = GetBackoff(attempt.TryNumber) + attempt.GetNextTryDelay(configuration.LevelsOf(attempt.Target), state.Self);
+        var pause =
+            GetBackoff(attempt.TryNumber) + attempt.GetNextTryDelay(configuration.LevelsOf(attempt.Target), state.Self);
         if (attempt.WasTargetKeptOut && pause < configuration.Timing.Patience) pause = configuration.Timing.Patience;
         attempt.WasTargetKeptOut = false;
         effects.After(pause, new FenceDue(attempt.Target, attempt.Id));

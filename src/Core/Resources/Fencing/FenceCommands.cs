@@ -22,7 +22,8 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
     // Who requested the fencing of this incarnation. The request stands until the incarnation ends.
     private string? _ownFencingRequestedBy;
 
-    public IEnumerable<Finding> Findings => _ownFencingRequestedBy is { } requester ? [FencingRequestedFinding.Of(requester)] : [];
+    public IEnumerable<Finding> Findings =>
+        _ownFencingRequestedBy is { } requester ? [FencingRequestedFinding.Of(requester)] : [];
 
     public void ApplyConfiguration(ClusterConfiguration next) => configuration = next;
 
@@ -102,7 +103,8 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
     {
         Invariant.That(overdue.Number <= _lastCommandNumber);
         if (_pending.Find(each => each.Number == overdue.Number) is not { } command) return;
-        CompleteCommand(command, FenceOutcome.Unknown, "no device has confirmed it yet; see 'ocf fence history'", effects);
+        CompleteCommand(
+            command, FenceOutcome.Unknown, "no device has confirmed it yet; see 'ocf fence history'", effects);
     }
 
     /// <summary>Answers the pending commands whose target is now known off.</summary>
@@ -127,10 +129,12 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
         effects.After(configuration.Timing.Token, new OrdersDue());
         if (state.View is not { Level: >= FeatureLevel.FenceCommands } view || !state.IsQuorate) return;
         if (_ownFencingRequestedBy is { } requester)
-            effects.Send(view.Coordinator, new FenceOrdered(view.Id, state.Self, view.LastLifeOf(state.Self), requester));
+            effects.Send(
+                view.Coordinator, new FenceOrdered(view.Id, state.Self, view.LastLifeOf(state.Self), requester));
         foreach (var command in _pending)
             effects.Send(
-                view.Coordinator, new FenceOrdered(view.Id, command.Target, command.Incarnation, command.Request.Operator));
+                view.Coordinator,
+                new FenceOrdered(view.Id, command.Target, command.Incarnation, command.Request.Operator));
     }
 
     /// <summary>Returns why this node cannot ask the others to fence it, or null if it can.</summary>
@@ -179,9 +183,11 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
     private NodeFenced? FindImmediateAnswer(FenceNode request, NodeId target, ulong newestIncarnation)
     {
         if (request.Life is not { } incarnation)
-            return new NodeFenced(FenceOutcome.Failed, $"name the incarnation of {request.Node}: {newestIncarnation}", newestIncarnation);
+            return new NodeFenced(
+                FenceOutcome.Failed, $"name the incarnation of {request.Node}: {newestIncarnation}", newestIncarnation);
         // Do not confirm: the caller would conclude that the node is off, but it is running again.
-        if (incarnation < newestIncarnation) return new NodeFenced(FenceOutcome.Failed, $"{request.Node} has started again");
+        if (incarnation < newestIncarnation)
+            return new NodeFenced(FenceOutcome.Failed, $"{request.Node} has started again");
         return state.HasEnded(target) ? new NodeFenced(FenceOutcome.Confirmed, Why: "") : null;
     }
 

@@ -26,8 +26,9 @@ internal sealed class FenceExecution(
     // members were in the view.
     private const int FullWaitSteps = WatchdogTimes.Steps + 1;
 
-    private const string WatchdogStoppedReason = "the node has detached, so its watchdog is stopped; start Ocf there, or "
-        + "switch it off and run 'ocf fence confirm'";
+    private const string WatchdogStoppedReason =
+        "the node has detached, so its watchdog is stopped; start Ocf there, or "
+            + "switch it off and run 'ocf fence confirm'";
 
     // The calls that wait for a device's reply or for a watchdog, by id.
     private readonly SortedDictionary<long, Call> _pendingCalls = [];
@@ -60,7 +61,8 @@ internal sealed class FenceExecution(
         var watchdog = configuration.FindWatchdog(request.Target);
         if (watchdog is null && level.Devices.Any(device => device.IsWatchdog))
             return activeTry.CreateResult(now, FenceOutcome.Failed, "the watchdogs are disarmed");
-        activeTry.PendingSwitches.AddRange(level.Switches.Where(device => !device.IsWatchdog || device.Id == watchdog?.Id));
+        activeTry.PendingSwitches
+            .AddRange(level.Switches.Where(device => !device.IsWatchdog || device.Id == watchdog?.Id));
         activeTry.PendingHeuristics.AddRange(level.Heuristics);
         CallDevices(activeTry, PowerAction.Off, effects);
         return null;
@@ -84,7 +86,8 @@ internal sealed class FenceExecution(
             case not PowerOutcome.Unknown when call.IsPrecheck:
                 return OnPathStillOpen(now, call, state, effects);
             // Verify this device now, without waiting for the others.
-            case PowerOutcome.Off when call.ActiveTry.VerifiesDevicesSeparately && call.ActiveTry.PendingSwitches.Contains(call.Device)
+            case PowerOutcome.Off
+                when call.ActiveTry.VerifiesDevicesSeparately && call.ActiveTry.PendingSwitches.Contains(call.Device)
                 && !reply.IsStateless:
                 call.ActiveTry.PendingSwitches.Remove(call.Device);
                 _lastCallId++;
@@ -111,9 +114,11 @@ internal sealed class FenceExecution(
     /// </summary>
     public FenceResult? OnCallHeldTooLong(Instant now, PowerCall call)
     {
-        if (!_pendingCalls.Remove(call.Id, out var held)) return null; // Another device of the level was held back as well.
+        // Another device of the level was held back as well.
+        if (!_pendingCalls.Remove(call.Id, out var held)) return null;
         Invariant.That(held.ActiveTry.Action == PowerAction.Off); // Only off requests have a deadline.
-        return AbortTry(now, held, FenceOutcome.Failed, "the disk of the executing node held the order back for too long");
+        return AbortTry(
+            now, held, FenceOutcome.Failed, "the disk of the executing node held the order back for too long");
     }
 
     /// <summary>
@@ -138,7 +143,8 @@ internal sealed class FenceExecution(
         {
             _lastCallId++;
             _pendingCalls.Add(_lastCallId, call with { PillIncarnation = reply.Reader });
-            var pill = call.ActiveTry.CreatePowerCall(_lastCallId, call.Device, PowerAction.Condemn) with { Life = reply.Reader };
+            var pill = call.ActiveTry
+                .CreatePowerCall(_lastCallId, call.Device, PowerAction.Condemn) with { Life = reply.Reader };
             effects.Ask(pill, configuration.Timing.Heartbeat);
             return null;
         }
@@ -172,7 +178,8 @@ internal sealed class FenceExecution(
             return AbortTry(now, call, FenceOutcome.Failed, "the members changed while the device was asked");
         _lastCallId++;
         _pendingCalls.Add(_lastCallId, call with { IsPrecheck = false });
-        effects.Ask(call.ActiveTry.CreatePowerCall(_lastCallId, call.Device, PowerAction.Off), configuration.Timing.Heartbeat);
+        effects.Ask(
+            call.ActiveTry.CreatePowerCall(_lastCallId, call.Device, PowerAction.Off), configuration.Timing.Heartbeat);
         return null;
     }
 
@@ -197,7 +204,8 @@ internal sealed class FenceExecution(
         // off, every incarnation that was known before the first query has ended. This holds only if every device
         // answers the query.
         var request = activeTry.Request;
-        var queriesEverySwitch = activeTry.PendingSwitches.Count(device => !device.IsWatchdog) == activeTry.Level?.Switches.Count;
+        var queriesEverySwitch =
+            activeTry.PendingSwitches.Count(device => !device.IsWatchdog) == activeTry.Level?.Switches.Count;
         if (queriesEverySwitch)
             activeTry.Request = request with { Life = Math.Max(request.Life, view?.LastLifeOf(request.Target) ?? 0) };
         CallDevices(activeTry, PowerAction.Status, effects);
@@ -242,14 +250,16 @@ internal sealed class FenceExecution(
             return CompleteWait(PowerOutcome.Failed, "it is a member, and is told to reset itself");
         }
 
-        if (detachments.Detached.Nodes.Contains(request.Target)) return CompleteWait(PowerOutcome.Failed, WatchdogStoppedReason);
+        if (detachments.Detached.Nodes.Contains(request.Target))
+            return CompleteWait(PowerOutcome.Failed, WatchdogStoppedReason);
         var stepsLeft = view.Id == call.ActiveTry.View ? due.Steps : FullWaitSteps;
         call.ActiveTry.View = view.Id;
         var times = state.Watchdogs.GetWatchdogTimes(request.Target, call.Device);
         // Wait for all members' notices, because only one of them may know which watchdog the node has armed.
         if (state.HasAllNotices)
         {
-            if (state.Watchdogs.ExplainUnprovenReset(request.Target, call.Device) is { } why) return CompleteWait(PowerOutcome.Failed, why);
+            if (state.Watchdogs.ExplainUnprovenReset(request.Target, call.Device) is { } why)
+                return CompleteWait(PowerOutcome.Failed, why);
             if (stepsLeft == 0 || absences.HasBeenReset(request.Target, times.Wait))
                 return CompleteWait(PowerOutcome.Off, reason: "");
             stepsLeft--;
@@ -304,12 +314,15 @@ internal sealed class FenceExecution(
     /// <param name="IsPillWrite">
     /// The poison pill has yet to be written; after that the target gets time to reset itself.
     /// </param>
-    /// <param name="PillIncarnation">The incarnation that the pill names, if that is later than the one in the request.</param>
+    /// <param name="PillIncarnation">
+    /// The incarnation that the pill names, if that is later than the one in the request.
+    /// </param>
     /// <param name="IsPrecheck">
     /// The call is a status query, and the off request follows only if the path is still open.
     /// </param>
     private readonly record struct Call(
-        ActiveTry ActiveTry, FencingDevice Device, bool IsPillWrite, ulong PillIncarnation = 0, bool IsPrecheck = false);
+        ActiveTry ActiveTry, FencingDevice Device, bool IsPillWrite, ulong PillIncarnation = 0,
+        bool IsPrecheck = false);
 
     /// <summary>The state of one try that this node is executing.</summary>
     private sealed class ActiveTry(FenceExecute request, NodeId coordinator, FencingLevel? level, Instant startedAt)
@@ -325,7 +338,8 @@ internal sealed class FenceExecution(
         /// But a node that keeps its power stops its resources and unfences itself, and may do so at one device before
         /// a slower one has replied.
         /// </summary>
-        public bool VerifiesDevicesSeparately => Level?.Switches is { Count: > 1 } switches && switches.All(each => each.LeavesPower);
+        public bool VerifiesDevicesSeparately =>
+            Level?.Switches is { Count: > 1 } switches && switches.All(each => each.LeavesPower);
 
         /// <summary>
         /// Whether this retry fences only the paths that are still open, because an earlier try may have partly

@@ -80,7 +80,8 @@ public sealed class FenceLedger(NodeSet configured)
     {
         var offNodes = NodeSet.Empty;
         foreach (var fact in _facts)
-            if (fact is { } known && matchesReason(known.Reason) && !view.Contains(known.Node) && IsOver(known.Node, view))
+            if (fact is { } known && matchesReason(known.Reason) && !view.Contains(known.Node)
+                && IsOver(known.Node, view))
                 offNodes += known.Node;
         return offNodes & configured;
     }

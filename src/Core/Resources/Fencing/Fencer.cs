@@ -499,7 +499,8 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
                 else effects.Send(from, new FenceExecuted(request.Id, FenceOutcome.Failed, Life: 0, why));
                 break;
             case (FenceResult result, var why):
-                ReportResult(now, why is null ? result : result with { Outcome = FenceOutcome.Failed, Text = why }, effects);
+                ReportResult(
+                    now, why is null ? result : result with { Outcome = FenceOutcome.Failed, Text = why }, effects);
                 break;
             case (FenceNode request, { } why):
                 effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, why));
@@ -539,11 +540,13 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
         }
 
         effects.Send(
-            result.Coordinator, new FenceExecuted(request.Id, result.Outcome, request.Life, result.Text, result.LastReplyAt));
+            result.Coordinator,
+            new FenceExecuted(request.Id, result.Outcome, request.Life, result.Text, result.LastReplyAt));
         if (request.Target == result.Coordinator)
             AddToHistory(
                 new FenceEntry(
-                    request.Target, request.Target, _self, request.Device, request.Attempt, result.Outcome, result.Duration,
+                    request.Target, request.Target, _self, request.Device, request.Attempt, result.Outcome,
+                    result.Duration,
                     result.Text, request.Why, result.LastReplyAt, request.Id),
                 effects);
         _attempts.ReportState(effects);

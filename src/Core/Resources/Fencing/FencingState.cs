@@ -61,7 +61,8 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
     /// <summary>The state of the nodes outside the view, as reported to all other components.</summary>
     public Standings Standings => new(View?.Id ?? ViewId.None, KnownOff, Fenced, Detachments.EndedDaemons);
 
-    public FencedMembers FencedMembers => View is null ? default : FencedMembers.FromFacts(View, OffFacts, configuration);
+    public FencedMembers FencedMembers =>
+        View is null ? default : FencedMembers.FromFacts(View, OffFacts, configuration);
 
     /// <summary>
     /// Whether all other members have reported which nodes they know to be off, or the wait has timed out. Waiting
@@ -142,7 +143,8 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
         if (!PairRules.MayPeerHaveRunAlone(configuration)) return;
         var lastSeenIncarnation = _seenBeforeStart.ElementAtOrDefault(peer.Node.Index);
         var isWronglyOff =
-            OffFacts.Any(fact => fact.Node == peer.Node && lastSeenIncarnation <= fact.Life && fact.Life < peer.Incarnation);
+            OffFacts.Any(
+                fact => fact.Node == peer.Node && lastSeenIncarnation <= fact.Life && fact.Life < peer.Incarnation);
         if (!isWronglyOff) return;
         _ledger.Forget(peer.Node);
         effects.Delete(new RecordRange(OffRecord.Wire.Tag, peer.Node.Index, peer.Node.Index));
@@ -256,7 +258,8 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
         Invariant.That(View is not null);
         if (!_ledger.Learn(fact)) return;
         // A renewed fact starts no takeover, because a node that keeps restarting must not use up the epochs.
-        var isRenewed = PeerVerifier.DoubtedFact is { } doubtedFact && doubtedFact.Node == fact.Node && doubtedFact.Life >= fact.Life;
+        var isRenewed = PeerVerifier.DoubtedFact is { } doubtedFact && doubtedFact.Node == fact.Node
+            && doubtedFact.Life >= fact.Life;
         var isHeld = !isRenewed && _takeover.TryHold(fact, View, configuration, effects);
         if (!isHeld) PersistFact(fact, effects);
         SendNotice(effects);

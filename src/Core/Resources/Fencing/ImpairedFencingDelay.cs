@@ -39,7 +39,8 @@ internal sealed class ImpairedFencingDelay(FencingState state)
     /// </summary>
     public static TimeSpan GetDuration(ClusterConfiguration cluster)
     {
-        var headStart = LivenessKinds.AllowsActingWithoutMajority(cluster) ? GetLongestHeadStart(cluster) : TimeSpan.Zero;
+        var headStart =
+            LivenessKinds.AllowsActingWithoutMajority(cluster) ? GetLongestHeadStart(cluster) : TimeSpan.Zero;
         var lead = TimeSpan.FromTicks(Math.Max(headStart.Ticks, PairHeadStart.GetMinimum(cluster).Ticks));
         return headStart + lead + cluster.Timing.Patience;
     }
@@ -48,7 +49,8 @@ internal sealed class ImpairedFencingDelay(FencingState state)
     /// <param name="pending">The nodes that this one wants fenced.</param>
     public IEnumerable<Finding> GetFindings(NodeSet pending) =>
         from node in (_deferredPeers & pending).Select(each => each)
-        let seconds = (GetDuration(state.Configuration).Ticks / TimeSpan.TicksPerSecond).ToString(CultureInfo.InvariantCulture)
+        let seconds =
+            (GetDuration(state.Configuration).Ticks / TimeSpan.TicksPerSecond).ToString(CultureInfo.InvariantCulture)
         select FencingDeferredFinding.Of(seconds, state.Configuration.NameOf(node), Describe(_lastImpairment));
 
     public void OnImpairmentChanged(Instant now, Impairment impairment)
@@ -78,7 +80,8 @@ internal sealed class ImpairedFencingDelay(FencingState state)
     public TimeSpan GetOrStartDelay(Instant now, NodeId peer)
     {
         _deferredPeers -= peer;
-        if (!state.Configuration.Properties.ImpairedNodeWaits || !IsImpaired(now) || !MayWinFenceRace(peer)) return TimeSpan.Zero;
+        if (!state.Configuration.Properties.ImpairedNodeWaits || !IsImpaired(now) || !MayWinFenceRace(peer))
+            return TimeSpan.Zero;
         var deadline = _deadlines[peer.Index] ?? now + GetDuration(state.Configuration);
         _deadlines[peer.Index] = deadline;
         if (deadline <= now) return TimeSpan.Zero;

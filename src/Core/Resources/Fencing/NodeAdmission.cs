@@ -67,7 +67,8 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     {
         var pendingStorageFencings = (pending & (state.View?.Nodes ?? NodeSet.Empty)).Where(
             node => state.Configuration.Fencing.Any(device => device.LeavesPower && device.Targets.Contains(node)));
-        return (MembersBeingCut | pendingStorageFencings).Select(node => PendingFencingFinding.About(state.Configuration.NameOf(node)));
+        return (MembersBeingCut | pendingStorageFencings)
+            .Select(node => PendingFencingFinding.About(state.Configuration.NameOf(node)));
     }
 
     public void Handle(in Input input)
@@ -113,7 +114,8 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
         }
 
         AcknowledgeReports(view, effects);
-        if (!_isStoredByQuorum && _selfFencing is { IsReady: true } && state.IsQuorate) _isStoredByQuorum = !areReportsSupported || IsStoredByQuorum(view);
+        if (!_isStoredByQuorum && _selfFencing is { IsReady: true } && state.IsQuorate)
+            _isStoredByQuorum = !areReportsSupported || IsStoredByQuorum(view);
         if (_selfFencing is not null && state.IsQuorate && !_hasTimer)
         {
             _hasTimer = true;

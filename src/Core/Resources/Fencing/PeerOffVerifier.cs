@@ -102,7 +102,8 @@ internal sealed class PeerOffVerifier(FencingState state)
                 break;
         }
 
-        var isVerified = GetVerifyingLevels(fact.Node).Any(level => level.Switches.All(each => _devicesReportingOff.Contains(each.Id)));
+        var isVerified = GetVerifyingLevels(fact.Node)
+            .Any(level => level.Switches.All(each => _devicesReportingOff.Contains(each.Id)));
         if (isVerified) return fact;
         if (_pendingCalls.Count == 0) effects.After(RetryInterval, new PeerCheckDue());
         return null;
@@ -132,7 +133,8 @@ internal sealed class PeerOffVerifier(FencingState state)
     private IEnumerable<FencingLevel> GetVerifyingLevels(NodeId peer) =>
         from level in Cluster.MemberNodes.Contains(peer) ? Cluster.LevelsOf(peer) : []
         where AgentScopes.ExplainInsufficientLevel(Cluster, level) is null && level.Switches.All(device =>
-            device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false } && !_devicesReportingOn.Contains(device.Id))
+            device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false }
+                && !_devicesReportingOn.Contains(device.Id))
         select level;
 }
 

@@ -69,7 +69,8 @@ internal sealed class RebootLimit(FencingState state)
     public void OnNotice(Instant now, ReturnNotice notice, ulong ownIncarnation, Effects effects)
     {
         if (!notice.WasReset) RecordReturn(new NodeReturn(notice.Node, notice.Incarnation, now, notice.Age));
-        else if (notice.Node == state.Self && notice.Incarnation == ownIncarnation) effects.Raise(new ReturnedFromReset());
+        else if (notice.Node == state.Self && notice.Incarnation == ownIncarnation)
+            effects.Raise(new ReturnedFromReset());
     }
 
     /// <summary>Returns whether the target must stay off instead of being rebooted, and records that if so.</summary>
@@ -115,9 +116,11 @@ internal sealed class RebootLimit(FencingState state)
     /// Whether a return is still within the window. It does not count if the node has left cleanly since, because it
     /// may have been repaired.
     /// </summary>
-    private bool IsRecentReturn(NodeReturn nodeReturn, Instant now) => nodeReturn.AgeAt(now) < Cluster.Properties.FenceLoopWindow
+    private bool IsRecentReturn(NodeReturn nodeReturn, Instant now) =>
+        nodeReturn.AgeAt(now) < Cluster.Properties.FenceLoopWindow
         && !state.OffFacts.Any(
-            fact => fact.Node == nodeReturn.Node && fact.Reason == OffReason.Left && fact.Life >= nodeReturn.Incarnation);
+            fact =>
+                fact.Node == nodeReturn.Node && fact.Reason == OffReason.Left && fact.Life >= nodeReturn.Incarnation);
 
     /// <summary>
     /// A node's return after a fencing. It was <paramref name="Age"/> old when this node recorded it, at

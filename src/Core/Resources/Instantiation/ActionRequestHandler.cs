@@ -7,7 +7,8 @@ namespace Ocf.Resources;
 /// Validates the coordinator's action requests, and executes each at most once if this node may (paper 4.4.1).
 /// </summary>
 internal sealed class ActionRequestHandler(
-    LocalResources resources, AgentCalls calls, CloneNotifier notifications, AutonomousStopPolicy autonomousStopPolicy, AutonomousStopRunner autonomousStops)
+    LocalResources resources, AgentCalls calls, CloneNotifier notifications, AutonomousStopPolicy autonomousStopPolicy,
+    AutonomousStopRunner autonomousStops)
 {
     private readonly LiveMigrationHandler _migrations = new(resources, calls);
 
@@ -16,7 +17,8 @@ internal sealed class ActionRequestHandler(
         // Ignore a request from a previous coordinator, or from a node that is not the coordinator.
         if (!resources.IsFromCoordinator(from, action.View) || !resources.IsActionValid(action)) return;
         if (resources.Find(action.Resource) is not { } resource) return;
-        var isDuplicate = resource.ActionView == action.View && action.ActionId <= resource.GetLastActionId(action.View);
+        var isDuplicate =
+            resource.ActionView == action.View && action.ActionId <= resource.GetLastActionId(action.View);
         if (isDuplicate)
         {
             resources.ReportStatus(resource, effects);

@@ -88,7 +88,8 @@ internal sealed class AgentCalls(LocalResources resources)
         resource.AutonomousNotifications = null;
         resource.SetActionParameters(request);
         resources.EnterState(resource, ResourceState.Starting, effects);
-        var timeout = action == AgentAction.Start ? resource.Definition.StartTimeout : resource.Definition.MigrateTimeout;
+        var timeout =
+            action == AgentAction.Start ? resource.Definition.StartTimeout : resource.Definition.MigrateTimeout;
         CallAgent(resource, action, TimeSpan.Zero, timeout, effects, update);
         Invariant.That(resource.State == ResourceState.Starting);
     }
@@ -97,7 +98,8 @@ internal sealed class AgentCalls(LocalResources resources)
     /// Begins to stop, promote or demote a running resource. If a call that changes no state is in progress, it
     /// finishes first, and its result is ignored.
     /// </summary>
-    public void BeginTransition(LocalResource resource, ResourceState transitionalState, Effects effects, RunAction? request = null)
+    public void BeginTransition(
+        LocalResource resource, ResourceState transitionalState, Effects effects, RunAction? request = null)
     {
         resource.SetActionParameters(request);
         if (request is not null) resource.AutonomousNotifications = null;
@@ -123,7 +125,8 @@ internal sealed class AgentCalls(LocalResources resources)
         void BeginWithNotices(ResourceState transitionalState, AgentAction action)
         {
             resource.AutonomousNotifications = resource.Definition.CloneOptions is { Notifies: true }
-                ? resource.AutonomousNotifications ?? new AutonomousNotificationBuilder(NodeSet.Of(resources.Self), resources.Configuration.AllNodes)
+                ? resource.AutonomousNotifications
+                    ?? new AutonomousNotificationBuilder(NodeSet.Of(resources.Self), resources.Configuration.AllNodes)
                 : null;
             resource.AutonomousNotifications?.BeginAction(action, isUrgent);
             BeginTransition(resource, transitionalState, effects);
@@ -287,7 +290,8 @@ internal sealed class AgentCalls(LocalResources resources)
 
         // A database that cannot yet prove that it may be promoted is a healthy standby, and may be the only one that
         // ever can.
-        if (isPromotion && resource.AppliedDefinition.IsDatabase && AgentVerdict.Exited(reply, DatabaseSettings.DeclinedExitCode))
+        if (isPromotion && resource.AppliedDefinition.IsDatabase
+            && AgentVerdict.Exited(reply, DatabaseSettings.DeclinedExitCode))
         {
             resources.EnterState(resource, ResourceState.Started, effects);
             return;
@@ -387,7 +391,8 @@ internal sealed class AgentCalls(LocalResources resources)
         CallAgent(resource, action, TimeSpan.Zero, timeout, effects, notices?.PeerUpdate ?? resource.PeerUpdate);
     }
 
-    private void CallNotify(LocalResource resource, AutonomousNotificationBuilder notices, bool isBefore, Effects effects)
+    private void CallNotify(
+        LocalResource resource, AutonomousNotificationBuilder notices, bool isBefore, Effects effects)
     {
         var timeout = notices.BeginNotification(resource.Definition, resources.Tickets.Now, isBefore);
         CallAgent(resource, AgentAction.Notify, TimeSpan.Zero, timeout, effects, notices.PeerUpdate);

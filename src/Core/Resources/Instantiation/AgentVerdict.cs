@@ -98,7 +98,8 @@ public static class AgentVerdict
         if (reply is { Outcome: AgentOutcome.Exited, Reason: "" } && DescribeExitCode(reply.ExitCode) is { } meaning)
             ending += $" ({meaning})";
         var name = action.Word();
-        return ResourceStatus.TruncateReason(reply.Reason == "" ? $"{name} {ending}" : $"{name} {ending}: {reply.Reason}");
+        return ResourceStatus.TruncateReason(
+            reply.Reason == "" ? $"{name} {ending}" : $"{name} {ending}: {reply.Reason}");
     }
 
     /// <summary>

@@ -31,7 +31,8 @@ internal sealed class AutonomousNotificationBuilder(NodeSet self, NodeSet allNod
     public void BeginAction(AgentAction action, bool isUrgent)
     {
         _peerUpdate = new PeerNews(
-            IsBefore: true, action, self, allNodes, action == AgentAction.Demote ? self : NodeSet.Empty, Transition: null);
+            IsBefore: true, action, self, allNodes, action == AgentAction.Demote ? self : NodeSet.Empty,
+            Transition: null);
         IsAnnounced = false;
         IsUrgent = isUrgent;
     }

@@ -45,7 +45,8 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     public bool MayRejoin => _mayRejoin;
 
     /// <summary>False if no resource that may be active needs a stop or demotion.</summary>
-    public bool MayRequireStops => (StopsAutonomously || IsStorageFenced || (StopsOrphans && resources.Orphans.Count > 0))
+    public bool MayRequireStops =>
+        (StopsAutonomously || IsStorageFenced || (StopsOrphans && resources.Orphans.Count > 0))
         && !resources.AreAllStopped(static _ => true);
 
     /// <summary>
@@ -70,7 +71,8 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     /// Whether this node stops its orphans itself. That includes earlier protocol levels, whose coordinator knows no
     /// orphans.
     /// </summary>
-    private bool StopsOrphans => StopsUnscopedGroups || IsStorageFenced || resources.View is { Level: < FeatureLevel.Definitions };
+    private bool StopsOrphans =>
+        StopsUnscopedGroups || IsStorageFenced || resources.View is { Level: < FeatureLevel.Definitions };
 
     public void OnQuorumDecided(QuorumDecided decided)
     {
@@ -184,11 +186,13 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
 
     /// <summary>Whether the quorum of this node's zone allows the group to keep running.</summary>
     private bool HasZoneQuorum(ResourceGroup group) => !StopsEverything && !HasStoodDown && resources.View is { } view
-        && ZoneQuorum.GetOrCreate(resources.Configuration).AllowsGroupOn(group, resources.Self, view.Nodes, hasClusterQuorum: false);
+        && ZoneQuorum.GetOrCreate(resources.Configuration)
+            .AllowsGroupOn(group, resources.Self, view.Nodes, hasClusterQuorum: false);
 
     private void ReportStorageUnused(Effects effects)
     {
-        if (!IsStorageFenced || _hasReportedStorageUnused || !resources.AreAllStopped(member => member.RequiresUnfencing)) return;
+        if (!IsStorageFenced || _hasReportedStorageUnused
+            || !resources.AreAllStopped(member => member.RequiresUnfencing)) return;
         _hasReportedStorageUnused = true;
         effects.Raise(new StorageUnused());
     }

@@ -5,8 +5,8 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Performs the stops and demotions that this node decides on its own (paper 4.4.1): those that
-/// <see cref="AutonomousStopPolicy"/> demands, and those for an expired ticket (paper 4.2.4). Another site is about to start a
-/// ticket's resources, so their stops wait for no coordinator, quorum or disk.
+/// <see cref="AutonomousStopPolicy"/> demands, and those for an expired ticket (paper 4.2.4). Another site is about to
+/// start a ticket's resources, so their stops wait for no coordinator, quorum or disk.
 /// </summary>
 internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls calls, AutonomousStopPolicy policy)
 {
@@ -20,7 +20,8 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
     /// Whether the tickets permit the action. Only an action that may activate the resource can be refused.
     /// </summary>
     public bool AllowsAction(LocalResource resource, AgentAction action) =>
-        !action.MayActivate() || (!_urgent.Contains(resource.Number) && resources.Tickets.AllowAction(resource, action));
+        !action.MayActivate()
+            || (!_urgent.Contains(resource.Number) && resources.Tickets.AllowAction(resource, action));
 
     public void OnStopAgainDue(StopAgainDue due, Effects effects)
     {
@@ -50,7 +51,8 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
         var order = StopOrder.ForConfiguration(resources.Configuration);
         var orphanEdges = GetOrphanEdges().ToLookup(each => each.Then.Index);
         var plan =
-            new StopPlan(all.Length, i => GetStopSubject(all[i]), step => order.GetIncomingEdges(step).Concat(orphanEdges[step.Index]));
+            new StopPlan(all.Length, i => GetStopSubject(all[i]), step =>
+                order.GetIncomingEdges(step).Concat(orphanEdges[step.Index]));
         foreach (var (resource, isPromotedOnly) in expired)
             plan.Add(new(Array.IndexOf(all, resource), isPromotedOnly), isUrgent: true);
         for (var i = 0; i < all.Length; i++)
@@ -75,7 +77,8 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
         }
 
         // A skipped demotion produces no agent reply, so continue here.
-        if (ready.Exists(step => step.IsDemotion && !GetStopSubject(all[step.Resource]).MayBePromoted)) Advance(expired, effects);
+        if (ready.Exists(step => step.IsDemotion && !GetStopSubject(all[step.Resource]).MayBePromoted))
+            Advance(expired, effects);
     }
 
     /// <summary>
@@ -89,7 +92,8 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
         {
             var orphanIndex = resources.Count + position;
             foreach (var dependent in FindIndexes(orphan.OrphanDependencies?.Dependents))
-                yield return new(new(dependent), new(orphanIndex, IsDemotion: true), IsMandatory: dependent >= resources.Count);
+                yield return new(
+                    new(dependent), new(orphanIndex, IsDemotion: true), IsMandatory: dependent >= resources.Count);
             foreach (var prerequisite in FindIndexes(orphan.OrphanDependencies?.Prerequisites))
             {
                 yield return new(new(orphanIndex), new(prerequisite, IsDemotion: true), IsMandatory: true);

@@ -29,7 +29,8 @@ internal sealed class CloneNotifier(LocalResources resources, AgentCalls calls)
             calls.CallAgent(
                 resource, AgentAction.Notify, TimeSpan.Zero, resource.Definition.MonitorTimeout, effects, update);
         }
-        else if (notification.View == resources.View?.Id && notification.ActionId > resource.GetLastActionId(notification.View))
+        else if (notification.View == resources.View?.Id
+            && notification.ActionId > resource.GetLastActionId(notification.View))
         {
             resource.Acknowledge(notification);
             resources.ReportStatus(resource, effects);

@@ -81,8 +81,10 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
             var isManagedAgainElsewhere =
                 managedAgainOn.Overlaps(resources.Configuration.AllNodes) && resource.State == ResourceState.Stopped;
             var hasLeftMaintenanceUnmanaged =
-                previous.IsUnderMaintenance && !resources.ManagementState.IsUnderMaintenance && unmanagedOn.Contains(resources.Self);
-            var needsProbe = managedAgainOn.Contains(resources.Self) || isManagedAgainElsewhere || hasLeftMaintenanceUnmanaged;
+                previous.IsUnderMaintenance && !resources.ManagementState.IsUnderMaintenance
+                    && unmanagedOn.Contains(resources.Self);
+            var needsProbe =
+                managedAgainOn.Contains(resources.Self) || isManagedAgainElsewhere || hasLeftMaintenanceUnmanaged;
             if (!needsProbe || resource.State.IsChanging()) continue;
             RequestProbe(resource, effects);
             isAnyProbeNeeded = true;
@@ -116,7 +118,8 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
         var aliases = Array.FindAll(resources.All, other =>
             other is { IsOrphan: false, IsOutdated: false } and not { State: ResourceState.Unknown, CallId: 0 }
             && (other == stopped.Successor
-                || (other.MayBeAlias && (other.IsNewSinceOrphans || other.AppliedDefinition.Agent == stopped.AppliedDefinition.Agent))));
+                || (other.MayBeAlias
+                    && (other.IsNewSinceOrphans || other.AppliedDefinition.Agent == stopped.AppliedDefinition.Agent))));
         foreach (var alias in aliases) RequestProbe(alias, effects);
         if (aliases.Length > 0) calls.ProbeUnknown(effects);
     }
@@ -160,7 +163,8 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
         // A resource that may be migrating here is probed only when the coordinator knows that it can no longer arrive.
         var needsProbe = resource.State != ResourceState.Expected
             && resource is not { IsProbingDisabled: true, State: ResourceState.Stopped };
-        if (needsProbe && resource.State != ResourceState.Unknown) resources.EnterState(resource, ResourceState.Unknown, effects);
+        if (needsProbe && resource.State != ResourceState.Unknown)
+            resources.EnterState(resource, ResourceState.Unknown, effects);
         else resources.ReportStatus(resource, effects);
         return needsProbe;
     }
@@ -170,7 +174,8 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     /// new one would not find it (a-service-that-was-moved-by-hand-is-found-despite-a-change).
     /// </summary>
     private bool MayRunWithOldDefinition(LocalResource resource) =>
-        resource is { IsOutdated: true, IsOrphan: false, IsProbingDisabled: false, State: ResourceState.Stopped, CallId: 0 }
+        resource
+            is { IsOutdated: true, IsOrphan: false, IsProbingDisabled: false, State: ResourceState.Stopped, CallId: 0 }
         && GetUnmanagedNodes(resource, resources.ManagementState).Overlaps(resources.Configuration.AllNodes);
 
     private void RequestProbe(LocalResource resource, Effects effects)

@@ -38,10 +38,13 @@ internal sealed partial record DefinitionRecord(
 
     public override ulong Key => Slot;
 
-    public static DefinitionRecord FromResource(Resource resource, Dependencies dependencies, bool isManaged, bool isInDoubt) =>
+    public static DefinitionRecord FromResource(
+        Resource resource, Dependencies dependencies, bool isManaged, bool isInDoubt) =>
         new(Slot: 0, resource.Id, resource.Agent, FormatPairs(resource.Parameters), resource.Process.User,
-            FormatPairs(resource.Process.Limits), resource.Process.HasCgroup, resource.StopTimeout, resource.MonitorTimeout,
-            resource.OnFail.Stop, resource.Requires, StoredClone.FromResource(resource), dependencies, isManaged, isInDoubt);
+            FormatPairs(resource.Process.Limits), resource.Process.HasCgroup, resource.StopTimeout,
+            resource.MonitorTimeout,
+            resource.OnFail.Stop, resource.Requires, StoredClone.FromResource(resource), dependencies, isManaged,
+            isInDoubt);
 
     /// <summary>Reconstructs the resource, without monitors and without an index in any configuration.</summary>
     public Resource ToResource()

@@ -45,7 +45,8 @@ internal sealed partial record Dependencies(
         return this with { Prerequisites = Translate(Prerequisites), Dependents = Translate(Dependents) };
 
         string[] Translate(IReadOnlyList<string> ids) =>
-            [.. ids.Select(id => renamed.GetValueOrDefault(id, id)).Concat(ids.Where(renamed.ContainsKey)).Take(MaxListLength)];
+            [.. ids.Select(id => renamed.GetValueOrDefault(id, id)).Concat(ids.Where(renamed.ContainsKey))
+                .Take(MaxListLength)];
     }
 
     /// <summary>
@@ -83,7 +84,8 @@ internal sealed partial record Dependencies(
             var dependents = FindReachable(resource, directDependents);
             var chain = FindTransitiveUsers(resource);
             return new Dependencies(
-                FindReachable(resource, directPrerequisites), dependents, BuildUserMask(isPromoted: false), BuildUserMask(isPromoted: true));
+                FindReachable(resource, directPrerequisites), dependents, BuildUserMask(isPromoted: false),
+                BuildUserMask(isPromoted: true));
 
             ulong BuildUserMask(bool isPromoted) => chain.Where(user => user.IsDemotion == isPromoted)
                 .Select(user => Array.IndexOf(dependents, configuration.Resources[user.Resource].Id))

@@ -18,10 +18,10 @@ namespace Ocf.Resources;
 /// view ends, and is reported as in progress. Third, an uncertain state (a probe, start or monitor that failed or never
 /// ended) is reported as Failed, not as Stopped.
 /// <para>
-/// This folder runs the resources of one node. <c>Executor</c> is the component, <c>ActionRequestHandler</c> validates the
-/// coordinator's requests, and <c>AgentCalls</c> calls the agents. <c>LocalResources</c> holds and reports the state of
-/// each <c>LocalResource</c>, and <c>ResourceMonitor</c> monitors them. <c>AutonomousStopPolicy</c> and <c>AutonomousStopRunner</c> stop
-/// resources without a coordinator.
+/// This folder runs the resources of one node. <c>Executor</c> is the component, <c>ActionRequestHandler</c> validates
+/// the coordinator's requests, and <c>AgentCalls</c> calls the agents. <c>LocalResources</c> holds and reports the
+/// state of each <c>LocalResource</c>, and <c>ResourceMonitor</c> monitors them. <c>AutonomousStopPolicy</c> and
+/// <c>AutonomousStopRunner</c> stop resources without a coordinator.
 /// </para>
 /// </remarks>
 public sealed class Executor : IInstantiation, IDescribed
@@ -93,7 +93,8 @@ public sealed class Executor : IInstantiation, IDescribed
         _autonomousStopPolicy = new AutonomousStopPolicy(_resources, _agentCalls);
         _detachCheck = new DetachCheck(_resources, _agentCalls, _autonomousStopPolicy);
         _autonomousStops = new AutonomousStopRunner(_resources, _agentCalls, _autonomousStopPolicy);
-        _actionRequests = new ActionRequestHandler(_resources, _agentCalls, _notifications, _autonomousStopPolicy, _autonomousStops);
+        _actionRequests =
+            new ActionRequestHandler(_resources, _agentCalls, _notifications, _autonomousStopPolicy, _autonomousStops);
         _monitoring = new ResourceMonitor(_resources, _agentCalls, _autonomousStops);
     }
 
@@ -119,7 +120,8 @@ public sealed class Executor : IInstantiation, IDescribed
         {
             var kind = resource.IsOrphan ? ", orphan" : resource.IsOutdated ? ", outdated" : "";
             var call = resource.CallId == 0 ? "" : $", {resource.CallAction} under way";
-            var failures = resource.FailCount == 0 ? "" : $", failed {resource.FailCount} times: {resource.FailureReason}";
+            var failures =
+                resource.FailCount == 0 ? "" : $", failed {resource.FailCount} times: {resource.FailureReason}";
             state.Add(resource.Definition.Id, $"{resource.State}{kind}{call}{failures}");
         }
     }
@@ -343,7 +345,8 @@ public sealed class Executor : IInstantiation, IDescribed
         var previousCare = _resources.ManagementState;
         _resources.ApplyManagementState(care, effects);
         _reconciler.ProbeManagedAgain(previousCare, care, effects);
-        if (previousCare.IsUnderMaintenance == care.IsUnderMaintenance && previousCare.IsManaged.SequenceEqual(care.IsManaged)) return;
+        if (previousCare.IsUnderMaintenance == care.IsUnderMaintenance
+            && previousCare.IsManaged.SequenceEqual(care.IsManaged)) return;
         foreach (var resource in _resources.All)
             if (resource.IsOutdated || resource.Successor is not null)
                 _resources.ReportStatus(resource, effects);

@@ -9,7 +9,8 @@ namespace Ocf.Resources;
 [Wire, Since(2)]
 public readonly partial record struct FailedAction(AgentAction Action, AgentOutcome Outcome, int ExitCode)
 {
-    internal static FailedAction FromReply(AgentAction action, AgentReply reply) => new(action, reply.Outcome, reply.ExitCode);
+    internal static FailedAction FromReply(AgentAction action, AgentReply reply) =>
+        new(action, reply.Outcome, reply.ExitCode);
 
     /// <summary>Formats the failure for a node attribute, as <c>action/outcome/code</c>, or "-" for none.</summary>
     internal static string Format(FailedAction? failed) => failed is var (action, outcome, code)

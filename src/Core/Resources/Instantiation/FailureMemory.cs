@@ -152,6 +152,7 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         if (!int.TryParse(countText, NumberStyles.None, CultureInfo.InvariantCulture, out var count)) return null;
         if (!Enum.TryParse<ResourceBan>(banText, out var ban)) return null;
         if (!Enum.TryParse<OnFail>(demandsText, out var demands)) return null;
-        return new FailuresRecalled(resource.Id, count, ban, demands, reason, FailedAction.Parse(failed)) { At = failedAt };
+        return new FailuresRecalled(
+            resource.Id, count, ban, demands, reason, FailedAction.Parse(failed)) { At = failedAt };
     }
 }

@@ -9,13 +9,15 @@ namespace Ocf.Resources;
 /// of which there is at most one.
 /// </summary>
 /// <remarks>
-/// <see cref="Definition"/> is what the configuration asks for, and <see cref="AppliedDefinition"/> is what the instance runs
-/// with. While they differ, the resource is outdated, until a reload or a stop. A deleted resource is an orphan until
-/// nothing is left of it. If it was renamed or replaced, it is linked to the new resource as its predecessor.
+/// <see cref="Definition"/> is what the configuration asks for, and <see cref="AppliedDefinition"/> is what the
+/// instance runs with. While they differ, the resource is outdated, until a reload or a stop. A deleted resource is an
+/// orphan until nothing is left of it. If it was renamed or replaced, it is linked to the new resource as its
+/// predecessor.
 /// </remarks>
 /// <param name="number">Identifies the resource in timers. It is unique within this incarnation.</param>
 /// <param name="getUnixTime">Returns the wall-clock time of the current step.</param>
-internal sealed class LocalResource(Resource definition, NodeId self, int number, bool isProbingDisabled, Func<long> getUnixTime)
+internal sealed class LocalResource(
+    Resource definition, NodeId self, int number, bool isProbingDisabled, Func<long> getUnixTime)
 {
     private long _lastCallId;
     private bool _hasPendingMonitorChange;
@@ -68,8 +70,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public Resource AppliedDefinition { get; private set; } = definition;
 
     /// <summary>
-    /// <see cref="AppliedDefinition"/>, which stays promotable until the instance is known not to be promoted. So a primary is
-    /// found and demoted after a change that removes its roles.
+    /// <see cref="AppliedDefinition"/>, which stays promotable until the instance is known not to be promoted. So a
+    /// primary is found and demoted after a change that removes its roles.
     /// </summary>
     public Resource InstanceDefinition => _lastPromotable is { } previous
         ? AppliedDefinition with { CloneOptions = previous.CloneOptions, Instance = previous.Instance }
@@ -140,7 +142,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// </summary>
     public AutonomousNotificationBuilder? AutonomousNotifications { get; set; }
 
-    public ResourceState State { get; private set; } = isProbingDisabled ? ResourceState.Stopped : ResourceState.Unknown;
+    public ResourceState State { get; private set; } =
+        isProbingDisabled ? ResourceState.Stopped : ResourceState.Unknown;
 
     /// <summary>Whether the resource was running until its state became unknown.</summary>
     public bool WasRunning { get; private set; }
@@ -207,7 +210,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
 
     /// <summary>The reason to report: the current health problem, or else the reason of the last failure.</summary>
     public string StatusReason =>
-        Health?.DegradedReason is { } concern ? ResourceStatus.TruncateReason(ResourceStatus.Degraded + concern) : FailureReason;
+        Health?.DegradedReason is { } concern
+            ? ResourceStatus.TruncateReason(ResourceStatus.Degraded + concern)
+            : FailureReason;
 
     /// <summary>Only a restart can apply the configured definition.</summary>
     public bool MustRestart => IsOutdated && _reloadingTo is null
@@ -259,7 +264,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     {
         var previous = Definition;
         Invariant.That(next.Id == previous.Id);
-        _needsProbe |= IsOrphan || (IsProbingDisabled && !disablesProbing) || next.IsPromotable != previous.IsPromotable;
+        _needsProbe |=
+            IsOrphan || (IsProbingDisabled && !disablesProbing) || next.IsPromotable != previous.IsPromotable;
         _hasPendingMonitorChange |= (next.Monitor, next.MonitorTimeout) != (previous.Monitor, previous.MonitorTimeout)
             || !next.Watch.IsSameAs(previous.Watch) || IsProbingDisabled != disablesProbing;
         var mayBePromoted = InstanceDefinition.IsPromotable && State != ResourceState.Stopped;
@@ -333,7 +339,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         if (orphan is not { CallId: 0, IsOutdated: false }) return false;
         var runsInSameState = State.IsRunning() && orphan.State == State;
         if (!runsInSameState
-            || !orphan.AppliedDefinition.HasSameDefinition(AppliedDefinition) || RenameDetector.RequiresRestart(orphan.AppliedDefinition)) return false;
+            || !orphan.AppliedDefinition.HasSameDefinition(AppliedDefinition)
+            || RenameDetector.RequiresRestart(orphan.AppliedDefinition)) return false;
         orphan.State = ResourceState.Stopped;
         MayBeAlias = false;
         return true;
@@ -435,7 +442,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         var monitorsPromptly = (previousState, state) is (ResourceState.Starting, ResourceState.Started)
             && Definition.CloneOptions is { Notifies: true };
         Monitors.Begin(
-            role, Generation, staggersFirstRuns: previousState == ResourceState.Unknown || previousState == state, isMonitorDue, monitorsPromptly, effects);
+            role, Generation, staggersFirstRuns: previousState == ResourceState.Unknown || previousState == state,
+            isMonitorDue, monitorsPromptly, effects);
         Invariant.That(state != ResourceState.Starting || Health is null);
         if (state == ResourceState.Starting) StartFencingToken = FencingToken;
         var hasLiveInstance = state.IsRunning()
@@ -544,7 +552,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// </summary>
     public void QueueNotification(RunAction request)
     {
-        if (PendingNotification is not { } queued || queued.View != request.View || queued.ActionId < request.ActionId) PendingNotification = request;
+        if (PendingNotification is not { } queued || queued.View != request.View || queued.ActionId < request.ActionId)
+            PendingNotification = request;
     }
 
     /// <summary>
@@ -556,7 +565,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         var precedesStop = State == ResourceState.Failed
             && PendingNotification.News is { IsBefore: true, Action: AgentAction.Stop or AgentAction.Demote };
         // A notification is delivered once, and only to a running instance, or to a failed one before its stop.
-        var update = _deliveredNotification != PendingNotification && (State.IsRunning() || precedesStop) ? PendingNotification.News : null;
+        var update = _deliveredNotification != PendingNotification && (State.IsRunning() || precedesStop)
+            ? PendingNotification.News
+            : null;
         if (update is null) PendingNotification = null;
         _deliveredNotification = PendingNotification;
         return update;
@@ -574,7 +585,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// </summary>
     public void BlockIfBrokenSinceBoot()
     {
-        if (!_hasBeenHealthy && Definition.CloneOptions is { IsPromotable: false, Max: not 1 }) RequiredRecovery = OnFail.Block;
+        if (!_hasBeenHealthy && Definition.CloneOptions is { IsPromotable: false, Max: not 1 })
+            RequiredRecovery = OnFail.Block;
     }
 
     /// <summary>Requests a reload if an instance may be running. One that starts later needs none.</summary>
@@ -614,7 +626,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
 
     /// <summary>Counts the failure of the call that has just ended.</summary>
     public void RecordFailure(AgentReply reply, ResourceBan ban, Effects effects) =>
-        RecordFailure(AgentVerdict.Describe(CallAction, reply), FailedAction.FromReply(CallAction, reply), ban, effects);
+        RecordFailure(
+            AgentVerdict.Describe(CallAction, reply), FailedAction.FromReply(CallAction, reply), ban, effects);
 
     public void RecordFailure(string reason, FailedAction? failed, ResourceBan ban, Effects effects)
     {
@@ -675,8 +688,10 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         _reportedConcern = Health?.DegradedReason;
         if (_storedFailureVersion == _failureVersion || IsOrphan) return;
         _storedFailureVersion = _failureVersion;
-        var lastingRecovery = RequiredRecovery is OnFail.Block or OnFail.Stop or OnFail.Standby ? RequiredRecovery : OnFail.Ignore;
-        effects.Raise(new FailuresChanged(Definition.Id, FailCount, Ban, lastingRecovery, FailureReason, LastFailedAction) { At = FailedAt });
+        var lastingRecovery =
+            RequiredRecovery is OnFail.Block or OnFail.Stop or OnFail.Standby ? RequiredRecovery : OnFail.Ignore;
+        effects.Raise(new FailuresChanged(
+            Definition.Id, FailCount, Ban, lastingRecovery, FailureReason, LastFailedAction) { At = FailedAt });
     }
 
     /// <summary>Returns the status to report in that view.</summary>
@@ -687,13 +702,15 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public ResourceStatus BuildStatus(ViewId view, bool isManaged, bool endsWithOrphan)
     {
         if (IsGone) return ResourceStatus.Unknown with { ActionId = GetLastActionId(view) };
-        var needsRestart = isManaged && RequiredRecovery == OnFail.Ignore && (MustRestart || endsWithOrphan) && State.IsRunning();
+        var needsRestart =
+            isManaged && RequiredRecovery == OnFail.Ignore && (MustRestart || endsWithOrphan) && State.IsRunning();
         // Report the pending restart, because the dry run of the command that manages the resource again has only this
         // report.
         var needsRestartLater = !isManaged && endsWithOrphan && State.IsRunning();
         return new ResourceStatus(
             _needsProbe ? ResourceState.Unknown : State, FailCount, Ban, GetLastActionId(view), StatusReason,
-            needsRestart ? OnFail.Restart : RequiredRecovery, IsDegraded, LastFailedAction, IsOutdated || needsRestartLater, FailedAt: FailedAt,
+            needsRestart ? OnFail.Restart : RequiredRecovery, IsDegraded, LastFailedAction,
+            IsOutdated || needsRestartLater, FailedAt: FailedAt,
             IsFailedPrimary: IsFailedPrimary);
     }
 

@@ -64,7 +64,8 @@ internal abstract class LocalResourceRegistry
     public LocalResource this[int resource] => _configured[resource];
 
     /// <summary>Null if this node's configuration has no such resource.</summary>
-    public LocalResource? Find(string id) => Configuration.FindResource(id) is >= 0 and var index ? _configured[index] : null;
+    public LocalResource? Find(string id) =>
+        Configuration.FindResource(id) is >= 0 and var index ? _configured[index] : null;
 
     public LocalResource? FindOrphan(string id) => _orphans.GetValueOrDefault(id);
 
@@ -74,7 +75,8 @@ internal abstract class LocalResourceRegistry
     public ResourceGroup GetGroup(int resource) => Configuration.Groups[_groupIndexes[resource]];
 
     /// <summary>Whether the cluster may start, stop and reload the resource on this node.</summary>
-    public bool IsManaged(LocalResource resource) => !ManagementState.IsUnderMaintenance && IsStoppedOnDeletion(resource);
+    public bool IsManaged(LocalResource resource) =>
+        !ManagementState.IsUnderMaintenance && IsStoppedOnDeletion(resource);
 
     /// <summary>
     /// Whether the resource has replaced an orphan that is to be stopped, and may be the same instance. If so and it is
@@ -99,7 +101,8 @@ internal abstract class LocalResourceRegistry
     public ResourceState GetStateIncludingOrphan(LocalResource resource)
     {
         if (resource.State != ResourceState.Stopped || IsManaged(resource)) return resource.State;
-        if ((resource.Predecessor ?? FindReplacedOrphan(resource)) is not { IsGone: false } orphan) return resource.State;
+        if ((resource.Predecessor ?? FindReplacedOrphan(resource)) is not { IsGone: false } orphan)
+            return resource.State;
         var mayBePromoted = orphan.State.MayBePromoted() && resource.Definition.IsPromotable;
         return mayBePromoted ? ResourceState.Promoted : ResourceState.Started;
     }
@@ -136,7 +139,8 @@ internal abstract class LocalResourceRegistry
         // Skip orphans whose id is configured again: they were not in the last configuration, and must not hide that
         // their successor was renamed back (a-rename-undone-by-a-restart-stops-nothing-under-its-user).
         var previous = records.Where(each => each.Successor == "" || Find(each.Resource) is null);
-        var renamed = RenameDetector.FindRenames([.. previous.Select(each => each.ToResource())], Configuration.Resources);
+        var renamed =
+            RenameDetector.FindRenames([.. previous.Select(each => each.ToResource())], Configuration.Resources);
         var created = FindNewResources(records.Select(each => each.Resource).Concat(renamed.Values));
         foreach (var record in records)
         {
@@ -275,12 +279,15 @@ internal abstract class LocalResourceRegistry
     /// </summary>
     protected bool IsStoppedOnDeletion(LocalResource resource) => resource.IsOrphan
         ? !resource.IsLeftRunning && (resource.Successor is not { } successor || IsStoppedOnDeletion(successor))
-        : ManagementState.IsManaged[_groupIndexes[resource.Definition.Index]] && !Configuration.Properties.MaintenanceMode;
+        : ManagementState.IsManaged[_groupIndexes[resource.Definition.Index]]
+            && !Configuration.Properties.MaintenanceMode;
 
     private void RememberDeleted(IEnumerable<Resource> deleted, SortedDictionary<string, string> renamed)
     {
-        foreach (var definition in deleted.Take(MaxRememberedDeletions - _recentlyDeleted.Count)) _recentlyDeleted[definition.Id] = definition;
-        var configuredAgain = _recentlyDeleted.Keys.Where(id => renamed.ContainsKey(id) || Find(id) is not null).ToArray();
+        foreach (var definition in deleted.Take(MaxRememberedDeletions - _recentlyDeleted.Count))
+            _recentlyDeleted[definition.Id] = definition;
+        var configuredAgain =
+            _recentlyDeleted.Keys.Where(id => renamed.ContainsKey(id) || Find(id) is not null).ToArray();
         foreach (var id in configuredAgain) _recentlyDeleted.Remove(id);
         if (_orphans.Count == 0) _recentlyDeleted.Clear();
     }
@@ -294,7 +301,8 @@ internal abstract class LocalResourceRegistry
     /// </summary>
     private LocalResource? FindReplacement(Dependencies deleted, IEnumerable<LocalResource> created) => (
         from each in deleted.Dependents.Count == 0 ? [] : created
-        let sharedCount = Dependencies.ForResource(each.Definition, Configuration).Dependents.Count(deleted.Dependents.Contains)
+        let sharedCount =
+            Dependencies.ForResource(each.Definition, Configuration).Dependents.Count(deleted.Dependents.Contains)
         where sharedCount > 0
         orderby sharedCount descending
         select each).FirstOrDefault();
@@ -310,7 +318,8 @@ internal abstract class LocalResourceRegistry
     /// <summary>Remembers a deleted resource that is left running.</summary>
     private void RememberLeftRunning(DefinitionRecord record)
     {
-        if (_leftRunning.Count < MaxRememberedDeletions) _leftRunning[record.Resource] = record with { IsManaged = false };
+        if (_leftRunning.Count < MaxRememberedDeletions)
+            _leftRunning[record.Resource] = record with { IsManaged = false };
     }
 
     /// <summary>
@@ -321,8 +330,10 @@ internal abstract class LocalResourceRegistry
         resource is not ({ IsOrphan: true, IsGone: true } or { IsProbingDisabled: true, State: ResourceState.Stopped });
 
     private DefinitionRecord BuildRecord(LocalResource resource) => DefinitionRecord.FromResource(
-        resource.InstanceDefinition, resource.OrphanDependencies ?? Dependencies.ForResource(resource.Definition, Configuration),
-        IsStoppedOnDeletion(resource), resource.HasUnconfirmedReload) with { Successor = resource.Successor?.Definition.Id ?? "" };
+        resource.InstanceDefinition,
+        resource.OrphanDependencies ?? Dependencies.ForResource(resource.Definition, Configuration),
+        IsStoppedOnDeletion(resource),
+        resource.HasUnconfirmedReload) with { Successor = resource.Successor?.Definition.Id ?? "" };
 
     /// <summary>
     /// Returns the local resource for a definition of the next configuration: the existing one, an orphan with that id,
@@ -333,7 +344,8 @@ internal abstract class LocalResourceRegistry
         if (Find(next.Id) is { } existing)
         {
             // An administrator may have started or stopped anything under maintenance.
-            if (GetGroup(existing.Definition.Index).IsUnderMaintenance && !group.IsUnderMaintenance) existing.RequestProbe();
+            if (GetGroup(existing.Definition.Index).IsUnderMaintenance && !group.IsUnderMaintenance)
+                existing.RequestProbe();
             existing.Reconfigure(next, isUnprobed, effects);
             return existing;
         }

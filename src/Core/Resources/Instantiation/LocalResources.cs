@@ -75,7 +75,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     public bool HasObserver { get; set; }
 
     /// <summary>Whether the resource is monitored: neither this node nor its group is under maintenance.</summary>
-    public bool IsMonitored(int resource) => !ManagementState.IsUnderMaintenance && !GetGroup(resource).IsUnderMaintenance;
+    public bool IsMonitored(int resource) =>
+        !ManagementState.IsUnderMaintenance && !GetGroup(resource).IsUnderMaintenance;
 
     /// <summary>The number of stops in progress.</summary>
     public int StoppingCount { get; private set; }
@@ -105,7 +106,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         _revokedUpTo = 0;
         _reportedTo = NodeSet.Empty;
         foreach (var resource in All)
-            if (resource is { State: ResourceState.Stopped, CallId: 0 } && GetStateWhenAbsent(resource) != resource.State)
+            if (resource is { State: ResourceState.Stopped, CallId: 0 }
+                && GetStateWhenAbsent(resource) != resource.State)
                 EnterState(resource, ResourceState.Expected, effects);
         ReportAll(View.Coordinator, effects);
         if (View.Level >= FeatureLevel.Definitions) OpenStore(effects);
@@ -203,7 +205,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
 
     public void OnFailureExpired(FailureExpired expired, Effects effects)
     {
-        if (FindByNumber(expired.Resource) is { } resource && resource.TryExpireFailures(expired)) ReportStatus(resource, effects);
+        if (FindByNumber(expired.Resource) is { } resource && resource.TryExpireFailures(expired))
+            ReportStatus(resource, effects);
     }
 
     /// <summary>Whether the resource may start: only with quorum, and only if it is known to be stopped.</summary>
@@ -220,7 +223,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// instance must not be outdated.
     /// </summary>
     public bool MayMigrateOut(LocalResource resource) =>
-        MayActivate && resource is { State: ResourceState.Started, Definition.AllowsMigration: true, IsOutdated: false };
+        MayActivate
+            && resource is { State: ResourceState.Started, Definition.AllowsMigration: true, IsOutdated: false };
 
     /// <summary>Whether the resource may be stopped. A promoted instance must be demoted first.</summary>
     public static bool MayStop(LocalResource resource) => resource.State is ResourceState.Started
@@ -281,7 +285,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         if (resource.IsProbingDisabled) StoreDefinition(resource, effects);
         if (PublishesStates) effects.Raise(new StateEntered(resource.Definition.Id, state));
         if (HasObserver)
-            effects.Raise(new InstanceChanged(resource.Definition.Id, state, resource.FailCount, resource.FailureReason));
+            effects.Raise(
+                new InstanceChanged(resource.Definition.Id, state, resource.FailCount, resource.FailureReason));
         ReportWeight(effects);
         Invariant.That(StoppingCount >= 0);
     }
@@ -328,14 +333,16 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         {
             if (resource.Successor is { IsOrphan: false } successor) ReportStatus(successor, effects);
             if (View.Level >= FeatureLevel.Definitions)
-                effects.Send(View.Coordinator, new OrphanReport(View.Id, Part: 0, [BuildOrphanStatus(resource, View.Id)]));
+                effects.Send(
+                    View.Coordinator, new OrphanReport(View.Id, Part: 0, [BuildOrphanStatus(resource, View.Id)]));
             return;
         }
 
         // The coordinator matches a refusal by its action id.
         Invariant.That(!refused || resource.ActionView == View.Id);
         var status = BuildStatus(resource, View.Id);
-        effects.Send(View.Coordinator, new ResourceReport(View.Id, resource.Definition.Id, status, refused, _lastRequestNumber));
+        effects.Send(
+            View.Coordinator, new ResourceReport(View.Id, resource.Definition.Id, status, refused, _lastRequestNumber));
     }
 
     /// <summary>
@@ -399,7 +406,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         else if (orphan.Successor?.Predecessor == orphan) state = ResourceState.Unknown;
         else state = BuildStatus(orphan, view).State;
         return new OrphanStatus(
-            orphan.Definition.Id, ResourceStatus.TruncateReason(orphan.AppliedDefinition.Agent), state, orphan.FailureReason,
+            orphan.Definition.Id, ResourceStatus.TruncateReason(orphan.AppliedDefinition.Agent), state,
+            orphan.FailureReason,
             orphan.Definition.OnFail.Stop != OnFail.Block, orphan.OrphanDependencies);
     }
 

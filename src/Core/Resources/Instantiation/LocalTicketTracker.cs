@@ -71,7 +71,8 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
     /// <summary>Tracks which resources may be promoted, and reports changes in the use of the tickets.</summary>
     public void AfterStep(bool isLeaving, Effects effects)
     {
-        foreach (var resource in _bindings.Where(each => each.IsPromotedOnly).Select(FindResource).OfType<LocalResource>())
+        foreach (var resource in _bindings.Where(each => each.IsPromotedOnly).Select(FindResource)
+            .OfType<LocalResource>())
         {
             var mayBePromoted = resource.State is ResourceState.Unknown or ResourceState.Promoting
                 or ResourceState.Promoted or ResourceState.Demoting;
@@ -81,11 +82,13 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
         }
 
         ScheduleProbes(effects);
-        var idle = _leases.Where(each => each.State != LeaseState.Held).Select(each => each.Ticket).Where(AreAllResourcesStopped);
+        var idle = _leases.Where(each => each.State != LeaseState.Held).Select(each => each.Ticket)
+            .Where(AreAllResourcesStopped);
         var stopped = isLeaving ? _leases.Select(each => each.Ticket).Where(AreAllResourcesStopped) : [];
         var running = _leases.Where(each => each.State == LeaseState.Pending).Select(each => each.Ticket)
             .Where(ticket => _bindings.Any(each => each.Ticket == ticket && IsRunning(each)));
-        if (idle.SequenceEqual(_reportedIdle) && running.SequenceEqual(_reportedRunning) && stopped.SequenceEqual(_reportedStopped)) return;
+        if (idle.SequenceEqual(_reportedIdle) && running.SequenceEqual(_reportedRunning)
+            && stopped.SequenceEqual(_reportedStopped)) return;
         _reportedIdle = [.. idle];
         _reportedRunning = [.. running];
         _reportedStopped = [.. stopped];
@@ -108,7 +111,8 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
         }
     }
 
-    private bool AreAllResourcesStopped(string ticket) => _bindings.All(each => each.Ticket != ticket || FindActiveResource(each) is null);
+    private bool AreAllResourcesStopped(string ticket) =>
+        _bindings.All(each => each.Ticket != ticket || FindActiveResource(each) is null);
 
     private bool IsRunning(TicketBinding binding) => FindResource(binding)?.State is { } state
         && (state == ResourceState.Promoted || (state == ResourceState.Started && !binding.IsPromotedOnly));

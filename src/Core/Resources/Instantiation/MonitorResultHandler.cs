@@ -35,7 +35,8 @@ internal static class MonitorResultHandler
         var isConclusive = ban != ResourceBan.None
             || (AgentVerdict.Exited(reply, AgentVerdict.NotRunning) && !health.IsInGrace);
         if (concern is not null && (exceedsTolerance || isConclusive))
-            ApplyMonitorFailure(resources, resource, concern, FailedAction.FromReply(AgentAction.Monitor, reply), ban, effects);
+            ApplyMonitorFailure(
+                resources, resource, concern, FailedAction.FromReply(AgentAction.Monitor, reply), ban, effects);
         if (resource.Generation == generation) resource.Monitors.ScheduleNextRun(effects);
     }
 
@@ -66,7 +67,8 @@ internal static class MonitorResultHandler
 
         resource.RecordFailure(reason, failed, ban, effects);
         // The coordinator first stops what depends on the promoted role.
-        if (onFail == OnFail.Demote && resource.State == ResourceState.Promoted) resources.ReportStatus(resource, effects);
+        if (onFail == OnFail.Demote && resource.State == ResourceState.Promoted)
+            resources.ReportStatus(resource, effects);
         else resources.EnterState(resource, ResourceState.Failed, effects);
         Invariant.That(resource.FailCount > 0);
     }
@@ -88,6 +90,7 @@ internal static class MonitorResultHandler
 
         var reason = DescribeWrongRole(observedState);
         effects.Raise(new FailureNoticed(definition.Index, reason));
-        ApplyMonitorFailure(resources, resource, reason, FailedAction.FromReply(AgentAction.Monitor, reply), ResourceBan.None, effects);
+        ApplyMonitorFailure(
+            resources, resource, reason, FailedAction.FromReply(AgentAction.Monitor, reply), ResourceBan.None, effects);
     }
 }

@@ -24,7 +24,8 @@ internal sealed partial record ProbesWanted(
     /// </summary>
     public CareChanged GetManagementState(LocalResourceRegistry localResources) => new(
         [.. localResources.Configuration.Groups.Select(IsManaged)],
-        localResources.Configuration.Properties.MaintenanceMode || Maintenance.Contains(localResources.Self)) { Maintenance = Maintenance };
+        localResources.Configuration.Properties.MaintenanceMode
+            || Maintenance.Contains(localResources.Self)) { Maintenance = Maintenance };
 
     private bool IsManaged(ResourceGroup group) =>
         !group.IsUnderMaintenance && (group.IsManaged ? !Unmanaged.Contains(group.Id) : Managed.Contains(group.Id));

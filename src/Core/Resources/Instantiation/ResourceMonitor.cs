@@ -120,7 +120,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         Invariant.That(isStopped ? resource.State == ResourceState.Stopped : resource.State.IsRunning());
         // Skip the monitor, because migration, leaving and unfencing rely on a stopped resource having no call in
         // progress.
-        var mustStayIdle = resource.MayHaveUnrecordedMigration || resources.IsLeaving || resources.Storage == StorageAccess.Cut;
+        var mustStayIdle =
+            resource.MayHaveUnrecordedMigration || resources.IsLeaving || resources.Storage == StorageAccess.Cut;
         if (isStopped && mustStayIdle)
         {
             resource.Monitors.ScheduleNextRun(effects);
@@ -129,7 +130,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
 
         // Agents treat a monitor without an interval as a probe, and only in a probe is an absent resource not an
         // error.
-        calls.CallAgent(resource, AgentAction.Monitor, isStopped ? TimeSpan.Zero : interval, timeout, effects, depth: depth);
+        calls.CallAgent(
+            resource, AgentAction.Monitor, isStopped ? TimeSpan.Zero : interval, timeout, effects, depth: depth);
         Invariant.That(resource.CallId >= resource.LastChangingCallId);
     }
 
@@ -161,7 +163,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
     private void OnProcessEnded(Instant now, LocalResource resource, ResourceProcessEnded ended, Effects effects)
     {
         Invariant.That(ended.Resource == resource.Definition.Id);
-        if (ended.Call < resource.LastChangingCallId || !resource.State.IsRunning() || !resource.Definition.Watch.IsPassive
+        if (ended.Call < resource.LastChangingCallId || !resource.State.IsRunning()
+            || !resource.Definition.Watch.IsPassive
             || !resources.IsMonitored(resource.Definition.Index)) return;
         QueueFailure(now, new FailureNoticed(resource.Definition.Index, ended.Reason), effects);
         Advance(resource, effects);
@@ -188,13 +191,15 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         Invariant.That(resource.StartFencingToken <= resource.FencingToken);
         var isReplaced = report.Token != 0 && report.Token < resource.StartFencingToken;
         if (isReplaced || resource.Health is not { } health) return HealthOutcome.NotRunning;
-        if (report.Instance is { } reportedInstance && reportedInstance != health.InstanceNumber) return HealthOutcome.NotRunning;
+        if (report.Instance is { } reportedInstance && reportedInstance != health.InstanceNumber)
+            return HealthOutcome.NotRunning;
         var line = string.Concat(report.Reason.Select(static each => char.IsControl(each) ? ' ' : each));
         var reason = ResourceStatus.TruncateReason(line == "" ? "reported by its program" : $"reported: {line}");
         health.RecordHeartbeat(report.Health == ResourceHealth.Ok ? null : reason);
         var mustLeaveNode = report.Health == ResourceHealth.FailedHere;
         if (report.Health > ResourceHealth.Degraded)
-            QueueFailure(now, new FailureNoticed(resource.Definition.Index, reason, report.Evidence, mustLeaveNode), effects);
+            QueueFailure(
+                now, new FailureNoticed(resource.Definition.Index, reason, report.Evidence, mustLeaveNode), effects);
         Advance(resource, effects);
         return HealthOutcome.Accepted;
     }
@@ -210,7 +215,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         Invariant.That(health is not null);
         Invariant.That(resources.IsMonitored(failure.Resource));
         health.PendingFailure ??= failure;
-        Traces.Add(number, new TraceEntry(ToUnixMilliseconds(now), IsFailure: true, failure.Reason, failure.Evidence), effects);
+        Traces.Add(number, new TraceEntry(ToUnixMilliseconds(now), IsFailure: true, failure.Reason, failure.Evidence),
+            effects);
     }
 
     private long ToUnixMilliseconds(Instant now) =>

@@ -34,7 +34,8 @@ internal sealed class StopOrder
 
     public IReadOnlyList<StopEdge> Edges { get; }
 
-    public static StopOrder ForConfiguration(ClusterConfiguration cluster) => Cache.GetValue(cluster, static each => new(each));
+    public static StopOrder ForConfiguration(ClusterConfiguration cluster) =>
+        Cache.GetValue(cluster, static each => new(each));
 
     public IEnumerable<StopEdge> GetIncomingEdges(StopStep step) => _incomingEdges[step.Index];
 
@@ -63,9 +64,12 @@ internal sealed class StopOrder
         // An order between stops applies as written. A symmetrical order between starts applies in reverse.
         foreach (var first in order.Firsts)
             if (IsStopOrDemote(firstAction) && IsStopOrDemote(thenAction))
-                yield return new(GetStep(first, member: 0, firstAction), GetStep(order.Then, member: ^1, thenAction), isMandatory);
-            else if (order is { Symmetrical: true, Kind: not OrderKind.Serialize } && !IsStopOrDemote(firstAction) && !IsStopOrDemote(thenAction))
-                yield return new(GetStep(order.Then, member: 0, thenAction), GetStep(first, member: ^1, firstAction), isMandatory);
+                yield return new(
+                    GetStep(first, member: 0, firstAction), GetStep(order.Then, member: ^1, thenAction), isMandatory);
+            else if (order is { Symmetrical: true, Kind: not OrderKind.Serialize } && !IsStopOrDemote(firstAction)
+                && !IsStopOrDemote(thenAction))
+                yield return new(
+                    GetStep(order.Then, member: 0, thenAction), GetStep(first, member: ^1, firstAction), isMandatory);
     }
 
     private StopStep GetStep(string id, Index member, string action) => GetStep(_cluster, id, member, action);

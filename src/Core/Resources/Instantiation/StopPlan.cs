@@ -3,7 +3,8 @@ namespace Ocf.Resources;
 /// <summary>The facts about one resource that a <see cref="StopPlan"/> needs.</summary>
 /// <param name="MayBePromoted">It is or may be promoted, so a demotion precedes its stop.</param>
 /// <param name="IsStuck">Its stop has failed, or it cannot be probed.</param>
-internal readonly record struct StopSubject(ResourceState State, bool MayBePromoted, bool IsManaged, bool IsStuck = false);
+internal readonly record struct StopSubject(
+    ResourceState State, bool MayBePromoted, bool IsManaged, bool IsStuck = false);
 
 /// <summary>
 /// Orders the stops and demotions that one node performs without a coordinator (paper 4.4.1), whatever the reason: a
@@ -11,7 +12,8 @@ internal readonly record struct StopSubject(ResourceState State, bool MayBePromo
 /// begin. Both the node and the forecast use it.
 /// </summary>
 /// <param name="getIncomingEdges">The edges that lead to a step.</param>
-internal sealed class StopPlan(int resourceCount, Func<int, StopSubject> getSubject, Func<StopStep, IEnumerable<StopEdge>> getIncomingEdges)
+internal sealed class StopPlan(
+    int resourceCount, Func<int, StopSubject> getSubject, Func<StopStep, IEnumerable<StopEdge>> getIncomingEdges)
 {
     // By step index, with two steps for each resource: how urgently the step is required, and what it waits for
     // (cached).
@@ -95,7 +97,8 @@ internal sealed class StopPlan(int resourceCount, Func<int, StopSubject> getSubj
         {
             // The predecessor passes on its own wait. If it can begin, this step waits for the predecessor itself.
             var edgeWait = GetWaitReason(first, path);
-            var mayFirstBegin = edgeWait == WaitReason.None || (edgeWait == WaitReason.ForFailed && IsUrgent(first.Resource));
+            var mayFirstBegin =
+                edgeWait == WaitReason.None || (edgeWait == WaitReason.ForFailed && IsUrgent(first.Resource));
             if (IsOutstanding(first) && mayFirstBegin)
                 edgeWait = getSubject(first.Resource).IsStuck ? WaitReason.ForFailed : WaitReason.ForProgress;
             // An optional edge does not wait for a stuck step.

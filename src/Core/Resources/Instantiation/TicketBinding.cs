@@ -22,8 +22,10 @@ internal sealed record TicketBinding(string Ticket, Resource Resource, bool IsPr
         from constraint in cluster.Tickets
         where cluster.FindArbitratedTicket(constraint.Ticket) is not null
         let owningGroup = cluster.Groups[cluster.FindGroupWith(constraint.Resource)]
-        from member in owningGroup.Members.SkipWhile(candidate => owningGroup.Id != constraint.Resource && candidate.Id != constraint.Resource)
-        select new TicketBinding(constraint.Ticket, member, constraint.Role == Role.Promoted && constraint.LossPolicy != "stop");
+        from member in owningGroup.Members
+            .SkipWhile(candidate => owningGroup.Id != constraint.Resource && candidate.Id != constraint.Resource)
+        select new TicketBinding(
+            constraint.Ticket, member, constraint.Role == Role.Promoted && constraint.LossPolicy != "stop");
 
     /// <summary>Returns the resource, followed by all that stop before it by groups and order constraints.</summary>
     public static List<Resource> ListWithDependents(Resource resource, ClusterConfiguration cluster)

@@ -17,9 +17,9 @@ namespace Ocf.Resources;
 /// under way show as Starting or Stopping. A coordinator may therefore die between any two steps.
 /// <para>
 /// This folder holds the manager. <c>ManagerComponent</c> passes its inputs to the classes of the subfolders.
-/// <c>Coordinator</c> runs the control loop, <c>MemberReports</c> collects what runs, and <c>PendingActionTracker</c> tracks
-/// the requested actions. <c>OperatorCommandForwarder</c> serves operators, <c>Departure</c> handles a clean shutdown, and
-/// <c>Forecast</c> predicts what the cluster would do.
+/// <c>Coordinator</c> runs the control loop, <c>MemberReports</c> collects what runs, and <c>PendingActionTracker</c>
+/// tracks the requested actions. <c>OperatorCommandForwarder</c> serves operators, <c>Departure</c> handles a clean
+/// shutdown, and <c>Forecast</c> predicts what the cluster would do.
 /// </para>
 /// </remarks>
 internal sealed class ManagerComponent : IComponent
@@ -320,7 +320,8 @@ internal sealed class ManagerComponent : IComponent
     /// <summary>Handles an event that bears on how long the coordinator waits for nodes outside the view.</summary>
     private void OnAbsenceEvent(in Input input, Effects effects)
     {
-        if (input.Event is ConnectivityChanged connectivityChanged) _coordinator.DegradedNodes?.OnConnectivityChanged(connectivityChanged.Connectivity, effects);
+        if (input.Event is ConnectivityChanged connectivityChanged)
+            _coordinator.DegradedNodes?.OnConnectivityChanged(connectivityChanged.Connectivity, effects);
         if (_coordinator.FencingGrace.Step(input, effects)) _coordinator.InvalidatePlan();
         if (_coordinator.FencingGrace.UpdateGraceExpired()) _coordinator.InvalidatePlan();
     }

@@ -29,7 +29,8 @@ internal sealed class OptionTable<TOwner>(string section, TOwner defaults)
         isListed ??= owner => traits.HasFlag(OptionTraits.AlwaysListed)
             || !EqualityComparer<TValue>.Default.Equals(getValue(owner), getValue(defaults));
         _options.Add(new ResourceOption<TOwner>(
-            name, type, description, traits, owner => getValue(owner), (owner, value) => withValue(owner, (TValue)value),
+            name, type, description, traits, owner => getValue(owner),
+            (owner, value) => withValue(owner, (TValue)value),
             isListed));
         return this;
     }

@@ -34,7 +34,8 @@ public sealed record Resource(
         Monitor > TimeSpan.Zero || Watch.IsPassive || Watch.HeartbeatTimeout > TimeSpan.Zero || HasMonitorForEveryRole;
 
     private bool HasMonitorForEveryRole =>
-        Watch.HasMonitorFor(MonitorRole.Started) || (Watch.HasMonitorFor(MonitorRole.Promoted) && Watch.HasMonitorFor(MonitorRole.Unpromoted));
+        Watch.HasMonitorFor(MonitorRole.Started)
+            || (Watch.HasMonitorFor(MonitorRole.Promoted) && Watch.HasMonitorFor(MonitorRole.Unpromoted));
 
     /// <summary>Whether the resource can be live-migrated to another node (<c>allow-migrate</c>).</summary>
     public bool AllowsMigration { get; init; }

@@ -79,7 +79,8 @@ public sealed record ResourceGroup(
     }
 
     /// <summary>The sum of the stickiness of all members that are configured to run.</summary>
-    internal int TotalStickiness => Enumerable.Range(0, StartedMembers).Select(GetMemberStickiness).Aggregate(0, Score.Add);
+    internal int TotalStickiness =>
+        Enumerable.Range(0, StartedMembers).Select(GetMemberStickiness).Aggregate(0, Score.Add);
 
     /// <summary>
     /// Returns the stickiness of the member at that position. The first member carries the group's stickiness, which is

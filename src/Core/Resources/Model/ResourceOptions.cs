@@ -117,14 +117,16 @@ internal static class ResourceOptions
             + "cluster.",
             OptionTraits.AlwaysListed | OptionTraits.Summed | OptionTraits.DerivedDefault)
         .Add(
-            "target-role", GroupTargetRoleChoices, it => (Runs: it.Started, IsUnpromoted: it.Started && it.StaysUnpromoted),
+            "target-role", GroupTargetRoleChoices,
+            it => (Runs: it.Started, IsUnpromoted: it.Started && it.StaysUnpromoted),
             (it, value) => it with { Started = value.Runs, StaysUnpromoted = value.IsUnpromoted },
             "Whether the resource should run.", OptionTraits.AlwaysListed)
         .Add(
             "priority", AnyScore, it => it.Priority, (it, value) => it with { Priority = value },
             "Where not all resources can run, those with the highest priority do.")
         .Add(
-            "multiple-active", MultipleActiveChoices, it => it.MultipleActive, (it, value) => it with { MultipleActive = value },
+            "multiple-active", MultipleActiveChoices, it => it.MultipleActive,
+            (it, value) => it with { MultipleActive = value },
             "What follows when the resource is found running on several nodes.")
         .Add(
             "is-managed", Flag, it => it.IsManaged, (it, value) => it with { IsManaged = value },

@@ -103,7 +103,8 @@ public static class FencingNeed
 
         foreach (var orphan in OrphanStopPlanner.FindOrphansRequiringFencing(situation)) nodes += orphan.Node;
         var nodesWithoutTicket = NodeSet.Empty;
-        foreach (var ticket in situation.Configuration.Tickets) nodesWithoutTicket |= FindMembersRunningWithoutTicket(ticket, situation);
+        foreach (var ticket in situation.Configuration.Tickets)
+            nodesWithoutTicket |= FindMembersRunningWithoutTicket(ticket, situation);
         nodes = (nodes | nodesWithoutTicket) & situation.Members;
         var survivors = situation.Members - nodes;
 

@@ -24,7 +24,8 @@ internal sealed class LastTargets(int groupCount)
     {
         Invariant.That(_nodeByGroup.Length == previous.Groups.Count);
         _nodeByGroup =
-            [.. next.Groups.Select(group => previous.FindGroup(group.Id) is >= 0 and var previousIndex ? _nodeByGroup[previousIndex] : null)];
+            [.. next.Groups.Select(group =>
+                previous.FindGroup(group.Id) is >= 0 and var previousIndex ? _nodeByGroup[previousIndex] : null)];
         for (var i = 0; i < _nodeByGroup.Length; i++)
             if (_nodeByGroup[i] is { } node && !next.AllNodes.Contains(node))
                 _nodeByGroup[i] = null;

@@ -37,13 +37,16 @@ internal sealed class OrderGuard(SchedulerModel model)
         var isPromotedRole =
             step.Action is AgentAction.Promote or AgentAction.Demote && model.GroupOf(step.Resource).IsPromotable;
         var role = new ResourceRole(step.Resource, isPromotedRole);
-        if (step.Action is AgentAction.Start or AgentAction.Promote) return FindMissingProvider(role, step.Node, situation);
+        if (step.Action is AgentAction.Start or AgentAction.Promote)
+            return FindMissingProvider(role, step.Node, situation);
         var state = situation.Table[step.Node, step.Resource].State;
         // After a live migration the users are served by the target.
         if (step.Action is not (AgentAction.Stop or AgentAction.Demote) || state == ResourceState.Departed) return null;
         // A failed instance may be promoted, so its stop may be its demotion too.
         return FindActiveUser(role, step.Node, situation)
-            ?? (state == ResourceState.Failed ? FindActiveUser(role with { IsPromoted = true }, step.Node, situation) : null);
+            ?? (state == ResourceState.Failed
+                ? FindActiveUser(role with { IsPromoted = true }, step.Node, situation)
+                : null);
     }
 
     /// <summary>Returns the nodes on which the role is reported active, and is not being stopped or demoted.</summary>
@@ -99,7 +102,8 @@ internal sealed class OrderGuard(SchedulerModel model)
         {
             var users = NodeSet.Empty;
             foreach (var other in FindNodesWhereUserMustEnd(requirement, provider, node, situation))
-                if (MayBeActive(requirement.User, other, situation) && !MustNotBeStopped(requirement.User, other, situation))
+                if (MayBeActive(requirement.User, other, situation)
+                    && !MustNotBeStopped(requirement.User, other, situation))
                     users += other;
             if (!users.IsEmpty) return new OrderWait(requirement.User, users);
         }
@@ -108,7 +112,8 @@ internal sealed class OrderGuard(SchedulerModel model)
     }
 
     /// <summary>Returns the nodes on which the user must be gone before that instance of the provider ends.</summary>
-    private NodeSet FindNodesWhereUserMustEnd(OrderRequirement requirement, ResourceRole provider, NodeId node, in Situation situation)
+    private NodeSet FindNodesWhereUserMustEnd(
+        OrderRequirement requirement, ResourceRole provider, NodeId node, in Situation situation)
     {
         if (requirement.IsLocal) return NodeSet.Of(node);
         // No user has to end if another instance of a provider remains.

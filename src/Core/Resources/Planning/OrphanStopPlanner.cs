@@ -51,14 +51,17 @@ internal sealed class OrphanStopPlanner
     public bool IsSettled => _orphansToStop.Length == 0;
 
     /// <summary>Returns the orphans whose stop has failed and whose node must therefore be fenced.</summary>
-    public static IEnumerable<Orphan> FindOrphansRequiringFencing(in Situation situation) => situation.Orphans.Count == 0
-        ? []
-        : OrphanRules.GetManagedOrphans(situation).Where(each => each is { HasFailedToStop: true, Status.Fences: true });
+    public static IEnumerable<Orphan> FindOrphansRequiringFencing(in Situation situation) =>
+        situation.Orphans.Count == 0
+            ? []
+            : OrphanRules.GetManagedOrphans(situation)
+                .Where(each => each is { HasFailedToStop: true, Status.Fences: true });
 
     /// <summary>Takes the steps that wait for an orphan out of the plan.</summary>
     public void RemoveStepsWaitingForOrphans()
     {
-        _hasDeferredStop = _plan.Actions.Exists(step => step.Action is AgentAction.Stop or AgentAction.Demote && MustWaitForOrphan(step));
+        _hasDeferredStop = _plan.Actions
+            .Exists(step => step.Action is AgentAction.Stop or AgentAction.Demote && MustWaitForOrphan(step));
         _plan.Actions.RemoveAll(MustWaitForOrphan);
     }
 
@@ -70,8 +73,10 @@ internal sealed class OrphanStopPlanner
     public void BreakCycle()
     {
         if (!_hasDeferredStop || !IsIdle()) return;
-        var users = _orphansToStop.SelectMany(orphan => OrphanRules.GetConfiguredDependents(orphan, _situation).Reverse());
-        _plan.Actions.AddRange(users.Select(GetScheduledDemotionsOrStops).FirstOrDefault(steps => steps.Length > 0) ?? []);
+        var users =
+            _orphansToStop.SelectMany(orphan => OrphanRules.GetConfiguredDependents(orphan, _situation).Reverse());
+        _plan.Actions
+            .AddRange(users.Select(GetScheduledDemotionsOrStops).FirstOrDefault(steps => steps.Length > 0) ?? []);
     }
 
     /// <summary>
@@ -107,15 +112,18 @@ internal sealed class OrphanStopPlanner
     /// <summary>The orphans whose next action is due, within <c>node-action-limit</c> and <c>batch-limit</c>.</summary>
     public IEnumerable<Orphan> GetDueOrphans()
     {
-        var ready = _orphansToStop.Where(each => !each.IsBusy && !_plan.Fence.Contains(each.Node) && MayActOn(each)).ToList();
+        var ready =
+            _orphansToStop.Where(each => !each.IsBusy && !_plan.Fence.Contains(each.Node) && MayActOn(each)).ToList();
         var due = ready.FindAll(
-            each => !_prerequisiteIds.Contains(each.Id) && !OrphanRules.GetConfiguredDependents(each, _situation).Any(IsStopAwaited));
+            each => !_prerequisiteIds.Contains(each.Id)
+                && !OrphanRules.GetConfiguredDependents(each, _situation).Any(IsStopAwaited));
         // Orphans of different revisions can each be ordered before the other. Break that deadlock by picking one.
         if (due.Count == 0 && IsIdle()) return ready.OrderBy(each => _prerequisiteIds.Contains(each.Id)).Take(1);
         var limits = _situation.Configuration.Properties;
         var busy = Array.FindAll(_orphansToStop, each => each.IsBusy);
         var withinNodeLimits = due.GroupBy(each => each.Node)
-            .SelectMany(orphansOnNode => orphansOnNode.Take(limits.NodeActionLimit - busy.Count(each => each.Node == orphansOnNode.Key)));
+            .SelectMany(orphansOnNode =>
+                orphansOnNode.Take(limits.NodeActionLimit - busy.Count(each => each.Node == orphansOnNode.Key)));
         var batchRoom = limits.BatchLimit > 0 ? limits.BatchLimit - busy.Length : due.Count;
         return withinNodeLimits.Take(batchRoom);
     }

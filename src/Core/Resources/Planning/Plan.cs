@@ -44,7 +44,8 @@ public sealed class Plan(int groups)
     /// <summary>
     /// The explanations of the schedule. Only a plan with a schedule has actions or placement obstacles to explain.
     /// </summary>
-    internal ScheduleExplainer Explanations => Scheduled?.Explanations ?? throw new InvariantViolation("nothing is scheduled");
+    internal ScheduleExplainer Explanations =>
+        Scheduled?.Explanations ?? throw new InvariantViolation("nothing is scheduled");
 
     /// <summary>Resets the plan for reuse. A coordinator keeps one plan object for its whole incarnation.</summary>
     public void Clear()

@@ -14,7 +14,7 @@ namespace Ocf.Resources;
 /// This folder turns a <c>Situation</c> into a <c>Plan</c>. <c>Planner</c> first has <c>FencingNeed</c> and
 /// <c>StandingRules</c> find the nodes to fence. <c>ScheduleExecutor</c> then takes the steps that are due from a
 /// <c>ClusterSchedule</c>, and <c>StepGuard</c> and <c>OrderGuard</c> hold back any that are unsafe.
-/// <c>Explanations</c> and <c>Refusals</c> give operators the reasons.
+/// <c>ScheduleExplainer</c> and <c>Refusals</c> give operators the reasons.
 /// </para>
 /// </remarks>
 public static class Planner

@@ -75,7 +75,8 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
         var node = step.Action == AgentAction.Expect ? step.Peer ?? step.Node : step.Node;
         if (_situation.Table[node, step.Resource].State != ResourceState.Started) return false;
         var makesRoomForRival = false;
-        foreach (var rival in model.RivalsByResource[step.Resource]) makesRoomForRival |= steps.HasOpenStep(AgentAction.Start, rival, node);
+        foreach (var rival in model.RivalsByResource[step.Resource])
+            makesRoomForRival |= steps.HasOpenStep(AgentAction.Start, rival, node);
         foreach (var rival in model.RoleRivals[new StopStep(step.Resource, IsDemotion: false).Index])
             makesRoomForRival |= steps.HasOpenStep(AgentAction.Promote, rival.Resource, node);
         if (!makesRoomForRival) return false;

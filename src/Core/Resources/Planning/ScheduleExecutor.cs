@@ -84,7 +84,8 @@ internal sealed class ScheduleExecutor
         MarkUnscheduledActions();
         Array.Clear(_unprobedCounts);
         for (var i = 0; i < _unprobedCounts.Length; i++)
-            _unprobedCounts[_model.ComponentByResource[i]] += (situation.Table.In(i, ResourceState.Unknown) & situation.Members).Count;
+            _unprobedCounts[_model.ComponentByResource[i]] +=
+                (situation.Table.In(i, ResourceState.Unknown) & situation.Members).Count;
         foreach (var group in _model.Groups)
         {
             if (group.CloneOptions is not null) continue;
@@ -133,7 +134,8 @@ internal sealed class ScheduleExecutor
         _hasProgressed = true;
         if (before.State == ResourceState.Unknown) _unprobedCounts[_model.ComponentByResource[resource]]--;
         // Use no window while there are orphans, because the due steps that they hold back could fill it.
-        if (MayUnblockSteps(resource, before.State, after.State)) FillDueActions(isWindowed: _situation.Orphans.Count == 0);
+        if (MayUnblockSteps(resource, before.State, after.State))
+            FillDueActions(isWindowed: _situation.Orphans.Count == 0);
         else _plan.Actions.RemoveAll(_isUnderWay);
         // Another group's obstacle changes only if its step has become due, and now waits for a lost node.
         if (_plan.NotKnownOff.IsEmpty)
@@ -160,7 +162,8 @@ internal sealed class ScheduleExecutor
             if (action is not (AgentAction.Start or AgentAction.Stop) || _model.GroupOf(resource).IsPromotable)
                 return false;
             var after = _situation.Table[node, resource];
-            var before = after with { State = after.State.IsRunning() ? ResourceState.Starting : ResourceState.Stopping };
+            var before =
+                after with { State = after.State.IsRunning() ? ResourceState.Starting : ResourceState.Stopping };
             if (!TryApplyReport(resource, node, before, after)) return false;
         }
 
@@ -171,7 +174,8 @@ internal sealed class ScheduleExecutor
     /// <summary>Records a state change in the steps. Returns false if the schedule can no longer be trusted.</summary>
     private bool TryApplyReport(int resource, NodeId node, in ResourceStatus before, in ResourceStatus after)
     {
-        if (WaitsForUnscheduledAction(resource) || !_steps.TryApplyReport(resource, node, before, after) || _steps.IsDone) return false;
+        if (WaitsForUnscheduledAction(resource) || !_steps.TryApplyReport(resource, node, before, after)
+            || _steps.IsDone) return false;
         if (_awaitsProbes && !LastTargets.AreProvisional(_situation)) return false;
         if (PlacementLock.MustWaitForLock(_model.GroupOf(resource), _situation)) return false;
         if (LiveMigration.IsMigratableClone(resource, _situation)) return false;
@@ -276,7 +280,8 @@ internal sealed class ScheduleExecutor
     {
         var related = _model.ComponentByResource[step.Resource];
         Invariant.That(related <= step.Resource);
-        if (_hasUnscheduledAction[related] || PlacementLock.MustWaitForLock(_model.GroupOf(step.Resource), _situation)) return false;
+        if (_hasUnscheduledAction[related] || PlacementLock.MustWaitForLock(_model.GroupOf(step.Resource), _situation))
+            return false;
         // While the targets are provisional, only a group that has been placed before may start.
         if (step.Action == AgentAction.Start && _awaitsProbes
             && _situation.LastTargets[_model.GroupOf(step.Resource).Index] is null) return false;
@@ -308,7 +313,8 @@ internal sealed class ScheduleExecutor
         if (!table.HasAny(ResourceState.Unknown)) return false;
         foreach (var other in cluster.Resources)
         {
-            var needsThisNode = other.Utilization.Count > 0 && Schedule.GetFinalActiveNodes(other.Index).Contains(step.Node);
+            var needsThisNode =
+                other.Utilization.Count > 0 && Schedule.GetFinalActiveNodes(other.Index).Contains(step.Node);
             if (needsThisNode && !(GetProbingNodes(other.Index) - step.Node).IsEmpty) return true;
         }
 
@@ -348,9 +354,11 @@ internal sealed class ScheduleExecutor
         for (var i = 0; i < enabledMembers; i++)
             if (_situation.Table.InvalidSays(members[i].Index) is { IsEmpty: false } reportingNodes)
                 return CreateFailureObstacle(ObstacleKind.Invalid, reportingNodes, members[i].Index);
-        if (QuorumScopeRules.HasLostZoneQuorum(group, _situation)) return QuorumScopeRules.CreateObstacle(group, _situation);
+        if (QuorumScopeRules.HasLostZoneQuorum(group, _situation))
+            return QuorumScopeRules.CreateObstacle(group, _situation);
         if (LacksState(group)) return Obstacle.Of(ObstacleKind.WaitsForState, _situation.Members);
-        if (!Schedule.GetFinalActiveNodes(members[enabledMembers - 1].Index).IsEmpty) return Obstacle.Of(ObstacleKind.None);
+        if (!Schedule.GetFinalActiveNodes(members[enabledMembers - 1].Index).IsEmpty)
+            return Obstacle.Of(ObstacleKind.None);
         return _situation.FindMissingTicket(group) is { } ticket
             ? Obstacle.Of(ObstacleKind.NoTicket, detail: ticket)
             : Obstacle.Of(ObstacleKind.NoNodeMayRunIt, _situation.Members);
@@ -380,7 +388,8 @@ internal sealed class ScheduleExecutor
     private Obstacle CreateFailureObstacle(ObstacleKind kind, NodeSet nodes, int resource) =>
         Obstacle.Of(kind, nodes, resource, _situation.Table[nodes.Lowest, resource].Reason);
 
-    private bool AreAllMembersActive(ResourceGroup group) => group.Members.All(each => !Schedule.GetFinalActiveNodes(each.Index).IsEmpty);
+    private bool AreAllMembersActive(ResourceGroup group) =>
+        group.Members.All(each => !Schedule.GetFinalActiveNodes(each.Index).IsEmpty);
 
     /// <summary>Returns what keeps the resource from reaching its scheduled state.</summary>
     private Obstacle FindObstacle(int resource)
@@ -390,19 +399,22 @@ internal sealed class ScheduleExecutor
         var table = _situation.Table;
         var unknown = table.In(resource, ResourceState.Unknown) & _situation.Members;
         if (!unknown.IsEmpty) return Obstacle.Of(ObstacleKind.WaitsForProbe, unknown, resource);
-        var toFence = _plan.Fence.Overlaps(_situation.Members) ? _rules.GetPossiblyActiveNodes(resource) & _plan.Fence : default;
+        var toFence =
+            _plan.Fence.Overlaps(_situation.Members) ? _rules.GetPossiblyActiveNodes(resource) & _plan.Fence : default;
         if (!toFence.IsEmpty) return Obstacle.Of(ObstacleKind.WaitsForFencing, toFence, resource);
         var blocked = GetMembersDemanding(resource, OnFail.Block);
         if (!blocked.IsEmpty) return CreateFailureObstacle(ObstacleKind.Blocked, blocked, resource);
         var stopFailedNodes = table.In(resource, ResourceState.StopFailed) & _situation.Members;
         if (!stopFailedNodes.IsEmpty) return CreateFailureObstacle(ObstacleKind.StopFailed, stopFailedNodes, resource);
         var blockingNodes = GetBlockingLostNodes(resource);
-        if (!blockingNodes.IsEmpty && _plan.SparedNodes.Contains(blockingNodes)) return Obstacle.Of(ObstacleKind.Detached, blockingNodes);
+        if (!blockingNodes.IsEmpty && _plan.SparedNodes.Contains(blockingNodes))
+            return Obstacle.Of(ObstacleKind.Detached, blockingNodes);
         if (blockingNodes.Overlaps(_plan.AwaitedUnseen))
             return Obstacle.Of(ObstacleKind.WaitsForUnseen, _plan.AwaitedUnseen & blockingNodes);
         var isFencingEnabled = _situation.Configuration.Properties.FencingEnabled;
         if (!blockingNodes.IsEmpty)
-            return Obstacle.Of(isFencingEnabled ? ObstacleKind.WaitsForFencing : ObstacleKind.WaitsForUnseen, blockingNodes);
+            return Obstacle.Of(
+                isFencingEnabled ? ObstacleKind.WaitsForFencing : ObstacleKind.WaitsForUnseen, blockingNodes);
         if (FindLastingWait(resource) is { } wait) return FindObstacle(wait);
         var changing = GetBusyNodes(resource) | _steps.GetNodesWithOpenSteps(resource)
             | _situation.GetReloadingNodes(_model.GroupOf(resource), resource);
@@ -434,7 +446,8 @@ internal sealed class ScheduleExecutor
             [AgentAction.Demote, AgentAction.Stop, AgentAction.Start, AgentAction.Promote])
             foreach (var node in GetNodesAwaiting(action, resource))
                 if (_rules.Orders.FindWait(new PlannedAction(resource, node, action), _situation) is { } wait
-                    && IsIdle(_model.GroupOf(wait.Other.Resource)) && !_hasUnscheduledAction[_model.ComponentByResource[resource]])
+                    && IsIdle(_model.GroupOf(wait.Other.Resource))
+                    && !_hasUnscheduledAction[_model.ComponentByResource[resource]])
                     return wait;
         return null;
     }
@@ -459,6 +472,7 @@ internal sealed class ScheduleExecutor
         // A wait without nodes is for the other role to begin. A wait with nodes is for it to end there.
         var requiredActiveState = wait.Other.IsPromoted ? "promoted" : "started";
         var requiredInactiveState = wait.Other.IsPromoted ? "demoted" : "stopped";
-        return Obstacle.Of(ObstacleKind.HeldByOrder, wait.Nodes, other, wait.Nodes.IsEmpty ? requiredActiveState : requiredInactiveState);
+        return Obstacle.Of(ObstacleKind.HeldByOrder, wait.Nodes, other,
+            wait.Nodes.IsEmpty ? requiredActiveState : requiredInactiveState);
     }
 }

@@ -41,20 +41,24 @@ internal sealed class ScheduleExplainer(ClusterSchedule schedule, ResourceTable 
 
     /// <summary>Returns a clause, with the node's name, for each of the nodes that is banned for the group.</summary>
     public IEnumerable<string> ExplainBans(ResourceGroup group, NodeSet nodes) =>
-        nodes.Select(node => ExplainBan(group, node) is { } ban ? $"{Cluster.NameOf(node)} {ban}" : null).OfType<string>();
+        nodes.Select(node => ExplainBan(group, node) is { } ban ? $"{Cluster.NameOf(node)} {ban}" : null)
+            .OfType<string>();
 
     /// <summary>Explains why no node may run the group: the bans, and any promotion score that matters.</summary>
     public string ExplainNoNode(ResourceGroup group)
     {
-        var otherwiseFree = Cluster.AllNodes.Where(node => schedule.GetBanReason(group, node).Kind == ReasonKind.Colocation);
-        var scores = FindFollowedPromotedRoles(group).SelectMany(primary => ExplainLowerPromotionScores(primary, otherwiseFree));
+        var otherwiseFree =
+            Cluster.AllNodes.Where(node => schedule.GetBanReason(group, node).Kind == ReasonKind.Colocation);
+        var scores =
+            FindFollowedPromotedRoles(group).SelectMany(primary => ExplainLowerPromotionScores(primary, otherwiseFree));
         var clauses = ExplainBans(group, Cluster.AllNodes).Concat(scores);
         return $"no node may run it: {string.Join("; ", clauses)}".TrimEnd(':', ' ');
     }
 
     /// <summary>Explains why a group runs on one node although an operator moved it to another.</summary>
     public string ExplainFailedMove(ResourceGroup group, NodeId currentNode, NodeId requestedNode) =>
-        string.Join(": ", ExplainBans(group, NodeSet.Of(requestedNode)).Prepend($"it runs on {Cluster.NameOf(currentNode)}"));
+        string.Join(
+            ": ", ExplainBans(group, NodeSet.Of(requestedNode)).Prepend($"it runs on {Cluster.NameOf(currentNode)}"));
 
     /// <summary>Returns a verdict for each node: whether it runs the group, could run it, or why it may not.</summary>
     public PlaceVerdict[] GetNodeVerdicts(ResourceGroup group) => Cluster.AllNodes.Select(node =>
@@ -106,7 +110,8 @@ internal sealed class ScheduleExplainer(ClusterSchedule schedule, ResourceTable 
         var visited = new SortedSet<int>(chain.Select(role => role.Index));
         for (var i = 0; i < Math.Min(chain.Count, MaxColocationChain); i++)
         {
-            var colocations = rules.GetRulesForDependent(chain[i]).Where(rule => rule is { IsAntiColocation: false, IsOrder: false });
+            var colocations =
+                rules.GetRulesForDependent(chain[i]).Where(rule => rule is { IsAntiColocation: false, IsOrder: false });
             foreach (var primary in colocations.SelectMany(rule => rule.Primaries))
                 if (visited.Add(primary.Index))
                     chain.Add(primary);
@@ -127,8 +132,10 @@ internal sealed class ScheduleExplainer(ClusterSchedule schedule, ResourceTable 
         var promotedNode = promoted.Lowest;
         var replicas = (schedule.GetFinalActiveNodes(primary.Resource) & nodes) - promoted;
         var weaker = replicas.Where(node => GetPromotionScore(node) < GetPromotionScore(promotedNode));
-        return weaker.Select(node => $"{id} has a lower promotion score on {Cluster.NameOf(node)} ({GetPromotionScore(node)}) "
-            + $"than on {Cluster.NameOf(promotedNode)} ({GetPromotionScore(promotedNode)}), so it is not promoted there");
+        return weaker.Select(
+            node => $"{id} has a lower promotion score on {Cluster.NameOf(node)} ({GetPromotionScore(node)}) "
+                + $"than on {Cluster.NameOf(promotedNode)} ({GetPromotionScore(promotedNode)}), so it is not "
+                + $"promoted there");
 
         int? GetPromotionScore(NodeId node) => schedule.Input[primary.Resource, node].PromotionScore;
     }
@@ -176,5 +183,6 @@ internal sealed class ScheduleExplainer(ClusterSchedule schedule, ResourceTable 
         _ => throw new InvariantViolation($"{ban.Kind} is no ban"),
     };
 
-    private ResourceStatus GetSubjectStatus(Reason reason, NodeId node) => table[node, Cluster.FindResource(reason.Subject ?? "")];
+    private ResourceStatus GetSubjectStatus(Reason reason, NodeId node) =>
+        table[node, Cluster.FindResource(reason.Subject ?? "")];
 }

@@ -59,7 +59,8 @@ internal static class StandingRules
             return isRejoining ? NodeStanding.AwaitedToRejoin : NodeStanding.AssumedOff;
         }
 
-        if (!properties.StartupFencing && !IsKnownToHaveRun(node, situation) && !situation.SeenBeforeRestart.Contains(node))
+        if (!properties.StartupFencing && !IsKnownToHaveRun(node, situation)
+            && !situation.SeenBeforeRestart.Contains(node))
             return NodeStanding.AssumedOff;
         if (!isSeen && !situation.DeadtimeOver) return NodeStanding.AwaitedAtStartup;
         if (IsPostponedByMaintenance(node, situation)) return NodeStanding.AwaitedUnderMaintenance;
@@ -110,7 +111,8 @@ internal static class StandingRules
         var cluster = situation.Configuration;
         if (!PairRules.RemoteNodesFollowWinner(cluster) || !cluster.RemoteNodes.Contains(node)) return false;
         foreach (var peer in PairRules.FindUnfencedPeer(cluster, situation.Members, situation.KnownOff))
-            if (IsKnownToHaveRun(peer, situation) && !IsSpared(peer, situation) && !IsPostponedByMaintenance(peer, situation))
+            if (IsKnownToHaveRun(peer, situation) && !IsSpared(peer, situation)
+                && !IsPostponedByMaintenance(peer, situation))
                 return true;
         return false;
     }

@@ -50,7 +50,8 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
     public NodeSet GetBlockingLostNodes(int resource) => _blockingLostNodes[resource];
 
     /// <summary>The lost nodes that hold back a step of any resource that constraints relate to that one.</summary>
-    public NodeSet GetRelatedBlockingLostNodes(int resource) => _relatedBlockingLostNodes[model.ComponentByResource[resource]];
+    public NodeSet GetRelatedBlockingLostNodes(int resource) =>
+        _relatedBlockingLostNodes[model.ComponentByResource[resource]];
 
     /// <summary>
     /// Whether the step may be sent. A step that passes is admitted to the batch, and counts against the steps that are
@@ -77,10 +78,12 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
             // Promote one instance at a time. Galera's first primary sets the others' scores before its promotion ends,
             // and they must find it promoted.
             (AgentAction.Promote, ResourceState.Started) =>
-                TryReserveInstance(resource, node, definition.MaxPromoted, GetPossiblyPromotedNodes(resource), isPromotion: true)
+                TryReserveInstance(
+                    resource, node, definition.MaxPromoted, GetPossiblyPromotedNodes(resource), isPromotion: true)
                 && !situation.Table.In(resource, ResourceState.Promoting).Overlaps(situation.Members)
                 && TryReserveClonePromotion(resource, node),
-            (AgentAction.Stop, ResourceState.Started or ResourceState.Failed) => IsAllowedByGroupOrder(resource, node, action),
+            (AgentAction.Stop, ResourceState.Started or ResourceState.Failed) =>
+                IsAllowedByGroupOrder(resource, node, action),
             // The resource has migrated away, so later members need not stop first
             // (scenario a-group-turns-back-in-mid-migration).
             (AgentAction.Stop, ResourceState.Departed) => true,
@@ -88,12 +91,14 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
             (AgentAction.Demote, ResourceState.Failed) => situation.Table[node, resource].IsFailedPrimary,
             (AgentAction.Expect, ResourceState.Stopped) or (AgentAction.MigrateFrom, ResourceState.Expected) =>
                 !HasAntiColocatedResource(resource, node) && _load.HasCapacityFor(step, situation)
-                && TryReserveInstance(resource, node, definition.MaxActive, GetPossiblyActiveNodes(resource) - GetMigrationSource(step)),
+                && TryReserveInstance(
+                    resource, node, definition.MaxActive, GetPossiblyActiveNodes(resource) - GetMigrationSource(step)),
             (AgentAction.MigrateTo, ResourceState.Started) => step.Peer is { } target
                 && situation.Table[target, resource].State == ResourceState.Expected
                 && !situation.IsPending(resource, target)
                 && TryReserveInstance(resource, target, definition.MaxActive, GetPossiblyActiveNodes(resource) - node),
-            (AgentAction.Monitor, ResourceState.Expected) => TryReserveInstance(resource, node, maxInstances: 1, GetPossibleMigrationSources(resource)),
+            (AgentAction.Monitor, ResourceState.Expected) =>
+                TryReserveInstance(resource, node, maxInstances: 1, GetPossibleMigrationSources(resource)),
             _ => false,
         };
         if (isAllowed && action is AgentAction.Start or AgentAction.Expect) _load.Reserve(definition, node);
@@ -143,7 +148,8 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         var members = group.Members;
         for (var i = 0; i < members.Count; i++)
         {
-            var isAbsentElsewhere = group.CloneOptions is not null || (GetPossiblyActiveNodes(members[i].Index) - node).IsEmpty;
+            var isAbsentElsewhere =
+                group.CloneOptions is not null || (GetPossiblyActiveNodes(members[i].Index) - node).IsEmpty;
             if (action == AgentAction.Start && !isAbsentElsewhere) return false;
             var state = situation.Table[node, members[i].Index].State;
             if (members[i].Index > resource && state != ResourceState.Stopped) return false;
@@ -180,7 +186,8 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
     /// Whether one more node may have the role, counting every node that might have it already. If so, the node is
     /// admitted. If only lost nodes are in the way, they are recorded as holding the resource back.
     /// </summary>
-    private bool TryReserveInstance(int resource, NodeId node, int maxInstances, NodeSet occupiedNodes, bool isPromotion = false)
+    private bool TryReserveInstance(
+        int resource, NodeId node, int maxInstances, NodeSet occupiedNodes, bool isPromotion = false)
     {
         Invariant.That(!occupiedNodes.Overlaps(plan.NotKnownOff)); // Lost nodes are counted separately.
         var lost = plan.NotKnownOff & GetPossibleHosts(resource);
@@ -251,7 +258,8 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         foreach (var other in group.SiblingsIn(situation.Configuration.Groups).Where(each => each != group))
         {
             var nodes = NodeSet.Empty;
-            foreach (var member in other.Members) nodes |= GetPossiblyPromotedNodes(member.Index) | admitted[2 * member.Index + 1];
+            foreach (var member in other.Members)
+                nodes |= GetPossiblyPromotedNodes(member.Index) | admitted[2 * member.Index + 1];
             var lostHosts = plan.NotKnownOff & GetPossibleHosts(other.Members[0].Index);
             lost |= lostHosts;
             if (!nodes.IsEmpty) promotedOnMembers++;

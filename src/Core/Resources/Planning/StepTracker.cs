@@ -81,7 +81,8 @@ internal sealed class StepTracker(SchedulerModel model)
     /// <summary>Whether every step of the schedule has been completed.</summary>
     public bool IsDone => _openCount == 0;
 
-    public bool HasOpenStep(AgentAction action, int resource, NodeId node) => _open[(int)action, resource].Contains(node);
+    public bool HasOpenStep(AgentAction action, int resource, NodeId node) =>
+        _open[(int)action, resource].Contains(node);
 
     public NodeSet GetNodesAwaiting(AgentAction action, int resource) => _open[(int)action, resource];
 
@@ -100,7 +101,8 @@ internal sealed class StepTracker(SchedulerModel model)
     {
         if ((before.FailCount, before.Ban) != (after.FailCount, after.Ban) || after.IsOutdated) return false;
         if (before.HasOverdueScore != after.HasOverdueScore) return false;
-        if (GetActionForTransition(before.State, after.State) is not { } action || !HasOpenStep(action, resource, node)) return false;
+        if (GetActionForTransition(before.State, after.State) is not { } action || !HasOpenStep(action, resource, node))
+            return false;
         if (after.State.IsChanging()) return true;
         _open[(int)action, resource] -= node;
         UpdateCounts(action, delta: -1);
@@ -126,7 +128,8 @@ internal sealed class StepTracker(SchedulerModel model)
         _readyBuffer.Clear();
         for (var queue = 0; queue < _queues.Count; queue++)
         {
-            for (var i = 0; i < _queues[queue].Count && (queue == 0 || i < window); i++) _readyBuffer.Add(_queues[queue][i]);
+            for (var i = 0; i < _queues[queue].Count && (queue == 0 || i < window); i++)
+                _readyBuffer.Add(_queues[queue][i]);
             hasMore |= queue > 0 && _queues[queue].Count > window;
         }
 
@@ -157,7 +160,8 @@ internal sealed class StepTracker(SchedulerModel model)
             foreach (var index in step.After)
             {
                 var predecessor = _steps[index];
-                step.FollowsChange |= predecessor.FollowsChange || (predecessor.Action != AgentAction.Monitor && IsOpen(predecessor));
+                step.FollowsChange |=
+                    predecessor.FollowsChange || (predecessor.Action != AgentAction.Monitor && IsOpen(predecessor));
             }
 
             var isPremature = step is { FollowsChange: true, Action: AgentAction.Start or AgentAction.Promote }
@@ -203,19 +207,20 @@ internal sealed class StepTracker(SchedulerModel model)
     private bool IsOpen(in Step step) => step.Resource >= 0 && HasOpenStep(step.Action, step.Resource, step.Node);
 
     /// <summary>The action that leads from one state to the other, or has begun to; null if there is none.</summary>
-    private static AgentAction? GetActionForTransition(ResourceState before, ResourceState after) => (before, after) switch
-    {
-        (ResourceState.Unknown, ResourceState.Stopped) => AgentAction.Monitor,
-        (ResourceState.Stopped, ResourceState.Starting) => AgentAction.Start,
-        (ResourceState.Starting, ResourceState.Started) => AgentAction.Start,
-        (ResourceState.Started or ResourceState.Failed, ResourceState.Stopping) => AgentAction.Stop,
-        (ResourceState.Stopping, ResourceState.Stopped) => AgentAction.Stop,
-        (ResourceState.Started, ResourceState.Promoting) => AgentAction.Promote,
-        (ResourceState.Promoting, ResourceState.Promoted) => AgentAction.Promote,
-        (ResourceState.Promoted, ResourceState.Demoting) => AgentAction.Demote,
-        (ResourceState.Demoting, ResourceState.Started) => AgentAction.Demote,
-        _ => null,
-    };
+    private static AgentAction? GetActionForTransition(ResourceState before, ResourceState after) =>
+        (before, after) switch
+        {
+            (ResourceState.Unknown, ResourceState.Stopped) => AgentAction.Monitor,
+            (ResourceState.Stopped, ResourceState.Starting) => AgentAction.Start,
+            (ResourceState.Starting, ResourceState.Started) => AgentAction.Start,
+            (ResourceState.Started or ResourceState.Failed, ResourceState.Stopping) => AgentAction.Stop,
+            (ResourceState.Stopping, ResourceState.Stopped) => AgentAction.Stop,
+            (ResourceState.Started, ResourceState.Promoting) => AgentAction.Promote,
+            (ResourceState.Promoting, ResourceState.Promoted) => AgentAction.Promote,
+            (ResourceState.Promoted, ResourceState.Demoting) => AgentAction.Demote,
+            (ResourceState.Demoting, ResourceState.Started) => AgentAction.Demote,
+            _ => null,
+        };
 
     /// <summary>A <see cref="ScheduledStep"/> and its progress. A pseudo-action has the resource index -1.</summary>
     private record struct Step(int Resource, NodeId Node, AgentAction Action, int[] After)

@@ -34,7 +34,8 @@ internal sealed class ArbiterCallRouter(TicketClient client)
         select $"{each.Host}: {_lastFaults[GetArbiterKey(each)]}";
 
     /// <summary>The times at which <see cref="Advance"/> has failures to deliver.</summary>
-    public IEnumerable<Instant> Deadlines => _openCalls.Where(each => each.Failure is not null).Select(each => each.RelayDeadline);
+    public IEnumerable<Instant> Deadlines =>
+        _openCalls.Where(each => each.Failure is not null).Select(each => each.RelayDeadline);
 
     public void OnViewChanged() => _unreachableMaskByPeer.Clear();
 
@@ -60,7 +61,8 @@ internal sealed class ArbiterCallRouter(TicketClient client)
         // Rotate among the relays, because one that hangs cannot report it.
         var relay = usableRelays[(int)(now.Ticks / call.Timeout.Ticks % usableRelays.Count)];
         openCall.RelayDeadline = now + call.Timeout;
-        effects.Send(relay, new TicketRelayWanted(view, call.Id, GetArbiterKey(call.Arbiter), (TicketRequest)call.Request));
+        effects.Send(
+            relay, new TicketRelayWanted(view, call.Id, GetArbiterKey(call.Arbiter), (TicketRequest)call.Request));
     }
 
     /// <summary>
@@ -69,7 +71,8 @@ internal sealed class ArbiterCallRouter(TicketClient client)
     /// </summary>
     public void OnRelayRequested(NodeId from, TicketRelayWanted request, long callId, Effects effects)
     {
-        if (client.Ticket.Arbiters.FirstOrDefault(each => GetArbiterKey(each) == request.Arbiter) is not { } arbiter) return;
+        if (client.Ticket.Arbiters.FirstOrDefault(each => GetArbiterKey(each) == request.Arbiter) is not { } arbiter)
+            return;
         _relayedCalls[callId] = (from, request);
         effects.Ask(new ArbiterCall(callId, arbiter, request.Request, client.Ticket.PollInterval));
     }

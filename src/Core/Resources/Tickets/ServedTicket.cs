@@ -43,7 +43,8 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
         now >= _reservedUntil ? Record with { Holder = "", Lessee = 0 } : Record;
 
     /// <summary>Whether a second cluster keeps asking under the name of the holder.</summary>
-    public bool IsCloneAskingAt(Instant now) => now >= _clonePeriod.From && now < _clonePeriod.Until && now < _reservedUntil;
+    public bool IsCloneAskingAt(Instant now) =>
+        now >= _clonePeriod.From && now < _clonePeriod.Until && now < _reservedUntil;
 
     /// <summary>Whether the request describes the ticket with the same sites and number of arbiters.</summary>
     public bool Matches(TicketRequest request) =>
@@ -95,7 +96,8 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
         if (Record != previousRecord && Record.Term != TicketTerm.None) effects.Write(Record);
 
         var siteThatNeverAsked = Record.Sites.FirstOrDefault(each => !_reservationBySite.ContainsKey(each), "");
-        var siteWithOtherTimes = _reservationBySite.Keys.FirstOrDefault(each => _reservationBySite[each] != request.Reservation, "");
+        var siteWithOtherTimes =
+            _reservationBySite.Keys.FirstOrDefault(each => _reservationBySite[each] != request.Reservation, "");
         return new TicketAnswer(
             Record.Term,
             Record.Holder,
@@ -158,7 +160,8 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
     {
         if (Record is not { IsQuarantined: false, Term.IsGrant: true } || !IsFreeFor(now, site, request)) return false;
         var needsNoWait = Record.Term.Site == site || Record.HeldIn == Record.Term || Record.Term.IsHandover;
-        return needsNoWait || (now >= _termOpenedAt + _reservationBySite[site] && now >= _reservedUntil + _reservationBySite[site]);
+        return needsNoWait
+            || (now >= _termOpenedAt + _reservationBySite[site] && now >= _reservedUntil + _reservationBySite[site]);
     }
 
     /// <summary>

@@ -15,8 +15,9 @@ namespace Ocf.Resources;
 /// <param name="lessee">See <see cref="SiteLessees"/>.</param>
 internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant graceUntil, ulong lessee)
 {
-    public const string SameNameConflictText = "reserved for another cluster with the name of this site, or for this one before "
-        + "all its daemons ended; stop any clone or restored backup, and wait until the reservation expires";
+    public const string SameNameConflictText =
+        "reserved for another cluster with the name of this site, or for this one before "
+            + "all its daemons ended; stop any clone or restored backup, and wait until the reservation expires";
 
     private static readonly FindingKind ArbiterUnreachableFinding = new(
         "ticket-arbiter-unreachable", "gets no answer for the ticket {ticket} from the arbiter {arbiter}",
@@ -98,7 +99,8 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
 
     /// <summary>Returns this node's state of the ticket, for the other nodes of the view.</summary>
     public SharedTicket CreateReport(Instant now, bool isIdle) =>
-        Client.CreateReport(now, isIdle, IsInheriting) with { HasServed = Handover.HasServedStably, Unreached = Router.UnreachableMask };
+        Client.CreateReport(now, isIdle, IsInheriting) with { HasServed = Handover.HasServedStably,
+            Unreached = Router.UnreachableMask };
 
     /// <summary>Begins an operator's grant or revocation. Returns false if another is under way.</summary>
     public bool TryBeginChange(ChangeTicket request)
@@ -144,7 +146,8 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
 
     public TicketStatus GetStatusAt(Instant now)
     {
-        if (Client.GetLeaseStateAt(now) == LeaseState.Held) return new(Id, TicketStatus.Granted, site, "this site holds it");
+        if (Client.GetLeaseStateAt(now) == LeaseState.Held)
+            return new(Id, TicketStatus.Granted, site, "this site holds it");
         if (Client.Holder is not { } holder)
             return new(
                 Id,
@@ -161,7 +164,8 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         if (!Client.Term.IsGrant)
             return new(Id, TicketStatus.Revoked, Holder: "", "no site takes it until it is granted");
         // The time until a majority of the arbiters have ended their quarantine.
-        var quarantineTicks = Client.Answers.Select(each => each.Quarantine.Ticks).Order().ElementAt(Client.Ticket.Majority - 1);
+        var quarantineTicks =
+            Client.Answers.Select(each => each.Quarantine.Ticks).Order().ElementAt(Client.Ticket.Majority - 1);
         var explanation = quarantineTicks > 0
             ? $"it is new to the arbiters, which lease it in {quarantineTicks / TimeSpan.TicksPerSecond + 1} s"
             : "a site with quorum is to take it, if it can run the resources";

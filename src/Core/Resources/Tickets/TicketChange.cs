@@ -69,7 +69,8 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
     /// </summary>
     private string? FindConfigurationMismatch()
     {
-        if (client.Faults is [var fault, ..]) return $"an arbiter does not answer ({ResourceStatus.TruncateReason(fault)})";
+        if (client.Faults is [var fault, ..])
+            return $"an arbiter does not answer ({ResourceStatus.TruncateReason(fault)})";
         if (client.Answers.FirstOrDefault(each => each.Unseen != "") is { } incompleteAnswer)
             return $"'{incompleteAnswer.Unseen}' has not asked each arbiter for it with these sites and arbiters";
         if (client.Answers.FirstOrDefault(each => each.Differing != "") is { } differingAnswer)

@@ -212,12 +212,14 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         _lastAction = action;
         NextPoll = now + pollDelay;
         lastCallId += Ticket.Arbiters.Count;
-        return [.. Ticket.Arbiters.Select((each, i) => new ArbiterCall(firstCallId + i, each, request, Ticket.PollInterval))];
+        return [.. Ticket.Arbiters
+            .Select((each, i) => new ArbiterCall(firstCallId + i, each, request, Ticket.PollInterval))];
     }
 
     public void OnReply(Instant now, ArbiterReply reply)
     {
-        if (_round is not { } round || reply.Id < round.FirstCallId || reply.Id >= round.FirstCallId + round.Arbiters.Count)
+        if (_round is not { } round || reply.Id < round.FirstCallId
+            || reply.Id >= round.FirstCallId + round.Arbiters.Count)
             return;
         if (reply.Answer is TicketAnswer answer)
         {
@@ -264,7 +266,8 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// with the holder's name, so that needs an extra check.
     /// </summary>
     private bool MayAcquire(TicketAnswer answer) =>
-        answer.IsAvailable && (answer.Holder != site || answer.Lessee != 0 || IsReservedForThisCluster(answer) || IsInheriting);
+        answer.IsAvailable
+            && (answer.Holder != site || answer.Lessee != 0 || IsReservedForThisCluster(answer) || IsInheriting);
 
     /// <summary>
     /// Adopts the lessee that the arbiters have for this site. A coordinator may have ended before it shared the lease
@@ -272,8 +275,10 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// </summary>
     private void ResumeLessee(Instant now)
     {
-        var largestGroup = Answers.Where(IsReservedForThisCluster).GroupBy(each => each.Lessee).MaxBy(each => each.Count());
-        if (largestGroup is not null && (now >= Lease.Until || largestGroup.Count() >= Ticket.Majority)) Lessees.Adopt(largestGroup.Key);
+        var largestGroup =
+            Answers.Where(IsReservedForThisCluster).GroupBy(each => each.Lessee).MaxBy(each => each.Count());
+        if (largestGroup is not null && (now >= Lease.Until || largestGroup.Count() >= Ticket.Majority))
+            Lessees.Adopt(largestGroup.Key);
     }
 
     /// <summary>
@@ -289,7 +294,8 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         // The holder goes first, then the site that the term names, then the others in their configured order.
         var rank = Holder == site ? 0 : Ticket.Sites.OrderBy(each => each != Term.Site).ToList().IndexOf(site);
         if (Term.IsGrant && _vacantRounds > RoundsPerRank * rank && ShouldAcquire()) return TicketAction.Acquire;
-        if (duty == TicketDuty.Release && Answers.Any(each => IsReservedForThisCluster(each) && each.HeldIn.Precedes(Term)))
+        if (duty == TicketDuty.Release
+            && Answers.Any(each => IsReservedForThisCluster(each) && each.HeldIn.Precedes(Term)))
             return TicketAction.Release;
         return state == LeaseState.Draining && duty == TicketDuty.Keep ? renewal : TicketAction.Query;
     }
@@ -322,7 +328,8 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// <paramref name="Deadline"/>, the lease lasts until <paramref name="LeaseEnd"/>.
     /// </summary>
     private sealed record Round(
-        long FirstCallId, TicketRequest Request, Instant Deadline, Instant LeaseEnd, IReadOnlyList<ArbiterAddress> Arbiters,
+        long FirstCallId, TicketRequest Request, Instant Deadline, Instant LeaseEnd,
+        IReadOnlyList<ArbiterAddress> Arbiters,
         Instant PreviousLeaseEnd)
     {
         public List<TicketAnswer> Answers { get; } = [];

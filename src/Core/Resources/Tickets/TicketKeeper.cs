@@ -309,7 +309,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
             _answeredInView += from;
             _answeredInExchange += from;
         }
-        if (!shared.IsLast) effects.Send(from, CreateSharedMessage(shared.View, shared.SentAt, isLast: askedAt is not null));
+        if (!shared.IsLast)
+            effects.Send(from, CreateSharedMessage(shared.View, shared.SentAt, isLast: askedAt is not null));
     }
 
     private TicketsShared CreateSharedMessage(ViewId view, long? echo, bool isLast) => new(
@@ -319,7 +320,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     /// <summary>Begins an operator's command. Returns the reason for refusing it, or null if it has begun.</summary>
     private string? BeginChangeOrGetRefusal(ChangeTicket request)
     {
-        if (FindTicket(request.Ticket) is not { } ticket) return $"'tickets' in the cluster file has no '{request.Ticket}'";
+        if (FindTicket(request.Ticket) is not { } ticket)
+            return $"'tickets' in the cluster file has no '{request.Ticket}'";
         if (IsRemote) return "a remote node does not reach the arbiters; give the command on a member";
         if (request.IsGrant && _quorumDecision is not { Quorate: true })
             return "this node has no quorum, and could not take it";
@@ -401,10 +403,12 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private bool AdvanceHandover(SiteTicket ticket)
     {
         var mayAct = IsCoordinator && _quorumDecision is { Quorate: true, View.Level: >= FeatureLevel.TicketHandovers };
-        if (mayAct && _quorumDecision is { View: var view } && _siteShutdown is var (ids, since) && ids.Contains(ticket.Id))
+        if (mayAct && _quorumDecision is { View: var view } && _siteShutdown is var (ids, since)
+            && ids.Contains(ticket.Id))
         {
             var absent = cluster.AllNodes - view.Nodes;
-            var mayRelease = !GetUndrainedNodes(ticket).Overlaps(absent) && !absent.Select(MayHaveLeaseWhileOff).Contains(true);
+            var mayRelease =
+                !GetUndrainedNodes(ticket).Overlaps(absent) && !absent.Select(MayHaveLeaseWhileOff).Contains(true);
             return _now - since >= ticket.Client.Ticket.AcquireAfter
                 || ticket.Handover.TryHandOverForShutdown(_now, cluster.MemberNodes.Count == 1, mayRelease);
         }
@@ -434,7 +438,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         var isFencingDue = cluster.Properties is { FencingEnabled: true, StartupFencing: true }
             && !_detached.Contains(undrained);
         if (undrained.Overlaps(view.Nodes) || isFencingDue) return TicketDuty.Keep;
-        var isSafeToRelease = undrained.IsEmpty && !(cluster.AllNodes - view.Nodes).Select(MayHaveLeaseWhileOff).Contains(true);
+        var isSafeToRelease =
+            undrained.IsEmpty && !(cluster.AllNodes - view.Nodes).Select(MayHaveLeaseWhileOff).Contains(true);
         return isSafeToRelease ? TicketDuty.Release : TicketDuty.Expire;
     }
 

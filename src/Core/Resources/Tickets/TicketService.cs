@@ -34,7 +34,8 @@ internal sealed class TicketService : IArbiterService
         if (IsInvalid(ticketRequest)) return new TicketRefused("the request is invalid");
         if (!ticketRequest.Sites.Contains(site) || existing?.Record.Sites.Contains(site) == false)
             return new TicketRefused($"'{site}' is no site of the ticket with that name; choose another name");
-        if (existing is not null && existing.Matches(ticketRequest)) return existing.HandleRequest(now, site, ticketRequest, effects);
+        if (existing is not null && existing.Matches(ticketRequest))
+            return existing.HandleRequest(now, site, ticketRequest, effects);
         // The sites or arbiters of a known ticket may be replaced only while the ticket is unused.
         if (existing is not null && !(existing.IsUnused(now) && ticketRequest.Newest == TicketTerm.None))
             return new TicketRefused("it has other 'sites', or another number of 'arbiters'; compare the files");
@@ -45,7 +46,8 @@ internal sealed class TicketService : IArbiterService
         // A ticket that is new to this arbiter begins in quarantine, because a site may still have a lease on it.
         _lastSlot++;
         var record = new TicketRecord(
-            _lastSlot, ticketRequest.Ticket, ticketRequest.Sites, ticketRequest.Arbiters, TicketTerm.None, Holder: "", TicketTerm.None,
+            _lastSlot, ticketRequest.Ticket, ticketRequest.Sites, ticketRequest.Arbiters, TicketTerm.None, Holder: "",
+            TicketTerm.None,
             TimeSpan.Zero, IsQuarantined: true);
         var ticket = new ServedTicket(now, record);
         _tickets[ticketRequest.Ticket] = ticket;

@@ -9,8 +9,8 @@ namespace Ocf.Resources;
 /// clean record.
 /// </summary>
 /// <remarks>
-/// This folder holds the parts with which <c>ResourceMonitor</c> monitors resources. <c>MonitorSchedule</c> decides when
-/// a monitor runs, <c>InstanceHealth</c> decides when warning signs amount to a failure, and <c>ResourceTraces</c>
+/// This folder holds the parts with which <c>ResourceMonitor</c> monitors resources. <c>MonitorSchedule</c> decides
+/// when a monitor runs, <c>InstanceHealth</c> decides when warning signs amount to a failure, and <c>ResourceTraces</c>
 /// keeps the evidence.
 /// </remarks>
 /// <param name="resource">The resource's definition.</param>

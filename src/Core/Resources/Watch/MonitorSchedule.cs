@@ -43,7 +43,8 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int resour
     /// <param name="isDefaultMonitorDue">The default monitor runs at once, even if it has no interval.</param>
     /// <param name="runsImmediately">Each monitor first runs at once, and not after its interval.</param>
     /// <param name="effects">Receives the timers.</param>
-    public void Begin(MonitorRole? role, long generation, bool staggersFirstRuns, bool isDefaultMonitorDue, bool runsImmediately, Effects effects)
+    public void Begin(MonitorRole? role, long generation, bool staggersFirstRuns, bool isDefaultMonitorDue,
+        bool runsImmediately, Effects effects)
     {
         Invariant.That(generation > _generation);
         Invariant.That(role != MonitorRole.Started); // The caller names the exact role of a running resource.

@@ -68,7 +68,8 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     private bool IsAuthoritative =>
         Details.View is not null && (Details.IsQuorate || !snapshot.Status.Nodes.Any(each => each.IsUnclean));
 
-    public NodeSet? GetMembersSeenBy(NodeId node) => GetNodeSummary(node).IsRemote ? NodeSet.Empty : FindViewContaining(node)?.Nodes;
+    public NodeSet? GetMembersSeenBy(NodeId node) =>
+        GetNodeSummary(node).IsRemote ? NodeSet.Empty : FindViewContaining(node)?.Nodes;
 
     public int? GetProtocolLevel(NodeId node) => FindViewContaining(node)?.Level;
 
@@ -132,14 +133,16 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     public int? ReadGauge(Gauge gauge, NodeId node)
     {
         var number = GetNodeSummary(node).Name == Details.Node ? gauge.ReadFrom(Details.Components) : null;
-        number ??= FindMemberFacts(node)?.Gauges.Where(each => (each.Component, each.Key) == (gauge.Component, gauge.Key))
-            .Sum(each => each.Number);
+        number ??=
+            FindMemberFacts(node)?.Gauges.Where(each => (each.Component, each.Key) == (gauge.Component, gauge.Key))
+                .Sum(each => each.Number);
         return number <= int.MaxValue ? (int)number : null;
     }
 
     private View? FindViewContaining(NodeId node) => Details.View is { } view && view.Contains(node) ? view : null;
 
-    private MemberFacts? FindMemberFacts(NodeId node) => snapshot.Facts.Members.FirstOrDefault(each => each.Node == node);
+    private MemberFacts? FindMemberFacts(NodeId node) =>
+        snapshot.Facts.Members.FirstOrDefault(each => each.Node == node);
 
     private NodeSummary GetNodeSummary(NodeId node) =>
         snapshot.Status.Nodes.FirstOrDefault(each => each.Number == node.Index);

@@ -11,15 +11,18 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     /// <summary>
     /// Whether every member has reported, each resource runs, and no instance has failed or is changing.
     /// </summary>
-    public bool AreAllRunning => Nodes.All(node => node.HasReported == node.IsMember) && Resources.All(IsRunningCleanly);
+    public bool AreAllRunning =>
+        Nodes.All(node => node.HasReported == node.IsMember) && Resources.All(IsRunningCleanly);
 
     private IReadOnlyList<NodeSummary> Nodes => snapshot.Status.Nodes;
 
     private IReadOnlyList<ResourceSummary> Resources => snapshot.Status.Resources;
 
-    private string[] NodesThatMayLackStorage => field ??= [.. Nodes.Where(snapshot.MayLackStorage).Select(node => node.Name)];
+    private string[] NodesThatMayLackStorage =>
+        field ??= [.. Nodes.Where(snapshot.MayLackStorage).Select(node => node.Name)];
 
-    public NodeBounds GetActiveNodes(int[] resources) => GetNodesWhere(node => AnyThreeValued(resources, resource => IsActive(resource, node)));
+    public NodeBounds GetActiveNodes(int[] resources) =>
+        GetNodesWhere(node => AnyThreeValued(resources, resource => IsActive(resource, node)));
 
     public NodeBounds GetPromotedNodes(int[] resources) =>
         GetNodesWhere(node => AnyThreeValued(resources, resource => IsPromoted(resource, node)));
@@ -27,7 +30,8 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     /// <summary>Whether all the resources are active on the same node, and on no other.</summary>
     public bool? AreRunning(int[] resources)
     {
-        if (resources.Any(each => GetActiveNodes([each]).Possible.IsEmpty) || GetActiveNodes(resources).Certain.Count > 1)
+        if (resources.Any(each => GetActiveNodes([each]).Possible.IsEmpty)
+            || GetActiveNodes(resources).Certain.Count > 1)
             return false;
         return resources.All(each => GetActiveNodes([each]).Exact is not null) ? true : null;
     }

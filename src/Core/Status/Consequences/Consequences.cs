@@ -17,10 +17,11 @@ internal static class Consequences
     private const int MaxListedNames = 5;
 
     /// <summary>
-    /// Lists the consequences of a command. <paramref name="describeClientHoldings"/> describes what the clients on the given nodes
-    /// hold, such as locks and leads.
+    /// Lists the consequences of a command. <paramref name="describeClientHoldings"/> describes what the clients on the
+    /// given nodes hold, such as locks and leads.
     /// </summary>
-    public static IEnumerable<Consequence> DescribeCommand(DryRun run, Func<NodeSet, IEnumerable<string>> describeClientHoldings)
+    public static IEnumerable<Consequence> DescribeCommand(
+        DryRun run, Func<NodeSet, IEnumerable<string>> describeClientHoldings)
     {
         var cluster = run.Before.Configuration;
         var after = run.After;
@@ -32,8 +33,10 @@ internal static class Consequences
         foreach (var each in DescribeDetachedDlm(run)) yield return each;
 
         var stopped = FindResourcesLosingRole(run, (table, index) => table.RunningOn(index));
-        var demoted = FindResourcesLosingRole(run, (table, index) => table.In(index, ResourceState.Promoted)).Except(stopped).ToList();
-        if (stopped.Count > 0) yield return new(Consequence.Outage, $"run {FormatList(stopped)} on no node", IsHarmful: true);
+        var demoted = FindResourcesLosingRole(run, (table, index) => table.In(index, ResourceState.Promoted))
+            .Except(stopped).ToList();
+        if (stopped.Count > 0)
+            yield return new(Consequence.Outage, $"run {FormatList(stopped)} on no node", IsHarmful: true);
         if (demoted.Count > 0)
             yield return new(Consequence.Outage, $"have no primary of {FormatList(demoted)}", IsHarmful: true);
 
@@ -51,7 +54,8 @@ internal static class Consequences
                 IsHarmful: true);
 
         var departedNodes = run.Before.Members - (run.KeepsQuorum ? after.Members : NodeSet.Empty);
-        if (!departedNodes.IsEmpty) yield return DescribeClientsInterrupted(departedNodes, cluster, describeClientHoldings(departedNodes));
+        if (!departedNodes.IsEmpty)
+            yield return DescribeClientsInterrupted(departedNodes, cluster, describeClientHoldings(departedNodes));
     }
 
     /// <summary>
@@ -88,7 +92,8 @@ internal static class Consequences
     }
 
     /// <summary>Lists the consequences of a configuration change that disarms fencing, or arms it again.</summary>
-    public static IEnumerable<Consequence> DescribeFencingArming(ClusterConfiguration current, ClusterConfiguration next)
+    public static IEnumerable<Consequence> DescribeFencingArming(
+        ClusterConfiguration current, ClusterConfiguration next)
     {
         var disarms = next.Properties.IsFencingDisarmed;
         if (disarms == current.Properties.IsFencingDisarmed) yield break;
@@ -193,16 +198,19 @@ internal static class Consequences
     ];
 
     private static IEnumerable<string> GetLeasedTickets(DryRun run) =>
-        run.Before.Tickets.Select(each => each.Id).Where(id => run.Before.Configuration.FindArbitratedTicket(id) is not null);
+        run.Before.Tickets.Select(each => each.Id)
+            .Where(id => run.Before.Configuration.FindArbitratedTicket(id) is not null);
 
     private static Consequence DescribeFencing(NodeSet nodes, ClusterConfiguration cluster) =>
         new("fencing", $"lose {FormatNodes(nodes, cluster)} to fencing", IsHarmful: true);
 
     private static Consequence DescribeUnableToLeave(NodeSet nodes, ClusterConfiguration cluster) =>
-        new(Consequence.Node, $"keep {FormatNodes(nodes, cluster)} as a member, for quorum or a resource that cannot stop",
+        new(Consequence.Node,
+            $"keep {FormatNodes(nodes, cluster)} as a member, for quorum or a resource that cannot stop",
             IsHarmful: false);
 
-    private static Consequence DescribeClientsInterrupted(NodeSet nodes, ClusterConfiguration cluster, IEnumerable<string> holdings)
+    private static Consequence DescribeClientsInterrupted(
+        NodeSet nodes, ClusterConfiguration cluster, IEnumerable<string> holdings)
     {
         var holdingsText = FormatList(holdings);
         return new(
@@ -212,7 +220,8 @@ internal static class Consequences
             IsHarmful: holdingsText != "");
     }
 
-    private static string FormatNodes(NodeSet nodes, ClusterConfiguration cluster) => FormatList(nodes.Select(cluster.NameOf));
+    private static string FormatNodes(NodeSet nodes, ClusterConfiguration cluster) =>
+        FormatList(nodes.Select(cluster.NameOf));
 
     /// <summary>Joins the first few names with commas, and counts the rest. Empty if there are none.</summary>
     private static string FormatList(IEnumerable<string> names)

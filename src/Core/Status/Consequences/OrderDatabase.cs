@@ -64,10 +64,12 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
     {
         if (CurrentSituation is not { } situation || FindDatabase(cluster) is not { } resource) return (null, 0);
         // A goal with a target needs a later protocol level than other procedures.
-        var requiredLevel = Order.Goal?.Target is null ? FeatureLevel.DatabaseProcedures : FeatureLevel.VerifiedRestores;
+        var requiredLevel =
+            Order.Goal?.Target is null ? FeatureLevel.DatabaseProcedures : FeatureLevel.VerifiedRestores;
         if ((Manager as IPlanningManager)?.View.Current?.Level < requiredLevel)
             return (DatabaseCommandResult.Refused(OperatorCommandForwarder.TooNewMessage), 0);
         var copies = DatabaseCopies.Create(resource, situation, node => situation.Table[node, resource.Index].State);
-        return (new DatabaseCommandValidator(situation, Manager.Decisions, copies, Order).Validate(), copies.State.Revision);
+        return (new DatabaseCommandValidator(situation, Manager.Decisions, copies, Order).Validate(),
+            copies.State.Revision);
     }
 }

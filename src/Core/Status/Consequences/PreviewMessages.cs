@@ -89,8 +89,10 @@ public sealed partial record PreviewCommand(
         if ((Node == "" ? Host.Stack.Context.Self : cluster.FindNode(Node)) is not { } node)
             return Previewed.CreateRefusal($"there is no node '{Node}'");
         var subjects = ResolveSubjects(kind, cluster);
-        if (subjects is []) return Previewed.CreateRefusal(CommandSubjectResolver.DescribeNotFound(kind, Subject, cluster));
-        if (kind.IsSwitchover) return CurrentSituation is { } known ? PreviewSwitchover(known, node) : Previewed.CreateParts(steps: null);
+        if (subjects is [])
+            return Previewed.CreateRefusal(CommandSubjectResolver.DescribeNotFound(kind, Subject, cluster));
+        if (kind.IsSwitchover)
+            return CurrentSituation is { } known ? PreviewSwitchover(known, node) : Previewed.CreateParts(steps: null);
         if (CurrentSituation is not { } situation)
         {
             // A manager from a plug-in may still provide the steps, though not their consequences.
@@ -123,10 +125,12 @@ public sealed partial record PreviewCommand(
         var objection = (Manager as IPlanningManager)?.View.Current?.Level < FeatureLevel.Switchovers
             ? OperatorCommandForwarder.TooNewMessage
             : check.WhyRefused(node);
-        if (objection is not null) return [new Previewed(OperatorOutcome.Done, Why: "", Steps: []) { Objection = objection }];
+        if (objection is not null)
+            return [new Previewed(OperatorOutcome.Done, Why: "", Steps: []) { Objection = objection }];
         var run = check.Simulate(node);
         return Previewed.CreateParts(
-            run.Steps, Consequences.DescribeCommand(run, DescribeClientHoldings).Concat(check.GetDataLoss(node)).Concat(check.GetSlotLoss(node)),
+            run.Steps, Consequences.DescribeCommand(run, DescribeClientHoldings).Concat(check.GetDataLoss(node))
+                .Concat(check.GetSlotLoss(node)),
             check.IsAlreadyPrimary(node));
     }
 
@@ -137,7 +141,8 @@ public sealed partial record PreviewCommand(
             MoveValidator.WhyRefused(
                 situation, Manager.Decisions, new OperatorRequest(View: default, Id: 0, Action, node, subject)),
         OperatorAction.Restart when situation.Configuration.Properties.MaintenanceMode
-            || !situation.IsManaged[situation.Configuration.FindGroupWith(subject)] => OperatorCommandForwarder.UnmanagedMessage,
+            || !situation.IsManaged[situation.Configuration.FindGroupWith(subject)] =>
+                OperatorCommandForwarder.UnmanagedMessage,
         OperatorAction.Leave when !(situation.Members | situation.KnownOff | situation.AbsentDetached).Contains(node) =>
             "that node is no member of this node's view",
         _ => null,
@@ -162,7 +167,8 @@ public sealed partial record PreviewLoss([Max(MemberTold.MaxName)] string Node) 
     {
         if (cluster.FindNode(Node) is not { } lost || lost == Host.Stack.Context.Self)
             return Previewed.CreateRefusal($"there is no other node '{Node}'");
-        if (CurrentSituation is { } situation) return BuildAnswer(DryRun.SimulateFencing(situation, lost), changesNothing: situation.KnownOff.Contains(lost));
+        if (CurrentSituation is { } situation) return BuildAnswer(
+            DryRun.SimulateFencing(situation, lost), changesNothing: situation.KnownOff.Contains(lost));
         return Previewed.CreateParts(Manager.ForeseeLoss(lost)?.Select(step => PreviewStep.Of(step, cluster)));
     }
 }
@@ -218,7 +224,8 @@ public sealed partial record PreviewAttribute(
             // Outages are not listed, because stopping the ticket's resources is the purpose of the command.
             return Previewed.CreateParts(
                 run.Steps,
-                Consequences.DescribeCommand(run, DescribeClientHoldings).Where(each => each.Kind is not (Consequence.Outage or Consequence.Site)),
+                Consequences.DescribeCommand(run, DescribeClientHoldings)
+                    .Where(each => each.Kind is not (Consequence.Outage or Consequence.Site)),
                 changesNothing);
         }
 

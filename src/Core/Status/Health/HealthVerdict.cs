@@ -7,9 +7,9 @@ namespace Ocf.Resources;
 /// show this one verdict, and the invariant L8 compares it with the cluster's actual state.
 /// </summary>
 /// <remarks>
-/// This folder judges the health of a cluster. <c>ServiceTargetCalculator</c> says what should run, and <c>ResourceHealthEvaluator</c>
-/// compares that with what runs. <c>HealthVerdict</c> gives the overall result, with a <c>HealthFinding</c> for each
-/// problem.
+/// This folder judges the health of a cluster. <c>ServiceTargetCalculator</c> says what should run, and
+/// <c>ResourceHealthEvaluator</c> compares that with what runs. <c>HealthVerdict</c> gives the overall result, with a
+/// <c>HealthFinding</c> for each problem.
 /// </remarks>
 internal sealed class HealthVerdict
 {
@@ -139,14 +139,17 @@ internal sealed class HealthVerdict
     /// for a single node or resource ends that mode.
     /// </summary>
     private HealthFinding AdjustForMaintenanceMode(HealthFinding healthFinding) =>
-        _facts.EndOfMaintenance != "" && (healthFinding.Finding.IsOfKind(NodeMaintenance) || healthFinding.Finding.IsOfKind(ResourceHealthEvaluator.Unmanaged))
-            ? healthFinding with { Finding = healthFinding.Finding with { Remedy = $"after the work run: {_facts.EndOfMaintenance}" } }
+        _facts.EndOfMaintenance != "" && (healthFinding.Finding.IsOfKind(NodeMaintenance)
+            || healthFinding.Finding.IsOfKind(ResourceHealthEvaluator.Unmanaged))
+            ? healthFinding with { Finding =
+                healthFinding.Finding with { Remedy = $"after the work run: {_facts.EndOfMaintenance}" } }
             : healthFinding;
 
     private IEnumerable<HealthFinding> CheckNodes()
     {
         // The cluster-wide wait is for quorum or, if there is quorum, for fencing.
-        var remedies = _details.Waits.FirstOrDefault(each => each.Subject == WaitSummary.ClusterSubject)?.Remedies ?? [];
+        var remedies =
+            _details.Waits.FirstOrDefault(each => each.Subject == WaitSummary.ClusterSubject)?.Remedies ?? [];
         if (_details.View is null) yield return new(NoCoordinator.Of(), $"{_details.Node} has not joined the cluster");
         else if (!_details.IsQuorate)
             yield return new(NoQuorum.Of(), "another partition may have it") { Remedies = remedies };
@@ -179,12 +182,14 @@ internal sealed class HealthVerdict
             var failures = resource.Instances.Where(each => each.FailCount > 0).ToList();
             var wait = _details.Waits.FirstOrDefault(each => each.Subject == resource.Group);
             // A plain "failed" verdict is left out if the loop below lists the failures node by node.
-            if (verdict.Problem is { } problem && (!problem.IsOfKind(ResourceHealthEvaluator.Failed) || failures.Count == 0))
+            if (verdict.Problem is { } problem
+                && (!problem.IsOfKind(ResourceHealthEvaluator.Failed) || failures.Count == 0))
                 yield return new(problem, wait?.Reason ?? resource.Obstacle) { Remedies = wait?.Remedies ?? [] };
             else if (!resource.IsManaged)
                 yield return new(ResourceHealthEvaluator.Unmanaged.Of(resource.Group) with { Subject = resource.Id });
             foreach (var failure in failures)
-                yield return new(ResourceHealthEvaluator.Failed.About(resource.Id) with { Node = failure.Node }, failure.Reason);
+                yield return new(
+                    ResourceHealthEvaluator.Failed.About(resource.Id) with { Node = failure.Node }, failure.Reason);
         }
     }
 

@@ -70,7 +70,8 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
     private readonly ILookup<string?, ResourceSummary> _promotedByClone =
         status.Resources.Where(each => HasInstanceIn(each, ResourceState.Promoted)).ToLookup(each => each.InClone?.Id);
 
-    private readonly string[] _nodesInMaintenance = [.. from node in status.Nodes where node.IsInMaintenance select node.Name];
+    private readonly string[] _nodesInMaintenance =
+        [.. from node in status.Nodes where node.IsInMaintenance select node.Name];
     private readonly bool _areReportsComplete = AreReportsComplete(status.Nodes);
 
     /// <summary>
@@ -84,11 +85,15 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
     {
         var target = _targets[resource.Group].FirstOrDefault();
         var isRunning = resource.RunsOn.Any();
-        if (HasInstanceIn(resource, ResourceState.StopFailed)) return CreateFault(resource, StopFailed.Of(resource.Id), "stop failed");
-        if (!isRunning && HasInstanceIn(resource, ResourceState.Failed)) return CreateFault(resource, Down.Of(resource.Id), "failed");
+        if (HasInstanceIn(resource, ResourceState.StopFailed))
+            return CreateFault(resource, StopFailed.Of(resource.Id), "stop failed");
+        if (!isRunning && HasInstanceIn(resource, ResourceState.Failed))
+            return CreateFault(resource, Down.Of(resource.Id), "failed");
         if (resource.Instances.FirstOrDefault(each => IsInTransit(each.State)) is { Node: not null } busy)
             return EvaluateBusy(resource, target, busy.State);
-        return isRunning ? FindRoleFault(resource, target) ?? EvaluateRunning(resource, target) : EvaluateIdle(resource, target);
+        return isRunning
+            ? FindRoleFault(resource, target) ?? EvaluateRunning(resource, target)
+            : EvaluateIdle(resource, target);
     }
 
     /// <summary>Creates the verdict on a resource that has a problem.</summary>
@@ -114,7 +119,8 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
 
     private ResourceVerdict EvaluateIdle(ResourceSummary resource, ServiceTarget? target)
     {
-        if (!_areReportsComplete || HasInstanceIn(resource, ResourceState.Unknown)) return CreateFault(resource, Unknown.Of(resource.Id));
+        if (!_areReportsComplete || HasInstanceIn(resource, ResourceState.Unknown))
+            return CreateFault(resource, Unknown.Of(resource.Id));
         if (resource.IsDisabled || target?.Instances == 0) return new(resource, HealthLevel.Inactive, "disabled");
         return target?.ToStart switch
         {
@@ -165,7 +171,8 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
     {
         if (HasInstanceIn(resource, ResourceState.Failed)) return Failed.Of(resource.Id);
         if (resource.Instances.Any(each => each.IsDegraded)) return Degraded.Of(resource.Id);
-        if (!resource.IsManaged || resource.RunsOn.Any(_nodesInMaintenance.Contains)) return Unmanaged.Of(resource.Group);
+        if (!resource.IsManaged || resource.RunsOn.Any(_nodesInMaintenance.Contains))
+            return Unmanaged.Of(resource.Group);
         if (resource.IsDisabled) return NotStopped.Of(resource.Id);
         if (target is { ToStart: not TicketLack.None }) return NoTicket.Of(resource.Id);
         if (_areReportsComplete && runningCount < target?.Instances)

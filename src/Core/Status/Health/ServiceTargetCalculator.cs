@@ -35,7 +35,8 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
         {
             if (heldTickets.Any(ticket => ticket.Id == constraint.Ticket && !ticket.Standby)) continue;
             var blocksOnlyPromotion = constraint is { Role: Role.Promoted, LossPolicy: not "stop" };
-            hasChanged |= RaiseMark(constraint.Resource, blocksOnlyPromotion, ClassifyMissingTicket(constraint.Ticket, arbitrated));
+            hasChanged |= RaiseMark(
+                constraint.Resource, blocksOnlyPromotion, ClassifyMissingTicket(constraint.Ticket, arbitrated));
         }
 
         // Propagate the marks along the constraints until nothing changes any more.

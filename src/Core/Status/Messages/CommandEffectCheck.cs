@@ -37,7 +37,8 @@ internal sealed class CommandEffectCheck
     /// Whether the command has had its effect. For a ban, it is enough that the resource has left the node, even if it
     /// then runs nowhere.
     /// </summary>
-    public bool HasTakenEffect => UnchangedStateReason is null && StillActiveReason is null && !IsStartBlocked && !IsStopBlocked;
+    public bool HasTakenEffect =>
+        UnchangedStateReason is null && StillActiveReason is null && !IsStartBlocked && !IsStopBlocked;
 
     /// <summary>
     /// Describes what is not as the command intended, or is null. May be set even if <c>IsReached</c> is true.

@@ -156,7 +156,8 @@ public sealed partial record ResourceSummary(
 
     /// <summary>Whether the id is its own, or that of its group, unique clone or bundle.</summary>
     public bool IsPartOf(string id) =>
-        id == Id || id == Group || (InClone is { IsUnique: true, Id: var cloneId } && (cloneId == id || cloneId == $"{id}-clone"));
+        id == Id || id == Group
+            || (InClone is { IsUnique: true, Id: var cloneId } && (cloneId == id || cloneId == $"{id}-clone"));
 
     /// <summary>Whether that node reports any state but stopped.</summary>
     public bool MayBeOn(string node) => Instances.Any(each => each.Node == node && each.State != ResourceState.Stopped);

@@ -8,8 +8,8 @@ namespace Ocf.Resources;
 /// so they must not change with the current wording.
 /// </summary>
 /// <remarks>
-/// This folder keeps the status compatible with nodes and plug-ins that report plain sentences. <c>LegacyFindingConverter</c>
-/// does all the conversion, so that other code deals only with a <c>Finding</c>.
+/// This folder keeps the status compatible with nodes and plug-ins that report plain sentences.
+/// <c>LegacyFindingConverter</c> does all the conversion, so that other code deals only with a <c>Finding</c>.
 /// </remarks>
 internal static class LegacyFindingConverter
 {
@@ -28,7 +28,9 @@ internal static class LegacyFindingConverter
         _ => FromWarning(node: "", sentence),
     };
 
-    /// <summary>The reverse of <see cref="FromSentence"/>. An earlier release expects a node before each text.</summary>
+    /// <summary>
+    /// The reverse of <see cref="FromSentence"/>. An earlier release expects a node before each text.
+    /// </summary>
     public static string ToSentence(Finding finding) =>
         finding.Form == FindingForm.Shared ? $"{finding.Node} {finding.Text}" : finding.Sentence;
 

@@ -47,11 +47,12 @@ internal sealed class Waits(
     /// The advice to recover without the absent nodes. Its condition warns of the data loss, because with <c>--lost</c>
     /// the command acts at once and its own warning comes too late.
     /// </summary>
-    private Advice RecoveryAdvice => new(AdviceKind.Recover, Nodes: string.Join(',', AbsentNodes.Select(cluster.NameOf)))
-    {
-        Condition = "only to give up the changes and database writes that the survivors lack, "
-            + "if the absent nodes are off and permanently lost",
-    };
+    private Advice RecoveryAdvice =>
+        new(AdviceKind.Recover, Nodes: string.Join(',', AbsentNodes.Select(cluster.NameOf)))
+        {
+            Condition = "only to give up the changes and database writes that the survivors lack, "
+                + "if the absent nodes are off and permanently lost",
+        };
 
     /// <summary>The advice to recover, naming another member if only others would accept it; else empty.</summary>
     private Advice[] AcceptedRecoveryAdvice
@@ -60,7 +61,8 @@ internal sealed class Waits(
         {
             if (recoveryNodes.IsEmpty) return [];
             if (recoveryNodes.Contains(self)) return [RecoveryAdvice];
-            return [RecoveryAdvice with { Condition = $"on {cluster.NameOf(recoveryNodes.Lowest)}, {RecoveryAdvice.Condition}" }];
+            return [RecoveryAdvice with { Condition =
+                $"on {cluster.NameOf(recoveryNodes.Lowest)}, {RecoveryAdvice.Condition}" }];
         }
     }
 
@@ -86,7 +88,8 @@ internal sealed class Waits(
 
     /// <summary>Lists the waits of a quorate partition in which every member has reported.</summary>
     /// <param name="fenceHistory">The last attempts to fence, oldest first.</param>
-    public IEnumerable<AdvisedWait> FindWaits(Situation situation, ClusterOverview overview, Func<IReadOnlyList<FenceLine>> fenceHistory)
+    public IEnumerable<AdvisedWait> FindWaits(
+        Situation situation, ClusterOverview overview, Func<IReadOnlyList<FenceLine>> fenceHistory)
     {
         var fencing = FencingNeed.FindLosses(situation);
         _unclean = cluster.Properties.FencingEnabled ? fencing.NotKnownOff - fencing.Spared : NodeSet.Empty;
@@ -99,7 +102,8 @@ internal sealed class Waits(
                 && _unclean.Contains(obstacle.Nodes)) continue;
             // Detached nodes that are spared from fencing may still run the primary, unless they had stopped the group.
             var lacksPrimary = group is { CloneOptions.IsPromotable: true, StaysUnpromoted: false }
-                && situation.HomesOf(group).IsEmpty && situation.Detached.GetNodesWithAllStopped(group.Members).Contains(fencing.Spared);
+                && situation.HomesOf(group).IsEmpty
+                && situation.Detached.GetNodesWithAllStopped(group.Members).Contains(fencing.Spared);
             // A stuck election shows as one promotion after another, each of which seems about to succeed.
             var seemsBusy = lacksPrimary && obstacle.Kind == ObstacleKind.WaitsForAction;
             if (seemsBusy && FindStuckElection(group, situation) is { } election)
@@ -108,7 +112,8 @@ internal sealed class Waits(
                 yield return CreateWait(group.Id, why, ListObstacleRemedies(obstacle, group, situation, overview.Plan));
             else if (obstacle.Kind == ObstacleKind.None && lacksPrimary)
                 yield return FindDatabaseWait(group, situation)
-                    ?? CreateWait(group.Id, "no instance may be promoted", ListPromotionRemedies(group, situation, overview.Plan));
+                    ?? CreateWait(group.Id, "no instance may be promoted",
+                        ListPromotionRemedies(group, situation, overview.Plan));
         }
     }
 
@@ -136,7 +141,8 @@ internal sealed class Waits(
         new(subject, reason, [.. remedies.Distinct().Take(WaitSummary.MaxRemedies)]);
 
     /// <summary>Lists the commands that remove an obstacle; none if it goes away by itself.</summary>
-    private IEnumerable<Advice> ListObstacleRemedies(Obstacle obstacle, ResourceGroup group, Situation situation, Plan plan)
+    private IEnumerable<Advice> ListObstacleRemedies(
+        Obstacle obstacle, ResourceGroup group, Situation situation, Plan plan)
     {
         var id = obstacle.Resource >= 0 ? cluster.Resources[obstacle.Resource].Id : group.Id;
         var nodeNames = FormatNames(obstacle.Nodes);
@@ -144,7 +150,8 @@ internal sealed class Waits(
         var surplus = obstacle.Nodes.IsEmpty ? NodeSet.Empty : obstacle.Nodes - obstacle.Nodes.Lowest;
         return obstacle.Kind switch
         {
-            ObstacleKind.None => [AdviseCommand(OperatorAction.Unmove, group.Id) with { Condition = "to cancel the move" }],
+            ObstacleKind.None =>
+                [AdviseCommand(OperatorAction.Unmove, group.Id) with { Condition = "to cancel the move" }],
             ObstacleKind.WaitsForFencing => ListFencingRemedies(obstacle.Nodes),
             ObstacleKind.WaitsForState when situation.IsStale && !AbsentNodes.IsEmpty =>
                 [.. AbsentNodes.Select(AdviseStart), .. AcceptedRecoveryAdvice],
@@ -155,7 +162,8 @@ internal sealed class Waits(
                 select refresh with { Condition = $"after fixing {cluster.NameOf(node)} ({reason})" },
             ObstacleKind.Blocked or ObstacleKind.KeptDown or ObstacleKind.Invalid => [AdviseCleanup(id)],
             ObstacleKind.StopFailed =>
-                [AdviseCleanup(id) with { Condition = $"after stopping it by hand on {nodeNames}", StopByHand = obstacle.Nodes }],
+                [AdviseCleanup(id) with { Condition = $"after stopping it by hand on {nodeNames}",
+                    StopByHand = obstacle.Nodes }],
             ObstacleKind.RanTwice => [AdviseCleanup(id) with { Condition = "after checking its data" }],
             ObstacleKind.RunsTwice =>
                 [refresh with { Condition = "after stopping all but one by hand", StopByHand = surplus }],
@@ -194,18 +202,23 @@ internal sealed class Waits(
         var nodesWithoutData = forced.MissingNodes & members & situation.Table.RunningOn(group.Members[0].Index);
         var restartAdvice = AdviseCommand(OperatorAction.Restart, group.Id) with
         {
-            Condition = $"after mounting or moving back the data of {FormatNames(nodesWithoutData)}, or undoing a change of 'pgdata'",
+            Condition =
+                $"after mounting or moving back the data of {FormatNames(nodesWithoutData)}, or undoing a "
+                + $"change of 'pgdata'",
         };
         var nodeRemedies = (forced.MissingNodes & cluster.AllNodes)
-            .Select(node => nodesWithoutData.Contains(node) ? [restartAdvice] : ListNodeRemedies(group, node, situation));
-        var forcedPromotions = forced.Candidates.Select(node => AdviseCommand(OperatorAction.ForcePromote, group.Id, cluster.NameOf(node))
-            with { Condition = $"only to {forced.DescribeLoss(node)}" });
+            .Select(
+                node => nodesWithoutData.Contains(node) ? [restartAdvice] : ListNodeRemedies(group, node, situation));
+        var forcedPromotions =
+            forced.Candidates.Select(node => AdviseCommand(OperatorAction.ForcePromote, group.Id, cluster.NameOf(node))
+                with { Condition = $"only to {forced.DescribeLoss(node)}" });
         Advice[] restore = copies.Settings.HasBackups && !nodesWithoutData.IsEmpty
             ? [AdviseInquiry("if no copy has the data any more", $"ocf database restore {group.Id} latest")]
             : [];
         return CreateWait(
             group.Id, why,
-            [.. nodeRemedies.SelectMany(each => each).Take(WaitSummary.MaxRemedies / 2), .. restore, .. forcedPromotions]);
+            [.. nodeRemedies.SelectMany(each => each).Take(WaitSummary.MaxRemedies / 2), .. restore,
+                .. forcedPromotions]);
     }
 
     /// <summary>
@@ -234,16 +247,20 @@ internal sealed class Waits(
         var isReadyOnGoalVersion = procedure.Stage == DatabaseStage.Ready
             && !copies.RunningNodes.Where(node => procedure.AppliesTo(copies.GetReportedCopy(node))).IsEmpty;
         if (!procedure.HoldsElections && !isReadyOnGoalVersion) return null;
-        var needed = procedure.Goal.Task == DatabaseTask.Undo ? NodeSet.Of(procedure.Node) & cluster.AllNodes : copies.AwaitedNodes;
+        var needed = procedure.Goal.Task == DatabaseTask.Undo
+            ? NodeSet.Of(procedure.Node) & cluster.AllNodes
+            : copies.AwaitedNodes;
         var absent = needed - copies.RunningNodes - copies.StartingNodes;
 
         // Advise ending the procedure only if it has failed, has no node to wait for, or needs a node that is absent or
         // runs another version.
         var isStuck = procedure.Failure != "" || !absent.IsEmpty || needed.IsEmpty
-            || !(needed & copies.RunningNodes).Where(node => !procedure.AppliesTo(copies.GetReportedCopy(node))).IsEmpty;
+            || !(needed & copies.RunningNodes)
+                .Where(node => !procedure.AppliesTo(copies.GetReportedCopy(node))).IsEmpty;
         return CreateWait(
             group.Id, $"{summary.Name}: {summary.Activity}",
-            absent.Select(node => ListNodeRemedies(group, node, situation)).SelectMany(each => each).Concat(isStuck ? [endAdvice] : []));
+            absent.Select(node => ListNodeRemedies(group, node, situation)).SelectMany(each => each)
+                .Concat(isStuck ? [endAdvice] : []));
     }
 
     /// <summary>Lists the remedies for a promotable group of which no instance may be promoted.</summary>
@@ -294,9 +311,11 @@ internal sealed class Waits(
     {
         var name = cluster.NameOf(node);
         if (situation.Locked.Contains(node)) yield return AdviseCommand(OperatorAction.Unlock, subject: "", name);
-        else if (situation.Standby.Contains(node)) yield return AdviseCommand(OperatorAction.Unstandby, subject: "", name);
+        else if (situation.Standby.Contains(node))
+            yield return AdviseCommand(OperatorAction.Unstandby, subject: "", name);
         else if (!members.Contains(node)) yield return AdviseStart(node);
-        if (situation.Maintenance.Contains(node)) yield return AdviseCommand(OperatorAction.Unmaintenance, subject: "", name);
+        if (situation.Maintenance.Contains(node))
+            yield return AdviseCommand(OperatorAction.Unmaintenance, subject: "", name);
         if (situation.Banned[group.Index].Contains(node)) yield return AdviseCommand(OperatorAction.Unmove, group.Id);
         if (!members.Contains(node)) yield break;
         foreach (var member in group.Members)
@@ -336,9 +355,10 @@ internal sealed class Waits(
     /// Advises fencing the node, or confirming that it is off if every fencing level needs a watchdog. A watchdog is
     /// disarmed together with fencing, so it proves nothing.
     /// </summary>
-    private Advice AdviseFence(NodeId node) => cluster.LevelsOf(node).Any(level => !level.Devices.Any(device => device.IsWatchdog))
-        ? new(AdviceKind.Fence, Nodes: cluster.NameOf(node))
-        : AdviseConfirm(node);
+    private Advice AdviseFence(NodeId node) =>
+        cluster.LevelsOf(node).Any(level => !level.Devices.Any(device => device.IsWatchdog))
+            ? new(AdviceKind.Fence, Nodes: cluster.NameOf(node))
+            : AdviseConfirm(node);
 
     private Advice AdviseConfirm(NodeId node) => new(AdviceKind.Confirm, Nodes: cluster.NameOf(node))
     {

@@ -22,10 +22,12 @@ internal sealed class ClusterSnapshot(StatusTold status, HealthFacts facts)
     /// The findings, with those of the answering node first. A finding that several members share is listed once.
     /// </summary>
     public IReadOnlyList<Finding> Findings =>
-        field ??= [.. AllFindings.DistinctBy(finding => finding.Form == FindingForm.Shared ? finding.Text : finding.Sentence)];
+        field ??= [.. AllFindings.DistinctBy(
+            finding => finding.Form == FindingForm.Shared ? finding.Text : finding.Sentence)];
 
     /// <summary>All findings, including equal ones, such as those about two clients with the same name.</summary>
-    public IEnumerable<Finding> AllFindings => facts.HasFindings ? facts.Findings : LegacyFindingConverter.FromLegacyStatus(Details, facts);
+    public IEnumerable<Finding> AllFindings =>
+        facts.HasFindings ? facts.Findings : LegacyFindingConverter.FromLegacyStatus(Details, facts);
 
     /// <summary>Builds a snapshot from all answers to one <see cref="GetHealthFacts"/>.</summary>
     public static ClusterSnapshot Join(IReadOnlyList<ClientAnswer> parts) =>
@@ -35,9 +37,11 @@ internal sealed class ClusterSnapshot(StatusTold status, HealthFacts facts)
     /// Whether the node is fenced from its storage, or has not proved its access since it may have been. A device that
     /// has yet to answer may have acted already.
     /// </summary>
-    public bool MayLackStorage(NodeSummary node) => Findings.Any(finding => finding.IsOfKind(NodeAdmission.PendingFencingFinding)
-        ? finding.Subject == node.Name
-        : finding.Node == node.Name && (finding.IsOfKind(Unfencing.FencedFinding) || finding.IsOfKind(Unfencing.MayBeFencedFinding)));
+    public bool MayLackStorage(NodeSummary node) =>
+        Findings.Any(finding => finding.IsOfKind(NodeAdmission.PendingFencingFinding)
+            ? finding.Subject == node.Name
+            : finding.Node == node.Name
+                && (finding.IsOfKind(Unfencing.FencedFinding) || finding.IsOfKind(Unfencing.MayBeFencedFinding)));
 
     /// <summary>
     /// Whether the node reports a finding of this kind. Null if it is not a member, or its findings have not arrived in

@@ -16,9 +16,11 @@ internal sealed class BarrierAgreementChecker(IProgramTruth truth) : ClientCheck
     // By arrival: the generation in which it passed, or zero if it was withdrawn.
     private readonly Dictionary<(ulong Party, string Text), ulong> _generationByArrival = [];
 
-    protected override Party? CreateClientState(Message firstMessage) => firstMessage is JoinBarrier join ? new Party(join) : null;
+    protected override Party? CreateClientState(Message firstMessage) =>
+        firstMessage is JoinBarrier join ? new Party(join) : null;
 
-    protected override string? DescribeAwaitedAnswer(Party client) => client.ArrivalText is null ? null : "its release or timeout";
+    protected override string? DescribeAwaitedAnswer(Party client) =>
+        client.ArrivalText is null ? null : "its release or timeout";
 
     protected override string? CheckMessage(Party client, Message what)
     {
@@ -37,7 +39,9 @@ internal sealed class BarrierAgreementChecker(IProgramTruth truth) : ClientCheck
                 client.ArrivalText = null;
                 // Agrees records the first value for a key, and returns whether a later value equals it.
                 if (response.Outcome == BarrierOutcome.Withdrawn)
-                    return MatchesFirstSeen(_generationByArrival, arrival, 0UL) ? null : "has withdrawn, and others have passed with it";
+                    return MatchesFirstSeen(_generationByArrival, arrival, 0UL)
+                        ? null
+                        : "has withdrawn, and others have passed with it";
                 if (!MatchesFirstSeen(_outcomes, (response.Barrier, response.Generation), response with { Party = 0 }))
                     return $"is told another end of generation {response.Generation} than other parties are";
                 if (response.Outcome == BarrierOutcome.PartyLost && client.Rules.OnLoss != PartyLoss.Break)
@@ -55,7 +59,8 @@ internal sealed class BarrierAgreementChecker(IProgramTruth truth) : ClientCheck
     private string? Judge(JoinBarrier rules, BarrierTold released)
     {
         foreach (var (id, node, text) in released.Parties)
-            if (!_entered.Contains((id, text)) || !MatchesFirstSeen(_generationByArrival, (id, text), released.Generation))
+            if (!_entered.Contains((id, text))
+                || !MatchesFirstSeen(_generationByArrival, (id, text), released.Generation))
                 return $"passes with a party on {node} that does not wait at the barrier";
         if (rules.OnLoss == PartyLoss.Shrink) return null;
         // A party whose id is above those of all released parties may have joined after the release.

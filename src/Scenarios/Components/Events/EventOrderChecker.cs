@@ -30,7 +30,8 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
         if (client.PendingRequest is not ReadEvents { Subjects: [] } read) return null;
         var dueEvents =
             from position in read.Places
-            where _texts.ContainsKey((position.Topic, position.After + 1)) || _clusterTopics.HasEvent(position.Topic, position.After + 1)
+            where _texts.ContainsKey((position.Topic, position.After + 1))
+                || _clusterTopics.HasEvent(position.Topic, position.After + 1)
                 || _clusterTopics.IsIncarnationEventDue(read)
             select $"event {position.After + 1} of '{position.Topic}'";
         return dueEvents.FirstOrDefault();
@@ -41,7 +42,9 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
         var request = client.PendingRequest;
         client.PendingRequest = what as ClientRequest;
         // A successful change returns a number: that of the published event, or the position of the cursor.
-        var resultNumber = what is StateChanged { Result: (StateOutcome.Done, var returnedNumber, _) } ? returnedNumber : default(ulong?);
+        var resultNumber = what is StateChanged { Result: (StateOutcome.Done, var returnedNumber, _) }
+            ? returnedNumber
+            : default(ulong?);
         if (what is PublishEvent update) _published[update.Text] = update;
         if (what is UseTopic open) client.AcknowledgedPosition = _cursors.GetValueOrDefault((open.Topic, open.Cursor));
         switch (request)
@@ -49,7 +52,8 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
             case PublishEvent publish when resultNumber is { } number:
                 return RecordEventNumber(publish.Topic, number, publish.Text);
             case UseTopic { Act: TopicAct.Open } topicRequest when resultNumber < client.AcknowledgedPosition:
-                return $"finds the cursor '{topicRequest.Cursor}' at {resultNumber} after event {client.AcknowledgedPosition} was acknowledged";
+                return $"finds the cursor '{topicRequest.Cursor}' at {resultNumber} after event "
+                    + $"{client.AcknowledgedPosition} was acknowledged";
             case UseTopic { Act: TopicAct.Acknowledge, Number: { } number } topicRequest when resultNumber is not null:
                 _cursors[(topicRequest.Topic, topicRequest.Cursor)] = Math.Max(number, client.AcknowledgedPosition);
                 return null;
@@ -81,7 +85,8 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
     {
         foreach (var next in response.Events)
         {
-            if (!MatchesFirstSeen(_ids, next.Text, next.Id)) return $"is told another id of '{next.Text}' than others are";
+            if (!MatchesFirstSeen(_ids, next.Text, next.Id))
+                return $"is told another id of '{next.Text}' than others are";
             if (next.Id <= client.LastId) return $"is told '{next.Text}' after a later event of another topic";
             client.LastId = next.Id;
         }
@@ -99,11 +104,13 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
             var isReported = next < response.Events.Count && response.Events[next].Number == number;
             if (isReported)
             {
-                if (RecordEventNumber(read.Topic, number, response.Events[next].Text) is { } violation) return violation;
+                if (RecordEventNumber(read.Topic, number, response.Events[next].Text) is { } violation)
+                    return violation;
                 next++;
             }
             var publishRequest = _texts.TryGetValue((read.Topic, number), out var text) ? _published[text] : null;
-            var matchesFilter = read.Subjects is [] || (publishRequest is not null && read.Subjects.Contains(publishRequest.Subject));
+            var matchesFilter =
+                read.Subjects is [] || (publishRequest is not null && read.Subjects.Contains(publishRequest.Subject));
             if (isReported && !matchesFilter) return $"is told event {number} of '{read.Topic}' against its filter";
             if (isReported || !matchesFilter) continue;
             // An event may be lost only if it has a retention time or its topic may be full, and the answer counts it.

@@ -27,7 +27,8 @@ internal sealed class FenceBeforeTakeoverChecker(ITruth truth) : IChecker
     {
         var resource = truth.Cluster.Resources[index];
         return FindTooManyActive(resource, truth.Resource(resource.Index), resource.MaxActive, "starts", "run")
-            ?? FindTooManyActive(resource, truth.Promotion(resource.Index), resource.MaxPromoted, "promotes", "have promoted")
+            ?? FindTooManyActive(
+                resource, truth.Promotion(resource.Index), resource.MaxPromoted, "promotes", "have promoted")
             ?? FindTooManyPromotedInstances(resource);
     }
 
@@ -40,7 +41,8 @@ internal sealed class FenceBeforeTakeoverChecker(ITruth truth) : IChecker
             return null;
         var group = truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id)];
         var others = group.SiblingsIn(truth.Cluster.Groups)
-            .Count(sibling => sibling != group && sibling.Members.Any(member => !truth.Promotion(member.Index).MayRunOn.IsEmpty));
+            .Count(sibling =>
+                sibling != group && sibling.Members.Any(member => !truth.Promotion(member.Index).MayRunOn.IsEmpty));
         return others < clone.PromotedMax
             ? null
             : $"{resource.Id} is promoted, while {others} other instances may still be, with the power on";
@@ -50,7 +52,8 @@ internal sealed class FenceBeforeTakeoverChecker(ITruth truth) : IChecker
     /// Checks the starts or promotions that have just begun. Each is a violation if the other nodes that may still be
     /// active already reach the limit. The two verbs are for the message.
     /// </summary>
-    private string? FindTooManyActive(Resource resource, ResourceTruth roleTruth, int maxActive, string actionVerb, string stateVerb)
+    private string? FindTooManyActive(
+        Resource resource, ResourceTruth roleTruth, int maxActive, string actionVerb, string stateVerb)
     {
         for (var i = 0; i < roleTruth.Starting.Count; i++)
         {

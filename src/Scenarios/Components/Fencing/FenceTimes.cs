@@ -16,7 +16,8 @@ internal static class FenceTimes
     public static IReadOnlyList<long> ListIncludingUnfinished(ITruth truth)
     {
         var (times, requestedAt) = Measure(truth);
-        var unfinished = truth.Nodes.Where(node => requestedAt[node.Index] >= 0 && !truth.Fenced(node) && !truth.Quorate(node));
+        var unfinished =
+            truth.Nodes.Where(node => requestedAt[node.Index] >= 0 && !truth.Fenced(node) && !truth.Quorate(node));
         return [.. times, .. Enumerable.Repeat(OpenOutage.Duration, unfinished.Count)];
     }
 

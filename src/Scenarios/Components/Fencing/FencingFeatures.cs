@@ -9,7 +9,8 @@ namespace Ocf.Scenarios;
 internal static class FencingFeatures
 {
     /// <summary>The names of the features that cannot work without fencing.</summary>
-    private static readonly string[] FeaturesNeedingFencing = ["on-fail", "a ticket", "no-quorum-policy", "remote nodes"];
+    private static readonly string[] FeaturesNeedingFencing =
+        ["on-fail", "a ticket", "no-quorum-policy", "remote nodes"];
 
     /// <summary>The features with which a node can drop out of the view while its resources keep running.</summary>
     private static readonly string[] FeaturesLosingLiveNodes =
@@ -33,17 +34,21 @@ internal static class FencingFeatures
             Excludes = FeaturesNeedingFencing,
         },
         new("storage fencing", OneIn: 8, draft => ReplaceDevices(draft, "id: san, agent: fence_scsi")),
-        new("an agent that asks for unfencing", OneIn: 20, draft => ReplaceDevices(draft, "id: lun, agent: 'sim:unfencing'")),
-        new("network fencing", OneIn: 16, draft => ReplaceDevices(draft, "id: port, agent: fence_ifmib, cuts: network")),
+        new("an agent that asks for unfencing", OneIn: 20, draft =>
+            ReplaceDevices(draft, "id: lun, agent: 'sim:unfencing'")),
+        new("network fencing", OneIn: 16, draft =>
+            ReplaceDevices(draft, "id: port, agent: fence_ifmib, cuts: network")),
         new("a poison pill", OneIn: 8, draft =>
             ReplaceDevices(draft, $"id: pill, agent: fence_poison_pill, timeout: {DeviceTimeout(draft)}")),
-        new("watchdogs", OneIn: 4, draft => ReplaceDevices(draft, $"id: dog, agent: fence_watchdog, timeout: {DeviceTimeout(draft)}"))
+        new("watchdogs", OneIn: 4, draft =>
+            ReplaceDevices(draft, $"id: dog, agent: fence_watchdog, timeout: {DeviceTimeout(draft)}"))
         {
             Fits = draft => !draft.IsPair,
             Excludes = ["a pair"],
         },
         // Not for a pair, whose fencing delays would not decide a race between two kinds of device.
-        new("mixed kinds of fencing", OneIn: 4, MixDeviceKinds) { Fits = draft => !draft.IsPair, Excludes = ["a pair"] },
+        new("mixed kinds of fencing", OneIn: 4, MixDeviceKinds) { Fits = draft =>
+            !draft.IsPair, Excludes = ["a pair"] },
         new("fencing levels", OneIn: 8, draft =>
         {
             ReplaceDevices(draft, [.. "board left right".Split().Select(id => $"id: {id}, agent: 'sim:power-switch'")]);
@@ -52,7 +57,8 @@ internal static class FencingFeatures
         new("a fenced path", OneIn: 16, draft =>
         {
             draft.Add("resources", "id: share, agent: 'ocf:heartbeat:Dummy', meta: {requires: unfencing}");
-            ReplaceDevices(draft, "id: export, agent: 'sim:storage', resources: [share]", "id: san, agent: 'sim:storage'");
+            ReplaceDevices(
+                draft, "id: export, agent: 'sim:storage', resources: [share]", "id: san, agent: 'sim:storage'");
             draft.Set("fencing-topology", "{all: [[export, san]]}");
         }),
         new("fencing by reboot", OneIn: 3, draft =>
@@ -87,7 +93,8 @@ internal static class FencingFeatures
     public static IReadOnlyList<Feature> All { get; } =
     [
         // The kinds of fencing exclude each other.
-        .. FencingKinds.Select(kind => kind with { Excludes = [.. kind.Excludes, .. FencingKinds.Select(each => each.Name)] }),
+        .. FencingKinds.Select(
+            kind => kind with { Excludes = [.. kind.Excludes, .. FencingKinds.Select(each => each.Name)] }),
         Feature.ForProperty("priority-fencing-delay", 12, "10s"),
         Feature.ForProperty("fence-loop-window", 16, "0s", "10s"),
         Feature.ForProperty("impaired-node-waits", 16, "false"),
@@ -151,7 +158,8 @@ internal static class FencingFeatures
         new("elections without fencing", OneIn: 1, draft =>
         {
             draft.AddWorkload(
-                $"id: candidates, kind: state-holder, clients: 9, keys: 2, think: 500ms..3s, until: {ScenarioDraft.WorkloadEnd}");
+                $"id: candidates, kind: state-holder, clients: 9, keys: 2, think: 500ms..3s, until: "
+                + $"{ScenarioDraft.WorkloadEnd}");
             foreach (var at in (string[])["3s..5s", "15s..17s", "27s..29s"])
                 draft.AddStep($"at: {at}, for: 5s..10s, unplug: {draft.OneOf(draft.Members)}");
         })
@@ -169,16 +177,17 @@ internal static class FencingFeatures
     private static bool IsUnfenced(ScenarioDraft draft) => draft.GetSetting("properties", "fencing-enabled") == "false";
 
     /// <summary>Creates a feature that runs resources in a cluster without fencing.</summary>
-    private static Feature CreateUnfencedFeature(string name, string[] excludes, Action<ScenarioDraft> add) => new(name, OneIn: 1, draft =>
-    {
-        draft.SetProperty("stop-all-resources", "false");
-        add(draft);
-    })
-    {
-        IsLate = true,
-        Fits = IsUnfenced,
-        Excludes = [.. excludes, .. FeaturesWithFencing, "a cluster at rest"],
-    };
+    private static Feature CreateUnfencedFeature(string name, string[] excludes, Action<ScenarioDraft> add) =>
+        new(name, OneIn: 1, draft =>
+        {
+            draft.SetProperty("stop-all-resources", "false");
+            add(draft);
+        })
+        {
+            IsLate = true,
+            Fits = IsUnfenced,
+            Excludes = [.. excludes, .. FeaturesWithFencing, "a cluster at rest"],
+        };
 
     /// <summary>
     /// Configures two kinds of device: one as the other's fallback, both in one level, or each for some of the nodes.
@@ -197,7 +206,8 @@ internal static class FencingFeatures
             var (singledOutAgent, otherAgent) = draft.OneOf("one", "most") == "one" ? (first, second) : (second, first);
             ReplaceDevices(
                 draft, $"id: first, agent: {singledOutAgent}, targets: [{singledOutNode}]",
-                $"id: second, agent: {otherAgent}, targets: [{string.Join(", ", draft.Nodes.Except([singledOutNode]))}]");
+                $"id: second, agent: {otherAgent}, targets: "
+                + $"[{string.Join(", ", draft.Nodes.Except([singledOutNode]))}]");
             return;
         }
 

@@ -94,7 +94,8 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         var fencesItself = entry.By == entry.Target && truth.Cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Fence;
         if ((fencesItself && !truth.Quorate(entry.By)) || _causes.RequiresFencing(entry.Target)) return null;
         if (_lossyLink.IsOtherEndOfFencedLink(entry.Target))
-            return $"{requester} fences {target}, although {truth.Cluster.NameOf(_lossyLink.LastFencedNode)} at the other end of the "
+            return $"{requester} fences {target}, although {truth.Cluster.NameOf(_lossyLink.LastFencedNode)} at the "
+                + $"other end of the "
                 + "lossy link is fenced already";
         var decidedAt = GetDecisionTime(entry);
         if (ShouldHaveLost(entry, decidedAt)) _defects[entry.By.Index, entry.Target.Index] = DescribeDefect(entry.By);
@@ -132,7 +133,8 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     /// nothing kept it from fencing first.
     /// </summary>
     private bool ShouldHaveLost(FencingEntry entry, long decidedAt) =>
-        truth.Cluster.Properties.ImpairedNodeWaits && truth.HadLastedLongEnough(truth.FaultlessSince(entry.Target), decidedAt)
+        truth.Cluster.Properties.ImpairedNodeWaits
+            && truth.HadLastedLongEnough(truth.FaultlessSince(entry.Target), decidedAt)
         && (truth.Quorate(entry.Target) || !HasQuorumAlone(entry.By))
         && !truth.Cluster.Fencing.Any(device => truth.FailsRequest(device.Index, entry.Target, entry.By));
 
@@ -158,7 +160,8 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         return truth.SlowNodes.Contains(node) ? "a slow processor" : null;
     }
 
-    private bool IsTargetInRequesterView(FencingEntry entry) => truth.ViewOf(entry.By)?.Nodes.Contains(entry.Target) == true;
+    private bool IsTargetInRequesterView(FencingEntry entry) =>
+        truth.ViewOf(entry.By)?.Nodes.Contains(entry.Target) == true;
 
     /// <summary>Checks a power cut: its requester must have no defect, and must not be fenced by its target.</summary>
     private string? CheckPowerCut(FencingEntry entry)

@@ -22,7 +22,8 @@ internal static class HostingFeatures
         // A kill completes immediately, so without a pause all nodes restart together and releases are never mixed.
         new("an upgrade", OneIn: 12, draft =>
             AddUpgrade(draft, draft.OneOf("", "after: 1s..4s, ") + "kill: {node: $node, down-for: 100ms..2s}")),
-        new("a clean restart of all nodes", OneIn: 16, draft => draft.AddStep($"at: 8s..30s, {FormatCleanRestart("all")}")),
+        new("a clean restart of all nodes", OneIn: 16, draft =>
+            draft.AddStep($"at: 8s..30s, {FormatCleanRestart("all")}")),
         new("a rolling restart", OneIn: 20, draft =>
             draft.AddStep($"at: 5s..15s, rolling: {{each: [{{{FormatCleanRestart("$node")}}}]}}")),
         new("an upgrade by clean restarts", OneIn: 20, draft => AddUpgrade(draft, FormatCleanRestart("$node")))
@@ -69,7 +70,8 @@ internal static class HostingFeatures
     private static void AddUpgrade(ScenarioDraft draft, string restart)
     {
         // These are the protocol levels of the releases that support a rolling upgrade.
-        draft.SetIfAbsent("protocol-levels", $"{{from: {draft.OneOf("2", "3", "4", "5")}, to: {ProtocolLevel.Newest}}}");
+        draft.SetIfAbsent(
+            "protocol-levels", $"{{from: {draft.OneOf("2", "3", "4", "5")}, to: {ProtocolLevel.Newest}}}");
         draft.AddStep($"at: 5s..15s, rolling: {{nodes: all, each: [{{upgrade: $node}}, {{{restart}}}]}}");
     }
 }

@@ -96,11 +96,13 @@ internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
     {
         ref var lastLevel = ref _levels[node.Index];
         if (view.Level < lastLevel)
-            return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level} after level {lastLevel}";
+            return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level} after "
+                + $"level {lastLevel}";
         lastLevel = view.Level;
         if (view.Newcomers == view.Nodes && truth.Quorate(node)) _lastFounding = (view.Level, view.Nodes);
         foreach (var other in truth.Exemptions.Quorums.Joined | view.Nodes)
-            if (view.LastLifeOf(other) > 0 && truth.NewestLevelOf(other) < view.Level && !IsExemptFromLevel(other, view))
+            if (view.LastLifeOf(other) > 0 && truth.NewestLevelOf(other) < view.Level
+                && !IsExemptFromLevel(other, view))
                 return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level}, which "
                     + $"{truth.Cluster.NameOf(other)} does not speak";
         return null;

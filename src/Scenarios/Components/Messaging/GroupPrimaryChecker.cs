@@ -23,7 +23,8 @@ internal sealed class GroupPrimaryChecker(IServiceTruth truth) : IChecker
     public string? Look()
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
-            if (truth.NewlyRaised[i] is (var node, GroupPrimaryFormed formed) && CheckPrimary(node, formed) is { } violation)
+            if (truth.NewlyRaised[i] is (var node, GroupPrimaryFormed formed)
+                && CheckPrimary(node, formed) is { } violation)
                 return $"'{formed.Group}' {violation}";
         return null;
     }
@@ -43,7 +44,8 @@ internal sealed class GroupPrimaryChecker(IServiceTruth truth) : IChecker
         if (isNumberReused && BeforeLevel3Exemption.ExcusesReusedNumber(truth, node, existing.Nodes))
         {
             // The reuse is exempt, so the sequence starts again at this number.
-            foreach (var obsolete in primaries.Keys.Where(each => each >= primary.Number).ToList()) primaries.Remove(obsolete);
+            foreach (var obsolete in primaries.Keys.Where(each => each >= primary.Number).ToList())
+                primaries.Remove(obsolete);
             _formed.RemoveWhere(each => each.Group == formed.Group && each.Number >= primary.Number);
         }
 

@@ -73,7 +73,8 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
             var oldest = partition.First();
             if (truth.ViewOf(oldest.Node) is not { } view) continue;
             var nodes = partition.Aggregate(NodeSet.Empty, (all, member) => all + member.Node);
-            var rules = partition.Select(member => member.Join.Rules).FirstOrDefault(memberRules => memberRules != default);
+            var rules =
+                partition.Select(member => member.Join.Rules).FirstOrDefault(memberRules => memberRules != default);
             var expected = GetExpectedQuorum(partition.Key.Group, rules, nodes, view);
             GroupQuorumRule? openRule = expected is null && partition.All(member => member.ReportedQuorum == false)
                 ? rules.Quorum
@@ -138,7 +139,8 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
 
     private string Describe(Difference difference) =>
         $"a member of '{difference.Member.Join.Group}' on {truth.Cluster.NameOf(difference.Member.Node)} is still told "
-        + $"{FormatQuorum(difference.Member.ReportedQuorum)} of its quorum, where {FormatQuorum(difference.Expected)} is due: the group "
+        + $"{FormatQuorum(difference.Member.ReportedQuorum)} of its quorum, where {FormatQuorum(difference.Expected)} "
+        + $"is due: the group "
         + $"has members "
         + $"on {truth.Cluster.NamesOf(difference.Nodes)}";
 

@@ -65,7 +65,8 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     private void Record(NodeId node, GroupPrimaryFormed formed)
     {
         _lastSeenByNode[(formed.Group, node)] = (formed.Primary.Number, truth.LifeOf(node), DiskOf(node));
-        if (formed.Primary.Number > _lastFormedByGroup.GetValueOrDefault(formed.Group).Number) _lastFormedByGroup[formed.Group] = formed.Primary;
+        if (formed.Primary.Number > _lastFormedByGroup.GetValueOrDefault(formed.Group).Number)
+            _lastFormedByGroup[formed.Group] = formed.Primary;
     }
 
     /// <summary>
@@ -101,8 +102,8 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     }
 
     /// <summary>
-    /// Returns whether <paramref name="subset"/> is a majority of <paramref name="voters"/>; the lowest node breaks a tie.
-    /// This does not use Core's rule, because that rule is under test.
+    /// Returns whether <paramref name="subset"/> is a majority of <paramref name="voters"/>; the lowest node breaks a
+    /// tie. This does not use Core's rule, because that rule is under test.
     /// </summary>
     private static bool IsMajority(NodeSet subset, NodeSet voters) =>
         2 * (subset & voters).Count + (subset.Contains(voters.Lowest) ? 1 : 0) > voters.Count;

@@ -29,7 +29,8 @@ internal sealed class CommandAnswerChecker(ITruth truth) : IChecker
     {
         // Only the simulator can check this part of the invariant. Other worlds report just the wrong answers.
         const string SimulatorOnlyPart = "that no command is carried out twice, and that each election ends";
-        if (truth.GetSimulatorTruthOrSkip(SimulatorOnlyPart, isNeeded: truth.HasRequests) is not { } exact) return truth.WrongAnswer;
+        if (truth.GetSimulatorTruthOrSkip(SimulatorOnlyPart, isNeeded: truth.HasRequests) is not { } exact)
+            return truth.WrongAnswer;
         _vacantEntries ??= new VacantEntryChecker(exact);
         _vacantEntries.TrackCandidates();
         return truth.WrongAnswer ?? FindRepeatedCommand(exact);

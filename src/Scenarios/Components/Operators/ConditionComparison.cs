@@ -31,16 +31,19 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
 
     /// <summary>Returns the true value of each fact. Called at the moment of a request.</summary>
     public IReadOnlyDictionary<string, object?> ReadTruth() =>
-        ListQueries().ToDictionary(each => each.Text, each => Evaluate(LiveFacts.All[each.Fact], each.BuildArguments(each.Resource)));
+        ListQueries().ToDictionary(
+            each => each.Text, each => Evaluate(LiveFacts.All[each.Fact], each.BuildArguments(each.Resource)));
 
     /// <summary>Compares a node's snapshot with the ground truth, and records the first difference.</summary>
-    public void Compare(NodeId queriedNode, ClusterSnapshot snapshot, IReadOnlyDictionary<string, object?> truthAtRequest)
+    public void Compare(
+        NodeId queriedNode, ClusterSnapshot snapshot, IReadOnlyDictionary<string, object?> truthAtRequest)
     {
         var snapshotFacts = new StatusFacts(snapshot).All;
         var snapshotResourceIds = snapshot.Status.Resources.Select(each => each.Id).ToList();
         foreach (var query in ListQueries())
         {
-            var snapshotIndex = query.Resource < 0 ? -1 : snapshotResourceIds.IndexOf(truth.Cluster.Resources[query.Resource].Id);
+            var snapshotIndex =
+                query.Resource < 0 ? -1 : snapshotResourceIds.IndexOf(truth.Cluster.Resources[query.Resource].Id);
             // That node's cluster file may lack the resource.
             if (query.Resource >= 0 && snapshotIndex < 0) continue;
             if (query.Node is { } node && snapshot.Status.Nodes.All(each => each.Number != node.Index)) continue;
@@ -52,7 +55,8 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
             if (MatchesTruth(query, reported, actual, snapshot.Details.Waits.Count > 0)) continue;
             if (IsExcused(query, queriedNode, snapshot)) continue;
             _violation ??=
-                $"{truth.Cluster.NameOf(queriedNode)} says that {query.Text} is {FormatValue(reported)}, and it is {FormatValue(actual)}";
+                $"{truth.Cluster.NameOf(queriedNode)} says that {query.Text} is {FormatValue(reported)}, and it is "
+                + $"{FormatValue(actual)}";
         }
     }
 
@@ -84,7 +88,9 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
         from fact in LiveFacts.All.Index()
         let parameterKinds = fact.Item.Parameters
         from node in parameterKinds.Contains(ParameterKind.Nodes) ? truth.Nodes.Select(each => (NodeId?)each) : [null]
-        from resource in parameterKinds.Contains(ParameterKind.Resource) ? Enumerable.Range(0, truth.ResourceCount) : [-1]
+        from resource in parameterKinds.Contains(ParameterKind.Resource)
+            ? Enumerable.Range(0, truth.ResourceCount)
+            : [-1]
         let argumentNames = new[]
         {
             node is { } known ? truth.Cluster.NameOf(known) : null,

@@ -66,7 +66,8 @@ internal static class OperatorFeatures
         var shortlyAfterStart = $"{startSecond}s..{startSecond}900ms";
         var clientBehaviour = draft.OneOf("waits", "cancels", "dies");
         if (clientBehaviour == "dies") draft.AddStep($"at: {shortlyAfterStart}, kill-client: config");
-        if (clientBehaviour == "cancels") draft.AddStep($"at: {shortlyAfterStart}, cancel-procedure: {draft.Members[0]}");
+        if (clientBehaviour == "cancels")
+            draft.AddStep($"at: {shortlyAfterStart}, cancel-procedure: {draft.Members[0]}");
     }
 
     /// <summary>

@@ -40,10 +40,12 @@ internal abstract class ClientChecker<T>(IProgramTruth truth) : IChecker
                 continue;
             }
 
-            if (!_clients.ContainsKey(client) && CreateClientState(message) is { } state) _clients.Add(client, (node, state));
+            if (!_clients.ContainsKey(client) && CreateClientState(message) is { } state)
+                _clients.Add(client, (node, state));
             if (!_clients.TryGetValue(client, out var tracked)) continue;
             IsExercised = true;
-            if (CheckMessage(tracked.Known, message) is { } violation) return $"a client on {truth.Cluster.NameOf(node)} {violation}";
+            if (CheckMessage(tracked.Known, message) is { } violation)
+                return $"a client on {truth.Cluster.NameOf(node)} {violation}";
         }
 
         return null;
@@ -52,7 +54,8 @@ internal abstract class ClientChecker<T>(IProgramTruth truth) : IChecker
     public string? Missing()
     {
         foreach (var (node, state) in _clients.Values)
-            if (DescribeAwaitedAnswer(state) is { } awaitedAnswer && !ClientOfDegradedNodeExemption.Excuses(truth, node, WaitsForQuorum))
+            if (DescribeAwaitedAnswer(state) is { } awaitedAnswer
+                && !ClientOfDegradedNodeExemption.Excuses(truth, node, WaitsForQuorum))
                 return $"a client on {truth.Cluster.NameOf(node)} still waits for {awaitedAnswer}";
         return null;
     }

@@ -50,7 +50,8 @@ internal sealed class FailedMessageChecker
     public string? Check(QueuedMessage message)
     {
         var (number, text, _, attempt, token) = message;
-        if (token > _removalRevisionByNumber.GetValueOrDefault(number, ulong.MaxValue)) return $"gets the removed message {number}";
+        if (token > _removalRevisionByNumber.GetValueOrDefault(number, ulong.MaxValue))
+            return $"gets the removed message {number}";
         if (_unlimitedTexts.Contains(text)) return null;
         // The limit of a plain put is not checked, because it holds only at protocol level 4.
         var hasLimit = _attemptLimitByText.TryGetValue(text, out var limit);

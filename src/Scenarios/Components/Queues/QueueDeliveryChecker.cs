@@ -39,7 +39,8 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
         var availableMessages =
             from message in _numberByText
             where _queueByText[message.Key] == client.Queue && !_mayBeFinished.Contains(message.Value)
-            where _failureChecker.MustBeDelivered(message.Value) && Clients.All(worker => worker.CurrentMessage?.Number != message.Value)
+            where _failureChecker.MustBeDelivered(message.Value)
+                && Clients.All(worker => worker.CurrentMessage?.Number != message.Value)
             orderby message.Value
             select $"message {message.Value} of '{client.Queue}'";
         return availableMessages.FirstOrDefault();
@@ -85,7 +86,8 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
                 client.CurrentMessage = null;
                 return null;
             case QueuedMessage message:
-                return Judge(client, message) ?? _failureChecker.Check(message) ?? _orderChecker.CheckDelivery(client.Queue, message);
+                return Judge(client, message) ?? _failureChecker.Check(message)
+                    ?? _orderChecker.CheckDelivery(client.Queue, message);
             case FinishInQueue when client.CurrentMessage is { } message:
                 _mayBeFinished.Add(message.Number);
                 return null;
@@ -100,19 +102,24 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
     }
 
     private string? CheckMessageNumber(string text, ulong number) =>
-        MatchesFirstSeen(_numberByText, text, number) ? null : $"is told that '{text}' is message {number}, and {_numberByText[text]} too";
+        MatchesFirstSeen(_numberByText, text, number)
+            ? null
+            : $"is told that '{text}' is message {number}, and {_numberByText[text]} too";
 
     private string? Judge(User client, QueuedMessage message)
     {
         client.CurrentMessage = message;
         var (number, text, _, attempt, _) = message;
-        if (_queueByText.GetValueOrDefault(text) != client.Queue) return $"gets '{text}', which was not put into its queue";
+        if (_queueByText.GetValueOrDefault(text) != client.Queue)
+            return $"gets '{text}', which was not put into its queue";
         var isFirstDelivery = _deliveredAttempts.Add((number, attempt));
         if (!isFirstDelivery) return $"gets message {number}, and another worker does too";
         // A slow node may deliver an earlier attempt late.
         if (attempt < _lastAttempts.GetValueOrDefault(number)) return CheckMessageNumber(text, number);
         _lastAttempts[number] = attempt;
-        return _finished.Contains(number) ? $"gets message {number} after it was finished" : CheckMessageNumber(text, number);
+        return _finished.Contains(number)
+            ? $"gets message {number} after it was finished"
+            : CheckMessageNumber(text, number);
     }
 
     internal sealed class User(string queue)

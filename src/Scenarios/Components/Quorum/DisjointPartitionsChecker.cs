@@ -30,7 +30,8 @@ internal sealed class DisjointPartitionsChecker(ITruth truth) : IChecker
                 if (truth.ViewOf(right) is not { } rightView || leftView.Nodes.Overlaps(rightView.Nodes)) continue;
                 var isPair = AreHalvesOfPair(leftView, rightView) || AreHalvesOfPair(rightView, leftView);
                 if (isPair && truth.Cluster.Properties is { FencingEnabled: true, StartupFencing: true }
-                    && truth.GetSimulatorTruthOrSkip("that only one half of a pair takes the other for off") is { } exact)
+                    && truth.GetSimulatorTruthOrSkip("that only one half of a pair takes the other for off")
+                        is { } exact)
                 {
                     if (!MayActAlone(exact, left, right) || !MayActAlone(exact, right, left)) continue;
                     return $"{truth.Cluster.NamesOf(NodeSet.Of(left) + right)} both have quorum, and each takes the "
@@ -59,9 +60,11 @@ internal sealed class DisjointPartitionsChecker(ITruth truth) : IChecker
     /// </summary>
     private bool AreHalvesOfPair(View view, View other)
     {
-        var cluster = truth.GetSimulatorTruthOrSkip("the votes by which each view counts")?.VotesOf(view) ?? truth.Cluster;
+        var cluster =
+            truth.GetSimulatorTruthOrSkip("the votes by which each view counts")?.VotesOf(view) ?? truth.Cluster;
         var mayBePair =
-            truth.Exemptions.Quorums.ExpectedWinners?.MayBeTwoNode ?? (cluster.Quorum.TwoNode || truth.Cluster.Quorum.TwoNode);
+            truth.Exemptions.Quorums.ExpectedWinners?.MayBeTwoNode
+                ?? (cluster.Quorum.TwoNode || truth.Cluster.Quorum.TwoNode);
         return mayBePair
             && cluster.MemberNodes.Contains(other.Nodes - truth.RemoteNodes)
             && ((view.Nodes | other.Nodes) - truth.RemoteNodes).Count == 2;

@@ -19,20 +19,23 @@ internal static class QuorumRuleFeatures
 
     private static readonly Rule[] Rules =
     [
-        new("last-man-standing", OneIn: 5, DrawLastManStanding, [.. ZoneFeatures, "unequal votes", "a replaced disk"], CanShrink),
+        new("last-man-standing", OneIn: 5, DrawLastManStanding, [.. ZoneFeatures, "unequal votes", "a replaced disk"],
+            CanShrink),
         new("auto-tie-breaker", OneIn: 15, DrawAutoTieBreaker, Excludes: [], _ => true),
         new("an arbiter with ffsplit", OneIn: 14, draft => DrawArbiter(draft, "ffsplit"), Excludes: [], _ => true),
-        new("an arbiter with lms", OneIn: 15, draft => DrawArbiter(draft, "lms"), ZoneFeatures, draft => !HasZones(draft)),
+        new("an arbiter with lms", OneIn: 15, draft => DrawArbiter(draft, "lms"), ZoneFeatures, draft =>
+            !HasZones(draft)),
         new("a quorum disk", OneIn: 14, DrawQuorumDisk, Excludes: [], _ => true),
     ];
 
     public static IReadOnlyList<Feature> All { get; } =
     [
-        .. Rules.Select(rule => new Feature(rule.Name, rule.OneIn, draft => draft.Set("quorum", FormatQuorumSection(draft, rule)))
-        {
-            Fits = draft => draft.Members.Length > 1 && rule.Fits(draft),
-            Excludes = [.. FeaturesIncompatibleWithRules, .. rule.Excludes, .. Rules.Select(each => each.Name)],
-        }),
+        .. Rules.Select(
+            rule => new Feature(rule.Name, rule.OneIn, draft => draft.Set("quorum", FormatQuorumSection(draft, rule)))
+            {
+                Fits = draft => draft.Members.Length > 1 && rule.Fits(draft),
+                Excludes = [.. FeaturesIncompatibleWithRules, .. rule.Excludes, .. Rules.Select(each => each.Name)],
+            }),
         new("an added quorum rule", OneIn: 25, AddRuleChange)
         {
             IsLate = true,
@@ -54,7 +57,8 @@ internal static class QuorumRuleFeatures
     public static bool HasRule(ScenarioDraft draft) => All.Take(Rules.Length).Any(draft.Has);
 
     /// <summary>Creates a feature whose faults apply only to a draft that has a quorum rule.</summary>
-    private static Feature CreateRuleFault(string name, int oneIn, Action<ScenarioDraft> add, params string[] excludes) =>
+    private static Feature CreateRuleFault(
+        string name, int oneIn, Action<ScenarioDraft> add, params string[] excludes) =>
         new(name, oneIn, add)
         {
             IsLate = true,
@@ -63,15 +67,18 @@ internal static class QuorumRuleFeatures
         };
 
     /// <summary>Creates a feature whose faults apply only to a draft that has an arbiter or a quorum disk.</summary>
-    private static Feature CreateWitnessFault(string name, int oneIn, Action<ScenarioDraft> add, params string[] excludes) =>
-        CreateRuleFault(name, oneIn, add, [.. FinalFaultFeatures, .. SwarmEndings.All, "a change of quorum rules", .. excludes]) with
+    private static Feature CreateWitnessFault(
+        string name, int oneIn, Action<ScenarioDraft> add, params string[] excludes) =>
+        CreateRuleFault(name, oneIn, add,
+            [.. FinalFaultFeatures, .. SwarmEndings.All, "a change of quorum rules", .. excludes]) with
         {
             Fits = draft => draft.MayChooseFaults && HasRule(draft) && FindWitnessSection(draft) is not null,
         };
 
-    private static YamlMapping? FindWitnessSection(ScenarioDraft draft) => draft.Cluster.Find("quorum") is YamlMapping quorum
-        ? (quorum.Find("device") ?? quorum.Find("disk")) as YamlMapping
-        : null;
+    private static YamlMapping? FindWitnessSection(ScenarioDraft draft) =>
+        draft.Cluster.Find("quorum") is YamlMapping quorum
+            ? (quorum.Find("device") ?? quorum.Find("disk")) as YamlMapping
+            : null;
 
     private static bool HasZones(ScenarioDraft draft) => draft.GetNodeSetting(draft.Members[0], "zone") != "";
 
@@ -89,10 +96,12 @@ internal static class QuorumRuleFeatures
         + draft.OneOf("", $", {DrawAutoTieBreaker(draft)}");
 
     private static string DrawArbiter(ScenarioDraft draft, string algorithm) =>
-        $"device: {{host: {draft.OneOf("judge", "judge", "umpire")}, algorithm: {algorithm}, {DrawWitnessOptions(draft)}}}";
+        $"device: {{host: {draft.OneOf("judge", "judge", "umpire")}, algorithm: {algorithm}, "
+        + $"{DrawWitnessOptions(draft)}}}";
 
     private static string DrawQuorumDisk(ScenarioDraft draft) =>
-        $"disk: {{device: {draft.OneOf("/dev/qa", "/dev/qb", "[/dev/qa, /dev/qb, /dev/qc]")}, {DrawWitnessOptions(draft)}}}";
+        $"disk: {{device: {draft.OneOf("/dev/qa", "/dev/qb", "[/dev/qa, /dev/qb, /dev/qc]")}, "
+        + $"{DrawWitnessOptions(draft)}}}";
 
     private static string DrawWitnessOptions(ScenarioDraft draft) =>
         $"tie-breaker: {draft.OneOf("lowest", "highest", draft.OneOf(draft.Members))}, "
@@ -105,8 +114,11 @@ internal static class QuorumRuleFeatures
     {
         var canPair = draft.Members.Length == 2 && draft.Members.All(node => draft.GetNodeSetting(node, "votes") == "")
             && draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().All(IsFitForPair);
-        var otherSection = draft.OneOf([.. Rules.Where(rule => rule.Fits(draft)).Select(rule => FormatQuorumSection(draft, rule))]);
-        var next = HasRule(draft) ? draft.OneOf(otherSection, "{}", canPair ? "{two-node: true}" : otherSection) : otherSection;
+        var otherSection =
+            draft.OneOf([.. Rules.Where(rule => rule.Fits(draft)).Select(rule => FormatQuorumSection(draft, rule))]);
+        var next = HasRule(draft)
+            ? draft.OneOf(otherSection, "{}", canPair ? "{two-node: true}" : otherSection)
+            : otherSection;
         draft.AddStep($"at: 3s..25s, {draft.OneOf("for: 1s..15s, ", "")}reconfigure: {{quorum: {next}}}");
     }
 
@@ -124,10 +136,12 @@ internal static class QuorumRuleFeatures
     private static void AddAlternatingHalves(ScenarioDraft draft)
     {
         var (first, second) = DrawHalves(draft);
-        draft.AddStep("at: 6s..9s, for: 10s, " + draft.OneOf(FormatPartition(draft, first), $"power-off: {FormatList(first)}"));
+        draft.AddStep(
+            "at: 6s..9s, for: 10s, " + draft.OneOf(FormatPartition(draft, first), $"power-off: {FormatList(first)}"));
         draft.AddStep($"at: 16s..19s, power-on: {FormatList(first)}");
         draft.AddStep("at: 16s..26s, for: 3s..12s, " + draft.OneOf(
-            $"power-off: {FormatList(second)}", $"unplug: {FormatList(second)}", FormatPartition(draft, DrawHalves(draft).First)));
+            $"power-off: {FormatList(second)}", $"unplug: {FormatList(second)}",
+            FormatPartition(draft, DrawHalves(draft).First)));
         draft.AddStep("at: 38s, power-on: all");
     }
 
@@ -148,7 +162,8 @@ internal static class QuorumRuleFeatures
     {
         var half = DrawHalves(draft).First;
         draft.AddStep(
-            "at: 140s, " + draft.OneOf(FormatPartition(draft, half), $"power-off: {FormatList(half)}", $"unplug: {FormatList(half)}"));
+            "at: 140s, " + draft.OneOf(
+                FormatPartition(draft, half), $"power-off: {FormatList(half)}", $"unplug: {FormatList(half)}"));
         var witnessFault = draft.OneOf("", "", "down", "crash-on-write");
         if (witnessFault != "") draft.AddStep($"at: 140s..143s, for: 1s..5s, fail-witness: {{how: {witnessFault}}}");
     }
@@ -198,7 +213,8 @@ internal static class QuorumRuleFeatures
     /// </summary>
     private static void AddClusterCopy(ScenarioDraft draft)
     {
-        var how = FindWitnessSection(draft)?.Find("host") is null ? "restored" : draft.OneOf("cloned", "cloned", "restored");
+        var how =
+            FindWitnessSection(draft)?.Find("host") is null ? "restored" : draft.OneOf("cloned", "cloned", "restored");
         draft.AddStep("at: 120s, power-on: all");
         draft.AddStep($"at: 180s, for: 60s, copy-cluster: {how}");
         draft.AddStep($"at: 200s..215s, power-off: {FormatList(draft.Members[..(draft.Members.Length / 2)])}");
@@ -243,5 +259,6 @@ internal static class QuorumRuleFeatures
     /// <summary>A quorum rule that the swarm can choose.</summary>
     /// <param name="DrawKeys">Generates the rule's keys under <c>quorum</c>.</param>
     private sealed record Rule(
-        string Name, int OneIn, Func<ScenarioDraft, string> DrawKeys, string[] Excludes, Func<ScenarioDraft, bool> Fits);
+        string Name, int OneIn, Func<ScenarioDraft, string> DrawKeys, string[] Excludes,
+        Func<ScenarioDraft, bool> Fits);
 }

@@ -37,13 +37,16 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
             _lastViewByNode[node.Index] = view;
             _wasFoundedWithoutZones |= view.Level < FeatureLevel.FoundingZones
                 || (view.Newcomers == view.Nodes && !VoteMajority.IsHeldBy(view.Nodes, truth.Cluster));
-            var exact = History.HasQuorumRules ? truth.GetSimulatorTruthOrSkip("that quorum moves only as its rules allow") : null;
+            var exact = History.HasQuorumRules
+                ? truth.GetSimulatorTruthOrSkip("that quorum moves only as its rules allow")
+                : null;
             if (exact is not null && IndexOf(view) < 0
                 && _views.Find(each => IsForgotten(each, view)) is { } forgotten && !IsForgettingExcused())
                 return $"{Describe(view)} has quorum, and no disk in it remembers {Describe(forgotten)}";
             if (InsertIfNew(view) is not { } index || exact is null) continue;
             var isQuorumJustified = IsEntitledToQuorum(index, truth.Cluster, exact.Witness)
-                || VotesInTransitionExemption.ExcusesQuorum(exact, view, file => IsEntitledToQuorum(index, file, exact.Witness))
+                || VotesInTransitionExemption.ExcusesQuorum(
+                    exact, view, file => IsEntitledToQuorum(index, file, exact.Witness))
                 || ZonesNotStoredExemption.Excuses(exact, view, _wasFoundedWithoutZones);
             if (!isQuorumJustified) return $"{Describe(view)} has quorum, which no rule gives it";
             if ((FindGap(index - 1) ?? FindGap(index)) is { } gap && !FoundedAnewExemption.Excuses(truth)) return gap;
@@ -140,10 +143,12 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
         // The most favourable electorate possible is the members of an earlier view plus the current members.
         var earlierElectorates = _views.Take(index).Select(each => each.Nodes).Append(file.MemberNodes).ToList();
         if (rules.LastManStanding is not null)
-            voteMargin = earlierElectorates.Max(each => VoteMajority.CountVoteMargin(view.Nodes, each | view.Nodes, file)
-                + VoteMajority.GetPlugInTiePreference(view.Nodes, each | view.Nodes, file));
+            voteMargin =
+                earlierElectorates.Max(each => VoteMajority.CountVoteMargin(view.Nodes, each | view.Nodes, file)
+                    + VoteMajority.GetPlugInTiePreference(view.Nodes, each | view.Nodes, file));
         return voteMargin > 0
-            || (voteMargin == 0 && (wasHandedOver || earlierElectorates.Exists(each => view.Nodes.Overlaps(VoteMajority.FindAutoTieBreaker(each, file)))));
+            || (voteMargin == 0 && (wasHandedOver || earlierElectorates.Exists(
+                each => view.Nodes.Overlaps(VoteMajority.FindAutoTieBreaker(each, file)))));
     }
 
     private string Describe(View view) => $"view {view.Id} of {truth.Cluster.NamesOf(view.Nodes)}";

@@ -1,7 +1,8 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks the part of S3 that can be judged from the nodes' reports alone. <see cref="SingleQuorumChecker"/> checks all of S3.
+/// Checks the part of S3 that can be judged from the nodes' reports alone. <see cref="SingleQuorumChecker"/> checks all
+/// of S3.
 /// </summary>
 internal sealed class ReportedQuorumChecker(ITruth truth) : IChecker
 {

@@ -5,10 +5,10 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S3: at most one partition has quorum (<see cref="DisjointPartitionsChecker"/>), and a node without quorum starts
-/// nothing. A two-node cluster guarantees wait-for-all instead: a node that has just started is not quorate until it,
-/// or a member of its view, has seen every other node. It need not have seen nodes that are off, or that were fenced or
-/// left and have had no quorum since, because those must wait themselves.
+/// Checks S3: at most one partition has quorum (<see cref="DisjointPartitionsChecker"/>), and a node without quorum
+/// starts nothing. A two-node cluster guarantees wait-for-all instead: a node that has just started is not quorate
+/// until it, or a member of its view, has seen every other node. It need not have seen nodes that are off, or that were
+/// fenced or left and have had no quorum since, because those must wait themselves.
 /// </summary>
 internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
 {
@@ -121,7 +121,8 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
     /// Returns whether the node runs without <c>wait-for-all</c>. If a change of the rules adds it, it applies from the
     /// node's next start.
     /// </summary>
-    private bool RunsWithoutWaitForAll(NodeId node) => truth.Exemptions.Quorums.HasQuorumRules && !truth.FileOn(node).Quorum.Waits;
+    private bool RunsWithoutWaitForAll(NodeId node) =>
+        truth.Exemptions.Quorums.HasQuorumRules && !truth.FileOn(node).Quorum.Waits;
 
     private NodeSet GetAbsentNodes(View view) => truth.Cluster.MemberNodes - truth.RemovedNodes - view.Nodes;
 

@@ -38,7 +38,8 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
             var subject = new InRole(begun.Resource, begun.Action is AgentAction.Promote or AgentAction.Demote);
             var violation = begun.Action is AgentAction.Stop or AgentAction.Demote
                 ? FindRunningDependent(begun) ?? FindUndemotedPrimary(begun) ?? FindMissingNotification(begun)
-                : FindMissingPrerequisite(begun, subject) ?? FindAntiColocationConflict(begun, subject) ?? FindBan(begun) ?? FindCapacityShortage(begun);
+                : FindMissingPrerequisite(begun, subject) ?? FindAntiColocationConflict(begun, subject)
+                    ?? FindBan(begun) ?? FindCapacityShortage(begun);
             if (violation is not null)
                 return $"{_newest.NameOf(begun.Node)} gets the {begun.Action.Word()} of "
                     + $"{_newest.Resources[begun.Resource].Id}, although {violation}";
@@ -64,11 +65,13 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
             // A migrating resource is already running.
             if (dependency.Then != subject || begun.Action == AgentAction.MigrateTo) continue;
             var present = dependency.First.GetTruth(truth).PresentOn;
-            if (IsMet(present) || _unseenChange.ExcusesMissingPrerequisite(begun.Order, dependency.First.Resource, present, IsMet)) continue;
+            if (IsMet(present) || _unseenChange.ExcusesMissingPrerequisite(
+                begun.Order, dependency.First.Resource, present, IsMet)) continue;
             return $"it follows {dependency.First.Describe(_newest)}, which is "
                 + (present.IsEmpty ? "on no node" : $"only on {_newest.NamesOf(present)}");
 
-            bool IsMet(NodeSet nodes) => nodes.Count >= dependency.MinInstances && (!dependency.IsLocal || nodes.Contains(begun.Node));
+            bool IsMet(NodeSet nodes) =>
+                nodes.Count >= dependency.MinInstances && (!dependency.IsLocal || nodes.Contains(begun.Node));
         }
 
         return null;
@@ -84,17 +87,21 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         {
             var prerequisite = dependency.First.GetTruth(truth);
             var thisNode = NodeSet.Of(begun.Node);
-            if ((begun.Action == AgentAction.Demote && !dependency.First.IsPromoted) || !prerequisite.PresentOn.Contains(thisNode))
+            if ((begun.Action == AgentAction.Demote && !dependency.First.IsPromoted)
+                || !prerequisite.PresentOn.Contains(thisNode))
                 continue;
-            var isOnlyInstance = _newest.Resources[begun.Resource].CloneOptions is null && prerequisite.ActiveOn == thisNode;
+            var isOnlyInstance =
+                _newest.Resources[begun.Resource].CloneOptions is null && prerequisite.ActiveOn == thisNode;
             var dependent = dependency.Then.GetTruth(truth);
             // A local dependency concerns this node. Any other concerns all nodes, if this is the only instance.
             var remoteScope = isOnlyInstance ? truth.Nodes : default;
-            var dependentNodes = (dependent.PresentOn - dependent.DemotedOnRecord) & (dependency.IsLocal ? thisNode : remoteScope);
+            var dependentNodes =
+                (dependent.PresentOn - dependent.DemotedOnRecord) & (dependency.IsLocal ? thisNode : remoteScope);
             foreach (var node in dependentNodes)
             {
                 if (IsExcused(begun, dependency.Then, node)) continue;
-                if (dependency.First.IsPromoted && _unseenChange.ExcusesUnnoticedRole(prerequisite, begun.Node)) continue;
+                if (dependency.First.IsPromoted && _unseenChange.ExcusesUnnoticedRole(prerequisite, begun.Node))
+                    continue;
                 return $"{dependency.Then.Describe(_newest)} depends on it and runs on {_newest.NameOf(node)}";
             }
         }
@@ -116,7 +123,8 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         var tied = RelatedGroups.Find(group, _newest);
         foreach (var node in role.ActiveOn - role.DemotedOnRecord)
         {
-            if (StaleDecisionExemption.ExcusesOrder(truth, begun.Order) || _unseenChange.ExcusesDisturbed(tied)) continue;
+            if (StaleDecisionExemption.ExcusesOrder(truth, begun.Order) || _unseenChange.ExcusesDisturbed(tied))
+                continue;
             if (tied.Exists(each => IsExcused(begun, new(each.Members[0].Index), node))) continue;
             return $"its primary on {_newest.NameOf(node)} has yet to be demoted";
         }
@@ -126,11 +134,13 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
 
     private string? FindAntiColocationConflict(StartedAction begun, InRole subject)
     {
-        foreach (var (dependent, primary, isTogether) in GetConstraintsInAllFiles(file => file.ColocationsByResource[subject.Resource]))
+        foreach (var (dependent, primary, isTogether) in GetConstraintsInAllFiles(
+            file => file.ColocationsByResource[subject.Resource]))
         {
             if (isTogether || (dependent != subject && primary != subject)) continue;
             var rival = dependent == subject ? primary : dependent;
-            var isRivalHere = (rival.GetTruth(truth).ActiveOn - rival.GetTruth(truth).DemotedOnRecord).Contains(begun.Node);
+            var isRivalHere =
+                (rival.GetTruth(truth).ActiveOn - rival.GetTruth(truth).DemotedOnRecord).Contains(begun.Node);
             if (isRivalHere && !IsExcused(begun, rival, begun.Node))
                 return $"{rival.Describe(_newest)} runs there, with which it must not share a node";
         }
@@ -141,7 +151,8 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
     {
         if (begun.Action == AgentAction.Promote) return null;
         var isBanned =
-            RecentFiles.All(file => NodeLocationRules.Forbids(file, file.Groups[GetGroup(begun.Resource).Index], begun.Node));
+            RecentFiles.All(
+                file => NodeLocationRules.Forbids(file, file.Groups[GetGroup(begun.Resource).Index], begun.Node));
         return isBanned ? "the file bans it from that node" : null;
     }
 
@@ -160,7 +171,8 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         bool Fits(ClusterConfiguration file, List<int> otherResources) =>
             file.Properties.PlacementStrategy == PlacementStrategy.Default
             || file.Resources[begun.Resource].Utilization.All(requirement => requirement.Value <= 0
-                || requirement.Value + otherResources.Sum(each => AmountOf(file.Resources[each].Utilization, requirement.Key))
+                || requirement.Value
+                    + otherResources.Sum(each => AmountOf(file.Resources[each].Utilization, requirement.Key))
                     <= AmountOf(file.Nodes[begun.Node.Index].Utilization, requirement.Key));
 
         static long AmountOf(IReadOnlyList<KeyValuePair<string, int>> amounts, string name) =>
@@ -171,7 +183,8 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
     /// Whether an exemption explains why the cluster could not first stop the other instance on that node.
     /// </summary>
     private bool IsExcused(StartedAction begun, InRole other, NodeId node) =>
-        _unseenChange.ExcusesHiddenInstance(begun.Order, other.Resource, node) || OutOfReachExemption.Excuses(truth, begun, node)
+        _unseenChange.ExcusesHiddenInstance(begun.Order, other.Resource, node)
+            || OutOfReachExemption.Excuses(truth, begun, node)
         || _leftAlone.Excuses(begun, other, node, RecentFiles);
 
     /// <summary>

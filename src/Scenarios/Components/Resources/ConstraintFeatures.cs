@@ -19,7 +19,8 @@ internal static class ConstraintFeatures
         CreateStackFeature("a failed primary under its users", oneIn: 3, draft => draft.AddStep(
             "at: 3s..30s, fail-resource: {id: disk, node: primary(disk), action: monitor, count: 1, "
             + $"rc: {draft.OneOf("9", "1")}}}")),
-        CreateStackFeature("a role that changes by itself", oneIn: 3, draft => draft.AddStep("at: 3s..30s, by-hand: {id: disk, "
+        CreateStackFeature(
+            "a role that changes by itself", oneIn: 3, draft => draft.AddStep("at: 3s..30s, by-hand: {id: disk, "
             + draft.OneOf("node: random, action: promote}", "node: primary(disk), action: demote}"))),
         CreateStackFeature(
             "disabled storage", oneIn: 4, draft => draft.AddStep("at: 3s..20s, for: 2s..10s, config: {disable: disk}")),
@@ -32,7 +33,8 @@ internal static class ConstraintFeatures
         {
             draft.Add(
                 "resources",
-                $"id: rogue, agent: '{draft.ChooseReplicaAgent(DrbdAgent)}', params: {{drbd_resource: r1}}, monitor: 1s, "
+                $"id: rogue, agent: '{draft.ChooseReplicaAgent(DrbdAgent)}', params: {{drbd_resource: r1}}, "
+                + $"monitor: 1s, "
                 + "clone: {promotable: true}");
 
             // Move the role first, because the first node would keep it between two primaries with equal scores. The

@@ -7,10 +7,10 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Checks L1: after the last fault, a core that should have quorum forms one view and runs every resource that can run.
 /// The core is the largest group of healthy, mutually connected nodes that has a majority or wins by a quorum rule
-/// (<see cref="QuorumOracle"/>). In a two-node cluster, one quorate node is enough. One degraded node may or may not stay
-/// in the view, and the others must continue either way. Running resources must have their configured parameters, and
-/// deleted ones must have stopped. <see cref="RunnableNodes"/> decides what can run, and <see cref="RecoveryExemptions"/>
-/// what is exempt.
+/// (<see cref="QuorumOracle"/>). In a two-node cluster, one quorate node is enough. One degraded node may or may not
+/// stay in the view, and the others must continue either way. Running resources must have their configured parameters,
+/// and deleted ones must have stopped. <see cref="RunnableNodes"/> decides what can run, and
+/// <see cref="RecoveryExemptions"/> what is exempt.
 /// </summary>
 internal sealed class ConvergenceChecker(ITruth truth) : IChecker
 {
@@ -57,7 +57,8 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
     {
         if (!_core.IsQuorumPossible()) return null;
         var core = _core.Find();
-        if (!core.IsEmpty && _core.TryFindDegraded(core, out var degraded)) return FindUnmetCondition(core, degraded, groups);
+        if (!core.IsEmpty && _core.TryFindDegraded(core, out var degraded))
+            return FindUnmetCondition(core, degraded, groups);
 
         // Several views could be right, so the cluster's own choice is judged.
         var actualMembers = truth.Members();
@@ -83,8 +84,10 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
                 return $"{truth.Cluster.NameOf(node)} does not take {truth.Cluster.NamesOf(core)} for quorate";
         if (truth.Cluster.Properties.MaintenanceMode) return null;
         var coordinator = truth.ViewOf(members.Lowest)?.Coordinator ?? members.Lowest;
-        var exact = truth.GetSimulatorTruthOrSkip("what rules and tickets allow", isNeeded: groups.Any(DependsOnAttributes));
-        var rules = new PlacementRuleEvaluator(truth.Cluster, exact?.AttributesOn(members.Lowest), exact?.DateOn(coordinator));
+        var exact =
+            truth.GetSimulatorTruthOrSkip("what rules and tickets allow", isNeeded: groups.Any(DependsOnAttributes));
+        var rules =
+            new PlacementRuleEvaluator(truth.Cluster, exact?.AttributesOn(members.Lowest), exact?.DateOn(coordinator));
         var runnable = new RunnableNodes(truth, core, rules);
         var doubts = new RecoveryExemptions(new RecoveryContext(truth, core, rules, runnable, _mayHoldLock));
         return groups.Select(group => FindGroupThatShouldRun(group, runnable, doubts))
@@ -98,7 +101,8 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         || EmptyDisksExemption.Excuses(truth, members) || QuorumMovedExemption.Excuses(truth, members);
 
     private bool DependsOnAttributes(ResourceGroup group) =>
-        (PlacementInfluences.GetFactors(truth.Cluster, group) & (PlacementFactors.Ticket | PlacementFactors.Attributes)) != 0;
+        (PlacementInfluences.GetFactors(truth.Cluster, group) & (PlacementFactors.Ticket | PlacementFactors.Attributes))
+            != 0;
 
     private bool IsConstrained(ResourceGroup group) => RelatedGroups.Find(group, truth.Cluster).Count > 1
         || !truth.Nodes.Where(node => NodeLocationRules.Forbids(truth.Cluster, group, node)).IsEmpty;
@@ -109,7 +113,8 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
     /// </summary>
     private string? FindUnfinishedPlan(ResourceGroup group, NodeSet members, RecoveryExemptions doubts)
     {
-        if (truth.GetSimulatorTruthOrSkip("that each plan comes to its end", truth.HasRequests) is not { } exact) return null;
+        if (truth.GetSimulatorTruthOrSkip("that each plan comes to its end", truth.HasRequests) is not { } exact)
+            return null;
         foreach (var node in members)
             if (exact.IsChanging(group.Index, node) && !doubts.ExcusesPlan(group))
                 return $"{truth.Cluster.NameOf(node)} does not come to the end of its plan for {group.Id}";
@@ -121,10 +126,13 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         var nodes = core - truth.InMaintenance;
         // Demand runs a check on these nodes, and tolerates a violation that the given doubts explain.
         var outdated = doubts.CheckWithExemptions(
-            nodes, doubts.ForStop(group, nodes), nodesToCheck => FindInstanceThatShouldStop(group, nodesToCheck, core.Lowest));
+            nodes, doubts.ForStop(group, nodes),
+            nodesToCheck => FindInstanceThatShouldStop(group, nodesToCheck, core.Lowest));
         if (outdated is not null) return outdated;
-        return truth.GetSimulatorTruthOrSkip("that nothing runs against a constraint", IsConstrained(group)) is { } exact
-            ? doubts.CheckWithExemptions(nodes, doubts.ForTiedStops(group, nodes), nodesToCheck => MisplacedGroupFinder.Find(exact, group, nodesToCheck))
+        return truth.GetSimulatorTruthOrSkip("that nothing runs against a constraint", IsConstrained(group))
+            is { } exact
+            ? doubts.CheckWithExemptions(nodes, doubts.ForTiedStops(group, nodes), nodesToCheck =>
+                MisplacedGroupFinder.Find(exact, group, nodesToCheck))
             : null;
     }
 
@@ -151,7 +159,8 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
             if (group.StaysUnpromoted && truth.PromotedOn(member.Index).Overlaps(nodesToCheck))
                 return $"{member.Id} is promoted, although its target-role is Unpromoted";
             if (!group.IsScoped || truth.ViewOf(viewer) is not { } view) return null;
-            var notAdmitted = nodesToCheck - ZoneVotes.FindAllowedNodes(group, view.Nodes, isQuorate: true, truth.Cluster);
+            var notAdmitted =
+                nodesToCheck - ZoneVotes.FindAllowedNodes(group, view.Nodes, isQuorate: true, truth.Cluster);
             return truth.ActiveOn(member.Index).Overlaps(notAdmitted)
                 ? $"{member.Id} runs outside the zone {group.QuorumScope}, or without its quorum"
                 : null;
@@ -162,7 +171,8 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
     {
         var nodes = runnable.FindForGroup(group);
         var notStarted = doubts.CheckWithExemptions(
-            nodes, doubts.ForRole(group, nodes, Role.Started), nodesToCheck => FindIncompleteGroup(group, nodesToCheck, runnable));
+            nodes, doubts.ForRole(group, nodes, Role.Started),
+            nodesToCheck => FindIncompleteGroup(group, nodesToCheck, runnable));
         if (notStarted is not null) return notStarted;
 
         var notPromoted = doubts.CheckWithExemptions(
@@ -171,7 +181,8 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         if (notPromoted is not null) return notPromoted;
 
         return doubts.CheckWithExemptions(
-            nodes, doubts.ForRole(group, nodes, Role.Promoted), nodesToCheck => FindReplicationProblem(group.Members[0], nodesToCheck));
+            nodes, doubts.ForRole(group, nodes, Role.Promoted),
+            nodesToCheck => FindReplicationProblem(group.Members[0], nodesToCheck));
     }
 
     /// <summary>
@@ -204,7 +215,8 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         var first = group.Members[0];
         var activeNodes = truth.ActiveOn(first.Index);
         var requiredCount = Math.Min(nodes.Count, first.MaxActive);
-        var runsCompletely = runnable.GetRequiredMembers(activeNodes, group).All(member => truth.ActiveOn(member.Index) == activeNodes);
+        var runsCompletely =
+            runnable.GetRequiredMembers(activeNodes, group).All(member => truth.ActiveOn(member.Index) == activeNodes);
         if (runsCompletely && activeNodes.Count >= requiredCount && activeNodes.Count <= first.MaxActive) return null;
         var placementText = requiredCount == 1 ? "exactly one node" : $"{requiredCount} nodes";
         return $"{group.Id} does not run as a whole on {placementText}, although it can";

@@ -16,7 +16,8 @@ internal static class MisplacedGroupFinder
     {
         foreach (var member in group.Members)
         foreach (var node in truth.ActiveOn(member.Index) & nodes)
-            if (!truth.MayBeUnmanagedOn(group.Index, node) && DescribeBrokenConstraint(truth, group, member.Index, node) is { } reason
+            if (!truth.MayBeUnmanagedOn(group.Index, node)
+                && DescribeBrokenConstraint(truth, group, member.Index, node) is { } reason
                 && !LeftAloneExemption.ExcusesPlacement(truth, group))
                 return $"{member.Id} runs on {truth.Cluster.NameOf(node)}, {reason}";
         return null;
@@ -31,10 +32,12 @@ internal static class MisplacedGroupFinder
             if (dependent.Resource == resource && IsPresentOnNode(dependent) && IsPresentOnNode(primary) != isTogether)
                 return $"{(isTogether ? "apart from" : "beside its rival")} {primary.Describe(cluster)}";
         foreach (var dependency in constraints.PrerequisitesByResource[resource])
-            if (dependency.IsSymmetrical && IsPresentOnNode(dependency.Then) && dependency.First.GetTruth(truth).PresentOn.IsEmpty)
+            if (dependency.IsSymmetrical && IsPresentOnNode(dependency.Then)
+                && dependency.First.GetTruth(truth).PresentOn.IsEmpty)
                 return $"without {dependency.First.Describe(cluster)}";
         return null;
 
-        bool IsPresentOnNode(InRole each) => (each.GetTruth(truth).PresentOn - each.GetTruth(truth).DemotedOnRecord).Contains(node);
+        bool IsPresentOnNode(InRole each) =>
+            (each.GetTruth(truth).PresentOn - each.GetTruth(truth).DemotedOnRecord).Contains(node);
     }
 }

@@ -7,8 +7,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Checks the part of L2 about resources: a healthy resource is not stopped or migrated without a recent cause. The
-/// cause may concern its node, the resource itself (<see cref="StopCauseTracker"/>), or another resource that affects its
-/// placement.
+/// cause may concern its node, the resource itself (<see cref="StopCauseTracker"/>), or another resource that affects
+/// its placement.
 /// </summary>
 internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker causes)
 {
@@ -78,7 +78,8 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
             var exemptionsBefore = _weighedExemptionCount;
             if (!MayStop(GetGroup(resource), node))
                 return $"{truth.Cluster.NameOf(node)} stops {resource.Id}, which is well, without a reason";
-            if (_weighedExemptionCount != exemptionsBefore) _roundTrips.RecordExcusedStop(resource.Index, node, truth.Now);
+            if (_weighedExemptionCount != exemptionsBefore)
+                _roundTrips.RecordExcusedStop(resource.Index, node, truth.Now);
         }
 
         for (var i = 0; i < resourceTruth.Starting.Count; i++)
@@ -101,10 +102,12 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
         var placementFactors = PlacementInfluences.GetFactors(truth.Cluster, group);
         IReadOnlyList<ResourceGroup> influencingGroups = [];
         if (placementFactors.HasFlag(PlacementFactors.Load)) influencingGroups = truth.Cluster.Groups;
-        else if (placementFactors.HasFlag(PlacementFactors.OtherResources)) influencingGroups = RelatedGroups.Find(group, truth.Cluster);
+        else if (placementFactors.HasFlag(PlacementFactors.OtherResources))
+            influencingGroups = RelatedGroups.Find(group, truth.Cluster);
         if (influencingGroups.Any(each => each.Index != group.Index && HadReasonToMove(each))) return true;
         if (influencingGroups.Any(IsLongStopped) && HasAnythingChanged()) return true;
-        var involvedNodes = influencingGroups.Aggregate(NodeSet.Of(node), (all, each) => all | causes.GetGroupTracker(each).RecentLocations);
+        var involvedNodes = influencingGroups.Aggregate(
+            NodeSet.Of(node), (all, each) => all | causes.GetGroupTracker(each).RecentLocations);
         foreach (var involvedNode in involvedNodes & _quorumLossInDoubt.Nodes)
             if (_doubts.ExcusesStop(involvedNode))
                 return true;

@@ -25,9 +25,12 @@ internal static class ResourceFacts
             "outdated(vip): on how many nodes it runs without a parameter that has changed",
             CountOutdatedInstances),
         CreateDatabaseFact("writable", "on how many nodes it acknowledges writes", each => each.Acknowledging.Count),
-        CreateDatabaseFact("streaming", "how many of its standbys have caught up with a primary", each => each.Streaming.Count),
-        CreateDatabaseFact("repairing", "how many of its copies are being rewound or copied", each => each.Repairing.Count),
-        CreateDatabaseFact("finished", "how many of its procedures have ended well", each => each.CompletedProcedureCount),
+        CreateDatabaseFact(
+            "streaming", "how many of its standbys have caught up with a primary", each => each.Streaming.Count),
+        CreateDatabaseFact(
+            "repairing", "how many of its copies are being rewound or copied", each => each.Repairing.Count),
+        CreateDatabaseFact(
+            "finished", "how many of its procedures have ended well", each => each.CompletedProcedureCount),
     ];
 
     /// <summary>

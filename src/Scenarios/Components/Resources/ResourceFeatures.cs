@@ -48,7 +48,8 @@ internal static class ResourceFeatures
             // The OCF exit codes for invalid arguments (2) and for software that is not installed (5).
             var exitCode = draft.OneOf("2", "5");
             draft.Add("resources", $"id: picky, {DummyAgent}, avoid: {{{node}: INFINITY}}");
-            draft.AddStep($"at: 0s, for: 30s, fail-resource: {{id: picky, node: {node}, action: monitor, rc: {exitCode}}}");
+            draft.AddStep(
+                $"at: 0s, for: 30s, fail-resource: {{id: picky, node: {node}, action: monitor, rc: {exitCode}}}");
         }),
         new("a virtual machine", OneIn: 16, draft =>
         {
@@ -191,7 +192,8 @@ internal static class ResourceFeatures
         var extraParameters = draft.OneOf("", ", settings: jit = off", ", settings: max_connections = 50")
             + draft.OneOf("", ", pgbackrest: main", ", pgbackrest: main")
             + (draft.Members.Length > 2 ? draft.OneOf("", "", $", never_sync: {draft.Members[^1]}") : "");
-        draft.Add("resources", $"id: pg, agent: '{DatabaseSettings.Agent}', params: {{replication: {mode}{extraParameters}}}");
+        draft.Add("resources",
+            $"id: pg, agent: '{DatabaseSettings.Agent}', params: {{replication: {mode}{extraParameters}}}");
         draft.AddStep("at: 8s..30s, " + draft.OneOf(
             "fail-resource: {id: pg, node: primary(pg), how: die}", "for: 2s..10s, move: {resource: pg, to: random}",
             "for: 2s..10s, ban: {resource: pg, node: primary(pg)}", "switchover: {resource: pg, to: random}"));

@@ -69,7 +69,8 @@ public static class ResourcesTestbed
         "how long, in a whole run, a resource that had been active was active nowhere",
         static truth => MeasureEachResource(truth, resource => GetUnavailableMicroseconds(resource, truth)),
         static truth => MeasureEachResource(
-            truth, resource => resource.IsUnavailable ? OpenOutage.Duration : GetUnavailableMicroseconds(resource, truth)));
+            truth,
+            resource => resource.IsUnavailable ? OpenOutage.Duration : GetUnavailableMicroseconds(resource, truth)));
 
     /// <summary>
     /// The total downtime of each service as its clients see it. See <see cref="ServiceAvailability"/>.

@@ -13,7 +13,8 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
     private const int MaxFencings = 2;
 
     // By node, since its last fault: how often it was fenced, and how often no device confirmed that.
-    private readonly (int All, int Unconfirmed, long Since)[] _fencingCounts = new (int, int, long)[truth.Cluster.Nodes.Count];
+    private readonly (int All, int Unconfirmed, long Since)[] _fencingCounts =
+        new (int, int, long)[truth.Cluster.Nodes.Count];
 
     // The nodes that fencing has cut off and that are not yet restored, and those of them that no device confirmed.
     private NodeSet _cutOff;
@@ -42,7 +43,8 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
             IsExercised = true;
             ref var counts = ref _fencingCounts[node.Index];
             counts.All++;
-            if (counts.All > MaxFencings && !UnconfirmedFencingExemption.Excuses(truth, counts.All - counts.Unconfirmed, MaxFencings))
+            if (counts.All > MaxFencings
+                && !UnconfirmedFencingExemption.Excuses(truth, counts.All - counts.Unconfirmed, MaxFencings))
                 return $"{truth.Cluster.NameOf(node)} is fenced {counts.All} times without a new fault";
         }
 

@@ -58,7 +58,8 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
             if (downSince > noticeCutoff) continue;
             IsExercised = true;
             nodesReportingOk ??= truth.Nodes.Where(node => truth.HealthOn(node) == HealthLevel.Ok);
-            foreach (var node in nodesReportingOk.Value) violation ??= CheckReportedHealth(node, resource, downSince, noticeCutoff);
+            foreach (var node in nodesReportingOk.Value)
+                violation ??= CheckReportedHealth(node, resource, downSince, noticeCutoff);
         }
 
         return violation;

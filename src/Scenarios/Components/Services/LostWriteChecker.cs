@@ -19,7 +19,8 @@ internal sealed class LostWriteChecker(IServiceTruth truth) : IChecker
             IsExercised |= promotion.AcknowledgedWrites > 0;
             if (promotion.RetainedWrites == promotion.AcknowledgedWrites || IsExcused(promotion)) continue;
             return $"{truth.Cluster.NameOf(promotion.Node)} promotes {truth.Cluster.Resources[promotion.Resource].Id} "
-                + $"without {promotion.AcknowledgedWrites - promotion.RetainedWrites} of {promotion.AcknowledgedWrites} acknowledged writes";
+                + $"without {promotion.AcknowledgedWrites - promotion.RetainedWrites} of "
+                + $"{promotion.AcknowledgedWrites} acknowledged writes";
         }
 
         return null;

@@ -31,23 +31,28 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
         _causes.Update();
         var isolated = FindIsolatedNodes();
         foreach (var node in truth.Cluster.AllNodes)
-            if (_causes.Nodes.FindRemainingMembers(node) is { } staying && !MayKeepQuorum(staying, node)) isolated += node;
+            if (_causes.Nodes.FindRemainingMembers(node) is { } staying && !MayKeepQuorum(staying, node))
+                isolated += node;
         for (var i = 0; i < _hadCause.Length; i++)
         {
             var promotion = truth.Promotion(i);
             IsExercised |= !promotion.ActiveOn.IsEmpty;
             for (var k = 0; k < promotion.Starting.Count; k++) _hadCause[i].Forget(promotion.Starting[k].Node);
             // If there may be more primaries than allowed, each of them has a cause to be demoted.
-            var surplusPrimaries = promotion.MayRunOn.Count > truth.Cluster.Resources[i].MaxPromoted ? promotion.MayRunOn : default;
+            var surplusPrimaries =
+                promotion.MayRunOn.Count > truth.Cluster.Resources[i].MaxPromoted ? promotion.MayRunOn : default;
             // A monitor shows which of two primaries promoted itself, so only that one has a cause. A probe after a
             // restart or a refresh cannot tell them apart.
-            if (!surplusPrimaries.IsEmpty && !promotion.StartedExternallyOn.IsEmpty && !promotion.FoundByProbeOn.Overlaps(promotion.StartedExternallyOn)) surplusPrimaries = default;
+            if (!surplusPrimaries.IsEmpty && !promotion.StartedExternallyOn.IsEmpty
+                && !promotion.FoundByProbeOn.Overlaps(promotion.StartedExternallyOn)) surplusPrimaries = default;
             var onFullDisks = truth.FindDatabase(i)?.OnFullDisks ?? NodeSet.Empty;
-            _hadCause[i].SetActive(promotion.StartedExternallyOn | isolated | surplusPrimaries | onFullDisks | truth.BannedFromPromotion(i));
+            _hadCause[i].SetActive(promotion.StartedExternallyOn | isolated | surplusPrimaries | onFullDisks
+                | truth.BannedFromPromotion(i));
         }
 
         for (var i = 0; i < truth.NewlyStartedActions.Count; i++)
-            if (truth.NewlyStartedActions[i] is { Action: AgentAction.Demote or AgentAction.Stop } begun && IsNeedless(begun))
+            if (truth.NewlyStartedActions[i] is { Action: AgentAction.Demote or AgentAction.Stop } begun
+                && IsNeedless(begun))
                 return $"{truth.Cluster.NameOf(begun.Node)} demotes {truth.Cluster.Resources[begun.Resource].Id}, "
                     + "which is healthy, without a cause";
         return null;
@@ -97,7 +102,8 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
             truth.Resource(each.Index) is { IsDisturbed: true } member && !member.ActiveOn.Contains(node));
         if (hasDeadMember) return false;
         var tiedGroups = RelatedGroups.Find(group, cluster);
-        return !_causes.Nodes.StorageUnverified.Contains(node) && !_causes.MayBeEvacuated(node) && !HasStuckFollower(tiedGroups, node)
+        return !_causes.Nodes.StorageUnverified.Contains(node) && !_causes.MayBeEvacuated(node)
+            && !HasStuckFollower(tiedGroups, node)
             && !tiedGroups.Exists(each => HasCauseToLeave(each, node)) && !IsExcused(tiedGroups, node);
     }
 
@@ -133,7 +139,8 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     /// with it.
     /// </summary>
     private bool HasCauseToLeave(ResourceGroup group, NodeId node) =>
-        (truth.OrderedOff(group.Index) | _causes.GetGroupTracker(group).FailedOn | _causes.GetGroupTracker(group).OutOfScope).Contains(node)
+        (truth.OrderedOff(group.Index) | _causes.GetGroupTracker(group).FailedOn | _causes.GetGroupTracker(
+            group).OutOfScope).Contains(node)
         || (PrefersOtherNode(group, node) && _causes.MayCauseMove)
         || (_causes.GetGroupTracker(group).IsDisturbed && group.Members.Any(MustBeStopped));
 

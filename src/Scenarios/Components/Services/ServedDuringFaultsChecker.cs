@@ -5,9 +5,9 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks L11: during a fault that the architecture claims to survive (<see cref="SurvivableFaultTracker"/>), a service serves
-/// its clients again within its <see cref="RecoveryBound"/>. L1 checks only after the last fault, with the nodes in
-/// whatever state they are then. Here, a node that the cluster itself has fenced or excluded still counts as a
+/// Checks L11: during a fault that the architecture claims to survive (<see cref="SurvivableFaultTracker"/>), a service
+/// serves its clients again within its <see cref="RecoveryBound"/>. L1 checks only after the last fault, with the nodes
+/// in whatever state they are then. Here, a node that the cluster itself has fenced or excluded still counts as a
 /// survivor.
 /// </summary>
 internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodicChecker
@@ -45,7 +45,8 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         foreach (var (service, downSince) in FindOutages())
         {
             if (!IsAllowedToRun(service, partitions)) _confinedAt[service.Id] = truth.Now;
-            var dueSince = Math.Max(Math.Max(downSince, _faults.LastFaultAt), _confinedAt.GetValueOrDefault(service.Id));
+            var dueSince =
+                Math.Max(Math.Max(downSince, _faults.LastFaultAt), _confinedAt.GetValueOrDefault(service.Id));
             var waited = new TimeSpan(truth.Now - dueSince);
             var bound = RecoveryBound.ForService(service, truth, _faults.LongestSyncTime);
             if (waited <= bound) continue;
@@ -67,13 +68,15 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         _faults.Update();
         var partitions = _faults.FindSurvivors();
         if (_hasReportedViolation || partitions.Count == 0) return null;
-        return FindOutages().Where(each => IsAllowedToRun(each.Service, partitions) && IsRecoveryRequired(each.Service, Union(partitions)))
+        return FindOutages().Where(
+            each => IsAllowedToRun(each.Service, partitions) && IsRecoveryRequired(each.Service, Union(partitions)))
             .Select(each => $"{each.Service.Id} serves no client").FirstOrDefault();
     }
 
     public string? Overdue(TimeSpan waited) => null;
 
-    private static NodeSet Union(IReadOnlyList<NodeSet> partitions) => partitions.Aggregate((all, partition) => all | partition);
+    private static NodeSet Union(IReadOnlyList<NodeSet> partitions) =>
+        partitions.Aggregate((all, partition) => all | partition);
 
     private IEnumerable<(ClientService Service, long Since)> FindOutages() =>
         from service in truth.Availability.Services
@@ -103,10 +106,12 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         var rules = CreateAttributeRules(survivors);
         var runnable = new RunnableNodes(truth, survivors, rules);
         var doubts = new RecoveryExemptions(new RecoveryContext(truth, survivors, rules, runnable, NodeSet.Empty));
-        var missingParts = service.Parts.Where(part => !truth.Availability.GetServingNodes(part).Overlaps(survivors)).ToList();
+        var missingParts =
+            service.Parts.Where(part => !truth.Availability.GetServingNodes(part).Overlaps(survivors)).ToList();
         return missingParts.Count == 0
             ? !doubts.ExcusesOutage(service.Parts[0].Group, survivors, service.Parts[0].Role)
-            : missingParts.Exists(part => !doubts.ExcusesOutage(part.Group, GetEligibleNodes(part, runnable), part.Role));
+            : missingParts.Exists(
+                part => !doubts.ExcusesOutage(part.Group, GetEligibleNodes(part, runnable), part.Role));
     }
 
     /// <summary>

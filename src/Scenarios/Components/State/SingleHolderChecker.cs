@@ -25,7 +25,8 @@ internal sealed class SingleHolderChecker(IProgramTruth truth)
                 var isFrozen = truth.MayRevokeLate(node);
                 var isOutOfOrder = token < highestToken && !unfrozenHolders.Exists(each => each.Token == highestToken);
                 if (isOutOfOrder && !(isFrozen && FrozenNodeExemption.ExcusesLateHolder(truth)))
-                    return $"a client on {truth.Cluster.NameOf(node)} holds '{key}' with token {token} after {highestToken}";
+                    return $"a client on {truth.Cluster.NameOf(node)} holds '{key}' with token {token} after "
+                        + $"{highestToken}";
                 if (!isFrozen) _highestTokens[key] = Math.Max(highestToken, token);
             }
 

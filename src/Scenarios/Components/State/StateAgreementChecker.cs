@@ -57,14 +57,16 @@ internal sealed class StateAgreementChecker(IExactTruth truth) : IChecker
             _highestPosition = Math.Max(_highestPosition, applied.At.Position);
             truth.Exemptions.Copies.IsLogComplete = applied.At.Position == _highestPosition;
             if (skipsCommits && !RecordLossAndCheckExemption())
-                return $"{truth.Cluster.NameOf(node)} goes on at entry {applied.At} without the committed entry {previousHighest}";
+                return $"{truth.Cluster.NameOf(node)} goes on at entry {applied.At} without the committed entry "
+                    + $"{previousHighest}";
             if (!_appliedByPosition.TryGetValue(applied.At.Position, out var firstApplied))
             {
                 if (_appliedByPosition.Count < MaxPositions) _appliedByPosition.Add(applied.At.Position, applied);
             }
             else if (firstApplied.At != applied.At)
             {
-                return $"{truth.Cluster.NameOf(node)} applies entry {applied.At}, where another applied {firstApplied.At}";
+                return $"{truth.Cluster.NameOf(node)} applies entry {applied.At}, where another applied "
+                    + $"{firstApplied.At}";
             }
             else if (firstApplied.Digest != applied.Digest)
             {

@@ -37,7 +37,8 @@ public static class StateTestbed
         [
             // At any moment most nodes host a leader, and other candidates wait for each lead.
             new("long-lived leaders", OneIn: 3, draft => draft.AddWorkload(
-                $"id: leaders, kind: state-holder, clients: 12, keys: 4, think: 5s..15s, until: {ScenarioDraft.WorkloadEnd}")),
+                $"id: leaders, kind: state-holder, clients: 12, keys: 4, think: 5s..15s, until: "
+                + $"{ScenarioDraft.WorkloadEnd}")),
         ],
         Promises = [StateAgreement],
         Metrics = [Revision],

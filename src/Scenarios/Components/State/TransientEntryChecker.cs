@@ -23,7 +23,8 @@ internal sealed class TransientEntryChecker(IProgramTruth truth) : ClientChecker
         _ => null,
     };
 
-    protected override string? DescribeAwaitedAnswer(User client) => client.IsWatching ? $"the end of '{client.Key}'" : null;
+    protected override string? DescribeAwaitedAnswer(User client) =>
+        client.IsWatching ? $"the end of '{client.Key}'" : null;
 
     protected override string? CheckMessage(User client, Message what)
     {

@@ -11,15 +11,19 @@ internal static class AbsenceFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
     [
-        CreateAbsenceFeature("a missed change of a watchdog", oneIn: 6, draft => FindWatchdogId(draft) != "", AddMissedWatchdogChange),
+        CreateAbsenceFeature(
+            "a missed change of a watchdog", oneIn: 6, draft => FindWatchdogId(draft) != "", AddMissedWatchdogChange),
         CreateAbsenceFeature("a crash loop", oneIn: 8, draft => FindWatchdogId(draft) != "", AddCrashLoop),
         CreateAbsenceFeature(
-            "a return with an old file", 5, draft => FindWatchdogId(draft) != "" && !draft.IsPair, AddReturnWithOldFile, "a pair"),
+            "a return with an old file", 5, draft => FindWatchdogId(draft) != "" && !draft.IsPair, AddReturnWithOldFile,
+            "a pair"),
         CreateAbsenceFeature("a hang that cannot be fenced", 8, draft => draft.Members.Length > 2, AddHang, "a pair"),
         CreateAbsenceFeature("a missed command", oneIn: 12, _ => true, AddMissedCommand),
         CreateAbsenceFeature("work on the network", oneIn: 10, _ => true, AddNetworkMaintenance),
-        CreateAbsenceFeature("an outdated coordinator", 4, CanHaveOutdatedCoordinator, AddOutdatedCoordinator, "a pair"),
-        CreateAbsenceFeature("a missed attribute", oneIn: 16, draft => draft.IsPair && FindWatchdogId(draft) == "", AddMissedAttribute),
+        CreateAbsenceFeature(
+            "an outdated coordinator", 4, CanHaveOutdatedCoordinator, AddOutdatedCoordinator, "a pair"),
+        CreateAbsenceFeature(
+            "a missed attribute", oneIn: 16, draft => draft.IsPair && FindWatchdogId(draft) == "", AddMissedAttribute),
     ];
 
     private static Feature CreateAbsenceFeature(
@@ -40,7 +44,8 @@ internal static class AbsenceFeatures
         device.TextOf("agent") is FencingDevice.WatchdogAgent or FencingDevice.PoisonPillAgent;
 
     /// <summary>The id of a device that resets by a watchdog; empty if there is none.</summary>
-    private static string FindWatchdogId(ScenarioDraft draft) => GetFenceDevices(draft).FirstOrDefault(IsWatchdog)?.TextOf("id") ?? "";
+    private static string FindWatchdogId(ScenarioDraft draft) =>
+        GetFenceDevices(draft).FirstOrDefault(IsWatchdog)?.TextOf("id") ?? "";
 
     /// <summary>
     /// Freezes the daemon from 160 s on, for longer than any wait before a fencing, and fails all fence devices other
@@ -95,7 +100,8 @@ internal static class AbsenceFeatures
             change = "targets: []";
         }
 
-        draft.AddStep($"at: 145s, for: 16s..20s, reconfigure: {{fencing: [{{id: {FindWatchdogId(draft)}, {change}}}]}}");
+        draft.AddStep(
+            $"at: 145s, for: 16s..20s, reconfigure: {{fencing: [{{id: {FindWatchdogId(draft)}, {change}}}]}}");
         FreezeUnfenceableNode(draft, "owner(g1)");
     }
 
@@ -120,7 +126,8 @@ internal static class AbsenceFeatures
         var node = draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
         draft.AddStep($"at: 160s, for: 50s, unplug: {node}");
         if (draft.OneOf("reads", "fails", "fails") == "fails"
-            && GetFenceDevices(draft).FirstOrDefault(each => each.TextOf("agent") == FencingDevice.PoisonPillAgent) is { } pill)
+            && GetFenceDevices(draft)
+                .FirstOrDefault(each => each.TextOf("agent") == FencingDevice.PoisonPillAgent) is { } pill)
             draft.AddStep($"at: 160s, for: 50s, fail-device: {{device: {pill.TextOf("id")}, from: {node}}}");
         var repetition = draft.OneOf("every: 250ms, times: 160", "every: 250ms, times: 160", "every: 4s, times: 10");
         draft.AddStep($"at: 160s, {repetition}, kill: {{node: {node}, down-for: 150ms}}");
@@ -165,7 +172,8 @@ internal static class AbsenceFeatures
         foreach (var device in GetFenceDevices(draft))
             draft.AddStep($"at: 149s, for: 25s, fail-device: {{device: {device.TextOf("id")}}}");
         draft.AddStep($"at: 150s, for: 20s, partition: [[{absent}], {DisasterFeatures.FormatList(draft.Nodes[1..])}]");
-        if (draft.HasResource("sited")) draft.AddStep($"at: 140s, for: 17s, grant: {{ticket: site, node: {secondMember}}}");
+        if (draft.HasResource("sited"))
+            draft.AddStep($"at: 140s, for: 17s, grant: {{ticket: site, node: {secondMember}}}");
         if (HasFrozenDatabase(draft))
         {
             restarted = restarted[1..];

@@ -28,7 +28,8 @@ internal static class DisasterFeatures
     ];
 
     /// <summary>Creates a feature that decides how a run ends, and so excludes all other such features.</summary>
-    public static Feature CreateDisaster(string name, int oneIn, Func<ScenarioDraft, bool> fits, Action<ScenarioDraft> add) =>
+    public static Feature CreateDisaster(
+        string name, int oneIn, Func<ScenarioDraft, bool> fits, Action<ScenarioDraft> add) =>
         new(name, oneIn, add)
         {
             IsLate = true, Fits = draft => draft.MayChooseFaults && fits(draft), Excludes = SwarmEndings.All,
@@ -82,11 +83,14 @@ internal static class DisasterFeatures
         var (crashSecond, rollbackSecond) = isDuringWorkload ? (6, 15) : (141, 180);
         draft.AddStep($"at: 2s..{crashSecond - 1}s, disk: {{node: {node}, how: snapshot}}");
         if (isDuringWorkload)
-            draft.AddWorkload($"id: regrouping, kind: quorum-members, clients: 24, keys: 12, until: {ScenarioDraft.WorkloadEnd}");
+            draft.AddWorkload(
+                $"id: regrouping, kind: quorum-members, clients: 24, keys: 12, until: {ScenarioDraft.WorkloadEnd}");
         var restarted = draft.OneOf(node, draft.OneOf(draft.Members));
         draft.AddStep($"at: {crashSecond}s, kill: {{node: {restarted}, down-for: 100ms}}");
         draft.AddStep($"at: {rollbackSecond}s, disk: {{node: {node}, how: rolled-back, takes: 1s..10s}}");
-        draft.AddStep($"at: {rollbackSecond}s..{rollbackSecond + 10}s, kill: {{node: {draft.OneOf(draft.Members)}, down-for: 1s..10s}}");
+        draft.AddStep(
+            $"at: {rollbackSecond}s..{rollbackSecond + 10}s, kill: {{node: {draft.OneOf(draft.Members)}, "
+            + $"down-for: 1s..10s}}");
     }
 
     /// <summary>Replaces a majority of the machines. The new ones start before their uplink works.</summary>
@@ -108,7 +112,8 @@ internal static class DisasterFeatures
     private static bool HasPlainMajority(ScenarioDraft draft) =>
         draft.Members.Length > 2 && draft.Nodes.Count() == draft.Members.Length && !QuorumRuleFeatures.HasRule(draft)
         && draft.Cluster.Find("tickets") is null
-        && draft.Members.All(node => draft.GetNodeSetting(node, "votes") == "" && draft.GetNodeSetting(node, "zone") == "");
+        && draft.Members
+            .All(node => draft.GetNodeSetting(node, "votes") == "" && draft.GetNodeSetting(node, "zone") == "");
 
     /// <summary>
     /// Reinstalls all nodes but one, so that they found another cluster. The remaining node then returns with its old
@@ -119,7 +124,8 @@ internal static class DisasterFeatures
         var nodeWithOldStore = draft.OneOf(draft.Members);
         draft.AddStep("at: 160s, power-off: all");
         draft.AddStep($"at: 160s, for: 80s, unplug: {nodeWithOldStore}");
-        draft.AddStep($"at: 161s, disk: {{node: {FormatList(draft.Members.Except([nodeWithOldStore]))}, how: reinstalled}}");
+        draft.AddStep(
+            $"at: 161s, disk: {{node: {FormatList(draft.Members.Except([nodeWithOldStore]))}, how: reinstalled}}");
         draft.AddStep("at: 195s, power-on: all");
         draft.AddStep($"at: 255s, disk: {{node: {nodeWithOldStore}, how: reinstalled}}");
     }

@@ -67,7 +67,9 @@ internal static class OutageFeatures
         var timing = $"at: {beginSecond}s, for: {endSecond - beginSecond}s";
         draft.AddStep($"{timing}, unplug: {node}");
         if (draft.OneOf("works", "works", "stalls") == "stalls")
-            draft.AddStep($"at: {beginSecond - 3}s..{beginSecond}s, for: {endSecond - beginSecond}s, disk: {{node: {node}, how: stall}}");
+            draft.AddStep(
+                $"at: {beginSecond - 3}s..{beginSecond}s, for: {endSecond - beginSecond}s, disk: {{node: {node}, "
+                + $"how: stall}}");
         switch (draft.OneOf("alone", "cascade", "devices"))
         {
             case "cascade":

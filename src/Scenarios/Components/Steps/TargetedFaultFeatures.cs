@@ -41,7 +41,8 @@ internal static class TargetedFaultFeatures
     public static IReadOnlyList<Feature> All { get; } =
     [
         CreateFeature("faults at transitions", oneIn: 2, AddFaultsDuringSwarm),
-        CreateFeature("faults during the founding", oneIn: 8, draft => AddFaultAfterTransition(draft, AgreementTransitions, "0ms..300ms", "3s")),
+        CreateFeature("faults during the founding", oneIn: 8, draft =>
+            AddFaultAfterTransition(draft, AgreementTransitions, "0ms..300ms", "3s")),
         CreateFeature("faults during a procedure", oneIn: 2, AddFaultsDuringProcedures) with
         {
             Fits = draft => draft.MayChooseFaults && GetProcedureStartSeconds(draft).Any(),
@@ -50,7 +51,8 @@ internal static class TargetedFaultFeatures
         {
             Fits = draft => draft.MayChooseFaults && GetRepairStartSeconds(draft).Any(),
             Excludes =
-                [NoFencingFeature, "a node stays degraded", "a core returns", "a node that never starts", "a removed node"],
+                [NoFencingFeature, "a node stays degraded", "a core returns", "a node that never starts",
+                    "a removed node"],
         },
     ];
 
@@ -63,8 +65,10 @@ internal static class TargetedFaultFeatures
     private static void AddFaultsDuringSwarm(ScenarioDraft draft)
     {
         // The scenario's own transitions are listed twice, which doubles their chance of being chosen.
-        Transition[] candidates = [.. AgreementTransitions, Transition.Fencing, .. GetScenarioTransitions(draft), .. GetScenarioTransitions(draft)];
-        foreach (var from in (string[])["0s..8s", "4s..20s", "12s..30s"]) AddFaultAfterTransition(draft, candidates, from, "38s");
+        Transition[] candidates = [.. AgreementTransitions, Transition.Fencing, .. GetScenarioTransitions(draft),
+            .. GetScenarioTransitions(draft)];
+        foreach (var from in (string[])["0s..8s", "4s..20s", "12s..30s"])
+            AddFaultAfterTransition(draft, candidates, from, "38s");
     }
 
     /// <summary>
@@ -74,7 +78,8 @@ internal static class TargetedFaultFeatures
     {
         Transition[] steps = [Transition.Commit, Transition.Detach, Transition.View, Transition.Change];
         foreach (var startSecond in GetProcedureStartSeconds(draft).ToList())
-            foreach (var from in (string[])[$"{startSecond}s..{startSecond}200ms", $"{startSecond}s..{startSecond + 3}s", $"{startSecond + 5}s..{startSecond + 20}s"])
+            foreach (var from in (string[])[$"{startSecond}s..{startSecond}200ms",
+                $"{startSecond}s..{startSecond + 3}s", $"{startSecond + 5}s..{startSecond + 20}s"])
                 AddFaultAfterTransition(draft, steps, from, "38s");
     }
 
@@ -92,14 +97,16 @@ internal static class TargetedFaultFeatures
     private static void AddFaultsDuringRepairs(ScenarioDraft draft)
     {
         foreach (var startSecond in GetRepairStartSeconds(draft).ToList())
-            AddFaultAfterTransition(draft, [.. AgreementTransitions, Transition.Change], draft.OneOf($"{startSecond}s", $"{startSecond}s..{startSecond + 3}s"), $"{startSecond + 8}s");
+            AddFaultAfterTransition(draft, [.. AgreementTransitions, Transition.Change],
+                draft.OneOf($"{startSecond}s", $"{startSecond}s..{startSecond + 3}s"), $"{startSecond + 8}s");
     }
 
     /// <summary>
     /// Adds a fault shortly after one of the transitions. The delays match a packet (under a millisecond), a disk sync
     /// (a few) and a protocol round (somewhat more).
     /// </summary>
-    private static void AddFaultAfterTransition(ScenarioDraft draft, Transition[] transitions, string from, string until)
+    private static void AddFaultAfterTransition(
+        ScenarioDraft draft, Transition[] transitions, string from, string until)
     {
         var transition = draft.OneOf([.. transitions.Select(each => each.Name)]);
         var node = draft.OneOf("any", "any", draft.OneOf(draft.Members));

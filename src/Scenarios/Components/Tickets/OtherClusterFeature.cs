@@ -15,7 +15,8 @@ internal static class OtherClusterFeature
         const string plainAgent = "agent: 'ocf:heartbeat:Dummy'";
         const string promotableAgent = "agent: 'ocf:pacemaker:Stateful', clone: {promotable: true}";
         return (
-            [$"id: leased, {(isPromotable ? promotableAgent : plainAgent)}, {Timeouts}", $"id: front, {plainAgent}, {Timeouts}"],
+            [$"id: leased, {(isPromotable ? promotableAgent : plainAgent)}, {Timeouts}",
+                $"id: front, {plainAgent}, {Timeouts}"],
             [
                 $"order: {(isPromotable ? "promote" : "start")} leased then start front",
                 isPromotable ? "ticket: promoted leased needs geo, loss-policy: demote" : "ticket: leased needs geo",
@@ -54,11 +55,15 @@ internal static class OtherClusterFeature
         const string storageDevice = "id: san, agent: fence_scsi";
         return nodes.Length switch
         {
-            2 => $"quorum: {{two-node: true}}, fencing: [{{{draft.OneOf(powerDevice, powerDevice, storageDevice)}, delay: {{s1: 6s}}}}]",
-            3 => $"fencing: [{{{draft.OneOf(powerDevice, storageDevice, "id: dog, agent: fence_watchdog, timeout: 12s")}}}]",
+            2 =>
+                $"quorum: {{two-node: true}}, fencing: [{{{draft.OneOf(powerDevice, powerDevice, storageDevice)}, "
+                + $"delay: {{s1: 6s}}}}]",
+            3 =>
+                $"fencing: [{{{draft.OneOf(powerDevice, storageDevice, "id: dog, agent: fence_watchdog, timeout: 12s")}}}]",
             _ => $"fencing: [{{{powerDevice}}}]",
         };
     }
 
-    private static string FormatMappings(string[] items) => $"[{string.Join(", ", items.Select(each => $"{{{each}}}"))}]";
+    private static string FormatMappings(string[] items) =>
+        $"[{string.Join(", ", items.Select(each => $"{{{each}}}"))}]";
 }

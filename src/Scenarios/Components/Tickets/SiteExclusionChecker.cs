@@ -17,7 +17,8 @@ internal sealed class SiteExclusionChecker(ITruth truth) : IChecker
     public string? Look()
     {
         var hasTickets = truth.Cluster.ArbitratedTickets.Count > 0;
-        if (truth.GetSimulatorTruthOrSkip("which site holds a ticket", hasTickets) is not { Tickets: { } sites } home) return null;
+        if (truth.GetSimulatorTruthOrSkip("which site holds a ticket", hasTickets) is not { Tickets: { } sites } home)
+            return null;
         foreach (var site in sites.OtherSites.Select(each => each.Cluster).OfType<IServiceTruth>().Append(home))
             _uses.Observe(site);
         return truth.Cluster.ArbitratedTickets.Select(each => CheckTicket(each, home, sites)).OfType<string>()
@@ -37,7 +38,8 @@ internal sealed class SiteExclusionChecker(ITruth truth) : IChecker
         {
             if (_uses.FindUnexcusedUse(homeUses) is { } use && !AreAllUsesExempt(rival))
                 return $"{use}, while {rival.Name} uses the ticket {ticket.Id}{DescribeUse(rival)}";
-            if (rivals.Skip(index + 1).FirstOrDefault(each => !AreAllUsesExempt(each) && !AreAllUsesExempt(rival)) is { } other)
+            if (rivals.Skip(index + 1)
+                .FirstOrDefault(each => !AreAllUsesExempt(each) && !AreAllUsesExempt(rival)) is { } other)
                 return $"{rival.Name} and {other.Name} both use the ticket {ticket.Id}";
         }
 

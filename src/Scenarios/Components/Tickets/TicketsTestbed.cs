@@ -75,7 +75,8 @@ internal static class TicketsTestbed
         ],
     };
 
-    private static bool HasTicket(ScenarioDraft draft) => draft.MayChooseFaults && draft.Cluster.Find("tickets") is not null;
+    private static bool HasTicket(ScenarioDraft draft) =>
+        draft.MayChooseFaults && draft.Cluster.Find("tickets") is not null;
 
     private static bool HasWitness(ScenarioDraft draft) => draft.Cluster.Find("quorum") is YamlMapping quorum
         && (quorum.Find("device") ?? quorum.Find("disk")) is not null;
@@ -87,7 +88,8 @@ internal static class TicketsTestbed
     {
         var (startFailsAt, diesAt) = draft.OneOf("early", "late") == "early" ? ("4s", "5s..9s") : ("20s", "21s..30s");
         var affectedSites = draft.File.Find("other-cluster") is null ? "here" : draft.OneOf("here", "there", "both");
-        (string, string)[] faults = [($"at: {startFailsAt}, for: 20s..70s", "action: start"), ($"at: {diesAt}", "how: die")];
+        (string, string)[] faults =
+            [($"at: {startFailsAt}, for: 20s..70s", "action: start"), ($"at: {diesAt}", "how: die")];
         foreach (var (time, fault) in faults)
         {
             var faultStep = $"fail-resource: {{id: leased, {fault}}}";
@@ -118,12 +120,13 @@ internal static class TicketsTestbed
         draft.AddStep($"at: 3s..25s, {draft.OneOf("for: 1s..15s, ", "")}reconfigure: {{tickets: [{tickets}]}}");
     }
 
-    private static (int Expire, int AcquireAfter) GetLeaseSeconds(ScenarioDraft draft) => draft.GetSetting("timing", "token") switch
-    {
-        "5s" => (42, 39),
-        "2s" => (18, 24),
-        _ => (11, 21),
-    };
+    private static (int Expire, int AcquireAfter) GetLeaseSeconds(ScenarioDraft draft) =>
+        draft.GetSetting("timing", "token") switch
+        {
+            "5s" => (42, 39),
+            "2s" => (18, 24),
+            _ => (11, 21),
+        };
 
     private static void AddTicket(ScenarioDraft draft)
     {

@@ -25,7 +25,8 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
     public string? Overdue(TimeSpan waited)
     {
         var hasTickets = truth.Cluster.ArbitratedTickets.Count > 0;
-        if (truth.GetSimulatorTruthOrSkip("which site holds a ticket", hasTickets) is not { Tickets: { } sites } home) return null;
+        if (truth.GetSimulatorTruthOrSkip("which site holds a ticket", hasTickets) is not { Tickets: { } sites } home)
+            return null;
         return truth.Cluster.ArbitratedTickets.Where(each => waited > 4 * each.ReservationTime)
             .Select(each => CheckTicket(each, sites, home)).FirstOrDefault(missing => missing is not null);
     }
@@ -83,7 +84,8 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
     /// <param name="other">The site that could acquire the ticket; null if it is only a simplified model.</param>
     private string? CheckHolder(ArbitratedTicket ticket, IServiceTruth holder, string otherName, IServiceTruth? other)
     {
-        if (new SiteCapability(ticket, holder) is not { IsUnderMaintenance: false, StrandedResourceId: { } stranded }) return null;
+        if (new SiteCapability(ticket, holder) is not { IsUnderMaintenance: false, StrandedResourceId: { } stranded })
+            return null;
         var canOtherServe = other is null || new SiteCapability(ticket, other).StrandedResourceId is null;
         if (!canOtherServe || IsSiteExcused(ticket, holder) || IsSiteExcused(ticket, other)) return null;
         return $"{holder.Cluster.Name} keeps the ticket {ticket.Id}, although none of its nodes may run {stranded}, "
@@ -96,7 +98,8 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
     /// <summary>
     /// Returns whether an operator has told the cluster not to manage a resource that uses the ticket.
     /// </summary>
-    private bool HasUnmanagedResource(ArbitratedTicket ticket, IExactTruth home) => TicketUsageTracker.FindRunningInstances(truth, ticket.Id).Any(
-        each => truth.Cluster.Properties.MaintenanceMode || home.IsInMaintenance(each.Node)
-            || !truth.IsWanted(truth.Cluster.FindGroupWith(each.Resource.Id)));
+    private bool HasUnmanagedResource(ArbitratedTicket ticket, IExactTruth home) =>
+        TicketUsageTracker.FindRunningInstances(truth, ticket.Id).Any(
+            each => truth.Cluster.Properties.MaintenanceMode || home.IsInMaintenance(each.Node)
+                || !truth.IsWanted(truth.Cluster.FindGroupWith(each.Resource.Id)));
 }

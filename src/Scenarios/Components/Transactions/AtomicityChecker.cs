@@ -21,7 +21,8 @@ internal sealed class AtomicityChecker(IExactTruth truth) : IChecker
     {
         var ledger = truth.Transactions;
         var quorums = truth.Exemptions.Quorums;
-        if (_lastHistoryState != (quorums.WasSoleSurvivorConfirmedOff, quorums.RecoveryCount)) ledger.OnHistoryGivenUp();
+        if (_lastHistoryState != (quorums.WasSoleSurvivorConfirmedOff, quorums.RecoveryCount))
+            ledger.OnHistoryGivenUp();
         _lastHistoryState = (quorums.WasSoleSurvivorConfirmedOff, quorums.RecoveryCount);
         if (ledger.Offence is { } violation) return violation;
         return SurvivorGivenUpExemption.Excuses(truth, ledger.LostOutcome is not null) ? null : ledger.LostOutcome;

@@ -19,7 +19,8 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
     private readonly Dictionary<(string Group, ulong Number, int Phase), VoteAsked> _phases = [];
     private readonly HashSet<(ulong Voter, ulong Number, int Phase, Vote Vote)> _castVotes = [];
 
-    protected override Member? CreateClientState(Message firstMessage) => firstMessage is JoinVoting join ? new Member(join) : null;
+    protected override Member? CreateClientState(Message firstMessage) =>
+        firstMessage is JoinVoting join ? new Member(join) : null;
 
     protected override string? DescribeAwaitedAnswer(Member client)
     {
@@ -73,7 +74,8 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
     {
         var previousVoters = client.Voters;
         client.Voters = [.. response.Voters.Select(voter => voter.Id)];
-        var unadmittedVoter = client.Voters.Except(previousVoters).FirstOrDefault(voter => voter != client.AdmittedVoter);
+        var unadmittedVoter =
+            client.Voters.Except(previousVoters).FirstOrDefault(voter => voter != client.AdmittedVoter);
         return unadmittedVoter == 0 || (previousVoters.Length == 0 && client.Voters.Length == 1)
             ? null
             : $"is told of voter {unadmittedVoter}, which the group has not admitted";
@@ -83,7 +85,8 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
     private string? Judge(Member client, VoteAsked request)
     {
         var (number, phase, proposal, votes, _) = request;
-        if (client.OpenProposal != (phase == 1 ? 0 : number)) return $"is asked about {number} during proposal {client.OpenProposal}";
+        if (client.OpenProposal != (phase == 1 ? 0 : number))
+            return $"is asked about {number} during proposal {client.OpenProposal}";
         client.OpenProposal = number;
         if (!MatchesFirstSeen(_phases, (client.Group, number, phase), request))
             return $"is asked something else about {number} than others are";
@@ -144,7 +147,9 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
                 return $"is told a vote of voter {voter.Id} on proposal {phase.Number} that this voter has not given";
         }
 
-        return TallyVotes(proposal, votes) == outcome ? null : $"is told '{outcome}' against the votes on {phase.Number}";
+        return TallyVotes(proposal, votes) == outcome
+            ? null
+            : $"is told '{outcome}' against the votes on {phase.Number}";
     }
 
     internal sealed class Member(JoinVoting join)

@@ -18,7 +18,8 @@ internal static class ZonesTestbed
 
     private static readonly Feature Scopes = new("quorum scopes", OneIn: 1, AddScopes)
     {
-        Fits = draft => draft.Has(Zones) && draft.GetSetting("properties", "no-quorum-policy") is not ("fence" or "ignore"),
+        Fits = draft =>
+            draft.Has(Zones) && draft.GetSetting("properties", "no-quorum-policy") is not ("fence" or "ignore"),
         Excludes = IncompatibleWithScopes,
     };
 
@@ -47,7 +48,8 @@ internal static class ZonesTestbed
 
     private static void AddZones(ScenarioDraft draft)
     {
-        foreach (var (node, zone) in draft.Members.Zip(DrawZonePaths(draft).Split(", "))) draft.SetOnNode(node, "zone", zone);
+        foreach (var (node, zone) in draft.Members.Zip(DrawZonePaths(draft).Split(", ")))
+            draft.SetOnNode(node, "zone", zone);
     }
 
     /// <summary>

@@ -78,7 +78,8 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     public NodeSet Unsteady => _unsteady;
 
     /// <summary>Whether a node has recently arrived or left. One that has long been absent does not count.</summary>
-    public bool HasChanged => !(Arrived | (Lost & Present) | (truth.Exemptions.Commands.NodesToEvacuate & Present)).IsEmpty;
+    public bool HasChanged =>
+        !(Arrived | (Lost & Present) | (truth.Exemptions.Commands.NodesToEvacuate & Present)).IsEmpty;
 
     public void Update()
     {
@@ -184,7 +185,8 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     {
         var fencings = truth.Fencing.Entries.Count(
             each => each.Target == node && each.Kind is FencingKind.Cut or FencingKind.Answered);
-        var probationTicks = (ProbationTokens * truth.Cluster.Timing.Token.Ticks) << Math.Min(fencings, MaxProbationDoublings);
+        var probationTicks =
+            (ProbationTokens * truth.Cluster.Timing.Token.Ticks) << Math.Min(fencings, MaxProbationDoublings);
         return fencings > 0 && !(truth.Now - truth.FaultlessSince(node) > probationTicks);
     }
 

@@ -35,5 +35,6 @@ internal static class NodeLocationRules
     public static bool Forbids(ClusterConfiguration cluster, ResourceGroup group, NodeId node) =>
         group.Scores[node.Index] <= Score.MinusInfinity || cluster.UnprobedBy(group).Contains(node)
         || cluster.Locations.Any(location =>
-            location.Score <= Score.MinusInfinity && IsSimpleLocation(location, group) && location.Node == cluster.NameOf(node));
+            location.Score <= Score.MinusInfinity && IsSimpleLocation(location, group)
+                && location.Node == cluster.NameOf(node));
 }

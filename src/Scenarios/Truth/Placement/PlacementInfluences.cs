@@ -36,7 +36,9 @@ internal static class PlacementInfluences
         var factors = PlacementFactors.None;
         if (!properties.SymmetricCluster) factors |= PlacementFactors.NamedNodes;
         foreach (var each in cluster.Locations.Where(each => each.Resources.Any(group.Has)))
-            factors |= NodeLocationRules.IsSimpleLocation(each, group) ? PlacementFactors.NamedNodes : PlacementFactors.Attributes;
+            factors |= NodeLocationRules.IsSimpleLocation(each, group)
+                ? PlacementFactors.NamedNodes
+                : PlacementFactors.Attributes;
         if (properties.NodeHealthStrategy != NodeHealthStrategy.None
             || cluster.Colocations.Any(each => each.NodeAttribute is not null && group.Has(each.Dependent)))
             factors |= PlacementFactors.Attributes;
@@ -49,7 +51,8 @@ internal static class PlacementInfluences
     }
 
     /// <summary>Returns the order constraints in which the group comes second.</summary>
-    public static IEnumerable<OrderConstraint> FindPrerequisiteOrders(ResourceGroup follower, ClusterConfiguration cluster) =>
+    public static IEnumerable<OrderConstraint> FindPrerequisiteOrders(
+        ResourceGroup follower, ClusterConfiguration cluster) =>
         cluster.Orders.Select(ToStartOrder).Where(order => follower.Has(order.Then));
 
     /// <summary>

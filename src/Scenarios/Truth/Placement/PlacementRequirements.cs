@@ -42,13 +42,16 @@ internal sealed class PlacementRequirements
         _cluster = cluster;
         var colocations = cluster.Colocations.SelectMany(TranslateColocation).ToList();
         ColocationsByResource =
-            colocations.Select(tie => (tie.Dependent.Resource, tie)).Concat(colocations.Select(tie => (tie.Primary.Resource, tie)))
+            colocations.Select(tie => (tie.Dependent.Resource, tie))
+                .Concat(colocations.Select(tie => (tie.Primary.Resource, tie)))
             .ToLookup(each => each.Resource, each => each.tie);
-        _colocatedPairs = [.. from tie in colocations where tie.IsTogether select (GetGroupRoleKey(tie.Dependent), GetGroupRoleKey(tie.Primary))];
+        _colocatedPairs = [.. from tie in colocations where tie.IsTogether
+            select (GetGroupRoleKey(tie.Dependent), GetGroupRoleKey(tie.Primary))];
         var prerequisites = cluster.Groups.SelectMany(GetGroupPrerequisites)
             .Concat(cluster.Orders.Select(PlacementInfluences.ToStartOrder).SelectMany(TranslateOrder)).ToList();
         PrerequisitesByResource = prerequisites.ToLookup(prerequisite => prerequisite.Then.Resource);
-        DependentsByResource = prerequisites.Where(prerequisite => prerequisite.IsSymmetrical).ToLookup(prerequisite => prerequisite.First.Resource);
+        DependentsByResource = prerequisites.Where(prerequisite => prerequisite.IsSymmetrical)
+            .ToLookup(prerequisite => prerequisite.First.Resource);
     }
 
     /// <summary>The prerequisites of each resource. Like the other lookups, this is keyed by resource index.</summary>
@@ -62,7 +65,8 @@ internal sealed class PlacementRequirements
     /// <summary>The colocations in which each resource takes part, on either side.</summary>
     public ILookup<int, ColocationRequirement> ColocationsByResource { get; }
 
-    public static PlacementRequirements ForCluster(ClusterConfiguration cluster) => Cache.GetValue(cluster, static each => new(each));
+    public static PlacementRequirements ForCluster(ClusterConfiguration cluster) =>
+        Cache.GetValue(cluster, static each => new(each));
 
     private static IEnumerable<OrderRequirement> GetGroupPrerequisites(ResourceGroup group) =>
         from member in @group.Members.Skip(1)
@@ -91,15 +95,18 @@ internal sealed class PlacementRequirements
     {
         if (Math.Abs(colocation.Score) < Score.Infinity || colocation.NodeAttribute is not null
             || colocation.DependentRole == Role.Unpromoted || colocation.PrimaryRole == Role.Unpromoted) yield break;
-        var dependent = new InRole(ResolveMembers(colocation.Dependent)[0].Index, colocation.DependentRole == Role.Promoted);
+        var dependent =
+            new InRole(ResolveMembers(colocation.Dependent)[0].Index, colocation.DependentRole == Role.Promoted);
         var primary = new InRole(ResolveMembers(colocation.Primary)[0].Index, colocation.PrimaryRole == Role.Promoted);
-        if (!IsUniqueClonePromotion(dependent) && !IsUniqueClonePromotion(primary)) yield return new ColocationRequirement(dependent, primary, colocation.Score > 0);
+        if (!IsUniqueClonePromotion(dependent) && !IsUniqueClonePromotion(primary))
+            yield return new ColocationRequirement(dependent, primary, colocation.Score > 0);
     }
 
     /// <summary>
     /// Returns whether this is the promoted role of a globally unique clone, which any of its instances may hold.
     /// </summary>
-    private bool IsUniqueClonePromotion(InRole role) => role.IsPromoted && _cluster.Resources[role.Resource].Instance is not null;
+    private bool IsUniqueClonePromotion(InRole role) =>
+        role.IsPromoted && _cluster.Resources[role.Resource].Instance is not null;
 
     /// <summary>Returns a key that is equal for all members of a group in the same role.</summary>
     private int GetGroupRoleKey(InRole role) =>

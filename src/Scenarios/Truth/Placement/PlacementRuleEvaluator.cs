@@ -16,7 +16,8 @@ namespace Ocf.Scenarios;
 /// The attributes in the replicated state, or null if the test environment cannot see them.
 /// </param>
 /// <param name="nowUnixSeconds">The coordinator's date, in seconds since 1970.</param>
-internal sealed class PlacementRuleEvaluator(ClusterConfiguration cluster, IReadOnlyList<AttributeValue>? attributes, long? nowUnixSeconds)
+internal sealed class PlacementRuleEvaluator(
+    ClusterConfiguration cluster, IReadOnlyList<AttributeValue>? attributes, long? nowUnixSeconds)
 {
     public const string HealthAttributePrefix = "#health";
 
@@ -35,7 +36,8 @@ internal sealed class PlacementRuleEvaluator(ClusterConfiguration cluster, IRead
         var isForbidden = IsUnhealthy(node) | (role == Role.Promoted && HasPromotionBan(group, node));
         foreach (var ticket in cluster.Tickets.Where(each => group.Has(each.Resource) && AppliesToRole(each.Role)))
             isForbidden |= IsTicketMissing(ticket);
-        foreach (var location in cluster.Locations.Where(each => each.Resources.Any(group.Has) && AppliesToRole(each.Role)))
+        foreach (var location in cluster.Locations
+            .Where(each => each.Resources.Any(group.Has) && AppliesToRole(each.Role)))
         {
             isForbidden |= location.Node == cluster.NameOf(node) && location.Score < 0;
             foreach (var rule in location.Rules.Where(each => AppliesToRole(each.Role)))
@@ -54,11 +56,13 @@ internal sealed class PlacementRuleEvaluator(ClusterConfiguration cluster, IRead
         rule.Conditions.SelectMany(each => each is NestedCondition nested ? FlattenConditions(nested.Rule) : [each]);
 
     private bool HasPromotionBan(ResourceGroup group, NodeId node) => (attributes ?? []).Any(each =>
-        each.Name.Owner == group.Id && PromotionBan.Parse(each.Name, each.Value)?.BansNode(cluster.NameOf(node)) == true);
+        each.Name.Owner == group.Id
+            && PromotionBan.Parse(each.Name, each.Value)?.BansNode(cluster.NameOf(node)) == true);
 
     private bool? IsUnhealthy(NodeId node) => cluster.Properties.NodeHealthStrategy == NodeHealthStrategy.None
         ? false
-        : GetNodeAttributes(node)?.Any(each => each.Name.Name.StartsWith(HealthAttributePrefix, StringComparison.Ordinal) && each.Value != "green");
+        : GetNodeAttributes(node)?.Any(each =>
+            each.Name.Name.StartsWith(HealthAttributePrefix, StringComparison.Ordinal) && each.Value != "green");
 
     /// <summary>Returns whether the rule holds on the node, or null if the checker cannot tell.</summary>
     public bool? Evaluate(Rule rule, NodeId node) => rule.Conditions
@@ -66,7 +70,8 @@ internal sealed class PlacementRuleEvaluator(ClusterConfiguration cluster, IRead
         {
             NestedCondition nested => Evaluate(nested.Rule, node),
             AttributeCondition condition => Evaluate(condition, node),
-            DateCondition date when nowUnixSeconds is { } unixSeconds => Evaluate(date, unixSeconds) | Evaluate(date, unixSeconds - GraceSeconds),
+            DateCondition date when nowUnixSeconds is { } unixSeconds =>
+                Evaluate(date, unixSeconds) | Evaluate(date, unixSeconds - GraceSeconds),
             _ => null,
         })
         .Aggregate((bool?)!rule.Any, (result, each) => rule.Any ? result | each : result & each);
@@ -77,7 +82,9 @@ internal sealed class PlacementRuleEvaluator(ClusterConfiguration cluster, IRead
         if (date.Specification is not { } parts) return !(unixSeconds < date.Start) && !(unixSeconds > date.End);
         var time = DateTimeOffset.FromUnixTimeSeconds(unixSeconds);
         return parts.Ranges.Aggregate((bool?)true, (result, each) =>
-            result & (GetDatePart(time, each.Key) is { } part ? part >= each.Value.Least && part <= each.Value.Most : null));
+            result & (GetDatePart(time, each.Key) is { } part
+                ? part >= each.Value.Least && part <= each.Value.Most
+                : null));
     }
 
     private static int? GetDatePart(DateTimeOffset time, string name) => name switch
@@ -105,8 +112,10 @@ internal sealed class PlacementRuleEvaluator(ClusterConfiguration cluster, IRead
         if (value is null) return condition.Operation == "ne";
         if (condition.Type == "version" || condition.Source is "param" or "meta") return null;
         if (condition.Operation is "eq" or "ne")
-            return string.Equals(value, condition.Value, StringComparison.OrdinalIgnoreCase) == (condition.Operation == "eq");
-        if (condition.Type == "string" || !long.TryParse(value, out var left) || !long.TryParse(condition.Value, out var right))
+            return string.Equals(
+                value, condition.Value, StringComparison.OrdinalIgnoreCase) == (condition.Operation == "eq");
+        if (condition.Type == "string" || !long.TryParse(value, out var left)
+            || !long.TryParse(condition.Value, out var right))
             return null;
         return condition.Operation switch
         {

@@ -30,9 +30,11 @@ internal sealed class RecoveryDeadlineExtension(ITruth truth)
     /// resource that a fault has hit.
     /// </summary>
     private bool HasTimeLeft(ResourceGroup group, TimeSpan sinceLastFault) =>
-        (truth is IExactTruth exact && sinceLastFault <= MaxWaitsPerRecovery * RestartTime.Of(group, truth.Cluster, exact.Agents))
+        (truth is IExactTruth exact
+            && sinceLastFault <= MaxWaitsPerRecovery * RestartTime.Of(group, truth.Cluster, exact.Agents))
         || RelatedGroups.Find(group, truth.Cluster).SelectMany(each => each.Members).Any(resource =>
-            truth.Resource(resource.Index).IsDisturbed && sinceLastFault <= MaxWaitsPerRecovery * GetConfiguredWaits(resource).Max());
+            truth.Resource(resource.Index).IsDisturbed
+                && sinceLastFault <= MaxWaitsPerRecovery * GetConfiguredWaits(resource).Max());
 
     private static TimeSpan[] GetConfiguredWaits(Resource resource) =>
     [

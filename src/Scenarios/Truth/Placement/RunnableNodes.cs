@@ -38,7 +38,8 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
     /// Returns the nodes that would accept the group, regardless of its dependencies on other resources.
     /// </summary>
     public NodeSet FindAcceptingNodes(ResourceGroup group) =>
-        ZoneVotes.FindAllowedNodes(group, workingCore, isQuorate: true, truth.Cluster).Where(node => AcceptsGroup(node, group));
+        ZoneVotes.FindAllowedNodes(group, workingCore, isQuorate: true, truth.Cluster)
+            .Where(node => AcceptsGroup(node, group));
 
     /// <summary>Returns the nodes on which the group can be promoted.</summary>
     /// <param name="nodes">The nodes on which the group can run.</param>
@@ -48,13 +49,15 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
         var active = nodes & truth.ActiveOn(group.Members[^1].Index);
         // An outdated copy of a database is rightly not promoted.
         if (truth is IServiceTruth services) active &= services.GetPromotionCandidates(group);
-        return FilterByColocations(group, Role.Promoted, active.Where(node => rules.MayForbid(group, node, Role.Promoted) != true));
+        return FilterByColocations(
+            group, Role.Promoted, active.Where(node => rules.MayForbid(group, node, Role.Promoted) != true));
     }
 
     /// <summary>Returns the nodes on which a resource that comes first in the order has the required role.</summary>
     public NodeSet FindPrerequisiteNodes(OrderConstraint order) => order.Firsts.Aggregate(
         NodeSet.Empty,
-        (all, id) => all | FindNodesInRole(GetLastMemberId(id), order.FirstAction == "promote" ? Role.Promoted : Role.Started));
+        (all, id) =>
+            all | FindNodesInRole(GetLastMemberId(id), order.FirstAction == "promote" ? Role.Promoted : Role.Started));
 
     /// <summary>Returns whether the node has the capacity for the group.</summary>
     /// <param name="countsTowardsLoad">Selects the resources of other groups that count towards the load.</param>
@@ -74,7 +77,8 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
     /// </summary>
     public IEnumerable<Resource> GetRequiredMembers(NodeSet nodes, ResourceGroup group) =>
         group.Members.Take(group.StartedMembers).TakeWhile(
-            (member, position) => position < group.CriticalMemberCount || nodes.Where(node => IsBanned(member, node)).IsEmpty);
+            (member, position) =>
+                position < group.CriticalMemberCount || nodes.Where(node => IsBanned(member, node)).IsEmpty);
 
     /// <summary>
     /// Returns whether the group runs at least partly on a node in maintenance. It may then be neither completed nor
@@ -95,7 +99,8 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
         if ((truth as IServiceTruth)?.HasBrokenWatchdog(node) == true) return false;
         if (group.Members.Any(each => IsBanned(each, node))) return false;
         var runsThere = truth.ActiveOn(group.Members[^1].Index).Contains(node);
-        if (!runsThere && PlacementInfluences.CountInstancesOn(node, group, truth) >= group.Instance?.Owner.NodeMax) return false;
+        if (!runsThere && PlacementInfluences.CountInstancesOn(node, group, truth) >= group.Instance?.Owner.NodeMax)
+            return false;
         return HasCapacity(node, group, each => truth.ActiveOn(each.Index).Contains(node));
     }
 
@@ -103,9 +108,12 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
     {
         foreach (var colocation in truth.Cluster.Colocations)
         {
-            if (!group.Has(colocation.Dependent) || (colocation.DependentRole == Role.Promoted && role != Role.Promoted)) continue;
-            if (colocation.Score >= Score.Infinity) nodes &= FindNodesInRole(GetLastMemberId(colocation.Primary), colocation.PrimaryRole);
-            if (colocation.Score <= Score.MinusInfinity) nodes -= FindNodesInRole(colocation.Primary, colocation.PrimaryRole);
+            if (!group.Has(colocation.Dependent)
+                || (colocation.DependentRole == Role.Promoted && role != Role.Promoted)) continue;
+            if (colocation.Score >= Score.Infinity)
+                nodes &= FindNodesInRole(GetLastMemberId(colocation.Primary), colocation.PrimaryRole);
+            if (colocation.Score <= Score.MinusInfinity)
+                nodes -= FindNodesInRole(colocation.Primary, colocation.PrimaryRole);
         }
 
         return nodes;

@@ -82,13 +82,15 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
         || truth.Cluster.Resources.Any(each => each.OnFail.Has(OnFail.Standby) && HasFailed(each, node));
 
     /// <summary>Returns whether the cluster has a legitimate reason to stop the group on the node.</summary>
-    public bool HasStopCause(ResourceGroup group, NodeId node) => HasDirectStopCause(group, node) || MayLoseToOtherNode(group, node);
+    public bool HasStopCause(ResourceGroup group, NodeId node) =>
+        HasDirectStopCause(group, node) || MayLoseToOtherNode(group, node);
 
     /// <summary>
     /// Returns whether the group may have had to start, stop or move, which affects the placement of other groups.
     /// </summary>
     public bool MayHaveMoved(ResourceGroup group) => IsChanged(group) || GetGroupTracker(group).HadBannedPrimary
-        || !GetGroupTracker(group).RecentLocations.Where(node => Nodes.Lost.Contains(node) || HasDirectStopCause(group, node)).IsEmpty;
+        || !GetGroupTracker(group).RecentLocations
+            .Where(node => Nodes.Lost.Contains(node) || HasDirectStopCause(group, node)).IsEmpty;
 
     /// <summary>
     /// Returns whether a command, an edit, a failure, a ticket or a rule has changed where the group can run.
@@ -99,24 +101,30 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
 
     private void UpdateChangedAt()
     {
-        var hasOngoingCause = !(Nodes.Degraded | Nodes.Lagging | Nodes.Unsteady | Nodes.Unfenceable | Nodes.StorageUnverified).IsEmpty;
+        var hasOngoingCause =
+            !(Nodes.Degraded | Nodes.Lagging | Nodes.Unsteady | Nodes.Unfenceable | Nodes.StorageUnverified).IsEmpty;
         foreach (var group in _groups)
-            hasOngoingCause |= group.MayHaveExpiredFailure || group.HasDateChanged || group.HasUnknownDate || group.IsDisturbed;
+            hasOngoingCause |=
+                group.MayHaveExpiredFailure || group.HasDateChanged || group.HasUnknownDate || group.IsDisturbed;
         var lastCommandOrFaultAt = Math.Max(truth.Exemptions.Commands.ChangedAt, truth.LastFaultAt);
-        ChangedAt = hasOngoingCause || truth.NewlyInstalled.Count > 0 ? truth.Now : Math.Max(ChangedAt, lastCommandOrFaultAt);
+        ChangedAt =
+            hasOngoingCause || truth.NewlyInstalled.Count > 0 ? truth.Now : Math.Max(ChangedAt, lastCommandOrFaultAt);
     }
 
     private bool HasDirectStopCause(ResourceGroup group, NodeId node) =>
-        truth.OrderedOff(group.Index).Contains(node) || GetGroupTracker(group).IsDisturbed || GetGroupTracker(group).OutOfScope.Contains(node)
+        truth.OrderedOff(group.Index).Contains(node) || GetGroupTracker(group).IsDisturbed
+            || GetGroupTracker(group).OutOfScope.Contains(node)
         || MayBeEvacuated(node) || HasChangedRule(group) || IsHalfStarted(group, node)
-        || truth.Cluster.Tickets.Any(each => group.Has(each.Resource) && (WasRevokedRecently(each) || HasExpired(each, node)));
+        || truth.Cluster.Tickets
+            .Any(each => group.Has(each.Resource) && (WasRevokedRecently(each) || HasExpired(each, node)));
 
     /// <summary>
     /// Returns whether the ticket's lease has expired by the node's own clock. A slow node may act on that before it
     /// reports it. See the scenario a-slow-node-stops-a-resource-when-its-lease-ends.
     /// </summary>
     private bool HasExpired(TicketConstraint ticket, NodeId node) =>
-        _everLeasedTickets.Contains(ticket.Ticket) && !_revokedTickets.Contains(ticket.Ticket) && !truth.RemoteNodes.Contains(node)
+        _everLeasedTickets.Contains(ticket.Ticket) && !_revokedTickets.Contains(ticket.Ticket)
+            && !truth.RemoteNodes.Contains(node)
         && truth.IsUp(node) && truth.Tickets?.GetHolders(ticket.Ticket).Contains(node) == false;
 
     /// <summary>
@@ -138,7 +146,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
         var currentScore = Math.Min(ComputeScore(group, node) + group.TotalStickiness, Score.Infinity);
         var candidates = (Nodes.Present - node).Where(other => ComputeScore(group, other) >= currentScore);
         var newCandidates = IsChanged(group) ? candidates : candidates & Nodes.Arrived;
-        if (!newCandidates.Where(other => ComputeScore(group, other) > currentScore || currentScore == Score.Infinity).IsEmpty) return true;
+        if (!newCandidates.Where(
+            other => ComputeScore(group, other) > currentScore || currentScore == Score.Infinity).IsEmpty) return true;
         var otherGroups = truth.Cluster.Groups.Where(each => each.Index != group.Index).ToList();
         return !candidates.IsEmpty && otherGroups.Count > 0
             && (!newCandidates.IsEmpty || !Nodes.Arrived.IsEmpty || otherGroups.Exists(MayHaveMoved));
@@ -159,7 +168,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
         if (changed is not { IsWhole: true, IsCurrent: true }) return;
 
         // A ticket that the current snapshot lacks counts as revoked, if its group may have run somewhere.
-        foreach (var ticket in truth.Cluster.Tickets.Where(each => truth.Cluster.FindArbitratedTicket(each.Ticket) is null))
+        foreach (var ticket in truth.Cluster.Tickets
+            .Where(each => truth.Cluster.FindArbitratedTicket(each.Ticket) is null))
         {
             var name = AttributeName.Ticket(ticket.Ticket);
             var isMissing = changed.Changes.All(each => each.Name != name);
@@ -176,7 +186,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
                 _revokedTickets.Remove(ticket);
 
                 // A mere renewal of the lease is not a change.
-                if (_everLeasedTickets.Add(ticket) || IsRecent(_ticketRevokedAt, ticket)) RecordTicketChange(ticket, isRevoked: false);
+                if (_everLeasedTickets.Add(ticket) || IsRecent(_ticketRevokedAt, ticket))
+                    RecordTicketChange(ticket, isRevoked: false);
             }
             else if (_everLeasedTickets.Contains(ticket))
             {
@@ -215,10 +226,12 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     /// </summary>
     private bool HasChangedRule(ResourceGroup group) => GetGroupTracker(group).HasDateChanged
         || (truth.Cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None
-            && _attributeSetAt.Keys.Any(name => name.StartsWith(PlacementRuleEvaluator.HealthAttributePrefix, StringComparison.Ordinal) && WasSetRecently(name)))
+            && _attributeSetAt.Keys.Any(name => name.StartsWith(
+                PlacementRuleEvaluator.HealthAttributePrefix, StringComparison.Ordinal) && WasSetRecently(name)))
         || truth.Cluster.Colocations.Any(each => group.Has(each.Dependent) && WasSetRecently(each.NodeAttribute))
         || FindLocationConstraints(group).SelectMany(each => each.Rules).Any(rule => WasSetRecently(rule.ScoreAttribute)
-            || PlacementRuleEvaluator.FlattenConditions(rule).Any(each => WasSetRecently((each as AttributeCondition)?.Attribute)));
+            || PlacementRuleEvaluator.FlattenConditions(rule)
+                .Any(each => WasSetRecently((each as AttributeCondition)?.Attribute)));
 
     private bool WasSetRecently(string? attribute) => IsRecent(_attributeSetAt, attribute);
 
@@ -226,5 +239,6 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
         truth.Cluster.Locations.Where(each => each.Resources.Any(group.Has));
 
     private long ComputeScore(ResourceGroup group, NodeId node) => group.Scores[node.Index]
-        + FindLocationConstraints(group).Where(each => each.Node == truth.Cluster.NameOf(node)).Sum(each => (long)each.Score);
+        + FindLocationConstraints(group).Where(each => each.Node == truth.Cluster.NameOf(node))
+            .Sum(each => (long)each.Score);
 }

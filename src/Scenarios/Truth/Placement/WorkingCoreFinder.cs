@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Finds the working core: the healthy, fully connected nodes that should have quorum, and that <see cref="ConvergenceChecker"/>
-/// therefore requires to work together.
+/// Finds the working core: the healthy, fully connected nodes that should have quorum, and that
+/// <see cref="ConvergenceChecker"/> therefore requires to work together.
 /// </summary>
 internal sealed class WorkingCoreFinder(ITruth truth)
 {
@@ -27,7 +27,8 @@ internal sealed class WorkingCoreFinder(ITruth truth)
     /// <summary>
     /// Predicts which nodes the quorum rules favour. Null with <c>two-node</c>, or if only the majority counts.
     /// </summary>
-    private QuorumOracle? ExpectedWinners => truth.Cluster.Quorum.TwoNode ? null : truth.Exemptions.Quorums.ExpectedWinners;
+    private QuorumOracle? ExpectedWinners =>
+        truth.Cluster.Quorum.TwoNode ? null : truth.Exemptions.Quorums.ExpectedWinners;
 
     /// <summary>
     /// Returns whether some running node can have quorum together with the nodes that it is not disconnected from.
@@ -111,13 +112,15 @@ internal sealed class WorkingCoreFinder(ITruth truth)
         NodeSet GrowClique(NodeId first) =>
             up.Aggregate(NodeSet.Of(first), (group, other) => IsClique(group + other) ? group + other : group);
 
-        bool IsLinkGoodOrCut(NodeId one, NodeId other) => truth.AreInContact(one, other) || truth.AreCutForGood(one, other);
+        bool IsLinkGoodOrCut(NodeId one, NodeId other) =>
+            truth.AreInContact(one, other) || truth.AreCutForGood(one, other);
     }
 
     private Claim GetQuorumBasis(NodeSet group)
     {
         if (group.IsEmpty) return Claim.None;
-        if (ExpectedWinners is not null && truth.Quorate(group.Lowest) && truth.HaveOneView(group)) return Claim.Quorate;
+        if (ExpectedWinners is not null && truth.Quorate(group.Lowest) && truth.HaveOneView(group))
+            return Claim.Quorate;
         if (ExpectedWinners?.MustGetQuorum(group) == true) return Claim.Rule;
         return HasMajority(group) ? Claim.Votes : Claim.None;
     }

@@ -237,7 +237,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         var waits = space.Waits;
         if (_repairAttempts == 0 && IsUnsatisfied(ServicesTestbed.ServedDuringFaults)) return false;
         if (now - _lastNewTransition >= waits.Busy) return true;
-        if (World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsRunningNonMonitorAction))) return false;
+        if (World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsRunningNonMonitorAction)))
+            return false;
         var expected = _repairAttempts > 0 ? ExpectedAfterRepair() : ExpectedServices;
         var isPending = !expected.All(_observer.IsUp) || HasUnnoticedFailure();
         // Use the longest wait before concluding that a command is needed: a hung device call may outlast the repair.

@@ -68,7 +68,8 @@ internal sealed class Bans(ClusterConfiguration cluster)
     public ClusterConfiguration RaiseScores(RehearsedService service, NodeSet nodes, int minScore)
     {
         var indices = nodes.Select(node => (int)node.Index);
-        return SimulatedCluster.MapGroups(cluster, group => ClientService.GetServiceId(group) != service.Id ? group : group with
+        return SimulatedCluster.MapGroups(
+            cluster, group => ClientService.GetServiceId(group) != service.Id ? group : group with
         {
             Scores = [.. group.Scores.Select((score, i) => indices.Contains(i) ? Math.Max(minScore, score) : score)],
         });

@@ -185,6 +185,7 @@ internal sealed class PacemakerOrigin
         return location.Rules.Any(rule => rule.Score < 0 && FixedFacts.Decide(rule) && MatchesNode(rule));
 
         bool MatchesNode(Rule rule) =>
-            FixedFacts.AppliesToNode(location with { Rules = [rule] }, Cluster.Nodes[node.Index] with { Name = NameOf(node) });
+            FixedFacts.AppliesToNode(
+                location with { Rules = [rule] }, Cluster.Nodes[node.Index] with { Name = NameOf(node) });
     }
 }

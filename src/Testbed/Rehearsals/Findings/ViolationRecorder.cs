@@ -22,7 +22,8 @@ internal sealed class ViolationRecorder
         ? service.Members.Any(member => member.HasLocalData)
         : service.Members.Concat(service.Addresses).Any(member => _violations.Contains((broken.Id, member.Index)));
 
-    private static (ExclusivityChecker, FenceBeforeTakeoverChecker) CreateCheckers(WorldFacts facts) => (new(facts), new(facts));
+    private static (ExclusivityChecker, FenceBeforeTakeoverChecker) CreateCheckers(WorldFacts facts) =>
+        (new(facts), new(facts));
 
     private void Observe(World world, Aspect changed)
     {

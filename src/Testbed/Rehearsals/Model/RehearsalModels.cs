@@ -22,8 +22,8 @@ internal sealed record KnownTimes(AgentModels Agents, DeviceModels Devices, IRea
     public bool IsPillEstimated { get; init; }
 
     /// <summary>
-    /// Whether to simulate without a <see cref="PairHeadStart"/>. Pacemaker has none, so the rehearsal of an imported pair
-    /// must show the fence race.
+    /// Whether to simulate without a <see cref="PairHeadStart"/>. Pacemaker has none, so the rehearsal of an imported
+    /// pair must show the fence race.
     /// </summary>
     public bool DisablesPairLead { get; init; }
 }
@@ -60,7 +60,8 @@ internal sealed class RehearsalModels
         _useGuesses = useGuesses;
         _attributes = new RuleAttributes(cluster);
         var timed =
-            SimulatedCluster.MapGroups(cluster, group => group with { Members = [.. group.Members.Select(AssignModel)] });
+            SimulatedCluster.MapGroups(
+                cluster, group => group with { Members = [.. group.Members.Select(AssignModel)] });
         foreach (var device in cluster.Fencing.OrderBy(each => each.Timeout).DistinctBy(each => each.Agent))
             if (device is { IsWatchdog: false, IsKdump: false })
                 AssignModel(device);

@@ -54,7 +54,8 @@ internal sealed class RehearsedService(int index, ClientService service)
 
     public static IReadOnlyList<RehearsedService> ListFor(ClusterConfiguration cluster)
     {
-        var services = ServiceCatalog.ForCluster(cluster).All.Select((each, i) => new RehearsedService(i, each)).ToList();
+        var services =
+            ServiceCatalog.ForCluster(cluster).All.Select((each, i) => new RehearsedService(i, each)).ToList();
         var byId = services.ToDictionary(service => service.Id);
         var colocated = cluster.Colocations.Where(each => each.Score > 0)
             .Select(each => (each.Dependent, each.Primary));
@@ -79,7 +80,8 @@ internal sealed class RehearsedService(int index, ClientService service)
         RehearsedService? FindService(string id)
         {
             var groupIndex = cluster.FindGroupWith(id);
-            return byId.GetValueOrDefault(groupIndex >= 0 ? ClientService.GetServiceId(cluster.Groups[groupIndex]) : id);
+            return byId.GetValueOrDefault(
+                groupIndex >= 0 ? ClientService.GetServiceId(cluster.Groups[groupIndex]) : id);
         }
     }
 

@@ -79,7 +79,8 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
     {
         var quietTicks = World.Simulation.Now - Math.Max(earliest.Ticks, _lastActivity);
         if (quietTicks < hold.Ticks) return false;
-        var isBusy = World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsRunningNonMonitorAction));
+        var isBusy =
+            World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsRunningNonMonitorAction));
         if (isBusy) return false;
         return quietTicks >= timeout.Ticks || (services.All(IsUp) && !MayFenceLater);
     }

@@ -49,7 +49,9 @@ internal sealed class LogLeader
     private Instant _now;
 
     /// <param name="machine">Knows the last request of each node before the entries that are not yet applied.</param>
-    /// <param name="proposedIdentity">The cluster identity to propose in the first entry; null if none is needed.</param>
+    /// <param name="proposedIdentity">
+    /// The cluster identity to propose in the first entry; null if none is needed.
+    /// </param>
     public LogLeader(
         NodeId self, View view, ReplicatedLog log, CommitRule rule, StateMachine machine, Instant now,
         ClusterIdentity? proposedIdentity, Effects effects)
@@ -165,7 +167,8 @@ internal sealed class LogLeader
     /// <summary>
     /// Whether an acknowledgement is plausible: a member can confirm only rounds and entries that this leader has.
     /// </summary>
-    public bool IsPlausibleAcknowledgement(EntriesKept acknowledgement) => acknowledgement.Round <= _readRound && acknowledgement.Position <= LastIndex;
+    public bool IsPlausibleAcknowledgement(EntriesKept acknowledgement) =>
+        acknowledgement.Round <= _readRound && acknowledgement.Position <= LastIndex;
 
     /// <summary>Handles a member's acknowledgement that it has persisted entries, which may commit them.</summary>
     public void OnEntriesAcknowledged(NodeId from, EntriesKept acknowledgement, Effects effects)
@@ -267,12 +270,14 @@ internal sealed class LogLeader
         if (entry.Caller is not { Node: var node }) return;
         var isStream = node == _lastCommitted.Node && _now - _lastCommitted.At < StreamGap;
         _lastCommitted = (node, _now, isStream);
-        if (_view.Nodes.Contains(node) && _followers[node.Index] is { } follower) follower.LastOwnRequestIndex = entry.At.Position;
+        if (_view.Nodes.Contains(node) && _followers[node.Index] is { } follower)
+            follower.LastOwnRequestIndex = entry.At.Position;
     }
 
     private void AnswerReads(Effects effects)
     {
-        Invariant.That(_lastChangeIndex <= CommitIndex, _lastChangeIndex, CommitIndex); // A read waits for that position.
+        // A read waits for that position.
+        Invariant.That(_lastChangeIndex <= CommitIndex, _lastChangeIndex, CommitIndex);
         while (HasCommittedInView && _pendingReads.TryPeek(out var next) && IsRoundConfirmed(next.Round))
         {
             _pendingReads.Dequeue();
@@ -280,7 +285,8 @@ internal sealed class LogLeader
         }
     }
 
-    private bool IsRoundConfirmed(ulong round) => _rule.IsWriteQuorum(GetAcknowledgingNodes(position: 0, round) + _self, _view);
+    private bool IsRoundConfirmed(ulong round) =>
+        _rule.IsWriteQuorum(GetAcknowledgingNodes(position: 0, round) + _self, _view);
 
     /// <summary>The members that hold the log up to that position, and have confirmed that round.</summary>
     private NodeSet GetAcknowledgingNodes(ulong position, ulong round)

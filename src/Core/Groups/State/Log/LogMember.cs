@@ -17,7 +17,8 @@ namespace Ocf.Groups;
 /// and commits by the <c>CommitRule</c>. <c>SnapshotReceiver</c> serves a member that is too far behind for the log.
 /// </remarks>
 internal sealed class LogMember(
-    NodeId self, ClusterConfiguration configuration, ReplicatedLog log, StateMachine machine, ClusterIdentityAssigner identity,
+    NodeId self, ClusterConfiguration configuration, ReplicatedLog log, StateMachine machine,
+    ClusterIdentityAssigner identity,
     Authority authority)
 {
     /// <summary>
@@ -90,7 +91,8 @@ internal sealed class LogMember(
         get
         {
             // In a two-node cluster, the peer was lost after this node returned but before this node had caught up.
-            if (IsBehind && _rule.CanSurvivorCommitAlone && View?.Members.Count == 1) yield return BehindPeerWarning.Of();
+            if (IsBehind && _rule.CanSurvivorCommitAlone && View?.Members.Count == 1)
+                yield return BehindPeerWarning.Of();
             var isLeaderlessAfterAllReports = View is { Members.Count: > 1 } view && Leader is null
                 && view.Members.All(each => _reports[each.Node.Index] is not null);
             if (isLeaderlessAfterAllReports) yield return BehindAbsentNodesWarning.Of();
@@ -199,9 +201,11 @@ internal sealed class LogMember(
     public bool TrySkipRevisions(StateEditor editor, Effects effects)
     {
         if (LocalLeader is not null || Leader != self || View is not { } view) return false;
-        while (machine.LastApplied.Position < log.Last.Position) machine.Apply(log[machine.LastApplied.Position + 1], editor);
+        while (machine.LastApplied.Position < log.Last.Position)
+            machine.Apply(log[machine.LastApplied.Position + 1], editor);
         if (log.Last.Term >= _generation) DropDatabaseRecords();
-        var skippedTo = new LogPoint(view.Id.Packed, log.Last.Position + CountEpochsSinceLastEntry(view) * EpochGaps.RevisionsPerEpoch);
+        var skippedTo = new LogPoint(
+            view.Id.Packed, log.Last.Position + CountEpochsSinceLastEntry(view) * EpochGaps.RevisionsPerEpoch);
         var (head, chunks) = machine.CreateSnapshot();
         log.Compact(new StateSnapshot(head with { At = skippedTo }, chunks), effects);
         machine.Restore(log.Snapshot);
@@ -330,7 +334,8 @@ internal sealed class LogMember(
             new ReportDue(View.Id, Math.Min(attempt + 1, MaxBackoffExponent)));
     }
 
-    private LogReport CreateLogReport(View view) => new(view.Id, log.Last, machine.LastApplied, IsBehind, _behindRecord.ForgotBefore);
+    private LogReport CreateLogReport(View view) =>
+        new(view.Id, log.Last, machine.LastApplied, IsBehind, _behindRecord.ForgotBefore);
 
     /// <summary>
     /// Names the member with the most up-to-date log as the leader, once enough members have reported.
@@ -377,7 +382,8 @@ internal sealed class LogMember(
             return;
         }
 
-        var hasTakenOver = _rule.CanSurvivorCommitAlone && view.Members.Count == 1 && CountEpochsSinceLastEntry(view) > EpochGaps.Takeover;
+        var hasTakenOver = _rule.CanSurvivorCommitAlone && view.Members.Count == 1
+            && CountEpochsSinceLastEntry(view) > EpochGaps.Takeover;
 
         // After a gap in the epochs (a new generation or a takeover), TrySkipRevisions starts the leader instead.
         if (log.Last.Term >= _generation && !hasTakenOver) StartLeading(view, effects);

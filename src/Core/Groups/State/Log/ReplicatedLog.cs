@@ -14,7 +14,9 @@ internal sealed class ReplicatedLog
     /// <summary>How many bytes of already compacted entries stay in memory.</summary>
     private const int MaxCachedBytes = 1 << 20;
 
-    /// <summary>The minimum interval between snapshots that are taken because the log <see cref="IsSlowToReplay"/>.</summary>
+    /// <summary>
+    /// The minimum interval between snapshots that are taken because the log <see cref="IsSlowToReplay"/>.
+    /// </summary>
     public static readonly TimeSpan SnapshotDelay = TimeSpan.FromSeconds(10);
 
     // The entries after the snapshot.
@@ -53,7 +55,8 @@ internal sealed class ReplicatedLog
     {
         get
         {
-            Invariant.That(position >= OldestPosition && position <= Last.Position, position, OldestPosition, Last.Position);
+            Invariant.That(
+                position >= OldestPosition && position <= Last.Position, position, OldestPosition, Last.Position);
             if (position <= Snapshot.At.Position) return _cachedEntries[(int)(position - OldestPosition)];
             return _entries[(int)(position - Snapshot.At.Position - 1)];
         }
@@ -151,7 +154,8 @@ internal sealed class ReplicatedLog
         effects.Write(new SnapshotRecord(_snapshotNumber, snapshot.Head));
         effects.Delete(RecordRange.Before(
             SnapshotPieceRecord.Wire.Tag, _snapshotNumber << SnapshotPieceRecord.IndexBits));
-        effects.Delete(new RecordRange(LogRecord.Wire.Tag, First: 0, containsSnapshotPoint ? snapshot.At.Position : ulong.MaxValue));
+        effects.Delete(new RecordRange(
+            LogRecord.Wire.Tag, First: 0, containsSnapshotPoint ? snapshot.At.Position : ulong.MaxValue));
         if (containsSnapshotPoint) MoveToCache((int)(snapshot.At.Position - Snapshot.At.Position));
         else ClearEntries();
         Snapshot = snapshot;

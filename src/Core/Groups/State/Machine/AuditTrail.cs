@@ -12,7 +12,8 @@ internal readonly partial record struct AuditedKey([Max(StateLimits.Key)] string
 {
     public string Line => $"change={(IsRemoved ? "removed" : "set")} key={StateTopic.Quote(Key)}";
 
-    public string FormatLine(ulong revision) => string.Create(CultureInfo.InvariantCulture, $"revision={revision} {Line}");
+    public string FormatLine(ulong revision) =>
+        string.Create(CultureInfo.InvariantCulture, $"revision={revision} {Line}");
 }
 
 /// <summary>Records what one command of a client has changed. It is formatted only when someone reads it.</summary>
@@ -90,7 +91,8 @@ internal sealed class AuditTrail
     public ulong Digest { get; private set; }
 
     public IReadOnlyList<AuditRecord> GetRecordsAfter(ulong number) =>
-        [.. _administrativeRecords.GetRecordsAfter(number).Concat(_otherRecords.GetRecordsAfter(number)).OrderBy(each => each.Number)];
+        [.. _administrativeRecords.GetRecordsAfter(number).Concat(_otherRecords.GetRecordsAfter(number))
+            .OrderBy(each => each.Number)];
 
     /// <param name="evicted">Receives the records that are evicted to make room.</param>
     public void Add(AuditRecord record, List<AuditRecord>? evicted = null)

@@ -35,7 +35,9 @@ internal sealed class ClientSessions
     public ulong Digest => _digest ^ _horizon;
 
     /// <summary>Returns the reason to reject a change that has a session, or null to accept it.</summary>
-    /// <param name="idempotencyKey">The change's idempotency key, which must be empty if the change has a session.</param>
+    /// <param name="idempotencyKey">
+    /// The change's idempotency key, which must be empty if the change has a session.
+    /// </param>
     /// <param name="areSessionsSupported">
     /// False below <see cref="FeatureLevel.ClientSessions"/>, where messages and records would drop the session.
     /// </param>

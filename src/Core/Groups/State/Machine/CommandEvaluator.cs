@@ -35,14 +35,16 @@ internal static class CommandEvaluator
             // A held entry can only be waited for, and a permanent entry cannot be held.
             var isBlocked = entry.Holder is not null ? !canWait : action.Kind == StateActionKind.Hold;
             if (isBlocked) return StateOutcome.Held;
-            var isFull = entry.Waiting.Count == StateLimits.Waiting || entry.CountBytes() + addedBytes > StateLimits.Command;
+            var isFull =
+                entry.Waiting.Count == StateLimits.Waiting || entry.CountBytes() + addedBytes > StateLimits.Command;
             if (canWait && isFull) return StateOutcome.Full;
         }
 
         // Protocol level 2 uses only the estimate of the added bytes, so it refuses even to replace a value when the
         // state is full.
         var hasRoom = addedBytes == 0 || addedBytes <= editor.FreeBytes || command.IsOperatorCommand
-            || (machine.Level >= FeatureLevel.StateReserves && machine.Space.HasRoomFor(PredictChanges(machine, command)));
+            || (machine.Level >= FeatureLevel.StateReserves
+                && machine.Space.HasRoomFor(PredictChanges(machine, command)));
         return hasRoom ? StateOutcome.Done : StateOutcome.Full;
     }
 
@@ -70,10 +72,12 @@ internal static class CommandEvaluator
             var after = action.Kind switch
             {
                 StateActionKind.Set or StateActionKind.Renew => written,
-                StateActionKind.Add => written with { Value = StateValue.FormatInteger(StateValue.ComputeSum(existing, action) ?? 0) },
+                StateActionKind.Add =>
+                    written with { Value = StateValue.FormatInteger(StateValue.ComputeSum(existing, action) ?? 0) },
                 StateActionKind.Hold when existing is null =>
                     written with { Holder = default(ProgramCall), IsExclusive = action.IsExclusive },
-                StateActionKind.Hold => existing with { Waiting = [.. existing.Waiting, new(Caller: default, action.Value)] },
+                StateActionKind.Hold =>
+                    existing with { Waiting = [.. existing.Waiting, new(Caller: default, action.Value)] },
                 StateActionKind.Remove when existing is { Waiting.Count: 0 } => null,
                 _ => existing,
             };

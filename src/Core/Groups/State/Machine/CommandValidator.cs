@@ -35,7 +35,8 @@ internal static class CommandValidator
         var owner = machine.FindOwner(action.Key);
         if (action.IsCall) return command.Actions.Count == 1 && owner?.IsValidCall(action) != false;
         // The command is checked once, before its first action, so no other action may change the key of a Hold or Add.
-        if (action.Kind is StateActionKind.Hold or StateActionKind.Add && !IsOnlyActionOnKey(action.Key, command)) return false;
+        if (action.Kind is StateActionKind.Hold or StateActionKind.Add && !IsOnlyActionOnKey(action.Key, command))
+            return false;
 
         // The data of an action other than a call can only be a time to live.
         if (!action.Data.Bytes.IsEmpty && !action.Data.DecodesAs<TimeLeft>(timeLeft => timeLeft.IsSound)) return false;

@@ -52,5 +52,6 @@ internal sealed partial record HoldPermit(
     /// Whether the place created at the given revision holds a permit. Places with the same revision each count as
     /// ahead of the other.
     /// </summary>
-    public static bool HoldsPermit(ulong[] queueRevisions, ulong createdRevision, int limit) => queueRevisions.Length <= limit || createdRevision < queueRevisions[limit];
+    public static bool HoldsPermit(ulong[] queueRevisions, ulong createdRevision, int limit) =>
+        queueRevisions.Length <= limit || createdRevision < queueRevisions[limit];
 }

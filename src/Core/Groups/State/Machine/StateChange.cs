@@ -28,4 +28,5 @@ internal readonly record struct StateChange(
 /// <param name="IsOnlyExclusive">
 /// The clients only hold exclusive entries, so nothing is released when the node leaves the view.
 /// </param>
-internal readonly record struct StateHolder(NodeId Node, ulong OldestIncarnation, ulong NewestIncarnation, bool IsOnlyExclusive);
+internal readonly record struct StateHolder(
+    NodeId Node, ulong OldestIncarnation, ulong NewestIncarnation, bool IsOnlyExclusive);

@@ -53,7 +53,8 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     public IEnumerable<StateEntry> FindByPrefix(string prefix) => machine.FindEntries(prefix, isPrefix: true);
 
     /// <inheritdoc cref="StateEntries.FindByPrefix"/>
-    public IEnumerable<StateEntry> FindByPrefix(string prefix, string startKey) => machine.FindByPrefix(prefix, startKey);
+    public IEnumerable<StateEntry> FindByPrefix(string prefix, string startKey) =>
+        machine.FindByPrefix(prefix, startKey);
 
     public void AddAuditRecord(AuditRecord record) => machine.AddAuditRecord(record);
 
@@ -105,6 +106,7 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
         StateEntry[] lost = [.. machine.Changes.Select(change => change.Before).OfType<StateEntry>()];
         // The leader's own commands never create an entry.
         Invariant.That(lost.Length == machine.Changes.Count, lost.Length, machine.Changes.Count);
-        foreach (var ownerEntries in lost.GroupBy(entry => machine.FindOwner(entry.Key))) ownerEntries.Key?.OnHoldersLost(this, ownerEntries);
+        foreach (var ownerEntries in lost.GroupBy(entry => machine.FindOwner(entry.Key)))
+            ownerEntries.Key?.OnHoldersLost(this, ownerEntries);
     }
 }

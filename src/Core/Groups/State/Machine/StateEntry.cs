@@ -70,8 +70,8 @@ public static class StateLimits
 
     /// <summary>
     /// The hard limit on the size of the state, in bytes. It adds to <see cref="Total"/> the reserves of
-    /// <see cref="StateSpaceTracker"/>, and room for votes and barriers. Those are limited by count instead, because they must
-    /// be able to finish even when the state is full.
+    /// <see cref="StateSpaceTracker"/>, and room for votes and barriers. Those are limited by count instead, because
+    /// they must be able to finish even when the state is full.
     /// </summary>
     internal const int HardLimit = 56 << 20;
 

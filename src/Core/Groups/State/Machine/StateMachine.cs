@@ -9,8 +9,8 @@ namespace Ocf.Groups;
 /// </summary>
 /// <remarks>
 /// This folder holds the deterministic state machine to which the log is applied. <c>CommandValidator</c> validates a
-/// <c>StateCommand</c>, <c>CommandEvaluator</c> decides whether it can be carried out, and <c>StateMachine</c> applies it
-/// to the <c>StateEntries</c>. <c>ClientSessions</c> deduplicates retries, and <c>StateSnapshot</c> copies the whole
+/// <c>StateCommand</c>, <c>CommandEvaluator</c> decides whether it can be carried out, and <c>StateMachine</c> applies
+/// it to the <c>StateEntries</c>. <c>ClientSessions</c> deduplicates retries, and <c>StateSnapshot</c> copies the whole
 /// state. Higher components add their own rules as a <c>StateProcedure</c>.
 /// </remarks>
 internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
@@ -116,10 +116,12 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     }
 
     /// <inheritdoc cref="StateEntries.FindByPrefix"/>
-    public IEnumerable<StateEntry> FindByPrefix(string prefix, string startKey) => _entries.FindByPrefix(prefix, startKey);
+    public IEnumerable<StateEntry> FindByPrefix(string prefix, string startKey) =>
+        _entries.FindByPrefix(prefix, startKey);
 
     /// <summary>The last request of a node that the state knows, or the default.</summary>
-    public ProgramCall GetLastRequest(NodeId node) => node.Index < _lastRequests.Length ? _lastRequests[node.Index] : default;
+    public ProgramCall GetLastRequest(NodeId node) =>
+        node.Index < _lastRequests.Length ? _lastRequests[node.Index] : default;
 
     /// <summary>Returns a summary for each node whose clients hold or wait for an entry, in node order.</summary>
     public IEnumerable<StateHolder> GetHolders()
@@ -139,7 +141,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             ref var summary = ref holders[caller.Node.Index];
             summary ??= new StateHolder(caller.Node, caller.Life, caller.Life, isExclusive);
             summary = new StateHolder(
-                caller.Node, Math.Min(summary.Value.OldestIncarnation, caller.Life), Math.Max(summary.Value.NewestIncarnation, caller.Life),
+                caller.Node, Math.Min(summary.Value.OldestIncarnation, caller.Life),
+                Math.Max(summary.Value.NewestIncarnation, caller.Life),
                 summary.Value.IsOnlyExclusive && isExclusive);
         }
     }
@@ -162,7 +165,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// </summary>
     public StateResult Apply(LogEntry entry, StateEditor editor)
     {
-        Invariant.That(entry.At.Position == LastApplied.Position + 1 && entry.At.Term >= LastApplied.Term, entry.At, LastApplied);
+        Invariant.That(
+            entry.At.Position == LastApplied.Position + 1 && entry.At.Term >= LastApplied.Term, entry.At, LastApplied);
         var command = entry.Command;
         var retryResult = FindRetryResult(entry.Command);
         LastApplied = entry.At;
@@ -217,7 +221,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         const int resultsPerChunk = StatePiece.Length / StateLimits.Overhead / 2;
         foreach (var results in _resultsInOrder.Chunk(resultsPerChunk))
             chunks.Add(new StatePiece(Entries: [], results));
-        foreach (var sessions in _sessions.CreateSnapshotChunks()) chunks.Add(new StatePiece(Entries: [], Results: [], sessions));
+        foreach (var sessions in _sessions.CreateSnapshotChunks())
+            chunks.Add(new StatePiece(Entries: [], Results: [], sessions));
         foreach (var records in Trail.CreateSnapshotChunks())
             chunks.Add(new StatePiece(Entries: [], Results: [], Sessions: null, records.Pack()));
         Invariant.That(chunks.Count <= SnapshotHead.MaxPieces, chunks.Count);
@@ -283,12 +288,14 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                     action.Type));
                 break;
             case StateActionKind.Age:
-                if (existing is { Data.Bytes.IsEmpty: false } && existing.Changed == action.Number) UpdateTimeToLive(existing, action.Data);
+                if (existing is { Data.Bytes.IsEmpty: false } && existing.Changed == action.Number)
+                    UpdateTimeToLive(existing, action.Data);
                 break;
             case StateActionKind.Add:
                 var sum = StateValue.ComputeSum(existing, action);
                 Invariant.That(sum is not null, LastApplied);
-                ApplyAction(action with { Kind = StateActionKind.Set, Value = StateValue.FormatInteger(sum.Value) }, caller);
+                ApplyAction(
+                    action with { Kind = StateActionKind.Set, Value = StateValue.FormatInteger(sum.Value) }, caller);
                 break;
             case StateActionKind.Remove:
                 if (existing is not null) RemoveOrHandOver(existing, StateChangeReason.Removed);
@@ -302,11 +309,13 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                 break;
             case StateActionKind.Hold when existing is null:
                 Put(new StateEntry(
-                    action.Key, action.Value, LastApplied.Position, LastApplied.Position, caller, action.IsExclusive, Waiting: []));
+                    action.Key, action.Value, LastApplied.Position, LastApplied.Position, caller, action.IsExclusive,
+                    Waiting: []));
                 break;
             case StateActionKind.Hold:
                 Invariant.That(
-                    action.IsExclusive && existing is { IsExclusive: true, Holder: not null }, action.IsExclusive, LastApplied);
+                    action.IsExclusive && existing is { IsExclusive: true, Holder: not null }, action.IsExclusive,
+                    LastApplied);
                 Put(existing with { Waiting = [.. existing.Waiting, new StateWaiter(caller, action.Value)] });
                 break;
             case StateActionKind.Release:

@@ -42,7 +42,8 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
         var trail = new AuditTrail();
         foreach (var record in Chunks.SelectMany(chunk => chunk.Audit.Unpack<AuditPiece>().Records))
         {
-            if (record.Number <= trail.LastNumber || record.Number >= LogPoint.PositionLimit || record.Revision > At.Position)
+            if (record.Number <= trail.LastNumber || record.Number >= LogPoint.PositionLimit
+                || record.Revision > At.Position)
                 return false;
             trail.Add(record);
         }

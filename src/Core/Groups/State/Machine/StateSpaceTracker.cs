@@ -45,7 +45,8 @@ internal sealed class StateSpaceTracker(Func<string, StateProcedure?> findOwner)
     /// <summary>The bytes that count against <see cref="StateLimits.Total"/> at a protocol level.</summary>
     public int GetSharedBytes(int level) => level < FeatureLevel.StateReserves ? Bytes : Bytes - _bytesInReserves;
 
-    public int GetFreeBytes(StateReserve reserve) => Math.Max(0, reserve.Bytes - _bytesByReserve.GetValueOrDefault(reserve.Name));
+    public int GetFreeBytes(StateReserve reserve) =>
+        Math.Max(0, reserve.Bytes - _bytesByReserve.GetValueOrDefault(reserve.Name));
 
     /// <summary>Adds the size of an entry to the totals, or subtracts it.</summary>
     /// <param name="sign">1 for an added entry, -1 for a removed one.</param>

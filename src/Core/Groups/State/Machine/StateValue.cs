@@ -45,7 +45,8 @@ internal static class StateValue
     /// </summary>
     public static long? ComputeSum(StateEntry? existing, in StateAction addition)
     {
-        Invariant.That(addition is { Kind: StateActionKind.Add, Type: StateType.Integer }, addition.Kind, addition.Type);
+        Invariant.That(
+            addition is { Kind: StateActionKind.Add, Type: StateType.Integer }, addition.Kind, addition.Type);
         if (existing is { Type: not StateType.Integer }) return null;
         var sum = (Int128)ParseInteger(existing?.Value ?? "0") + ParseInteger(addition.Value);
         return sum < long.MinValue || sum > long.MaxValue ? null : (long)sum;

@@ -39,7 +39,8 @@ internal sealed partial record ChangeStateFor(
     {
         var command = new ChangeState(Conditions, Writes, Once, Patience, Session) { Author = Author }.ToCommand();
         var timeLeft = TimeLeft.WithClockMargin(TimeToLive).Pack();
-        return command with { Actions = [.. command.Actions.Select(action => action.CanGrowState ? action with { Data = timeLeft } : action)] };
+        return command with { Actions =
+            [.. command.Actions.Select(action => action.CanGrowState ? action with { Data = timeLeft } : action)] };
     }
 
     private static bool IsLocalKey(string key) => key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);

@@ -10,8 +10,8 @@ namespace Ocf.Resources;
 /// by Pacemaker's rules, whereas a <see cref="Forecast"/> uses the manager's.
 /// </summary>
 /// <remarks>
-/// This folder exports a running cluster as a CIB. <c>ClusterDescription</c> builds it, <c>SettingsExporter</c> writes the
-/// options, and <c>StatusExporter</c> writes the status section. <c>SituationAttributes</c> adds what a CIB cannot
+/// This folder exports a running cluster as a CIB. <c>ClusterDescription</c> builds it, <c>SettingsExporter</c> writes
+/// the options, and <c>StatusExporter</c> writes the status section. <c>SituationAttributes</c> adds what a CIB cannot
 /// otherwise express.
 /// </remarks>
 public static class ClusterDescription
@@ -58,7 +58,8 @@ public static class ClusterDescription
     {
         var planningInput = Planner.CreateInput(situation);
         var lost = FencingNeed.FindLosses(situation).NotKnownOff;
-        var input = AddOmittedSettings(situation.Configuration, SettingsExporter.Export(planningInput.BuildSchedulerInput()));
+        var input =
+            AddOmittedSettings(situation.Configuration, SettingsExporter.Export(planningInput.BuildSchedulerInput()));
         return input with
         {
             // Enable fencing without devices, because as resources they would count towards their nodes' load.
@@ -74,29 +75,34 @@ public static class ClusterDescription
     }
 
     /// <summary>Adds what the scheduler's model omits: fencing and quorum options, operations, and tickets.</summary>
-    private static SchedulerInput AddOmittedSettings(ClusterConfiguration configuration, SchedulerInput input) => input with
-    {
-        Options =
-        [
-            SchedulerModel.CreateAttributeBlock(
-                ("stonith-enabled", configuration.Properties.FencingEnabled ? "true" : "false"),
-                ("stonith-action", "off"),
-                ("no-quorum-policy", ToKeyword(configuration.Properties.NoQuorumPolicy).Replace("fence", "suicide"))),
-            .. input.Options,
-        ],
-        Resources = [.. input.Resources.Select(definition => AddOmittedSettings(definition, configuration))],
-        TicketConstraints =
-        [
-            .. input.TicketConstraints.Zip(
-                configuration.Tickets, (constraint, configured) => configured with { Resource = constraint.Resource }),
-        ],
-    };
+    private static SchedulerInput AddOmittedSettings(ClusterConfiguration configuration, SchedulerInput input) =>
+        input with
+        {
+            Options =
+            [
+                SchedulerModel.CreateAttributeBlock(
+                    ("stonith-enabled", configuration.Properties.FencingEnabled ? "true" : "false"),
+                    ("stonith-action", "off"),
+                    ("no-quorum-policy",
+                        ToKeyword(configuration.Properties.NoQuorumPolicy).Replace("fence", "suicide"))),
+                .. input.Options,
+            ],
+            Resources = [.. input.Resources.Select(definition => AddOmittedSettings(definition, configuration))],
+            TicketConstraints =
+            [
+                .. input.TicketConstraints.Zip(
+                    configuration.Tickets,
+                    (constraint, configured) => configured with { Resource = constraint.Resource }),
+            ],
+        };
 
     /// <summary>Adds the parameters and operations to every primitive in a definition.</summary>
-    private static ResourceDefinition AddOmittedSettings(ResourceDefinition definition, ClusterConfiguration configuration)
+    private static ResourceDefinition AddOmittedSettings(
+        ResourceDefinition definition, ClusterConfiguration configuration)
     {
         if (definition.Kind != ResourceKind.Primitive)
-            return definition with { Children = [.. definition.Children.Select(child => AddOmittedSettings(child, configuration))] };
+            return definition with { Children =
+                [.. definition.Children.Select(child => AddOmittedSettings(child, configuration))] };
         var resource = configuration.Resources[definition.Index];
         Invariant.That(definition.Operations.Count == 0);
         return definition with
@@ -120,7 +126,8 @@ public static class ClusterDescription
         yield return CreateOperation("promote");
         yield return CreateOperation("demote");
         if (resource.Monitor > TimeSpan.Zero)
-            yield return monitor with { IntervalMs = GetMonitorIntervalMs(resource, isPromoted: true), Role = Role.Promoted };
+            yield return monitor with { IntervalMs = GetMonitorIntervalMs(resource, isPromoted: true),
+                Role = Role.Promoted };
 
         OperationDefinition CreateOperation(string name) => new(
             Id: "", name, IntervalMs: 0, Role.Unknown, Enabled: true,

@@ -34,13 +34,15 @@ internal static class SettingsExporter
         if (settings.MigrationThreshold is { } threshold) yield return ("migration-threshold", FormatNumber(threshold));
         if (settings.IsCritical is { } isCritical) yield return ("critical", FormatFlag(isCritical));
         if (settings.Stickiness is { } stickiness) yield return ("resource-stickiness", FormatNumber(stickiness));
-        foreach (var each in settings.CloneSettings is { } clone ? Export(clone, settings.Priority ?? 0) : []) yield return each;
+        foreach (var each in settings.CloneSettings is { } clone ? Export(clone, settings.Priority ?? 0) : [])
+            yield return each;
     }
 
     private static (string, string)[] Export(CloneSettings clone, int priority) => clone.IsUnique
         ?
         [
-            ("globally-unique", FormatFlag(true)), (CloneSettings.NamedInstancesAttribute, FormatFlag(clone.HasNamedInstances)),
+            ("globally-unique", FormatFlag(true)),
+            (CloneSettings.NamedInstancesAttribute, FormatFlag(clone.HasNamedInstances)),
             ("promotable", FormatFlag(clone.IsPromotable)), ("clone-max", FormatNumber(clone.Max)),
             ("clone-node-max", FormatNumber(clone.NodeMax)), ("promoted-max", FormatNumber(clone.PromotedMax)),
             ("promoted-node-max", FormatNumber(clone.PromotedNodeMax)), ("priority", FormatNumber(priority)),

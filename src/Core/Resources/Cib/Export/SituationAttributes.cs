@@ -27,7 +27,8 @@ internal static class SituationAttributes
     public static readonly (Func<Situation, long> Get, Func<Situation, long, Situation> With)[] Fields =
     [
         // The members come first, because decoding them creates the situation that the other fields modify.
-        (state => Encode(state.Members), (state, bits) => ClusterDescription.CreateIdleSituation(state.Configuration, DecodeNodes(state, bits))),
+        (state => Encode(state.Members), (state, bits) =>
+            ClusterDescription.CreateIdleSituation(state.Configuration, DecodeNodes(state, bits))),
         (state => Encode(state.KnownOff), (state, bits) => state with { KnownOff = DecodeNodes(state, bits) }),
         (state => Encode(state.Seen), (state, bits) => state with { Seen = DecodeNodes(state, bits) }),
         (state => Encode(state.Standby), (state, bits) => state with { Standby = DecodeNodes(state, bits) }),
@@ -37,8 +38,10 @@ internal static class SituationAttributes
         (state => Encode(state.Maintenance), (state, bits) => state with { Maintenance = DecodeNodes(state, bits) }),
         (state => Encode(state.Leaving), (state, bits) => state with { Leaving = DecodeNodes(state, bits) }),
         (state => Encode(state.MayMigrate), (state, flag) => state with { MayMigrate = flag != 0 }),
-        (state => (long)state.StateFreshness, (state, number) => state with { StateFreshness = (StateFreshness)number }),
-        (state => Encode(state.SeenBeforeRestart), (state, bits) => state with { SeenBeforeRestart = DecodeNodes(state, bits) }),
+        (state => (long)state.StateFreshness, (state, number) =>
+            state with { StateFreshness = (StateFreshness)number }),
+        (state => Encode(state.SeenBeforeRestart), (state, bits) =>
+            state with { SeenBeforeRestart = DecodeNodes(state, bits) }),
     ];
 
     /// <summary>Encodes the cluster-wide fields, each group, and each resource's status on each node.</summary>
@@ -50,12 +53,15 @@ internal static class SituationAttributes
         AddProperty(ClusterProperty, [.. Fields.Select(each => each.Get(situation))]);
         foreach (var (i, group) in configuration.Groups.Index())
             AddProperty(
-                GetPropertyName(group), Encode(situation.IsWanted[i]), Encode(situation.IsManaged[i]), Encode(situation.Preferred[i]), Encode(situation.Banned[i]),
-                Encode(situation.LastTargets[i]), Encode(situation.LockOn(group) is not null), Encode(situation.LockOn(group)?.Node),
+                GetPropertyName(group), Encode(situation.IsWanted[i]), Encode(situation.IsManaged[i]),
+                Encode(situation.Preferred[i]), Encode(situation.Banned[i]),
+                Encode(situation.LastTargets[i]), Encode(situation.LockOn(group) is not null),
+                Encode(situation.LockOn(group)?.Node),
                 situation.GetEnabledMemberCount(group));
         foreach (var node in situation.Members)
         {
-            values.AddRange((situation.Facts?[node.Index] ?? []).Select(fact => (GetAttributePrefix(node) + fact.Name, fact.Value)));
+            values.AddRange((situation.Facts?[node.Index] ?? [])
+                .Select(fact => (GetAttributePrefix(node) + fact.Name, fact.Value)));
             foreach (var (i, resource) in configuration.Resources.Index())
             {
                 var status = table[node, i];

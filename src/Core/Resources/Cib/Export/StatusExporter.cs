@@ -64,7 +64,8 @@ internal static class StatusExporter
         return copy.State switch
         {
             CopyState.Unknown => [],
-            CopyState.Stopped => [CreateFinishedOperation("monitor", call: 1, NotRunning) with { Expected = NotRunning }],
+            CopyState.Stopped =>
+                [CreateFinishedOperation("monitor", call: 1, NotRunning) with { Expected = NotRunning }],
             CopyState.Started => [Start, .. IncomingMigrations()],
             CopyState.Promoted => [Start, .. IncomingMigrations(), Promote],
             CopyState.Broken => [Start, FailedMonitor],
@@ -72,7 +73,8 @@ internal static class StatusExporter
             CopyState.BrokenRole => [Start, Promote, FailedMonitor with { OnFail = "demote" }],
             CopyState.Blocked => [Start, FailedMonitor with { OnFail = "block" }],
             CopyState.StopFailed => [Start, CreateFinishedOperation("stop", call: 3, GenericError)],
-            _ => [Start, CreateFinishedOperation("migrate_to", call: 3) with { MigrateTarget = cluster.NameOf(copy.Peer) }],
+            _ => [Start,
+                CreateFinishedOperation("migrate_to", call: 3) with { MigrateTarget = cluster.NameOf(copy.Peer) }],
         };
 
         // A CIB can express a leftover copy only as the source of a finished migration.

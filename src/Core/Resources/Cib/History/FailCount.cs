@@ -26,7 +26,8 @@ internal sealed class FailCount
         var timeout = instance.FailureTimeoutMs;
         if (Count == 0 || timeout <= 0) return;
         long lastFailureMs = 0;
-        foreach (var value in FindAttributeValues("last-failure-", node)) lastFailureMs = Math.Max(lastFailureMs, Written.Milliseconds(value));
+        foreach (var value in FindAttributeValues("last-failure-", node))
+            lastFailureMs = Math.Max(lastFailureMs, Written.Milliseconds(value));
         HasExpired = lastFailureMs > 0 && lastFailureMs + timeout <= state.Input.Now * 1000;
     }
 

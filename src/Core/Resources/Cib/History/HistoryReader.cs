@@ -6,9 +6,9 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>Derives from the nodes' operation records which resource is active where, and what has failed.</summary>
 /// <remarks>
 /// This folder derives the state of a cluster from a CIB. <c>NodeReader</c> reads the nodes, and
-/// <see cref="ImpliedResourceExpander"/> adds what the configuration implies. <c>HistoryReader</c> runs a <see cref="OperationReplay"/> for
-/// each resource on each node. <see cref="MigrationReader"/>, <c>MultipleActiveHandler</c> and <c>ParameterChangeDetector</c> handle the
-/// special cases.
+/// <see cref="ImpliedResourceExpander"/> adds what the configuration implies. <c>HistoryReader</c> runs a
+/// <see cref="OperationReplay"/> for each resource on each node. <see cref="MigrationReader"/>,
+/// <c>MultipleActiveHandler</c> and <c>ParameterChangeDetector</c> handle the special cases.
 /// </remarks>
 internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
 {
@@ -133,7 +133,8 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
             return;
         }
 
-        if (node is { IsOnline: false, IsUnclean: false } && !isGone && !RemoteNodes.MayStillRunOn(state, node, instance))
+        if (node is { IsOnline: false, IsUnclean: false } && !isGone
+            && !RemoteNodes.MayStillRunOn(state, node, instance))
             return;
 
         // A failure on a node that will be fenced says nothing about the copy that runs here.
@@ -260,7 +261,8 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
         Invariant.That(clone.Clone is not null);
         if (clone.Clone.IsUnique)
         {
-            var uniqueInstance = clone.Primitives.FirstOrDefault(each => each.Id == record.Id) ?? tree.AddOrphan(record);
+            var uniqueInstance =
+                clone.Primitives.FirstOrDefault(each => each.Id == record.Id) ?? tree.AddOrphan(record);
             return (uniqueInstance, new OperationReplay(state, uniqueInstance, node, record));
         }
 
@@ -280,7 +282,8 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
     {
         Invariant.That(record.Id.StartsWith(baseId, StringComparison.Ordinal));
         var definition = known.FindPrimitive(baseId)?.Definition;
-        return definition is null || (definition.Type, definition.Class, definition.Provider) != (record.Type, record.Class, record.Provider);
+        return definition is null
+            || (definition.Type, definition.Class, definition.Provider) != (record.Type, record.Class, record.Provider);
     }
 
     /// <summary>Removes a clone instance's number from an id: <c>db:1</c> becomes <c>db</c>.</summary>

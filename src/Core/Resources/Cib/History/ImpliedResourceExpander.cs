@@ -122,7 +122,8 @@ internal sealed class ImpliedResourceExpander
     {
         if (bundle.Container is not { } container) return bundle;
         var replicas = new List<ResourceDefinition>();
-        for (var number = 0; number < container.Replicas; number++) replicas.Add(CreateReplica(bundle, container, number));
+        for (var number = 0; number < container.Replicas; number++)
+            replicas.Add(CreateReplica(bundle, container, number));
         var count = FormatNumber(container.Replicas);
         var children = new List<ResourceDefinition>
         {
@@ -161,7 +162,8 @@ internal sealed class ImpliedResourceExpander
         var id = $"{bundle.Id}-{container.Technology}-{FormatNumber(number)}";
         var members = new List<ResourceDefinition>();
         if (container.FirstAddress is { } first)
-            members.Add(CreateImpliedPrimitive($"{bundle.Id}-ip-{OffsetAddress(first, number)}", "heartbeat", "IPaddr2", "60s"));
+            members.Add(CreateImpliedPrimitive(
+                $"{bundle.Id}-ip-{OffsetAddress(first, number)}", "heartbeat", "IPaddr2", "60s"));
         members.Add(CreateImpliedPrimitive(id, "heartbeat", container.Technology, "60s"));
         if (container.HasConnection)
         {

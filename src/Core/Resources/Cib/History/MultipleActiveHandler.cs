@@ -13,7 +13,8 @@ internal static class MultipleActiveHandler
             switch (instance.Meta["multiple-active"])
             {
                 case "block" when instance.IsManaged:
-                    var blocksWholeGroup = instance.EnclosingClone is null && instance.Root.Meta["multiple-active"] == "block";
+                    var blocksWholeGroup =
+                        instance.EnclosingClone is null && instance.Root.Meta["multiple-active"] == "block";
                     foreach (var each in (blocksWholeGroup ? instance.Root : instance).Primitives)
                     {
                         each.IsBlocked = true;

@@ -16,7 +16,8 @@ internal sealed class NodeReader(ClusterState state)
         var records = state.Input.Status;
         // A remote node whose connection was taken out of the configuration may still run something.
         for (var i = 0; i < records.Count; i++)
-            if (records[i] is { IsRemote: true, Resources.Count: > 0 } record && state.FindNodeByName(record.Name) is null)
+            if (records[i] is { IsRemote: true, Resources.Count: > 0 } record
+                && state.FindNodeByName(record.Name) is null)
                 state.AddNode(new Node(state.Nodes.Count, new NodeDefinition(record.Id, record.Name, NodeKind.Remote)));
         for (var i = 0; i < records.Count; i++)
             if ((state.FindNodeById(records[i].Id) ?? state.FindNodeByName(records[i].Name)) is { } node)
@@ -41,7 +42,8 @@ internal sealed class NodeReader(ClusterState state)
     {
         Invariant.That(!node.IsOnline);
         state.SetAttributes(node, node.Record?.Attributes ?? []);
-        if (node.Attributes.All.Any(IsFailureAttribute)) node.FailureAttributes = [.. node.Attributes.All.Where(IsFailureAttribute)];
+        if (node.Attributes.All.Any(IsFailureAttribute))
+            node.FailureAttributes = [.. node.Attributes.All.Where(IsFailureAttribute)];
         node.IsStandby = node.Attributes.GetBoolean("standby");
         node.IsUnderMaintenance = node.Attributes.GetBoolean("maintenance")
             || node is { IsRemote: false, Record.UnderMaintenance: true };
@@ -56,7 +58,8 @@ internal sealed class NodeReader(ClusterState state)
     private static bool IsTerminationRequested(Node node) =>
         node.Attributes.GetBoolean("terminate") || node.Attributes.GetScore("terminate") > 0;
 
-    private static bool IsShutdownRequested(Node node) => node.Attributes["shutdown"] is { Length: > 0 } shutdownTime && shutdownTime != "0";
+    private static bool IsShutdownRequested(Node node) =>
+        node.Attributes["shutdown"] is { Length: > 0 } shutdownTime && shutdownTime != "0";
 
     private static bool IsFailureAttribute(KeyValuePair<string, string> attribute) =>
         attribute.Key.StartsWith("fail-count-", StringComparison.Ordinal)
@@ -88,7 +91,8 @@ internal sealed class NodeReader(ClusterState state)
         if (record is { ProcessOnline: false } && node.IsShuttingDown) return;
         node.IsOnline = isInCluster;
         if (record.Expected != "member") node.IsPending = isInCluster;
-        else node.MarkForFencing(isInCluster ? "peer process is no longer available" : "peer is no longer part of the cluster");
+        else node.MarkForFencing(
+            isInCluster ? "peer process is no longer available" : "peer is no longer part of the cluster");
     }
 
     private static void ReadWithoutFencing(Node node)

@@ -214,7 +214,8 @@ internal sealed class OperationReplay
         IsKnown = true;
         var isCounted = response != FailureResponse.Ignore;
         IsUnusableOnNode |= isCounted && IsHardError(operation);
-        IsUnusableEverywhere |= (isCounted || operation.Task != "stop") && (code == NotConfigured || operation.Status == FatalError);
+        IsUnusableEverywhere |=
+            (isCounted || operation.Task != "stop") && (code == NotConfigured || operation.Status == FatalError);
         HasFailedToPromote |= isCounted && operation.Task == "promote";
         if (operation.Task == "migrate_to") OutgoingMigration = operation;
         if (response > Response) Response = response;
@@ -248,7 +249,8 @@ internal sealed class OperationReplay
         if (_instance is { ReconnectMs: > 0, RemoteNode.Record: not { Fenced: true } } && operation.IntervalMs > 0
             && _state.Options.FencingEnabled) return false;
         var timeoutSeconds = _instance.FailureTimeoutMs / 1000;
-        var isOldEnough = timeoutSeconds > 0 && operation.ChangedAt > 0 && operation.ChangedAt + timeoutSeconds <= _state.Input.Now;
+        var isOldEnough =
+            timeoutSeconds > 0 && operation.ChangedAt > 0 && operation.ChangedAt + timeoutSeconds <= _state.Input.Now;
         if (!isOldEnough) return false;
         var failures = new FailCount(_state, _instance, _node);
         return (failures.Count == 0 || failures.HasExpired) && GetOnFailPolicy(operation) != "block";

@@ -27,7 +27,9 @@ internal static class Operations
         Invariant.That(instance.IsPrimitive);
         var operation = Find(instance, task, intervalMs);
         return operation?.OnFail ?? EvaluateMetaAttributes(state, instance, operation, task, intervalMs)["on-fail"]
-            ?? (task == "demote" && state.HasQuirk(Quirk.DemotionInheritsOnFail) ? GetPromotedMonitorPolicy(instance) : null);
+            ?? (task == "demote" && state.HasQuirk(Quirk.DemotionInheritsOnFail)
+                ? GetPromotedMonitorPolicy(instance)
+                : null);
     }
 
     /// <summary>
@@ -46,7 +48,8 @@ internal static class Operations
         if (instance.IsOrphan) return null;
         var operations = instance.Definition.Operations;
         for (var index = 0; index < operations.Count; index++)
-            if (operations[index].IntervalMs == intervalMs && operations[index].Enabled && operations[index].Name == task)
+            if (operations[index].IntervalMs == intervalMs && operations[index].Enabled
+                && operations[index].Name == task)
                 return operations[index];
         return null;
     }

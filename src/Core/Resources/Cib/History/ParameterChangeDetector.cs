@@ -42,7 +42,8 @@ internal sealed class ParameterChangeDetector(ClusterState state)
         if (Operations.Find(instance, last.Task, intervalMs: 0) is { Parameters.Count: > 0 }) return Change.Restart;
         if (last.RestartDigest is null) return Change.Restart;
         var restartParameterNames = last.RestartParameters?.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        return MatchesDigest(parameters.Where(pair => restartParameterNames?.Contains(pair.Key) != false), last.RestartDigest)
+        return MatchesDigest(
+            parameters.Where(pair => restartParameterNames?.Contains(pair.Key) != false), last.RestartDigest)
             ? Change.Reload : Change.Restart;
     }
 
@@ -107,7 +108,8 @@ internal sealed class ParameterChangeDetector(ClusterState state)
         if (!parameters.Exists(IsMasked)) return false;
         var secretNames = (operation.SecureParameters ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries);
         return MatchesDigest(parameters.Where(
-            pair => !secretNames.Contains(pair.Key) && !pair.Key.StartsWith("pcmk_", StringComparison.Ordinal)), digest);
+            pair => !secretNames.Contains(pair.Key) && !pair.Key.StartsWith("pcmk_", StringComparison.Ordinal)),
+            digest);
     }
 
     private long GetTimeoutMs(Instance instance, OperationRecord operation)
@@ -115,14 +117,16 @@ internal sealed class ParameterChangeDetector(ClusterState state)
         Invariant.That(operation.IntervalMs > 0);
         var definition = Operations.Find(instance, operation.Task, operation.IntervalMs);
         var text = definition?.Timeout
-            ?? Operations.EvaluateMetaAttributes(state, instance, definition, operation.Task, operation.IntervalMs)["timeout"];
+            ?? Operations.EvaluateMetaAttributes(
+                state, instance, definition, operation.Task, operation.IntervalMs)["timeout"];
         return text is null ? DefaultTimeoutMs : Written.Milliseconds(text);
     }
 
     /// <summary>
     /// Evaluates the current parameters for an operation: those of the resource, of its parents, and of the operation.
     /// </summary>
-    private List<KeyValuePair<string, string>> EvaluateParameters(Instance instance, Node node, OperationRecord operation)
+    private List<KeyValuePair<string, string>> EvaluateParameters(
+        Instance instance, Node node, OperationRecord operation)
     {
         Invariant.That(instance.IsPrimitive);
         var rules = state.Rules with

@@ -29,7 +29,8 @@ internal static class AgentScopes
     /// Returns the agents whose meta-data ask for unfencing. A node remembers them for its next start.
     /// </summary>
     public static IEnumerable<string> GetUnfencingAgents(ClusterConfiguration running) =>
-        running.Fencing.Where(device => device.ScopeSource == ScopeOrigin.MetaData).Select(each => each.Agent).Distinct();
+        running.Fencing.Where(device => device.ScopeSource == ScopeOrigin.MetaData).Select(each => each.Agent)
+            .Distinct();
 
     /// <summary>
     /// Returns an agent's abilities, using what the node remembers about unfencing if there are no meta-data. Otherwise
@@ -40,7 +41,8 @@ internal static class AgentScopes
     /// True if <see cref="UnfencingLearned"/> has reported that the agent unfences. That overrules the agent's
     /// meta-data, or the node would restart in a loop.
     /// </param>
-    public static FenceAbilities ApplyRememberedUnfencing(FenceAbilities declared, bool isRememberedAsUnfencing, bool isReported) =>
+    public static FenceAbilities ApplyRememberedUnfencing(
+        FenceAbilities declared, bool isRememberedAsUnfencing, bool isReported) =>
         isReported || (isRememberedAsUnfencing && ReferenceEquals(declared, FenceAbilities.Unknown))
             ? declared with { Unfences = true }
             : declared;
@@ -51,7 +53,8 @@ internal static class AgentScopes
         && !device.IsHeuristic && FencingScopes.Of(device.Agent) == FencingScope.Power;
 
     /// <summary>The devices whose meta-data <see cref="ApplyScopes"/> needs.</summary>
-    public static IEnumerable<FencingDevice> GetDevicesNeedingMetaData(ClusterConfiguration next, ClusterConfiguration? running) =>
+    public static IEnumerable<FencingDevice> GetDevicesNeedingMetaData(
+        ClusterConfiguration next, ClusterConfiguration? running) =>
         next.Fencing.Where(device => IsAssumedPowerSwitch(device) && FindRunningDevice(device, running) is null);
 
     /// <summary>
@@ -68,14 +71,18 @@ internal static class AgentScopes
         return next with
         {
             Fencing = [.. next.Fencing.Select(WithScope)],
-            Topology = [.. next.Topology.Select(level => new FencingLevel(level.Target, [.. level.Devices.Select(WithScope)]))],
+            Topology = [.. next.Topology
+                .Select(level => new FencingLevel(level.Target, [.. level.Devices.Select(WithScope)]))],
         };
 
         bool NeedsUnfencing(FencingDevice device) =>
-            IsAssumedPowerSwitch(device) && (FindRunningDevice(device, running)?.LeavesPower ?? getAbilities(device).Unfences);
+            IsAssumedPowerSwitch(device)
+                && (FindRunningDevice(device, running)?.LeavesPower ?? getAbilities(device).Unfences);
 
         FencingDevice WithScope(FencingDevice device) =>
-            NeedsUnfencing(device) ? device with { Cuts = FencingScope.Storage, ScopeSource = ScopeOrigin.MetaData } : device;
+            NeedsUnfencing(device)
+                ? device with { Cuts = FencingScope.Storage, ScopeSource = ScopeOrigin.MetaData }
+                : device;
     }
 
     /// <summary>
@@ -88,7 +95,8 @@ internal static class AgentScopes
         var switches = level.Switches;
         // A resource is at risk if it must not run everywhere at once, and no switch of the level cuts it off.
         var exposed = cluster.Resources.FirstOrDefault(resource =>
-            (resource.MaxActive < cluster.AllNodes.Count || resource.IsPromotable) && !switches.Any(device => device.Covers(resource)));
+            (resource.MaxActive < cluster.AllNodes.Count || resource.IsPromotable)
+                && !switches.Any(device => device.Covers(resource)));
         return exposed is null
             ? null
             : $"'{level.Id}' leaves a node its power, and '{exposed.Id}' requires more; give it a power switch";

@@ -46,7 +46,8 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
 
     /// <summary>The step that checks whether the device responds.</summary>
     public FenceStep Monitor => new(
-        _parameters.GetActionOverride("monitor") ?? HealthCheckActions.FirstOrDefault(abilities.SupportsAction) ?? "metadata",
+        _parameters.GetActionOverride("monitor") ?? HealthCheckActions.FirstOrDefault(abilities.SupportsAction)
+            ?? "metadata",
         IsStateless: !CanReportStatus);
 
     /// <summary>
@@ -63,7 +64,8 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     /// Whether the agent's own <c>reboot</c> must be used instead of off and then on. For example, the <c>off</c> of
     /// <c>fence_sbd</c> halts a machine, and its <c>on</c> only clears the slot.
     /// </summary>
-    private bool NeedsOwnReboot => abilities.SupportsAction("reboot") && !IsFabric && (!CanSwitchOn || RebootsByCycling);
+    private bool NeedsOwnReboot =>
+        abilities.SupportsAction("reboot") && !IsFabric && (!CanSwitchOn || RebootsByCycling);
 
     private bool RebootsByCycling =>
         (abilities.Cycles || device.Agent == "fence_sbd") && _parameters["method"] != "onoff";
@@ -76,18 +78,21 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
         _ when CanReportStatus => new FenceStep(_parameters.GetActionOverride("status") ?? "status"),
         _ when device.LeavesPower => new FenceStep(
             "status", Refusal: "the agent has no 'status', so no node can find out that it is fenced; use another one"),
-        _ => _parameters.GetActionOverride("status") is { } customAction ? new FenceStep(customAction, IsStateless: true) : Monitor,
+        _ => _parameters.GetActionOverride("status") is { } customAction
+            ? new FenceStep(customAction, IsStateless: true)
+            : Monitor,
     };
 
     /// <summary>
     /// Returns the step for a node's call. Refuses if the agent asks for unfencing and the node could not read that at
     /// its start, because it has then not unfenced itself.
     /// </summary>
-    internal FenceStep GetStepOrRefusal(PowerCall call) => abilities.Unfences && AgentScopes.IsAssumedPowerSwitch(device)
-        ? new FenceStep(
-            "status",
-            Refusal: "the agent asks for unfencing, which this node did not know at its start; restart Ocf here")
-        : StepFor(call);
+    internal FenceStep GetStepOrRefusal(PowerCall call) =>
+        abilities.Unfences && AgentScopes.IsAssumedPowerSwitch(device)
+            ? new FenceStep(
+                "status",
+                Refusal: "the agent asks for unfencing, which this node did not know at its start; restart Ocf here")
+            : StepFor(call);
 
     /// <summary>
     /// Returns the text for the agent's standard input, with one <c>name=value</c> option on each line. The action is
@@ -109,7 +114,8 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     /// </summary>
     public IEnumerable<KeyValuePair<string, string>> TargetOf(string node)
     {
-        if (_parameters.PlugParameterNames is not ["nodename"]) yield return new("nodename", _parameters["nodename"] ?? node);
+        if (_parameters.PlugParameterNames is not ["nodename"])
+            yield return new("nodename", _parameters["nodename"] ?? node);
         var mappedPlug = _parameters.MappedPlugOf(node);
         if (_parameters.FixedPlug is { } plug && (mappedPlug is null || device.Targets.Count == 1))
             yield return new(_parameters.PlugParameterNames.First(name => _parameters[name] is not null), plug);
@@ -134,12 +140,14 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
 
         // The agent's action for a reboot. Null if the cluster switches the node off and on itself, or leaves it off.
         string? rebootAction = null;
-        if (device.Reboots) rebootAction = _parameters.GetActionOverride("reboot") ?? (NeedsOwnReboot ? "reboot" : null);
+        if (device.Reboots)
+            rebootAction = _parameters.GetActionOverride("reboot") ?? (NeedsOwnReboot ? "reboot" : null);
         var staysOff = rebootAction == "off" || rebootAction == offAction;
         var action = rebootAction is null || staysOff || sharesLevel ? offAction : rebootAction;
         var isPlainOff = action == offAction && offAction != "reboot";
         if (isPlainOff)
-            return new FenceStep(offAction, IsStateless: !CanReportStatus, ForbidsOn: staysOff || IsFabric || !CanSwitchOn);
+            return new FenceStep(
+                offAction, IsStateless: !CanReportStatus, ForbidsOn: staysOff || IsFabric || !CanSwitchOn);
 
         // Rebooting a storage or network path would reconnect the node, so such a path is only switched off.
         return IsFabric || device.LeavesPower

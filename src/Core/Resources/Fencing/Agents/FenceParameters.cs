@@ -73,7 +73,8 @@ public sealed class FenceParameters(FencingDevice device)
             return "the cluster chooses the action of each call; remove it, or write 'action: reboot' beside 'agent'";
         if (IsEarlyExit(name) && BooleanValues.Contains(Normalize(value)))
             return "the agent would report success without doing anything; remove it";
-        if (name.StartsWith(PacemakerPrefix, StringComparison.Ordinal)) return ExplainIgnoredPacemakerOption(name, value);
+        if (name.StartsWith(PacemakerPrefix, StringComparison.Ordinal))
+            return ExplainIgnoredPacemakerOption(name, value);
         return IsOneLine(name, value) ? null : "the agent would read it as several options; write one short line";
     }
 
@@ -113,9 +114,10 @@ public sealed class FenceParameters(FencingDevice device)
         [_, "host", "map"] => HostMap.Read(value).All(each => IsOneLine(name, each.Plug))
             ? null
             : "the agent would read a plug as several options; shorten it",
-        [_, "host", "argument"] => IsIdentifier(value) && !ActionParameterNames.Contains(Normalize(value)) && !IsEarlyExit(value)
-            ? null
-            : "it must name the parameter that takes the plug, or be 'none'",
+        [_, "host", "argument"] =>
+            IsIdentifier(value) && !ActionParameterNames.Contains(Normalize(value)) && !IsEarlyExit(value)
+                ? null
+                : "it must name the parameter that takes the plug, or be 'none'",
         [_, "off" or "reboot" or "on" or "status" or "monitor", "action"] when !IsIdentifier(value) =>
             "it must be one word, an action of the agent",
         [_, "off" or "reboot", "action"] => IsQueryAction(Normalize(value)) || IsSwitchOnAction(value)
@@ -141,13 +143,16 @@ public sealed class FenceParameters(FencingDevice device)
     private bool IsFencingAction(string word) =>
         FencingActions.Contains(Normalize(word)) || IsCustomAction(word, "off") || IsCustomAction(word, "reboot");
 
-    private bool IsSwitchOnAction(string word) => SwitchOnActions.Contains(Normalize(word)) || IsCustomAction(word, "on");
+    private bool IsSwitchOnAction(string word) =>
+        SwitchOnActions.Contains(Normalize(word)) || IsCustomAction(word, "on");
 
     /// <summary>
     /// Whether a word is a non-standard action that the device has configured for the given standard action.
     /// </summary>
-    private bool IsCustomAction(string word, string action) => !QueryActions.Concat(FencingActions).Concat(SwitchOnActions).Contains(Normalize(word))
-        && device.Parameters.Any(each => each.Key == $"pcmk_{action}_action" && Normalize(each.Value) == Normalize(word));
+    private bool IsCustomAction(string word, string action) =>
+        !QueryActions.Concat(FencingActions).Concat(SwitchOnActions).Contains(Normalize(word))
+        && device.Parameters
+            .Any(each => each.Key == $"pcmk_{action}_action" && Normalize(each.Value) == Normalize(word));
 
     /// <summary>Whether the parameter makes an agent print a text and exit with success, without acting.</summary>
     private static bool IsEarlyExit(string name) => Normalize(name) is "help" or "version";
@@ -159,7 +164,8 @@ public sealed class FenceParameters(FencingDevice device)
     private static bool IsOneLine(string name, string value) =>
         !value.AsSpan().ContainsAny("\n\r\0\v\f\u0085\u2028\u2029")
         && (name.Length + Encoding.UTF8.GetByteCount(value) < MaxLineBytes
-            || !ActionParameterNames.Any(action => $"{name}={value}".Contains(action, StringComparison.OrdinalIgnoreCase)));
+            || !ActionParameterNames.Any(
+                action => $"{name}={value}".Contains(action, StringComparison.OrdinalIgnoreCase)));
 
     private static bool IsIdentifier(string text) =>
         text != "" && text.All(each => char.IsAsciiLetterOrDigit(each) || each is '_' or '-');

@@ -34,7 +34,8 @@ internal sealed class DeviceHealthTable(ClusterConfiguration configuration)
         var table = new DeviceHealthTable(next);
         foreach (var device in next.Fencing)
             if (configuration.Fencing.FirstOrDefault(each => each.Id == device.Id) is { } known)
-                table._previousDoubters[device.Index] = (GetDoubters(known) | _previousDoubters[known.Index]) & next.AllNodes;
+                table._previousDoubters[device.Index] =
+                    (GetDoubters(known) | _previousDoubters[known.Index]) & next.AllNodes;
         return table;
     }
 

@@ -16,8 +16,8 @@ namespace Ocf.Resources;
 /// to itself.
 /// <para>
 /// This folder checks fence devices before they are needed. <c>DeviceWatch</c> runs each <c>PlugCheck</c> on the plugs
-/// that <c>PlugRotation</c> chooses, and <c>DeviceHealthTable</c> keeps the results of all members. The status reads them
-/// through <c>IFenceDevices</c>.
+/// that <c>PlugRotation</c> chooses, and <c>DeviceHealthTable</c> keeps the results of all members. The status reads
+/// them through <c>IFenceDevices</c>.
 /// </para>
 /// </remarks>
 public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration) : IFenceDevices, IFindingSource
@@ -216,19 +216,22 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         {
             if (_view?.Level >= FeatureLevel.PlugChecks)
                 effects.Send(
-                    requester, new PlugCheckResponse(id, PlugCheck.SummarizeProblems(problems, checkedCount: 1, configuration)));
+                    requester,
+                    new PlugCheckResponse(id, PlugCheck.SummarizeProblems(problems, checkedCount: 1, configuration)));
             return;
         }
 
         // The plug of an absent node is reported to the client, but no periodic check would ever end its warning.
-        var lastingProblems = check.Client is null ? problems : problems.FindAll(each => PresentNodes.Contains(each.Target));
+        var lastingProblems =
+            check.Client is null ? problems : problems.FindAll(each => PresentNodes.Contains(each.Target));
         _rotation.RecordFailedPlugs(check.Device, lastingProblems);
         var problem = PlugCheck.SummarizeProblems(lastingProblems, check.QueriedNodes.Count(), configuration);
         _table.RecordCheck(now, self, check.Device.Id, problem, effects);
         var coversOnlyRemoteNodes = check.QueriedNodes.All(configuration.RemoteNodes.Contains);
         if (_view?.Level >= FeatureLevel.DeviceChecks && (check.Client is not null || !coversOnlyRemoteNodes))
             effects.Send(_view.Nodes - self, new DeviceSeen(check.Device.Id, problem));
-        if (check.Client is not null && !TryDelegateOwnPlugCheck(check, effects)) AnswerTest(check, ownProblem: null, effects);
+        if (check.Client is not null && !TryDelegateOwnPlugCheck(check, effects))
+            AnswerTest(check, ownProblem: null, effects);
     }
 
     /// <summary>Tests every plug of each device that can fence a node which is up.</summary>

@@ -63,7 +63,8 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
     /// failed in the same way.
     /// </summary>
     /// <param name="checkedCount">The number of plugs that were checked.</param>
-    public static string SummarizeProblems(IReadOnlyList<PlugProblem> problems, int checkedCount, ClusterConfiguration configuration)
+    public static string SummarizeProblems(
+        IReadOnlyList<PlugProblem> problems, int checkedCount, ClusterConfiguration configuration)
     {
         // A text that begins by reporting a node as off is withdrawn when that node is lost, so the other problems come
         // first.
@@ -72,7 +73,9 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
             orderby problem.IsReportedOff
             group problem by problem.Text into sameText
             let names = string.Join(", ", sameText.Select(each => configuration.NameOf(each.Target)))
-            select sameText.Count() == checkedCount || sameText.First().IsReportedOff ? sameText.Key : $"for {names}: {sameText.Key}";
+            select sameText.Count() == checkedCount || sameText.First().IsReportedOff
+                ? sameText.Key
+                : $"for {names}: {sameText.Key}";
         return Truncate(string.Join("; ", texts));
     }
 
@@ -88,15 +91,16 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
     }
 
     /// <summary>Returns the problem that a reply shows, or an empty text if there is none.</summary>
-    private string DescribeProblem(NodeId target, PowerReply reply, NodeSet present, string name) => reply.Outcome switch
-    {
-        // Reader is the incarnation that has registered on the poison-pill disk.
-        PowerOutcome.On when device.IsPoisonPill && reply.Reader < view.IncarnationOf(target) =>
-            $"{name} has not registered on this disk; make 'disk' name the same one on all nodes",
-        PowerOutcome.On => "",
-        // With a storage fence, off is no fault: a member may not have been unfenced yet.
-        PowerOutcome.Off when !present.Contains(target) || device.LeavesPower => "",
-        PowerOutcome.Off => $"{FormatOffPrefix(name)} which is a member, so it may fence another node instead",
-        _ => reply.Reason == "" ? "no reason given" : reply.Reason,
-    };
+    private string DescribeProblem(NodeId target, PowerReply reply, NodeSet present, string name) =>
+        reply.Outcome switch
+        {
+            // Reader is the incarnation that has registered on the poison-pill disk.
+            PowerOutcome.On when device.IsPoisonPill && reply.Reader < view.IncarnationOf(target) =>
+                $"{name} has not registered on this disk; make 'disk' name the same one on all nodes",
+            PowerOutcome.On => "",
+            // With a storage fence, off is no fault: a member may not have been unfenced yet.
+            PowerOutcome.Off when !present.Contains(target) || device.LeavesPower => "",
+            PowerOutcome.Off => $"{FormatOffPrefix(name)} which is a member, so it may fence another node instead",
+            _ => reply.Reason == "" ? "no reason given" : reply.Reason,
+        };
 }

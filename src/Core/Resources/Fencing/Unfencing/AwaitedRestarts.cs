@@ -50,7 +50,8 @@ internal sealed class AwaitedRestarts
     public void OnRestartTimedOut(RestartOverdue overdue, Effects effects)
     {
         Invariant.That(overdue.Life <= _announcedIncarnations[overdue.Node.Index]);
-        if (overdue.Life == _announcedIncarnations[overdue.Node.Index]) SetAwaitedNodes(_awaitedNodes - overdue.Node, effects);
+        if (overdue.Life == _announcedIncarnations[overdue.Node.Index])
+            SetAwaitedNodes(_awaitedNodes - overdue.Node, effects);
     }
 
     private void SetAwaitedNodes(NodeSet nodes, Effects effects)

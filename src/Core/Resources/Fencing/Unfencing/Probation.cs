@@ -62,7 +62,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private TimeSpan ObservationPeriod => ObservationPeriodInTokens * configuration.Timing.Token;
 
     /// <summary>How long the node must be healthy before its probation ends. It doubles with each relapse.</summary>
-    private TimeSpan RequiredHealthyTime => new(ObservationPeriod.Ticks << Math.Clamp(_record.Relapses - 1, 0, MaxDoublings));
+    private TimeSpan RequiredHealthyTime =>
+        new(ObservationPeriod.Ticks << Math.Clamp(_record.Relapses - 1, 0, MaxDoublings));
 
     private TimeSpan FenceLoopWindow => configuration.Properties.FenceLoopWindow;
 
@@ -75,7 +76,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
     private bool HasWatchdogWithoutPill => configuration.FindWatchdog(self) is { IsPoisonPill: false };
 
-    private NodeSet AudiblePeers => _connectivity is null ? NodeSet.Empty : _connectivity.Hears | _connectivity.Returning;
+    private NodeSet AudiblePeers =>
+        _connectivity is null ? NodeSet.Empty : _connectivity.Hears | _connectivity.Returning;
 
     /// <summary>The audible members whose last heartbeat says that they are serving.</summary>
     private NodeSet ServingPeers => (AudiblePeers & configuration.MemberNodes)
@@ -161,7 +163,9 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         var audibleMembers = AudiblePeers & configuration.MemberNodes;
         var badPeers = NodeSet.Empty;
         if (_connectivity is { } connectivity)
-            badPeers = connectivity.Said[self.Index].HasSlowProcessor ? audibleMembers : connectivity.BadLinksOf(self, audibleMembers, audibleMembers);
+            badPeers = connectivity.Said[self.Index].HasSlowProcessor
+                ? audibleMembers
+                : connectivity.BadLinksOf(self, audibleMembers, audibleMembers);
         if (!badPeers.IsEmpty) _badLinks = (GetRecentPeers(_badLinks, now) | badPeers, now);
         if (!audibleMembers.IsEmpty) _lastHeardAt = now;
 
@@ -191,12 +195,14 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     {
         var hasLostContactOverBadLink = GetRecentPeers(_badLinks, now).Overlaps(GetRecentPeers(_lostContacts, now));
         var isSuspect = hasLostContactOverBadLink || IsFencedAndKeptOut(now, storage);
-        var mayBeReset = _record == EmptyRecord && _quorumDecision is { Quorate: false } && !GetRecentPeers(_lostContacts, now).IsEmpty
+        var mayBeReset = _record == EmptyRecord && _quorumDecision is { Quorate: false }
+            && !GetRecentPeers(_lostContacts, now).IsEmpty
             && HasWatchdogWithoutPill;
         var mayBeFenced = isSuspect || mayBeReset;
         if (mayBeFenced && _quorumDecision?.View.Level >= FeatureLevel.Admission && IsApplicable)
         {
-            _record = _record with { Boot = _boot, Peers = isSuspect ? _record.Peers | _badLinks.Peers : _record.Peers };
+            _record =
+                _record with { Boot = _boot, Peers = isSuspect ? _record.Peers | _badLinks.Peers : _record.Peers };
             _changedAt = now;
         }
 

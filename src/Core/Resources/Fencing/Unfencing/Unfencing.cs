@@ -181,7 +181,9 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
                 OnReply(input.Now, deviceState, reply, effects);
                 break;
             case AccessDue due when FindDeviceByCall(due.Call) is { } deviceState:
-                CallDevice(deviceState, MayUnfence && deviceState.Access == StorageAccess.Cut ? PowerAction.On : PowerAction.Check, effects);
+                CallDevice(deviceState, MayUnfence && deviceState.Access == StorageAccess.Cut
+                    ? PowerAction.On
+                    : PowerAction.Check, effects);
                 break;
             case StorageUnused:
                 OnStorageUnused(effects);
@@ -302,7 +304,8 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     {
         if (_restartEvent is not null || _view is null || _agentsReportedByPeers.Count == 0) return;
         var misjudgedDevice = _configuration.Fencing
-            .FirstOrDefault(device => AgentScopes.IsAssumedPowerSwitch(device) && _agentsReportedByPeers.Contains(device.Agent));
+            .FirstOrDefault(
+                device => AgentScopes.IsAssumedPowerSwitch(device) && _agentsReportedByPeers.Contains(device.Agent));
         if (misjudgedDevice is null) return;
         // Restart without delay: the peer will next report that it is fenced, although without a reservation it can
         // still write. This node must neither request nor begin a start based on that report
@@ -315,7 +318,8 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     /// <summary>
     /// Returns the device whose last call has this id. Returns null if there is none, or once a restart is decided.
     /// </summary>
-    private DeviceState? FindDeviceByCall(long callId) => _restartEvent is null ? _devices.Find(deviceState => deviceState.LastCallId == callId) : null;
+    private DeviceState? FindDeviceByCall(long callId) =>
+        _restartEvent is null ? _devices.Find(deviceState => deviceState.LastCallId == callId) : null;
 
     /// <summary>
     /// Checks the devices again. A fencing aimed at the previous incarnation may hit this one at any time before it
@@ -383,7 +387,8 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
         deviceState.IsCheckedSinceJoin = _hasJoined;
         Invariant.That(previousAccess != StorageAccess.Cut || deviceState.Access == StorageAccess.Cut);
-        effects.After(deviceState.Access == StorageAccess.Open ? GetCheckInterval(deviceState, now) : RetryInterval, new AccessDue(deviceState.LastCallId));
+        effects.After(deviceState.Access == StorageAccess.Open ? GetCheckInterval(deviceState, now) : RetryInterval,
+            new AccessDue(deviceState.LastCallId));
     }
 
     /// <summary>
@@ -392,7 +397,9 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     /// have no storage (a-node-that-is-fenced-after-it-has-rejoined-notices-that).
     /// </summary>
     private TimeSpan GetCheckInterval(DeviceState deviceState, Instant now) =>
-        _joinedAt is { } joined && now - joined < deviceState.Device.Timeout + MaxLateness ? CheckIntervalAfterJoin : CheckInterval;
+        _joinedAt is { } joined && now - joined < deviceState.Device.Timeout + MaxLateness
+            ? CheckIntervalAfterJoin
+            : CheckInterval;
 
     /// <summary>
     /// Whether this node may have just joined with the next view. False if that view has only lost nodes: the devices
@@ -453,8 +460,10 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
                 access = deviceState.Access;
         // Report Asked while any device has yet to answer. Otherwise a resource behind it would be reported as running,
         // beside its successor.
-        if (_devices.Exists(static deviceState => deviceState.Access == StorageAccess.Asked)) access = StorageAccess.Asked;
-        if (access == StorageAccess.Open && _devices.Exists(static deviceState => deviceState.IsAnswerAwaited)) access = StorageAccess.Asked;
+        if (_devices.Exists(static deviceState => deviceState.Access == StorageAccess.Asked))
+            access = StorageAccess.Asked;
+        if (access == StorageAccess.Open && _devices.Exists(static deviceState => deviceState.IsAnswerAwaited))
+            access = StorageAccess.Asked;
         FencingDevice[] cutBy = access == StorageAccess.Cut
             ? [.. from deviceState in _devices where deviceState.Access == StorageAccess.Cut select deviceState.Device]
             : [];
@@ -477,7 +486,8 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         public bool IsCheckedSinceJoin { get; set; }
 
         /// <summary>Whether the answer that decides this node's access is still missing.</summary>
-        public bool IsAnswerAwaited => Access == StorageAccess.Asked || (Access == StorageAccess.Open && !IsCheckedSinceJoin);
+        public bool IsAnswerAwaited =>
+            Access == StorageAccess.Asked || (Access == StorageAccess.Open && !IsCheckedSinceJoin);
 
         public long LastCallId { get; set; }
 

@@ -45,7 +45,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// <summary>
     /// Whether the watchdog was armed with different settings, which the other nodes may still use for their wait.
     /// </summary>
-    public bool HaveSettingsChanged => _lastArmed is not null && (_lastArmed.Terms, _lastArmed.Disk) != (_configured.Terms, _configured.Disk);
+    public bool HaveSettingsChanged =>
+        _lastArmed is not null && (_lastArmed.Terms, _lastArmed.Disk) != (_configured.Terms, _configured.Disk);
 
     /// <summary>Whether this incarnation has opened the device, or has tried to.</summary>
     public bool IsOpen { get; private set; }
@@ -187,7 +188,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         _lastCallId--;
         _awaitedCallId = _lastCallId;
         effects.Ask(
-            new PowerCall(_awaitedCallId, device, self, action, WatchdogTimes.Of(device).Fires) { IsRunning = IsInherited });
+            new PowerCall(
+                _awaitedCallId, device, self, action, WatchdogTimes.Of(device).Fires) { IsRunning = IsInherited });
     }
 
     private void RequestStop(ArmedBoot previous, Effects effects)

@@ -18,7 +18,8 @@ namespace Ocf.Resources;
 /// <para>
 /// This folder lets a node fence itself with a watchdog. <c>SelfFencing</c> obtains the leases, <c>OwnWatchdog</c>
 /// controls the device, and <c>SharedPoisonPill</c> reads the node's slot on a shared disk. On the other nodes,
-/// <c>Absences</c> measures how long a lost node has had no lease. <c>WatchdogTimes</c> has the timing for both sides.
+/// <c>AbsenceTracker</c> measures how long a lost node has had no lease. <c>WatchdogTimes</c> has the timing for both
+/// sides.
 /// </para>
 /// </remarks>
 public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
@@ -86,7 +87,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         _watchdogConfiguration = configuration.FindWatchdog(self);
         _ownWatchdog = new OwnWatchdog(self, _watchdogConfiguration);
         _spareLease = new SpareLease(self);
-        if (_watchdogConfiguration is { IsPoisonPill: true }) _pill = new SharedPoisonPill(self, _watchdogConfiguration);
+        if (_watchdogConfiguration is { IsPoisonPill: true })
+            _pill = new SharedPoisonPill(self, _watchdogConfiguration);
     }
 
     public static ComponentKind Kind { get; } = new("self-fencing", "watchdog", Family: 15)
@@ -115,7 +117,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
             if (_configuration.Properties.IsFencingDisarmed)
                 yield return _ownWatchdog.WhyNotStopped is { } why ? StillArmedFinding.Of(why) : DisarmedFinding.Of();
             else if (_ownWatchdog.Problem != "") yield return WatchdogUnusableFinding.Of(_ownWatchdog.Problem);
-            if (_pill is not { Problem: not "" and var problem } || _watchdogConfiguration is not { Id: var device }) yield break;
+            if (_pill is not { Problem: not "" and var problem } || _watchdogConfiguration is not { Id: var device })
+                yield break;
             yield return PillUnreadableFinding.About(device, problem);
             if (LacksPillRegistration) yield return NotRegisteredFinding.About(device);
         }
@@ -156,13 +159,15 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
             case Event when _hasLeft:
                 // Do not feed the watchdog again: that would rearm it, and reset a machine that has left.
                 break;
-            case LeaseGranted granted when granted.View == _quorumDecision?.View.Id && !_quorumDecision.View.Contains(input.From):
+            case LeaseGranted granted
+                when granted.View == _quorumDecision?.View.Id && !_quorumDecision.View.Contains(input.From):
                 effects.ReportInvalid(input.From, granted);
                 break;
             case LeaseGranted granted when granted.View == _quorumDecision?.View.Id && granted.Number == _requestNumber:
                 OnGranted(input.From, effects);
                 break;
-            case LeaseGranted granted when granted.View == _quorumDecision?.View.Id && _spareLease.MatchesRequest(granted):
+            case LeaseGranted granted
+                when granted.View == _quorumDecision?.View.Id && _spareLease.MatchesRequest(granted):
                 if (_quorum is not null) _spareLease.OnGranted(input.From, _quorum);
                 break;
             case SpareLeaseDue due when _spareLease.IsHeldAt(due) && _quorumDecision is { IsPending: true }:
@@ -171,7 +176,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
             case LeaseDue when !_isRequestingLeases:
                 RegisterOnPillDisk(effects);
                 break;
-            case LeaseDue due when due.Number == _requestNumber && (_quorumDecision?.Quorate == true || _pill is not null):
+            case LeaseDue due
+                when due.Number == _requestNumber && (_quorumDecision?.Quorate == true || _pill is not null):
                 RenewLease(effects);
                 break;
             case LeaseRepeatDue due when due.Number == _requestNumber && !_isFedForRequest:
@@ -360,7 +366,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         OnGranted(_self, effects);
         // Repeat the request. If every grant is needed, packet loss would otherwise reset both ends
         // (a-lossy-link-does-not-reset-a-bare-majority).
-        if (!_isFedForRequest) effects.After(WatchdogTimes.Of(_watchdogConfiguration).Period / RequestsPerPeriod, new LeaseRepeatDue(_requestNumber));
+        if (!_isFedForRequest) effects.After(
+            WatchdogTimes.Of(_watchdogConfiguration).Period / RequestsPerPeriod, new LeaseRepeatDue(_requestNumber));
     }
 
     private void OnGranted(NodeId grantor, Effects effects)
@@ -407,7 +414,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     /// </summary>
     private void RequestSpareLease(Effects effects)
     {
-        if (!_holdsLease || _watchdogConfiguration is not { IsPoisonPill: false } || _configuration.Quorum.Witness is null) return;
+        if (!_holdsLease || _watchdogConfiguration is not { IsPoisonPill: false }
+            || _configuration.Quorum.Witness is null) return;
         if (_quorumDecision is not { Quorate: true, View: var view } || _quorum is null) return;
         if (!view.Remotes.Contains(_self)) _spareLease.Request(view, WatchdogTimes.Of(_watchdogConfiguration), effects);
     }

@@ -77,8 +77,8 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     /// resource starts here.
     /// </summary>
     /// <param name="isKnownToLaterQuorums">
-    /// Every later quorum knows this incarnation (see <see cref="TrustDisk"/>). Then no node is waiting on an earlier pill,
-    /// and a node with an empty store has not fed the watchdog yet. So such a pill no longer applies
+    /// Every later quorum knows this incarnation (see <see cref="TrustDisk"/>). Then no node is waiting on an earlier
+    /// pill, and a node with an empty store has not fed the watchdog yet. So such a pill no longer applies
     /// (an-old-pill-spares-a-node-with-a-new-disk).
     /// </param>
     public void OnView(View view, bool isKnownToLaterQuorums, Effects effects)
@@ -108,7 +108,8 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
         // disk.
         var mustRegister = !IsRegistered && (_isDiskTrusted || _haveSettingsChanged);
         var incarnationToRegister = mustRegister ? _incarnation : 0;
-        effects.Ask(new PowerCall(callId, device, self, PowerAction.ReadSentence, timeout) { Life = incarnationToRegister });
+        effects.Ask(
+            new PowerCall(callId, device, self, PowerAction.ReadSentence, timeout) { Life = incarnationToRegister });
     }
 
     /// <summary>
@@ -131,7 +132,8 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
         Invariant.That(_firstIncarnationOfBoot <= _incarnation);
         var doesPillApply = reply.Life > 0 && reply.Life >= _firstIncarnationOfBoot;
         if (doesPillApply) return false;
-        HasJustRecognisedDisk = !_isDiskTrusted && !_haveSettingsChanged && reply.Reader >= Math.Max(1, _firstIncarnationOfBoot);
+        HasJustRecognisedDisk =
+            !_isDiskTrusted && !_haveSettingsChanged && reply.Reader >= Math.Max(1, _firstIncarnationOfBoot);
         _isDiskTrusted |= HasJustRecognisedDisk;
         return _isDiskTrusted ? true : null;
     }

@@ -41,7 +41,8 @@ public readonly record struct WatchdogTimes(TimeSpan Wait)
         if (witness is QuorumDeviceOptions { Algorithm: DeviceAlgorithm.Lms }) delay += timing.Patience;
         // A lease lasts for at least 3/16 of the wait, so a wait of six times the delay is enough to cover it.
         return new TimeSpan(
-            Math.Max(timing.Token.Ticks * LeastTokens + delay.Ticks * 6, GetMinimumWaitToOutlastWitness(witness, timing).Ticks));
+            Math.Max(timing.Token.Ticks * LeastTokens + delay.Ticks * 6,
+                GetMinimumWaitToOutlastWitness(witness, timing).Ticks));
     }
 
     /// <summary>

@@ -46,7 +46,8 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
     public List<PlannedAction> PrioritizeStops(List<PlannedAction> due)
     {
         var properties = configuration.Properties;
-        var lowestLimit = Math.Min(properties.NodeActionLimit, properties.BatchLimit > 0 ? properties.BatchLimit : int.MaxValue);
+        var lowestLimit =
+            Math.Min(properties.NodeActionLimit, properties.BatchLimit > 0 ? properties.BatchLimit : int.MaxValue);
         var mayReachLimit = _inProgress.Count + due.Count > lowestLimit;
         var hasStops = false;
         foreach (var action in due)
@@ -92,7 +93,8 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
     /// <summary>A notification is as urgent as the action that waits for it.</summary>
     private Urgency GetUrgency(in PlannedAction action, PeerNews? update)
     {
-        var effectiveAction = action.Action == AgentAction.Notify && update is { } peerUpdate ? peerUpdate.Action : action.Action;
+        var effectiveAction =
+            action.Action == AgentAction.Notify && update is { } peerUpdate ? peerUpdate.Action : action.Action;
         if (IsStop(effectiveAction)) return Urgency.Stop;
         var members = Model.GroupOf(action.Resource).Members;
         for (var i = 0; i < members.Count; i++)
@@ -124,7 +126,8 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
         if (freeSlots == 0) return false;
         var agentClass = ProcessOptions.GetAgentClass(resources[resource].Agent);
         foreach (var (each, _) in _inProgress)
-            if (each.Node == node && ProcessOptions.GetAgentClass(resources[each.Resource].Agent).SequenceEqual(agentClass))
+            if (each.Node == node
+                && ProcessOptions.GetAgentClass(resources[each.Resource].Agent).SequenceEqual(agentClass))
                 freeSlots--;
         return freeSlots <= 0;
     }

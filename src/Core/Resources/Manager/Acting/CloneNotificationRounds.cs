@@ -57,7 +57,8 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
     {
         Invariant.That(_unannouncedLosses.Length == previous.Resources.Count);
         var resources = view.Configuration.Resources;
-        _unannouncedLosses = [.. resources.Select(each => previous.FindResource(each.Id) is >= 0 and var i ? _unannouncedLosses[i] : default)];
+        _unannouncedLosses = [.. resources.Select(
+            each => previous.FindResource(each.Id) is >= 0 and var i ? _unannouncedLosses[i] : default)];
         for (var i = 0; i < _unannouncedLosses.Length; i++) _unannouncedLosses[i] &= view.Configuration.AllNodes;
         _transitions.Clear();
         _rounds = new Round?[resources.Count];
@@ -68,8 +69,8 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
         [.. configuration.Resources.Where(each => each.CloneOptions is { Notifies: true }).Select(each => each.Index)];
 
     /// <summary>
-    /// Withdraws a held request (see <see cref="PendingActionTracker.TryWithdraw"/>). If it was a notification, all agents of
-    /// the round are notified again.
+    /// Withdraws a held request (see <see cref="PendingActionTracker.TryWithdraw"/>). If it was a notification, all
+    /// agents of the round are notified again.
     /// </summary>
     public bool TryWithdraw(RunAction request)
     {
@@ -106,7 +107,8 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
     /// Returns the peer information that is sent with the action; null if the clone has no notifications. A starting
     /// replica learns from it where its primary is.
     /// </summary>
-    public PeerNews? GetPeerUpdate(int resource) => _rounds[resource] is { } round ? GetPeerUpdate(resource, round) : null;
+    public PeerNews? GetPeerUpdate(int resource) =>
+        _rounds[resource] is { } round ? GetPeerUpdate(resource, round) : null;
 
     /// <summary>
     /// Advances the rounds: sends the notifications after finished actions, and ends the completed rounds.
@@ -125,7 +127,8 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
             if (_rounds[i] is not { } round || !NotifyRemaining(i, round, effects)) continue;
             // Keep the round of a held action, or two related clones would cancel each other's rounds forever
             // (two-related-clones-are-notified-at-once).
-            var isAbandoned = !round.HasBegun && !IsPlanned(i, round, planned) && plan.Scheduled?.WaitsForUnscheduledAction(i) != true;
+            var isAbandoned = !round.HasBegun && !IsPlanned(i, round, planned)
+                && plan.Scheduled?.WaitsForUnscheduledAction(i) != true;
             if (round.HasEnded || isAbandoned)
             {
                 _rounds[i] = null;
@@ -161,9 +164,12 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
     private Round PlanRound(int resource, AgentAction action, NodeSet subjects, Plan plan)
     {
         var remaining = new CloneTransition(
-            GetActiveNodes(resource) | GetPendingNodes(AgentAction.Stop), GetPromotedNodes(resource), GetPendingNodes(AgentAction.Demote),
-            GetPendingNodes(AgentAction.Stop), GetPendingNodes(AgentAction.Start), GetPendingNodes(AgentAction.Promote));
-        var transition = _transitions.TryGetValue(resource, out var last) && last.Remainder == remaining ? last.Whole : remaining;
+            GetActiveNodes(resource) | GetPendingNodes(AgentAction.Stop), GetPromotedNodes(resource),
+            GetPendingNodes(AgentAction.Demote),
+            GetPendingNodes(AgentAction.Stop), GetPendingNodes(AgentAction.Start),
+            GetPendingNodes(AgentAction.Promote));
+        var transition =
+            _transitions.TryGetValue(resource, out var last) && last.Remainder == remaining ? last.Whole : remaining;
         _transitions[resource] = (transition, remaining.AfterCompleting(action, subjects));
         // Agents treat the lists of earlier phases as done, so steps that this round overtakes move to a new
         // transition.
@@ -171,11 +177,13 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
         {
             if (remaining.GetNodesFor(earlierPhase) is not { IsEmpty: false } pendingNodes) continue;
             var failed = earlierPhase == AgentAction.Stop ? pendingNodes - GetActiveNodes(resource) : NodeSet.Empty;
-            transition = transition.WithoutAction(earlierPhase, pendingNodes) with { Active = transition.Active - failed };
+            transition =
+                transition.WithoutAction(earlierPhase, pendingNodes) with { Active = transition.Active - failed };
             _transitions.Remove(resource);
         }
 
-        var round = new Round(action, subjects) { Transition = transition, LaterNodes = remaining.GetNodesFor(action) - subjects };
+        var round = new Round(
+            action, subjects) { Transition = transition, LaterNodes = remaining.GetNodesFor(action) - subjects };
         round.NodesToNotify = GetRecipients(resource, round);
         return round;
 
@@ -195,7 +203,8 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
         var stoppedNodes = _unannouncedLosses[resource] - notKnownOff;
         if (stoppedNodes.IsEmpty || !IsIdle(resource)) return;
         _unannouncedLosses[resource] -= stoppedNodes;
-        var round = new Round(AgentAction.Stop, stoppedNodes) { HasBegun = true, HasEnded = true, NodesToNotify = GetActiveNodes(resource) };
+        var round = new Round(AgentAction.Stop, stoppedNodes) { HasBegun = true, HasEnded = true,
+            NodesToNotify = GetActiveNodes(resource) };
         if (!NotifyRemaining(resource, round, effects)) _rounds[resource] = round;
         Invariant.That(_rounds[resource] is not null || GetActiveNodes(resource).IsEmpty);
     }

@@ -26,10 +26,12 @@ internal sealed class LostNodeTracker(ManagerView view)
 
     /// <summary>Updates the sets for a new view from the previous view's reports, before those are discarded.</summary>
     /// <param name="mayBeStartedByHand">An operator may have started the group by hand, which no report shows.</param>
-    public void OnViewBegun(View newView, MemberReports reports, PendingActionTracker actions, Predicate<ResourceGroup> mayBeStartedByHand)
+    public void OnViewBegun(
+        View newView, MemberReports reports, PendingActionTracker actions, Predicate<ResourceGroup> mayBeStartedByHand)
     {
         // Whether this node coordinated the previous view, and no other quorate view can have come in between.
-        var followsOwnView = _previousView is { } last && last.Coordinator == view.Self && newView.After == last.Id.Packed;
+        var followsOwnView =
+            _previousView is { } last && last.Coordinator == view.Self && newView.After == last.Id.Packed;
         Invariant.That(_previousView is null || newView.Id.CompareTo(_previousView.Id) > 0);
         Invariant.That(_previousView is null || _previousView.Nodes.Contains(reports.Reported));
         var reported = _previousView is null ? NodeSet.Empty : _previousView.Nodes & reports.Reported;

@@ -9,9 +9,9 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// This folder carries out the actions of a plan. <c>PendingActionTracker</c> sends and tracks them within the
-/// <c>ActionLimits</c>, and <c>ResendTimer</c> times the retries. <c>CloneNotificationRounds</c> surrounds them with clone
-/// notifications, and <c>ResourceHistory</c> publishes them. <c>LostNodeTracker</c> remembers what absent nodes may still
-/// run.
+/// <c>ActionLimits</c>, and <c>ResendTimer</c> times the retries. <c>CloneNotificationRounds</c> surrounds them with
+/// clone notifications, and <c>ResourceHistory</c> publishes them. <c>LostNodeTracker</c> remembers what absent nodes
+/// may still run.
 /// </remarks>
 internal sealed class PendingActionTracker
 {

@@ -42,7 +42,8 @@ internal sealed class ReprobeTracker(ManagerView view)
     public void RecordUnmanaged(OperatorState state)
     {
         if (view.Current is not { Level: >= FeatureLevel.Reprobes } || state == _requestedFor) return;
-        _unmanagedGroups.UnionWith(view.Configuration.Groups.Where(each => !state.IsManaged(each)).Select(each => each.Id));
+        _unmanagedGroups.UnionWith(
+            view.Configuration.Groups.Where(each => !state.IsManaged(each)).Select(each => each.Id));
         Maintenance |= state.Maintenance;
         _requestedFor = null;
     }
@@ -66,7 +67,8 @@ internal sealed class ReprobeTracker(ManagerView view)
         if (!IsInProgress || _requestedFor is not { } state) return;
         effects.Send(
             _awaitedMembers,
-            new ProbesWanted(view.Id, _round, state.Maintenance, ListGroups(isManaged: false), ListGroups(isManaged: true)));
+            new ProbesWanted(
+                view.Id, _round, state.Maintenance, ListGroups(isManaged: false), ListGroups(isManaged: true)));
 
         string[] ListGroups(bool isManaged) =>
             [.. state.Overrides.Where(each => each.IsManaged == isManaged).Select(each => each.Group)];
@@ -93,6 +95,7 @@ internal sealed class ReprobeTracker(ManagerView view)
     {
         if (!IsInProgress) return isManaged;
         var mayAct = _requestedFor?.Maintenance.Contains(Maintenance) ?? Maintenance.IsEmpty;
-        return [.. view.Configuration.Groups.Select(group => mayAct && isManaged[group.Index] && !_unmanagedGroups.Contains(group.Id))];
+        return [.. view.Configuration.Groups
+            .Select(group => mayAct && isManaged[group.Index] && !_unmanagedGroups.Contains(group.Id))];
     }
 }

@@ -28,15 +28,19 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
         // An id that is no subject itself may name a unique clone or a bundle. That makes no batch if the command has
         // an idempotency key (Once), which cannot cover several commands, or is a move, since no node can run all
         // instances.
-        var isBatch = !isValidSubject && request.Once == "" && request.Action != OperatorAction.Move && !kind.IsSwitchover;
-        var instances = new Queue<string>(isBatch ? CommandSubjectResolver.ExpandInstances(kind, request.Subject, cluster) : []);
+        var isBatch =
+            !isValidSubject && request.Once == "" && request.Action != OperatorAction.Move && !kind.IsSwitchover;
+        var instances =
+            new Queue<string>(isBatch ? CommandSubjectResolver.ExpandInstances(kind, request.Subject, cluster) : []);
         string? notFoundReason = null;
         if (node is null) notFoundReason = $"there is no node '{request.Node}'";
-        else if (!isValidSubject && instances.Count == 0) notFoundReason = CommandSubjectResolver.DescribeNotFound(kind, request.Subject, cluster);
+        else if (!isValidSubject && instances.Count == 0)
+            notFoundReason = CommandSubjectResolver.DescribeNotFound(kind, request.Subject, cluster);
         if ((notFoundReason ?? FindValidationError(request, kind)) is { } refusal)
         {
             effects.Answer(
-                request.Call, new OrderAnswered(OperatorOutcome.Refused, refusal, WasSoAlready: false, notFoundReason is not null));
+                request.Call,
+                new OrderAnswered(OperatorOutcome.Refused, refusal, WasSoAlready: false, notFoundReason is not null));
             return;
         }
 
@@ -87,7 +91,8 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
             StopsCluster = true, IsForced = true, Patience = request.Timeout, Call = request.Call,
         };
         _batches.Add(
-            new Batch(request.Call, leave, RemainingSubjects: [], now + request.Timeout) { SubmittedCount = view.Members.Count });
+            new Batch(request.Call, leave, RemainingSubjects: [],
+                now + request.Timeout) { SubmittedCount = view.Members.Count });
         foreach (var node in view.Members) submit(leave with { Node = node }, effects);
     }
 
@@ -121,7 +126,8 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
 
             if (batch.Answers.Count < batch.SubmittedCount) continue;
             if (batch.RemainingSubjects.Count > 0)
-                batch.Answers.Add(new(OperatorOutcome.Refused, $"the time was over before '{batch.RemainingSubjects.Peek()}'"));
+                batch.Answers
+                    .Add(new(OperatorOutcome.Refused, $"the time was over before '{batch.RemainingSubjects.Peek()}'"));
             _batches.RemoveAt(i);
             effects.Answer(batch.Call, CombineAnswers(batch.Answers));
         }
@@ -162,7 +168,8 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
     /// The commands that one client call has become. <paramref name="Command"/> is their template, and
     /// <paramref name="RemainingSubjects"/> holds the subjects for which it has not been submitted yet.
     /// </summary>
-    private sealed record Batch(ClientCall Call, OperatorCommand Command, Queue<string> RemainingSubjects, Instant Deadline)
+    private sealed record Batch(
+        ClientCall Call, OperatorCommand Command, Queue<string> RemainingSubjects, Instant Deadline)
     {
         public int SubmittedCount { get; set; }
 

@@ -19,7 +19,8 @@ internal static class CommandSubjectResolver
         FindIndex(kind, id, cluster) >= 0 || kind.AcceptsAsOtherSubject(id, cluster);
 
     /// <summary>Expands the id of a globally unique clone or a bundle to the ids of its instances.</summary>
-    public static IEnumerable<string> ExpandInstances(OperatorActionKind kind, string id, ClusterConfiguration cluster) =>
+    public static IEnumerable<string> ExpandInstances(
+        OperatorActionKind kind, string id, ClusterConfiguration cluster) =>
         cluster.InstancesOf(id).SelectMany(
             group => kind.Subject == OperatorSubject.Resource ? group.Members.Select(each => each.Id) : [group.Id]);
 

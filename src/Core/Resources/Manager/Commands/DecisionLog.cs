@@ -61,7 +61,8 @@ internal sealed class DecisionLog(ManagerView view)
     public static OperatorState? ReadState(DecisionsLogged logged)
     {
         OperatorState[] parts =
-            [.. logged.Entries.Where(each => !IsRegrouping(each)).Select(each => DecodePayload(each).Unpack<OperatorState>())];
+            [.. logged.Entries.Where(each => !IsRegrouping(each))
+                .Select(each => DecodePayload(each).Unpack<OperatorState>())];
         Invariant.That(parts.Count(part => part.Overrides.Count != 1) <= 1); // Each entry but the head is one group.
         // The head entry sorts last.
         if (logged.Entries is not [.., { Key: HeadKey }]) return null;
@@ -75,7 +76,8 @@ internal sealed class DecisionLog(ManagerView view)
     /// <summary>Builds the write that stores one part of a regrouping. The keys sort by revision.</summary>
     public static StateAction BuildRegroupingWrite(Regrouping change, int part) => new(
         StateActionKind.Set,
-        string.Create(CultureInfo.InvariantCulture, $"{RegroupingKeyPrefix}{change.Revision:D20}-{change.Ids:x16}-{part}"),
+        string.Create(
+            CultureInfo.InvariantCulture, $"{RegroupingKeyPrefix}{change.Revision:D20}-{change.Ids:x16}-{part}"),
         Convert.ToBase64String(change.Pack().Bytes.Span));
 
     /// <summary>Asks the log, once per view, to report when it has caught up (<see cref="IsCaughtUp"/>).</summary>
@@ -116,7 +118,8 @@ internal sealed class DecisionLog(ManagerView view)
             effects.Raise(new ComponentCommand(StateCommand.Of(actions)) { OnlyIn = view.Id });
     }
 
-    private static bool IsRegrouping(ClusterEntry entry) => entry.Key.StartsWith(RegroupingKeyPrefix, StringComparison.Ordinal);
+    private static bool IsRegrouping(ClusterEntry entry) =>
+        entry.Key.StartsWith(RegroupingKeyPrefix, StringComparison.Ordinal);
 
     private static Payload DecodePayload(ClusterEntry entry) => new(Convert.FromBase64String(entry.Value ?? ""));
 

@@ -69,7 +69,8 @@ internal sealed class LifetimeCountdowns
     /// each restart would begin the lifetime again.
     /// </summary>
     public bool IsRecordDue(Lifetime lifetime) => lifetime.Left > 0
-        && lifetime.Left - GetRemainingSeconds(lifetime) >= Math.Clamp(lifetime.Left / 10, MinRecordSeconds, MaxRecordSeconds);
+        && lifetime.Left - GetRemainingSeconds(lifetime) >= Math.Clamp(
+            lifetime.Left / 10, MinRecordSeconds, MaxRecordSeconds);
 
     /// <summary>
     /// Returns the state without the expired moves and bans, and with the remaining times that are due to be recorded.
@@ -78,7 +79,8 @@ internal sealed class LifetimeCountdowns
     {
         foreach (var expired in state.Lifetimes.Where(lifetime => GetRemainingSeconds(lifetime) <= 0))
             state = state.WithoutMoveOrBan(expired.Group, expired.Banned);
-        var recorded = state.Lifetimes.Select(lifetime => IsRecordDue(lifetime) ? lifetime with { Left = GetRemainingSeconds(lifetime) } : lifetime);
+        var recorded = state.Lifetimes.Select(
+            lifetime => IsRecordDue(lifetime) ? lifetime with { Left = GetRemainingSeconds(lifetime) } : lifetime);
         return state with { Lifetimes = [.. recorded] };
     }
 

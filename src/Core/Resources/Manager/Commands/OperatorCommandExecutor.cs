@@ -44,7 +44,8 @@ internal sealed class OperatorCommandExecutor(
     /// themselves.
     /// </summary>
     public void DropCommandsForDeleted() =>
-        _unconfirmed.RemoveAll(each => !each.AwaitedMembers.IsEmpty && view.Configuration.FindResource(each.Subject) < 0);
+        _unconfirmed.RemoveAll(
+            each => !each.AwaitedMembers.IsEmpty && view.Configuration.FindResource(each.Subject) < 0);
 
     /// <summary>
     /// Whether this node is leaving and has stopped everything, so that a peer may already consider it off.
@@ -80,7 +81,8 @@ internal sealed class OperatorCommandExecutor(
         }
 
         var shouldExecute = isNew && !isDuplicate;
-        if (shouldExecute && request.Once != "" && !decisions.TryEnsureAllKeysKnown(MayCountAsOff, effects)) return false;
+        if (shouldExecute && request.Once != "" && !decisions.TryEnsureAllKeysKnown(MayCountAsOff, effects))
+            return false;
         // The sender found room for this command, but others have used it up since.
         if (shouldExecute && !decisions.State.HasRoomFor(request.Action, request.Node, request.Subject, request.Until))
             return false;
@@ -95,7 +97,8 @@ internal sealed class OperatorCommandExecutor(
     /// <summary>Executes a command if it is new, and queues it for confirmation.</summary>
     /// <param name="original">An unconfirmed command with the same key.</param>
     /// <returns>Whether the command has changed the operator state.</returns>
-    private bool Execute(NodeId from, OperatorRequest request, bool shouldExecute, UnconfirmedCommand? original, Effects effects)
+    private bool Execute(
+        NodeId from, OperatorRequest request, bool shouldExecute, UnconfirmedCommand? original, Effects effects)
     {
         var isStoredInState = OperatorActionKind.Of(request.Action).Change is not null;
         var previousState = decisions.State;
@@ -118,7 +121,8 @@ internal sealed class OperatorCommandExecutor(
         Invariant.That(!changesState || request.Once == "" || decisions.HasAcceptedKey(request.Once));
         if (_unconfirmed.Exists(each => each.From == from && each.Id == request.Id)) return changesState;
         // A repetition waits for the same members as the original.
-        var awaitedMembers = shouldExecute && !isStoredInState ? FindMembersToAwait() : original?.AwaitedMembers ?? NodeSet.Empty;
+        var awaitedMembers =
+            shouldExecute && !isStoredInState ? FindMembersToAwait() : original?.AwaitedMembers ?? NodeSet.Empty;
         // Members apply requests in order, so it is enough to wait for the last one.
         var subject = resources is [.., var last] ? last.Id : request.Subject;
         _unconfirmed.Add(new UnconfirmedCommand(from, request.Id, subject, request.Action)
@@ -175,7 +179,8 @@ internal sealed class OperatorCommandExecutor(
         var isStateDurable = decisions.IsDurable;
         foreach (var each in _unconfirmed)
             if (each.MayConfirm(isStateDurable))
-                effects.Send(each.From, new OperatorRequestDone(view.Id, each.Id, WasSoAlready: each.WasAlreadyInEffect));
+                effects.Send(
+                    each.From, new OperatorRequestDone(view.Id, each.Id, WasSoAlready: each.WasAlreadyInEffect));
         _unconfirmed.RemoveAll(each => each.MayConfirm(isStateDurable));
     }
 
@@ -222,6 +227,7 @@ internal sealed class OperatorCommandExecutor(
         /// <summary>Whether the command has changed nothing, because it was already in effect.</summary>
         public bool WasAlreadyInEffect { get; init; }
 
-        public bool MayConfirm(bool isStateDurable) => AwaitedMembers.IsEmpty && IdempotencyKey == "" && (isStateDurable || !IsInState);
+        public bool MayConfirm(bool isStateDurable) =>
+            AwaitedMembers.IsEmpty && IdempotencyKey == "" && (isStateDurable || !IsInState);
     }
 }

@@ -9,14 +9,15 @@ namespace Ocf.Resources;
 /// decision, or when it times out.
 /// </summary>
 /// <remarks>
-/// This folder takes an operator's command from a client to a stored decision. <c>ClientCommandHandler</c> validates it,
-/// <c>OperatorCommandForwarder</c> forwards it, and <c>OperatorCommandExecutor</c> executes it on the coordinator.
+/// This folder takes an operator's command from a client to a stored decision. <c>ClientCommandHandler</c> validates
+/// it, <c>OperatorCommandForwarder</c> forwards it, and <c>OperatorCommandExecutor</c> executes it on the coordinator.
 /// <c>OperatorDecisions</c> holds the result, which <c>DecisionLog</c> writes to the replicated state.
 /// </remarks>
 internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisions decisions)
 {
     public const string UnmanagedMessage = "it is unmanaged or in maintenance mode; manage it again first";
-    public const string TooNewMessage = "an earlier release does not know this order: have all nodes join with this one";
+    public const string TooNewMessage =
+        "an earlier release does not know this order: have all nodes join with this one";
 
     private readonly List<WaitingCommand> _waiting = [];
 
@@ -99,7 +100,8 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
     private string FindRefusal(OperatorCommand command, string subject)
     {
         if (!HasValidSubject(command.Action, command.Node, subject)) return "there is no such node, resource or group";
-        if (command is { Action: OperatorAction.Restart, IsRetry: false } && !IsManaged(subject)) return UnmanagedMessage;
+        if (command is { Action: OperatorAction.Restart, IsRetry: false } && !IsManaged(subject))
+            return UnmanagedMessage;
         if (!decisions.State.HasRoomFor(command.Action, command.Node, subject, command.Until))
             return "too many commands are in force; remove moves and bans with 'ocf resource clear'";
         return _waiting.Count == OperatorCommand.MaxWaiting
@@ -141,12 +143,14 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
     private void OnDone(OperatorRequestDone done, Effects effects)
     {
         // An earlier incarnation of this node used the same command ids, but in another view.
-        if (done.View != view.Id || _waiting.Find(each => each.Id == done.Id) is not { IsConfirmed: false } confirmed) return;
+        if (done.View != view.Id || _waiting.Find(each => each.Id == done.Id) is not { IsConfirmed: false } confirmed)
+            return;
         confirmed.IsConfirmed = true;
         // The state that the coordinator found may be the result of this same command in an earlier view.
         confirmed.WasAlreadyInEffect = done.WasSoAlready && confirmed.FirstSentIn == done.View;
         if (done.Veto != "")
-            Complete(confirmed, confirmed.IsLeave ? OperatorOutcome.Refused : OperatorOutcome.Unknown, done.Veto, effects);
+            Complete(
+                confirmed, confirmed.IsLeave ? OperatorOutcome.Refused : OperatorOutcome.Unknown, done.Veto, effects);
         else if (!confirmed.Command.IsToBeCarriedOut) Complete(confirmed, OperatorOutcome.Done, reason: "", effects);
         else if (confirmed.IsCheckedMove) Forward(confirmed, effects);
         else if (!confirmed.IsLeave)
@@ -181,7 +185,8 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
     {
         foreach (var waiting in _waiting.ToArray())
         {
-            var endsMembership = waiting.IsLeave || waiting is { IsConfirmed: true, Command.Action: OperatorAction.Lock };
+            var endsMembership =
+                waiting.IsLeave || waiting is { IsConfirmed: true, Command.Action: OperatorAction.Lock };
             if (endsMembership && waiting.Command.Node == view.Self)
                 Complete(waiting, OperatorOutcome.Done, reason: "", effects);
             else
@@ -249,10 +254,12 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         else if (view.Current?.Level < GetRequiredLevel(waiting))
             GiveUp(waiting, TooNewMessage, effects);
         else if (waiting.Command.IsRetry && view.Current?.Level < FeatureLevel.CommandRetries)
-            Complete(waiting, OperatorOutcome.Unknown, "a member runs an earlier release, which might repeat it", effects);
+            Complete(
+                waiting, OperatorOutcome.Unknown, "a member runs an earlier release, which might repeat it", effects);
         else if (waiting.Command.Once == "" || view.Current is { Level: >= FeatureLevel.CommandKeys })
             Send(view.Coordinator, waiting, effects);
-        else Complete(waiting, OperatorOutcome.TakesNoKey, "a member runs an earlier release, which keeps no keys", effects);
+        else Complete(
+            waiting, OperatorOutcome.TakesNoKey, "a member runs an earlier release, which keeps no keys", effects);
     }
 
     /// <summary>Returns the protocol level that the cluster needs for the command.</summary>
@@ -302,18 +309,21 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         waiting.FirstSentIn ??= view.Id;
         waiting.IsCheckedMove = OperatorActionKind.Of(command.Action).IsSwitchover
             || (command.IsMove && view.Current?.Level >= FeatureLevel.CheckedMoves);
-        if (command.Once != "") waiting.NewestKeyAtFirstSend ??= decisions.State.Taken is [.., var newest] ? newest : "";
+        if (command.Once != "")
+            waiting.NewestKeyAtFirstSend ??= decisions.State.Taken is [.., var newest] ? newest : "";
         // No coordinator would answer it otherwise.
         Invariant.That(subject != "" || OperatorActionKind.Of(command.Action).Subject == OperatorSubject.Node);
         // The id of the preceding unconfirmed command, which the coordinator must accept first.
-        var precedingId = _waiting.FindLast(each => each.Id < waiting.Id && !each.IsConfirmed && !each.IsLeave)?.Id ?? 0;
+        var precedingId =
+            _waiting.FindLast(each => each.Id < waiting.Id && !each.IsConfirmed && !each.IsLeave)?.Id ?? 0;
         var seconds = Math.Clamp(command.Patience.Ticks / TimeSpan.TicksPerSecond, 1, OperatorRequest.MaxSeconds);
         var mayBeVetoed = waiting.IsLeave && !command.IsForced;
         var leaveSeconds = waiting.IsLeave ? seconds : 0;
         var keyBefore = waiting.FirstSentIn == view.Id ? null : waiting.NewestKeyAtFirstSend;
         var lifetime = view.Current?.Level >= FeatureLevel.Countdowns ? command.Lifetime : 0;
         effects.Send(to, new OperatorRequest(
-            view.Id, waiting.Id, command.Action, command.Node, subject, precedingId, command.Once, command.Until, mayBeVetoed,
+            view.Id, waiting.Id, command.Action, command.Node, subject, precedingId, command.Once, command.Until,
+            mayBeVetoed,
             leaveSeconds, command.IsRetry, keyBefore, lifetime, waiting.IsCheckedMove, command.StopsCluster));
     }
 
@@ -334,7 +344,8 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
     }
 
     private void Answer(
-        OperatorCommand command, OperatorOutcome outcome, string reason, Effects effects, bool wasAlreadyInEffect = false,
+        OperatorCommand command, OperatorOutcome outcome, string reason, Effects effects,
+        bool wasAlreadyInEffect = false,
         bool isWithdrawn = false)
     {
         if (command.Call is { } call)

@@ -77,7 +77,8 @@ internal sealed class OperatorDecisions
     public NodeSet LaggingMembers => _acknowledgements.GetLaggingMembers(State);
 
     /// <summary>On the coordinator: whether the state is stored so that no crash can undo it.</summary>
-    public bool IsDurable => LaggingMembers.IsEmpty && (_acknowledgements.IsProtocolLevelOne || _log.IsCommitted(State));
+    public bool IsDurable =>
+        LaggingMembers.IsEmpty && (_acknowledgements.IsProtocolLevelOne || _log.IsCommitted(State));
 
     /// <summary>
     /// Whether a write to the log is pending. Planning waits for it, so that actions are sent only after the decision
@@ -86,7 +87,8 @@ internal sealed class OperatorDecisions
     public bool IsBeingLogged => _log.IsResponsePending;
 
     /// <summary>The state on this node's disk.</summary>
-    private OperatorState StoredState => _log.State is { } logged && !IsOlderThanRecord(logged) ? logged : _recordedState;
+    private OperatorState StoredState =>
+        _log.State is { } logged && !IsOlderThanRecord(logged) ? logged : _recordedState;
 
     private bool IsRemote => !_view.Configuration.MemberNodes.Contains(_view.Self);
 
@@ -107,7 +109,8 @@ internal sealed class OperatorDecisions
     /// </summary>
     public void OnViewBegun(Effects effects)
     {
-        Invariant.That(IsRemote || !_acknowledgements.IsProtocolLevelOne || _log.State is null); // The protocol level never decreases.
+        // The protocol level never decreases.
+        Invariant.That(IsRemote || !_acknowledgements.IsProtocolLevelOne || _log.State is null);
         _log.OnViewBegun();
         _acknowledgements.OnViewBegun();
         _isAheadOfLog = false;
@@ -185,8 +188,10 @@ internal sealed class OperatorDecisions
     /// <summary>Keeps the move of a group that is <see cref="GroupOverride.Moving"/>, or withdraws it.</summary>
     public void EndMove(GroupOverride groupOverride, bool hasSucceeded, Effects effects)
     {
-        var next = State.WithNextVersion(_view.Id.Packed, idempotencyKey: "").WithOverride(groupOverride.WithoutSwitchover with { Moving = null });
-        Decide(hasSucceeded ? next : next.WithoutMoveOrBan(groupOverride.Group, groupOverride.IsMovingAway ? groupOverride.Moving : null), effects);
+        var next = State.WithNextVersion(_view.Id.Packed, idempotencyKey: "")
+            .WithOverride(groupOverride.WithoutSwitchover with { Moving = null });
+        Decide(hasSucceeded ? next : next.WithoutMoveOrBan(
+            groupOverride.Group, groupOverride.IsMovingAway ? groupOverride.Moving : null), effects);
     }
 
     /// <summary>
@@ -214,13 +219,15 @@ internal sealed class OperatorDecisions
         var mayLackKeys = PairRules.MayPeerHaveRunAlone(cluster)
             ? cluster.Properties.FencingEnabled || mayCountAsOff
             : Electorate.IsNeededBy(cluster);
-        if (!mayLackKeys || _acknowledgements.IsProtocolLevelOne || _view.Members.Contains(cluster.MemberNodes)) return true;
+        if (!mayLackKeys || _acknowledgements.IsProtocolLevelOne || _view.Members.Contains(cluster.MemberNodes))
+            return true;
         _log.RequestCatchUp(effects);
         return _log.IsCaughtUp;
     }
 
     /// <summary>Whether a command with this idempotency key has been accepted before.</summary>
-    public bool HasAcceptedKey(string idempotencyKey) => State.Taken.Contains(idempotencyKey) || _executedKeys.Contains(idempotencyKey);
+    public bool HasAcceptedKey(string idempotencyKey) =>
+        State.Taken.Contains(idempotencyKey) || _executedKeys.Contains(idempotencyKey);
 
     /// <summary>
     /// Stores a command's idempotency key. Returns false if that was already done in this view. A key from an earlier
@@ -278,7 +285,8 @@ internal sealed class OperatorDecisions
         // Applying a regrouping has changed the state without giving it a new number, so give it one now.
         else if (_view.IsCoordinator && State.Followed > StoredState.Followed && !State.IsNewerThan(StoredState))
             Decide(State.WithNextVersion(_view.Id.Packed, idempotencyKey: ""), effects);
-        if (_acknowledgements.IsProtocolLevelOne) effects.Send(LaggingMembers, new OperatorStateChosen(_view.Id, State));
+        if (_acknowledgements.IsProtocolLevelOne)
+            effects.Send(LaggingMembers, new OperatorStateChosen(_view.Id, State));
         else if (_view.IsCoordinator && State.IsNewerThan(_log.State ?? OperatorState.Initial)) WriteToLog(effects);
         return !LaggingMembers.IsEmpty;
     }
@@ -353,10 +361,12 @@ internal sealed class OperatorDecisions
     private void ReportManagementState(Effects effects, bool isForced = false)
     {
         Invariant.That(_view.Configuration.AllNodes.Contains(_view.Self));
-        var isUnderMaintenance = _view.Configuration.Properties.MaintenanceMode || State.Maintenance.Contains(_view.Self);
+        var isUnderMaintenance =
+            _view.Configuration.Properties.MaintenanceMode || State.Maintenance.Contains(_view.Self);
         // Report only changes: the executor waits for the write that caused an event, which would delay every move
         // (a-move-waits-for-the-disk-of-the-coordinator-only).
-        var isUnchanged = isUnderMaintenance == _managementState.IsUnderMaintenance && _isManaged.SequenceEqual(_managementState.IsManaged)
+        var isUnchanged = isUnderMaintenance == _managementState.IsUnderMaintenance
+            && _isManaged.SequenceEqual(_managementState.IsManaged)
             && State.Maintenance == _managementState.Maintenance;
         if (isUnchanged && !isForced) return;
         _managementState = new CareChanged([.. _isManaged], isUnderMaintenance) { Maintenance = State.Maintenance };

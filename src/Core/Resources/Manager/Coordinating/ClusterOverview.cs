@@ -32,7 +32,8 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
     /// <summary>
     /// The coordinator's plan or, on another member that has all reports, the same plan computed locally.
     /// </summary>
-    public Plan Plan => view.IsHead ? coordinator.Plan : _plan ??= Planner.Make(coordinator.BuildSituation(_requestedReports));
+    public Plan Plan =>
+        view.IsHead ? coordinator.Plan : _plan ??= Planner.Make(coordinator.BuildSituation(_requestedReports));
 
     /// <summary>The planner's input from whatever this node knows, even if that is incomplete.</summary>
     public Situation PartialSituation => coordinator.BuildSituation(Reports);
@@ -98,7 +99,8 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
     public void OnNodeReport(NodeId from, NodeReport report, Effects effects)
     {
         Invariant.That(!view.IsHead);
-        if (!IsGathering || !view.IsFromMember(from, report.View) || !_requestedReports.IsNextPart(from, report)) return;
+        if (!IsGathering || !view.IsFromMember(from, report.View) || !_requestedReports.IsNextPart(from, report))
+            return;
         for (var i = 0; i < report.Statuses.Count; i++)
             if (_requestedReports.FindResourceIndex(report, i) is >= 0 and var resource)
                 _requestedReports.Table.Set(from, resource, report.Statuses[i].Status);
@@ -133,8 +135,8 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
     }
 
     /// <summary>
-    /// Like <see cref="ExplainNotRunning"/>, but empty for a group that should be stopped, and not empty for one that does
-    /// not run where it was moved.
+    /// Like <see cref="ExplainNotRunning"/>, but empty for a group that should be stopped, and not empty for one that
+    /// does not run where it was moved.
     /// </summary>
     public string ExplainDeviation(ResourceGroup group)
     {
@@ -144,32 +146,40 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
         var situation = coordinator.BuildSituation(Reports);
         if (situation.Preferred[group.Index] is not { } preferredNode) return "";
         var currentNodes = situation.HomesOf(group);
-        return currentNodes.IsEmpty || currentNodes.Contains(preferredNode) ? "" : Plan.Explanations.ExplainFailedMove(group, currentNodes.Lowest, preferredNode);
+        return currentNodes.IsEmpty || currentNodes.Contains(preferredNode)
+            ? ""
+            : Plan.Explanations.ExplainFailedMove(group, currentNodes.Lowest, preferredNode);
     }
 
     /// <summary>
     /// Returns the reasons for and against running the group on each node; empty if the situation is unknown.
     /// </summary>
     public IReadOnlyList<PlaceVerdict> ExplainPlacement(ResourceGroup group) =>
-        CurrentSituation is { } situation ? [.. ScheduleExplainer.Explain(situation).GetNodeVerdicts(group).Select(ExplainRemoval)] : [];
+        CurrentSituation is { } situation
+            ? [.. ScheduleExplainer.Explain(situation).GetNodeVerdicts(group).Select(ExplainRemoval)]
+            : [];
 
     /// <summary>
     /// Corrects the reason for a node that is being removed, which the planner treats as being in standby.
     /// </summary>
-    private PlaceVerdict ExplainRemoval(PlaceVerdict verdict) => (coordinator.DrainingNodes & view.Members).Contains(verdict.Node)
-        ? verdict with { Text = "is being removed from the cluster" }
-        : verdict;
+    private PlaceVerdict ExplainRemoval(PlaceVerdict verdict) =>
+        (coordinator.DrainingNodes & view.Members).Contains(verdict.Node)
+            ? verdict with { Text = "is being removed from the cluster" }
+            : verdict;
 
     /// <summary>Describes the limit that holds back a due action of the group; null if none does.</summary>
     private string? ExplainThrottling(ResourceGroup group)
     {
         var cluster = view.Configuration;
         var situation = coordinator.BuildSituation(Reports);
-        var limits = view.IsCoordinator ? coordinator.Actions.Limits : _limits ??= ActionLimits.FromSituation(situation);
+        var limits =
+            view.IsCoordinator ? coordinator.Actions.Limits : _limits ??= ActionLimits.FromSituation(situation);
         foreach (var action in Plan.Scheduled?.GetDueActions(group) ?? [])
-            if (situation.UnderWay(action.Resource, action.Node) is null && limits.FindReachedLimit(action, update: null) is { } limit)
+            if (situation.UnderWay(action.Resource, action.Node) is null
+                && limits.FindReachedLimit(action, update: null) is { } limit)
                 return $"the {(action.Action == AgentAction.Expect ? "migration" : action.Action.Word())} of "
-                    + $"{cluster.Resources[action.Resource].Id} on {cluster.NameOf(action.Node)} waits for other actions: "
+                    + $"{cluster.Resources[action.Resource].Id} on {cluster.NameOf(action.Node)} waits for "
+                    + $"other actions: "
                     + $"{limit} is reached";
         return null;
     }

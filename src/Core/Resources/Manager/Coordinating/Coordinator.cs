@@ -14,8 +14,8 @@ namespace Ocf.Resources;
 /// <remarks>
 /// This folder holds the control loop and the services that read its state. <c>ReportRouter</c> routes the members'
 /// reports to the <c>Coordinator</c>, or to the <c>ClusterOverview</c> that any member shows to clients.
-/// <c>OpenMoveTracker</c> settles accepted moves. <c>SurvivalSurvey</c>, <c>TicketUseReporter</c> and <c>RemovalForecast</c> run
-/// forecasts for the cluster.
+/// <c>OpenMoveTracker</c> settles accepted moves. <c>SurvivalSurvey</c>, <c>TicketUseReporter</c> and
+/// <c>RemovalForecast</c> run forecasts for the cluster.
 /// </remarks>
 internal sealed class Coordinator
 {
@@ -84,7 +84,8 @@ internal sealed class Coordinator
     public ReprobeTracker Reprobes { get; }
 
     /// <summary>Tracks the degraded nodes; null unless the configuration moves resources away from them.</summary>
-    public DegradedNodes? DegradedNodes => field ??= Configuration.Properties.SickNodeHandover.Ticks > 0 ? new(_view) : null;
+    public DegradedNodes? DegradedNodes =>
+        field ??= Configuration.Properties.SickNodeHandover.Ticks > 0 ? new(_view) : null;
 
     /// <inheritdoc cref="NodesDraining"/>
     public NodeSet DrainingNodes { get => field & Configuration.AllNodes; set; }
@@ -126,7 +127,8 @@ internal sealed class Coordinator
 
     /// <summary>Whether everything that can run does, and no action is in progress.</summary>
     public bool IsStable => _view.IsCoordinator && Reports.AreComplete && Actions.Count == 0 && NodesToFence.IsEmpty
-        && !_isPlanOutdated && Plan.IsSettled && !_awaitsOrphans && !DepartureGrants.Locked.IsInProgress && !Reprobes.IsInProgress;
+        && !_isPlanOutdated && Plan.IsSettled && !_awaitsOrphans && !DepartureGrants.Locked.IsInProgress
+        && !Reprobes.IsInProgress;
 
     /// <summary>Whether the replicated state is current enough to plan with.</summary>
     private StateFreshness Currency => StateCatchUp.GetCurrency(_attributes.Tickets.AreKnown);
@@ -334,7 +336,8 @@ internal sealed class Coordinator
     private void MakePlan(Effects effects)
     {
         Tickets.ScheduleSurvey(effects);
-        if (_view.LastQuorumDecision is { Quorate: true } && _view.Standings.IsReported) _knownOffWithQuorum = Standings.Off;
+        if (_view.LastQuorumDecision is { Quorate: true } && _view.Standings.IsReported)
+            _knownOffWithQuorum = Standings.Off;
         if (!_view.IsCoordinator || _view.Current is not { } view)
         {
             _membersToFence = NodeSet.Empty;
@@ -397,7 +400,8 @@ internal sealed class Coordinator
     {
         if (Plan.Scheduled is null) return false;
         // When a maintenance ends, its orphans hold their successors back at once, and are stopped after the probes.
-        var orphans = new OrphanStopPlanner(BuildSituation(Reports) with { Maintenance = _decisions.State.Maintenance }, Plan);
+        var orphans =
+            new OrphanStopPlanner(BuildSituation(Reports) with { Maintenance = _decisions.State.Maintenance }, Plan);
         orphans.ExplainBlockedStops();
         orphans.RemoveStepsWaitingForOrphans();
         if (Reprobes.IsInProgress) return false;
@@ -438,7 +442,8 @@ internal sealed class Coordinator
         LastTargets = _lastTargets.NodeByGroup,
         MayRun = _lostNodes.PossibleHosts, Confined = Confinement.Nodes,
         MayMigrate = _view.Current is { Level: >= FeatureLevel.LiveMigration },
-        PromotionScores = _attributes.Scores.All, Electable = PromotionScores.Electable, Databases = PromotionScores.Databases,
+        PromotionScores = _attributes.Scores.All, Electable = PromotionScores.Electable,
+        Databases = PromotionScores.Databases,
         Facts = _attributes.Facts.ByNode, FailedBefore = _attributes.Failures.Bans,
         Tickets = _attributes.Tickets.All, PendingTickets = _attributes.Tickets.Pending,
         AreTicketsKnown = _attributes.Tickets.AreKnown,
@@ -454,9 +459,10 @@ internal sealed class Coordinator
     /// was off, so a partition that acts without one trusts no fact from before its own start (see the scenario
     /// <c>a-restarted-minority-does-not-take-the-others-for-off</c>).
     /// </summary>
-    private NodeSet GetTrustedKnownOff(MemberReports reports) => _view is { IsQuorate: true, LastQuorumDecision.Quorate: false }
-        ? Standings.Off & (reports.Seen | _knownOffWithQuorum)
-        : Standings.Off;
+    private NodeSet GetTrustedKnownOff(MemberReports reports) =>
+        _view is { IsQuorate: true, LastQuorumDecision.Quorate: false }
+            ? Standings.Off & (reports.Seen | _knownOffWithQuorum)
+            : Standings.Off;
 
     /// <summary>
     /// Builds this node's report about itself for the coordinator of a view. Its resources are reported separately.

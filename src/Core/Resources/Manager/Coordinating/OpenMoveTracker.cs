@@ -25,7 +25,8 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
     private readonly List<GroupOverride> _promotingSwitchovers = [];
 
     // By database: the revision of its record that this node has last tried to replace.
-    private readonly SortedDictionary<string, (ViewId View, ulong Revision)> _lastWrittenRevisions = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, (ViewId View, ulong Revision)> _lastWrittenRevisions =
+        new(StringComparer.Ordinal);
 
     /// <summary>
     /// Checks a new move. Returns null if it is to be tried, "" if it is already in effect, and otherwise why it is
@@ -34,7 +35,8 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
     public string? CheckNewMove(OperatorRequest move, Effects effects)
     {
         var situation = coordinator.BuildSituation(coordinator.Reports);
-        if (!OperatorActionKind.Of(move.Action).IsSwitchover) return MoveValidator.WhyRefused(situation, decisions.State, move);
+        if (!OperatorActionKind.Of(move.Action).IsSwitchover)
+            return MoveValidator.WhyRefused(situation, decisions.State, move);
         var check = new SwitchoverValidator(situation, decisions.State, move.Action, move.Subject);
         if (check.WhyRefused(move.Node) is { } why) return why;
         if (check.IsAlreadyPrimary(move.Node)) return "";
@@ -46,7 +48,8 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
     public void OnOutcomeQuery(NodeId from, MoveOutcomeWanted query)
     {
         _pendingQueries.RemoveAll(pending => pending.Move.View != view.Id || pending == (from, query));
-        if (view.IsReportFor(from, query.View) && _pendingQueries.Count < MaxPendingQueries) _pendingQueries.Add((from, query));
+        if (view.IsReportFor(from, query.View) && _pendingQueries.Count < MaxPendingQueries)
+            _pendingQueries.Add((from, query));
     }
 
     /// <summary>
@@ -69,7 +72,8 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
             foreach (var groupOverride in decisions.State.Overrides)
             {
                 if (groupOverride.Moving is not { } node) continue;
-                var hasSucceeded = MoveValidator.WhyNotMoved(situation, groupOverride.Group, node, groupOverride.IsMovingAway) is null;
+                var hasSucceeded =
+                    MoveValidator.WhyNotMoved(situation, groupOverride.Group, node, groupOverride.IsMovingAway) is null;
                 decisions.EndMove(groupOverride, hasSucceeded, effects);
             }
 
@@ -96,7 +100,8 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
             if (groupOverride is not { IsSwitchover: true, Moving: { } node } || !view.Members.Contains(node)) continue;
             if (FindDatabase(groupOverride.Group) is not { } database) continue;
             var state = coordinator.Reports.Table[node, database.Index].State;
-            if (state == ResourceState.Promoting && !_promotingSwitchovers.Contains(groupOverride)) _promotingSwitchovers.Add(groupOverride);
+            if (state == ResourceState.Promoting && !_promotingSwitchovers.Contains(groupOverride))
+                _promotingSwitchovers.Add(groupOverride);
             // A candidate that was promoting and is merely started again has declined.
             if (state != ResourceState.Started) continue;
             var wasPromoting = _promotingSwitchovers.Remove(groupOverride);
@@ -136,7 +141,8 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
     private void WritePermit(string resource, DatabaseState state, NodeId? node, Effects effects)
     {
         _lastWrittenRevisions[resource] = (view.Id, state.Revision);
-        effects.Raise(new ComponentCommand(ForcedPromotion.CreatePermitCommand(resource, state, node)) { OnlyIn = view.Id });
+        effects.Raise(
+            new ComponentCommand(ForcedPromotion.CreatePermitCommand(resource, state, node)) { OnlyIn = view.Id });
     }
 
     /// <summary>
@@ -151,8 +157,10 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
     /// open move first. The cluster then seems to have settled without a primary, and the command would be withdrawn
     /// before it is tried.
     /// </summary>
-    private bool IsAwaitingPermit(GroupOverride groupOverride) => groupOverride.IsSwitchover && FindDatabase(groupOverride.Group) is { } database
-        && coordinator.PromotionScores.Databases?[database.Index] is { } state && IsRecordWritePending(database.Id, state);
+    private bool IsAwaitingPermit(GroupOverride groupOverride) =>
+        groupOverride.IsSwitchover && FindDatabase(groupOverride.Group) is { } database
+        && coordinator.PromotionScores.Databases?[database.Index] is { } state
+        && IsRecordWritePending(database.Id, state);
 
     /// <summary>
     /// Returns why a move has failed, or "" if it has not. A move that is still in force has succeeded, whatever has

@@ -50,7 +50,8 @@ internal sealed class RemovalForecast(ClusterOverview overview, OperatorDecision
     /// </summary>
     private RemovalForeseen PredictRemoval(RemovalConsidered query, in Situation situation)
     {
-        var withoutNode = DryRun.SimulateCommand(situation, decisions.State, OperatorAction.Leave, query.Node, subjects: [""]);
+        var withoutNode =
+            DryRun.SimulateCommand(situation, decisions.State, OperatorAction.Leave, query.Node, subjects: [""]);
         var obstacle = LeaveObstacle.None;
         if (withoutNode.Detached.Contains(query.Node)) obstacle = LeaveObstacle.Unmanaged;
         else if (!withoutNode.KeepsQuorum) obstacle = LeaveObstacle.Quorum;
@@ -58,7 +59,8 @@ internal sealed class RemovalForecast(ClusterOverview overview, OperatorDecision
 
         var withNode = DryRun.SimulateSituation(PlanSimulator.ApplyDecisions(decisions.State, situation));
         var lostResources = situation.Configuration.Resources.Where(resource =>
-            withoutNode.After.Table.RunningOn(resource.Index).IsEmpty && !withNode.After.Table.RunningOn(resource.Index).IsEmpty);
+            withoutNode.After.Table.RunningOn(resource.Index).IsEmpty
+                && !withNode.After.Table.RunningOn(resource.Index).IsEmpty);
         return new RemovalForeseen(query, obstacle, [.. lostResources.Select(resource => resource.Id)]);
     }
 }

@@ -82,7 +82,8 @@ internal sealed class ReportRouter(
     /// </summary>
     private void SendWitnessClaimants(NodeId to, Effects effects)
     {
-        if (view is { IsHead: true, Current.Level: >= FeatureLevel.SharedClaimants, Quorum.MembersReachingWitness: { } nodes }
+        if (view is { IsHead: true, Current.Level: >= FeatureLevel.SharedClaimants,
+            Quorum.MembersReachingWitness: { } nodes }
             && view.Configuration.Quorum.Witness is not null)
             effects.Send(to, new WitnessClaimants(view.Id, nodes));
     }

@@ -53,7 +53,8 @@ internal sealed class SurvivalRequestHandler(ManagerView view)
             case GetSurvival request:
                 OnGetSurvival(input.Now, request, effects);
                 break;
-            case SurvivalReport report when report.Number == _lastQueryNumber && view.IsFromCoordinator(input.From, report.View):
+            case SurvivalReport report
+                when report.Number == _lastQueryNumber && view.IsFromCoordinator(input.From, report.View):
                 OnReport(report, effects);
                 break;
             case SurvivalPollDue due when due.Number == _lastQueryNumber:
@@ -65,7 +66,8 @@ internal sealed class SurvivalRequestHandler(ManagerView view)
         if (_pendingRequests.Count == 0 || (_nextQueryAt is { } until && input.Now < until)) return;
         _nextQueryAt = input.Now + view.Configuration.Timing.Token;
         _lastQueryNumber++;
-        effects.Send(view.Coordinator, new SurvivalWanted(view.Id, _lastQueryNumber, _lastReport.Survey, _results.Count));
+        effects.Send(
+            view.Coordinator, new SurvivalWanted(view.Id, _lastQueryNumber, _lastReport.Survey, _results.Count));
     }
 
     private void OnGetSurvival(Instant now, GetSurvival request, Effects effects)
@@ -83,7 +85,8 @@ internal sealed class SurvivalRequestHandler(ManagerView view)
         _lastReport = report;
         // Query again at once after progress. Otherwise give the coordinator time to compute the next result.
         if (report.Next is not null || IsComplete) _nextQueryAt = null;
-        else effects.After(MinPollInterval + SurvivalSurvey.GetPauseBetweenSteps(view.Configuration), new SurvivalPollDue(_lastQueryNumber));
+        else effects.After(MinPollInterval + SurvivalSurvey.GetPauseBetweenSteps(view.Configuration),
+            new SurvivalPollDue(_lastQueryNumber));
     }
 
     private void AnswerPendingRequests(Instant now, Effects effects)
@@ -94,15 +97,18 @@ internal sealed class SurvivalRequestHandler(ManagerView view)
             // The copy is valid for a request only if the coordinator has answered a query sent after that request.
             var isConfirmed = _lastReport.Number > request.PrecedingQuery;
             if (UnavailableReason is { } why) SendResults(request.Call, knownCount: 0, why, effects);
-            else if (isConfirmed && IsComplete) SendResults(request.Call, _results.Count, _lastReport.WhyUnknown, effects);
+            else if (isConfirmed && IsComplete)
+                SendResults(request.Call, _results.Count, _lastReport.WhyUnknown, effects);
             else if (now < request.Deadline && remaining <= MaxPendingRequests) _pendingRequests.Enqueue(request);
-            else if (isConfirmed) SendResults(request.Call, _results.Count, "it is still being computed; ask again", effects);
+            else if (isConfirmed)
+                SendResults(request.Call, _results.Count, "it is still being computed; ask again", effects);
             else SendResults(request.Call, knownCount: 0, "the coordinator has not answered in time", effects);
         }
     }
 
     /// <summary>
-    /// Sends one answer for each member. The members after the first <paramref name="knownCount"/> are reported as unknown.
+    /// Sends one answer for each member. The members after the first <paramref name="knownCount"/> are reported as
+    /// unknown.
     /// </summary>
     private void SendResults(ClientCall call, int knownCount, string unknownReason, Effects effects)
     {

@@ -70,7 +70,8 @@ internal sealed class SurvivalSurvey(
     }
 
     private IEnumerable<NodeSurvival?> EnumerateSteps(Situation situation) =>
-        situation.Members.Select(node => new NodeFailureForecast(situation, node, view.Self, readiness, DoubtfulMembers))
+        situation.Members
+            .Select(node => new NodeFailureForecast(situation, node, view.Self, readiness, DoubtfulMembers))
             .SelectMany(loss => loss.Predict());
 
     /// <summary>

@@ -43,7 +43,8 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
     public void RunSurvey(Effects effects)
     {
         _isTimerSet = false;
-        var canEvaluate = view.IsCoordinator && coordinator.Reports.AreComplete && coordinator.Plan.Scheduled is not null;
+        var canEvaluate =
+            view.IsCoordinator && coordinator.Reports.AreComplete && coordinator.Plan.Scheduled is not null;
         ReportIfChanged(canEvaluate ? [.. TicketIds.Select(EvaluateTicket)] : [], effects);
     }
 

@@ -29,7 +29,8 @@ internal sealed class ConfigurationDryRun(
 
     // Maps new ids to previous ones.
     private readonly ILookup<string, string> _previousIds =
-        RenameDetector.FindRenames(situation.Configuration.Resources, next.Resources).ToLookup(each => each.Value, each => each.Key);
+        RenameDetector.FindRenames(situation.Configuration.Resources, next.Resources)
+            .ToLookup(each => each.Value, each => each.Key);
 
     /// <summary>Predicts the stops under the current configuration, and the steps under the next one.</summary>
     /// <param name="toStop">Resources that restart for the change, and groups that a client disables for it.</param>
@@ -93,14 +94,16 @@ internal sealed class ConfigurationDryRun(
         var stopsAndDemotions = DryRun.SimulateSituation(settled with { Table = table }).Actions
             .FindAll(step => step.Action is AgentAction.Stop or AgentAction.Demote);
         foreach (var (resource, node, action) in stopsAndDemotions)
-            settled.Table.Set(node, resource, PlanSimulator.GetStatusAfterSuccess(settled.Table[node, resource], action));
+            settled.Table
+                .Set(node, resource, PlanSimulator.GetStatusAfterSuccess(settled.Table[node, resource], action));
         return stopsAndDemotions;
     }
 
     /// <summary>Returns the demotions and stops of the deleted resources, those with fewer dependents first.</summary>
     private IEnumerable<PlannedAction> GetStopsOfDeleted(ResourceTable settled)
     {
-        foreach (var resource in DeletedResources.OrderBy(each => Dependencies.ForResource(each, _current).Dependents.Count))
+        foreach (var resource in DeletedResources.OrderBy(
+            each => Dependencies.ForResource(each, _current).Dependents.Count))
         {
             var nodes = GetManagedNodes(resource);
             foreach (var node in nodes & settled.In(resource.Index, ResourceState.Promoted))
@@ -185,7 +188,8 @@ internal sealed class ConfigurationDryRun(
             Facts = placement.Facts.ByNode,
             FailedBefore = placement.Failures.Bans,
             Tickets =
-                [.. placement.Tickets.All, .. situation.Tickets.Where(each => _current.FindArbitratedTicket(each.Id) is not null)],
+                [.. placement.Tickets.All,
+                    .. situation.Tickets.Where(each => _current.FindArbitratedTicket(each.Id) is not null)],
             Date = date,
             Locks = placement.Locks.All,
             PreviousOrder = new PreviousOrder(_current, next),

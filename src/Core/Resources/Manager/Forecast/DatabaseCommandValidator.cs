@@ -25,7 +25,8 @@ internal sealed partial record DatabaseOrder(
 /// <param name="Next">The record that begins or cancels the procedure; null if there is nothing to commit.</param>
 /// <param name="Consequences">What the command would do, for the operator to read.</param>
 /// <param name="Refusal">Why the command is refused; empty if it is accepted.</param>
-internal sealed record DatabaseCommandResult(DatabaseRecord? Next, IReadOnlyList<Consequence> Consequences, string Refusal = "")
+internal sealed record DatabaseCommandResult(
+    DatabaseRecord? Next, IReadOnlyList<Consequence> Consequences, string Refusal = "")
 {
     public static DatabaseCommandResult Refused(string why) => new(Next: null, Consequences: [], why);
 }
@@ -50,7 +51,9 @@ internal sealed class DatabaseCommandValidator(
     private DatabaseRecord Record => copies.State.Record;
 
     private NodeId? Primary =>
-        copies.State.ServingPrimary is { Node: var node } && copies.SummarizeCopy(node).Role == CopyRole.Primary ? node : null;
+        copies.State.ServingPrimary is { Node: var node } && copies.SummarizeCopy(node).Role == CopyRole.Primary
+            ? node
+            : null;
 
     /// <summary>
     /// The node that the command names, or null. An empty name is not looked up, because it would match an unused node
@@ -60,7 +63,8 @@ internal sealed class DatabaseCommandValidator(
 
     public DatabaseCommandResult Validate()
     {
-        if (now.StateFreshness != StateFreshness.Current) return RefuseWithStatusHint("the replicated state is not current");
+        if (now.StateFreshness != StateFreshness.Current)
+            return RefuseWithStatusHint("the replicated state is not current");
         if (order.Reported != 0) return MarkRestoreReported();
         if (order.Goal is not { } requested) return PlanCancel();
         // A repeated command begins nothing new: repeating a finished restore would discard the commits since then.
@@ -74,10 +78,12 @@ internal sealed class DatabaseCommandValidator(
             // A procedure that only waits for its standbys may be replaced, and an upgrade may be replaced by its undo.
             var isReplaceable = open.Stage == DatabaseStage.Following
                 || (requested.Task == DatabaseTask.Undo && IsUndoable(open));
-            if (!isReplaceable || order.IsCheckOnly) return RefuseWithStatusHint($"its {copies.Procedure?.Name} is under way");
+            if (!isReplaceable || order.IsCheckOnly)
+                return RefuseWithStatusHint($"its {copies.Procedure?.Name} is under way");
         }
 
-        if (Record.Restored is { } restored && IsRepetitionOf(restored.Procedure, requested)) return FollowFinishedRestore(restored);
+        if (Record.Restored is { } restored && IsRepetitionOf(restored.Procedure, requested))
+            return FollowFinishedRestore(restored);
         if (FindObstacle(requested) is { } why) return DatabaseCommandResult.Refused(why);
         return requested.Task switch
         {
@@ -102,7 +108,8 @@ internal sealed class DatabaseCommandValidator(
     private static bool IsUndoable(DatabaseProcedure procedure) =>
         procedure is { Goal.Task: DatabaseTask.Upgrade, Stage: DatabaseStage.Ready or DatabaseStage.Working };
 
-    private static DatabaseCommandResult RefuseWithStatusHint(string why) => DatabaseCommandResult.Refused($"{why}; see 'ocf status'");
+    private static DatabaseCommandResult RefuseWithStatusHint(string why) =>
+        DatabaseCommandResult.Refused($"{why}; see 'ocf status'");
 
     private static Consequence HarmlessStep(string text) => new(Consequence.Node, text, IsHarmful: false);
 
@@ -110,13 +117,16 @@ internal sealed class DatabaseCommandValidator(
     private string? FindObstacle(DatabaseGoal goal)
     {
         var group = now.Configuration.FindGroupWith(copies.Id);
-        if (now.Configuration.Properties.MaintenanceMode || !now.IsManaged[group]) return OperatorCommandForwarder.UnmanagedMessage;
-        if ((copies.RunningNodes & now.Maintenance) is { IsEmpty: false } inMaintenance) return $"{FormatNodes(inMaintenance)} is in maintenance";
+        if (now.Configuration.Properties.MaintenanceMode || !now.IsManaged[group])
+            return OperatorCommandForwarder.UnmanagedMessage;
+        if ((copies.RunningNodes & now.Maintenance) is { IsEmpty: false } inMaintenance)
+            return $"{FormatNodes(inMaintenance)} is in maintenance";
         var requiredLevel = goal.Target is null ? 0 : FeatureLevel.VerifiedRestores;
         var outdatedNodes = copies.RunningNodes.Where(node =>
             copies.State.ReportOf(node) is { Copy: var copy } && (copy.Version == 0 || copy.Level < requiredLevel));
         return outdatedNodes.IsEmpty ? null
-            : $"the agent on {FormatNodes(outdatedNodes)} is of an earlier release; restart it by 'ocf node standby' and 'unstandby'";
+            : $"the agent on {FormatNodes(outdatedNodes)} is of an earlier release; restart it by 'ocf node standby' "
+                + $"and 'unstandby'";
     }
 
     /// <summary>Continues the open procedure. A failed upgrade is retried.</summary>
@@ -142,12 +152,14 @@ internal sealed class DatabaseCommandValidator(
     /// </summary>
     private DatabaseCommandResult FollowFinishedRestore(FinishedRestore restored)
     {
-        var repeated = restored.Procedure with { Id = order.Id, Stage = DatabaseStage.Following, Nodes = copies.RunningNodes };
+        var repeated =
+            restored.Procedure with { Id = order.Id, Stage = DatabaseStage.Following, Nodes = copies.RunningNodes };
         var age = FormatDuration(order.Date - repeated.Began);
         var nextRecord = Record with { Procedure = repeated, Restored = restored with { Procedure = repeated } };
         return new(
             order.IsCheckOnly ? null : nextRecord,
-            [HarmlessStep($"follow the restore that was ordered {age} ago and has its data, and restore nothing again")]);
+            [HarmlessStep(
+                $"follow the restore that was ordered {age} ago and has its data, and restore nothing again")]);
     }
 
     /// <summary>
@@ -165,12 +177,14 @@ internal sealed class DatabaseCommandValidator(
 
     private DatabaseCommandResult PlanCancel()
     {
-        if (copies.UndoneInPart is { } place) return new(Next: null, [HarmlessStep($"set {place.Parameters[0]} again")]);
+        if (copies.UndoneInPart is { } place)
+            return new(Next: null, [HarmlessStep($"set {place.Parameters[0]} again")]);
         if (Record.Procedure is { Stage: DatabaseStage.Failed, IsCheckOnly: false } && Primary is not null)
             return new(Record with { Procedure = null }, [HarmlessStep($"forget the failed {copies.Procedure?.Name}")]);
         if (Record.Procedure is not { IsOpen: true } open) return new(Next: null, Consequences: []);
         if (open.Stage == DatabaseStage.Following)
-            return new(Record.WithStage(DatabaseStage.Done), [HarmlessStep("stop waiting for the standbys, and undo nothing")]);
+            return new(Record.WithStage(DatabaseStage.Done),
+                [HarmlessStep("stop waiting for the standbys, and undo nothing")]);
         if (open.Stage != DatabaseStage.Checking && NeedsUndo(open))
             return DatabaseCommandResult.Refused(
                 $"the database would be left without a primary; run 'ocf database undo-upgrade {copies.Id}'");
@@ -198,21 +212,25 @@ internal sealed class DatabaseCommandValidator(
         var lowersLimits = copies.GetReportedCopy(primary).Facts is { LowersLimits: true };
         var nextPrimary = RequestedNode ?? (lowersLimits ? primary : check.ChooseCandidate());
         if (nextPrimary != primary && lowersLimits)
-            return DatabaseCommandResult.Refused($"a limit can be lowered only in place; name {NameOf(primary)} or no node");
+            return DatabaseCommandResult.Refused(
+                $"a limit can be lowered only in place; name {NameOf(primary)} or no node");
         if (nextPrimary != primary && check.WhyRefused(nextPrimary) is { } refusal)
         {
             if (RequestedNode is not null) return DatabaseCommandResult.Refused(refusal);
             nextPrimary = primary;
         }
 
-        var standbySteps = (copies.RunningNodes - primary).Select(node => HarmlessStep($"restart the standby on {NameOf(node)}"));
+        var standbySteps =
+            (copies.RunningNodes - primary).Select(node => HarmlessStep($"restart the standby on {NameOf(node)}"));
         return BeginProcedure(new(order.Id, goal, DatabaseStage.Checking, nextPrimary, copies.RunningNodes),
         [
             .. standbySteps.Take(MaxStandbysListed),
             HarmlessStep(nextPrimary == primary
                 ? $"restart the primary on {NameOf(primary)}, which ends its sessions"
                 : $"switch over to {NameOf(nextPrimary)}, which ends the sessions and restarts {NameOf(primary)}"),
-            .. lowersLimits && standbySteps.Length > 0 ? new[] { HarmlessStep("restart the standbys again, for the lower limits") } : [],
+            .. lowersLimits && standbySteps.Length > 0
+                ? new[] { HarmlessStep("restart the standbys again, for the lower limits") }
+                : [],
             .. check.GetSlotLoss(nextPrimary),
         ]);
     }
@@ -226,13 +244,18 @@ internal sealed class DatabaseCommandValidator(
         if (isPointInTime && goal.Time > order.Date)
             return DatabaseCommandResult.Refused($"{goal.FormatRestoreTarget()} is in the future; check the time zone");
         if (goal.TakesAllWal
-            && KnownWal.FindAbsentCopiesPossiblyAhead(copies.State, copies.Nodes, copies.RunningNodes) is { IsEmpty: false } absent)
+            && KnownWal.FindAbsentCopiesPossiblyAhead(copies.State, copies.Nodes, copies.RunningNodes)
+                is { IsEmpty: false } absent)
             return DatabaseCommandResult.Refused(
-                $"the copy on {FormatNodes(absent)} may have commits that the archive and the other copies lack; bring it "
+                $"the copy on {FormatNodes(absent)} may have commits that the archive and the other copies "
+                + $"lack; bring it "
                 + "back, or accept their loss by restoring to the present time");
         string loss;
         if (goal.TakesAllWal) loss = "replace the present data by the newest backup and all WAL since";
-        else if (isPointInTime) loss = $"lose all commits after {goal.FormatRestoreTarget()}, which is {FormatDuration(order.Date - goal.Time)} ago";
+        else if (isPointInTime)
+            loss =
+                $"lose all commits after {goal.FormatRestoreTarget()}, which is "
+                + $"{FormatDuration(order.Date - goal.Time)} ago";
         else loss = $"lose all commits after {goal.FormatRestoreTarget()}";
         return BeginRestore(goal, RequestedNode, loss);
     }
@@ -240,9 +263,11 @@ internal sealed class DatabaseCommandValidator(
     private DatabaseCommandResult PlanUndoRestore(DatabaseGoal goal)
     {
         if (Record.Restored is not { Procedure: var last })
-            return DatabaseCommandResult.Refused("the cluster knows of no restore whose former data it could return to");
+            return DatabaseCommandResult.Refused(
+                "the cluster knows of no restore whose former data it could return to");
         if (last.Goal.UndoesRestore) return new(Next: null, Consequences: []);
-        if (last.FormerEnd.Timeline == 0) return DatabaseCommandResult.Refused("no copy had data before the last restore");
+        if (last.FormerEnd.Timeline == 0)
+            return DatabaseCommandResult.Refused("no copy had data before the last restore");
         // Prefer the node of the last restore. Another node recreates the same data from a backup.
         var isUsable = copies.RunningNodes.Contains(last.Node) && WhyCannotRestore(last.Node) is null;
         var node = RequestedNode ?? (isUsable ? last.Node : null);
@@ -289,7 +314,8 @@ internal sealed class DatabaseCommandValidator(
     {
         if (requested.Place is not { } given) return DatabaseCommandResult.Refused("an upgrade needs a version");
         if (Primary is not { } primary) return RefuseWithStatusHint("it has no primary; enable it if it is disabled");
-        var from = ServerPlace.FromParameters(copies.GetReportedCopy(primary).Version, DatabaseSettings.CreateParameterLookup(_resource));
+        var from = ServerPlace.FromParameters(
+            copies.GetReportedCopy(primary).Version, DatabaseSettings.CreateParameterLookup(_resource));
         if (given.Version == from.Version) return new(Next: null, Consequences: []);
         if (given.Version < from.Version)
             return DatabaseCommandResult.Refused($"it runs version {from.Version}, and only 'undo-upgrade' leads back");
@@ -299,10 +325,12 @@ internal sealed class DatabaseCommandValidator(
             .FirstOrDefault(parameter => parameter is [not "config", not ""]);
         if (sharedPath is [var key, _])
             return DatabaseCommandResult.Refused($"the old version keeps its '{key}' for the way back; add {key}=PATH");
-        var standbySteps = (copies.Nodes - primary).Where(copies.State.IsServerRunning) | (copies.RunningNodes - primary);
+        var standbySteps =
+            (copies.Nodes - primary).Where(copies.State.IsServerRunning) | (copies.RunningNodes - primary);
         if (WhyNotStreaming(standbySteps) is { } why) return RefuseWithStatusHint(why);
         var procedure = new DatabaseProcedure(
-            order.Id, requested with { Place = to }, DatabaseStage.Checking, primary, copies.RunningNodes, copies.RunningNodes,
+            order.Id, requested with { Place = to }, DatabaseStage.Checking, primary, copies.RunningNodes,
+            copies.RunningNodes,
             From: from);
         return BeginProcedure(
             procedure,
@@ -324,7 +352,8 @@ internal sealed class DatabaseCommandValidator(
         if (unfinished is null && Record.Former is { } previous) return PlanUndoFinishedUpgrade(previous);
         // An unfinished upgrade has no new data, so no write is at stake, and nothing may block the undo.
         if (unfinished is not null)
-            return BeginProcedure(CreateUndoProcedure(unfinished, Record.Primary?.Node ?? default), [DescribeRestart(unfinished)]);
+            return BeginProcedure(
+                CreateUndoProcedure(unfinished, Record.Primary?.Node ?? default), [DescribeRestart(unfinished)]);
         return Record.Procedure is { Goal.Task: DatabaseTask.Undo, Stage: DatabaseStage.Done }
             ? new(Next: null, Consequences: [])
             : DatabaseCommandResult.Refused("the cluster knows of no upgrade");
@@ -365,7 +394,8 @@ internal sealed class DatabaseCommandValidator(
     private static string FormatChangedParameters(ServerPlace from, ServerPlace to) =>
         string.Join(
             ' ',
-            to.Parameters.Except(from.Parameters).Select(parameter => parameter[..Math.Min(parameter.Length, MaxParameterLength)]));
+            to.Parameters.Except(from.Parameters)
+                .Select(parameter => parameter[..Math.Min(parameter.Length, MaxParameterLength)]));
 
     /// <summary>Formats a duration in the largest unit of which it has at least two.</summary>
     private static string FormatDuration(long microseconds) => (microseconds / 1_000_000) switch

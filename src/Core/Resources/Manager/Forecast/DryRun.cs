@@ -89,14 +89,16 @@ internal sealed class DryRun : IForecastLog
     private ClusterConfiguration Cluster => Before.Configuration;
 
     /// <summary>Simulates what the cluster does from this situation on, without any command.</summary>
-    public static DryRun SimulateSituation(Situation situation, bool isQuorate = true) => new DryRun(situation, situation, isQuorate).RunToEnd();
+    public static DryRun SimulateSituation(Situation situation, bool isQuorate = true) =>
+        new DryRun(situation, situation, isQuorate).RunToEnd();
 
     /// <summary>Simulates an operator's command.</summary>
     /// <param name="subjects">
     /// The groups or resources that the command is about; one empty id for a command about a node.
     /// </param>
     public static DryRun SimulateCommand(
-        Situation situation, OperatorState decisions, OperatorAction action, NodeId node, IReadOnlyList<string> subjects)
+        Situation situation, OperatorState decisions, OperatorAction action, NodeId node,
+        IReadOnlyList<string> subjects)
     {
         var kind = OperatorActionKind.Of(action);
         var next = CompletePendingActions(situation);
@@ -107,13 +109,15 @@ internal sealed class DryRun : IForecastLog
             next = PlanSimulator.ApplyResourceCommand(kind, subject, next);
         }
 
-        var afterCommand = PlanSimulator.ApplyDecisions(decisions, next) with { Standby = decisions.Emptied | draining };
+        var afterCommand =
+            PlanSimulator.ApplyDecisions(decisions, next) with { Standby = decisions.Emptied | draining };
         var run = new DryRun(situation, afterCommand);
         if (action == OperatorAction.Leave) run.SimulateLeave(node);
         if (action == OperatorAction.Reload)
             run.Steps.AddRange(
                 from id in subjects
-                from each in run.After.Table.RunningOn(situation.Configuration.FindResource(id)).Select(run.Cluster.NameOf)
+                from each in run.After.Table.RunningOn(situation.Configuration.FindResource(id))
+                    .Select(run.Cluster.NameOf)
                 select new PreviewStep(kind.Word, id, each));
         run.RunToEnd().AddStepsAfterShutdownLocks();
         return run;
@@ -123,7 +127,8 @@ internal sealed class DryRun : IForecastLog
     public static DryRun SimulateClusterStop(Situation situation)
     {
         var quorate = situation with { Quorate = true };
-        var run = new DryRun(quorate, quorate with { IsShuttingDown = true }, situation.Quorate) { _leaving = situation.Members };
+        var run = new DryRun(
+            quorate, quorate with { IsShuttingDown = true }, situation.Quorate) { _leaving = situation.Members };
         run._forecast.SimulateLeave(situation.Members);
         return run.RunToEnd();
     }
@@ -134,7 +139,8 @@ internal sealed class DryRun : IForecastLog
     {
         Invariant.That(state is null || state.Id == ticket);
         var others = situation.Tickets.Where(each => each.Id != ticket);
-        return new DryRun(situation, situation with { Tickets = state is null ? [.. others] : [.. others, state] }).RunToEnd();
+        return new DryRun(situation, situation with { Tickets = state is null ? [.. others] : [.. others, state] })
+            .RunToEnd();
     }
 
     /// <summary>Simulates what follows once the node is known to be off.</summary>
@@ -175,7 +181,8 @@ internal sealed class DryRun : IForecastLog
     /// <summary>Returns a copy with its own table, in which all actions in progress have succeeded.</summary>
     private static Situation CompletePendingActions(in Situation situation) => situation with
     {
-        Table = PlanSimulator.CompletePendingActions(situation), Pending = new PendingAction?[situation.Pending.Count], Condemned = NodeSet.Empty,
+        Table = PlanSimulator.CompletePendingActions(situation), Pending = new PendingAction?[situation.Pending.Count],
+        Condemned = NodeSet.Empty,
     };
 
     /// <summary>
@@ -226,7 +233,8 @@ internal sealed class DryRun : IForecastLog
         var lockedNodes = Cluster.Properties.MaintenanceMode ? NodeSet.Empty : After.Locked - After.Maintenance;
         foreach (var node in lockedNodes)
         {
-            if (!After.Members.Contains(node) || GetActiveGroups(node).Any() || !HasQuorum(After.Members - node)) continue;
+            if (!After.Members.Contains(node) || GetActiveGroups(node).Any() || !HasQuorum(After.Members - node))
+                continue;
             _forecast.SimulateLeave(NodeSet.Of(node));
             RunRounds();
         }
@@ -257,7 +265,8 @@ internal sealed class DryRun : IForecastLog
     {
         if (Cluster.Properties.ShutdownLockLimit == TimeSpan.Zero || !KeepsQuorum) return;
         var gone = Before.Members - After.Members;
-        PlacementLock[] remainingLocks = [.. After.Locks.Where(each => each.Node is not { } node || !gone.Contains(node))];
+        PlacementLock[] remainingLocks =
+            [.. After.Locks.Where(each => each.Node is not { } node || !gone.Contains(node))];
         if (remainingLocks.Length == After.Locks.Count) return;
         var later = new DryRun(After, After with { Locks = remainingLocks });
         later.RunRounds();

@@ -25,9 +25,12 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
             if (State.Record.Primary is not { Node: var lastPrimary })
                 return $"any node may have its newest data, so it waits for {FormatNodes(MissingNodes)}";
             return $"the copy of the last primary on {NameOf(lastPrimary)} is "
-                + $"{(copies.GetReportedCopy(lastPrimary).IsIncomplete ? "incomplete" : "missing")}, and those that run may lack "
+                + $"{(copies.GetReportedCopy(lastPrimary).IsIncomplete ? "incomplete" : "missing")}, and those that "
+                + $"run may lack "
                 + "acknowledged writes"
-                + ((MissingNodes - lastPrimary).IsEmpty ? "" : $"; {FormatNodes(MissingNodes - lastPrimary)} could stand in for it");
+                + ((MissingNodes - lastPrimary).IsEmpty
+                    ? ""
+                    : $"; {FormatNodes(MissingNodes - lastPrimary)} could stand in for it");
         }
     }
 
@@ -50,11 +53,13 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
             var answered = copies.RunningNodes.Where(State.HasAnswered) | fetching;
             if ((FindMissingNodes(answered) & copies.RunningNodes) is { IsEmpty: false } silent)
                 return $"the election waits for an answer from {FormatNodes(silent)}";
-            if (!fetching.IsEmpty) return $"the election waits for {FormatNodes(fetching)} to fetch WAL from another copy";
+            if (!fetching.IsEmpty)
+                return $"the election waits for {FormatNodes(fetching)} to fetch WAL from another copy";
             var eligible = copies.RunningNodes.Where(
                 node => Succession.GetPromotionScore(State, copies.Nodes, copies.RunningNodes, node) > 0);
             var successors = copies.PromotingNodes.IsEmpty ? eligible : copies.PromotingNodes;
-            var areAllReplaying = !successors.IsEmpty && successors.Where(node => copies.GetReportedCopy(node).IsReplaying) == successors;
+            var areAllReplaying =
+                !successors.IsEmpty && successors.Where(node => copies.GetReportedCopy(node).IsReplaying) == successors;
             return areAllReplaying ? $"the election waits for the replay of WAL on {FormatNodes(successors)}" : null;
         }
     }
@@ -65,7 +70,8 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
     /// </summary>
     public static StateCommand CreatePermitCommand(string resource, DatabaseState state, NodeId? node) => new(
         [new StateCondition(DatabaseKeys.GetRecordKey(resource), state.Revision)],
-        [new(StateActionKind.Set, DatabaseKeys.GetRecordKey(resource), (state.Record with { Forced = node }).ToText())]);
+        [new(
+            StateActionKind.Set, DatabaseKeys.GetRecordKey(resource), (state.Record with { Forced = node }).ToText())]);
 
     /// <summary>Returns why the node's copy cannot be forced; null if it can.</summary>
     public string? WhyRefused(NodeId node) =>
@@ -91,8 +97,9 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
         peers.RemoveAll(report => report.Copy.System != candidate.System);
         // A copy that was promoted by hand has the highest timeline, and lacks what the primary has written since.
         var wasPromotedByHand = State.Record.Primary is not null && candidate.Position.Timeline > State.Record.Timeline;
-        var newestReport = peers.Where(report => !wasPromotedByHand || report.Copy.Position.Timeline <= State.Record.Timeline)
-            .MaxBy(report => report.Copy.Position.Rank) ?? new CopyReport(node, Election: 0, candidate);
+        var newestReport =
+            peers.Where(report => !wasPromotedByHand || report.Copy.Position.Timeline <= State.Record.Timeline)
+                .MaxBy(report => report.Copy.Position.Rank) ?? new CopyReport(node, Election: 0, candidate);
         var newest = newestReport.Copy.Position;
         var unfetchedText = $"that {name} cannot fetch from a running copy";
         if (FindCommonWalEnd(candidate, newestReport.Copy) is not { } fork)
@@ -104,9 +111,11 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
             .Where(report => FindCommonWalEnd(candidate, report.Copy) == candidate.Position);
         var keptLsn = sources.Max(report => FindCommonWalEnd(report.Copy, newestReport.Copy)?.Lsn) ?? fork.Lsn;
         var amountText = newest.Lsn > keptLsn
-            ? $"{NameOf(newestReport.Node)} has at least {DatabaseCopyFormatter.FormatSize(newest.Lsn - keptLsn)} more WAL"
+            ? $"{NameOf(newestReport.Node)} has at least "
+                + $"{DatabaseCopyFormatter.FormatSize(newest.Lsn - keptLsn)} more WAL"
             : "no copy has reported any, but reports lag by seconds";
-        return $"lose all writes after {DatabaseCopyFormatter.FormatLsn(fork.Lsn)} on timeline {fork.Timeline} {unfetchedText} ({amountText})";
+        return $"lose all writes after {DatabaseCopyFormatter.FormatLsn(fork.Lsn)} on timeline {fork.Timeline} "
+            + $"{unfetchedText} ({amountText})";
     }
 
     /// <summary>

@@ -13,9 +13,10 @@ namespace Ocf.Resources;
 /// The logic for what a node without quorum stops is duplicated here. Differential tests check that it matches the
 /// running code.
 /// <para>
-/// This folder predicts what the cluster would do, without doing it. <c>Foresight</c> runs the planner repeatedly, and
-/// <c>Forecast</c> applies hypothetical events. <c>DryRun</c>, <c>MoveValidator</c> and <c>SwitchoverValidator</c> examine
-/// commands. <c>NodeFailureForecast</c> finds the services that a failure would leave down, and <c>OutageDiagnoser</c> explains why.
+/// This folder predicts what the cluster would do, without doing it. <c>PlanSimulator</c> runs the planner repeatedly,
+/// and <c>Forecast</c> applies hypothetical events. <c>DryRun</c>, <c>MoveValidator</c> and <c>SwitchoverValidator</c>
+/// examine commands. <c>NodeFailureForecast</c> finds the services that a failure would leave down, and
+/// <c>OutageDiagnoser</c> explains why.
 /// </para>
 /// </remarks>
 internal sealed class Forecast(Situation initial)
@@ -43,11 +44,13 @@ internal sealed class Forecast(Situation initial)
         var members = _situation.Members | nodes;
         _situation = _situation with
         {
-            Members = members, Reported = members, Seen = _situation.Seen | nodes, KnownOff = _situation.KnownOff - nodes,
+            Members = members, Reported = members, Seen = _situation.Seen | nodes,
+            KnownOff = _situation.KnownOff - nodes,
         };
     }
 
-    public void SimulateLeave(NodeSet nodes) => _situation = _situation with { Leaving = _situation.Leaving | (nodes & _situation.Members) };
+    public void SimulateLeave(NodeSet nodes) =>
+        _situation = _situation with { Leaving = _situation.Leaving | (nodes & _situation.Members) };
 
     /// <summary>Removes the nodes from the membership, as if they had failed.</summary>
     public void SimulateLoss(NodeSet nodes)
@@ -55,7 +58,8 @@ internal sealed class Forecast(Situation initial)
         var members = _situation.Members - nodes;
         var missed = _configuration.AllNodes - (_situation.Members - nodes);
         var hadMembers = _situation.Members.Overlaps(nodes);
-        _situation = _situation with { Members = members, Reported = members, Leaving = _situation.Leaving - nodes, Missed = missed };
+        _situation = _situation with { Members = members, Reported = members, Leaving = _situation.Leaving - nodes,
+            Missed = missed };
         if (hadMembers) _situation = _situation with { Table = PlanSimulator.CompletePendingActions(_situation) };
     }
 
@@ -197,10 +201,12 @@ internal sealed class Forecast(Situation initial)
     /// </summary>
     private void ExpireTickets()
     {
-        _situation = _situation with { Tickets = [.. _situation.Tickets.Where(each => _configuration.FindArbitratedTicket(each.Id) is null)] };
+        _situation = _situation with { Tickets =
+            [.. _situation.Tickets.Where(each => _configuration.FindArbitratedTicket(each.Id) is null)] };
         foreach (var (ticket, resource, isPromotedOnly) in TicketBinding.ListAll(_configuration))
         foreach (var node in _situation.Table.RunningOn(resource.Index))
-            StopWithoutCoordinator(node, $"the ticket {ticket} expires", isUrgent: true, [new(resource.Index, isPromotedOnly)]);
+            StopWithoutCoordinator(
+                node, $"the ticket {ticket} expires", isUrgent: true, [new(resource.Index, isPromotedOnly)]);
     }
 
     /// <summary>
@@ -230,7 +236,8 @@ internal sealed class Forecast(Situation initial)
     {
         while (true)
         {
-            var plan = new StopPlan(_configuration.Resources.Count, GetStopSubject, StopOrder.ForConfiguration(_configuration).GetIncomingEdges);
+            var plan = new StopPlan(_configuration.Resources.Count, GetStopSubject,
+                StopOrder.ForConfiguration(_configuration).GetIncomingEdges);
             foreach (var step in stops) plan.Add(step, isUrgent);
             if (plan.GetReadySteps() is not [_, ..] ready) return;
             foreach (var (resource, isDemotion) in ready)
@@ -248,7 +255,8 @@ internal sealed class Forecast(Situation initial)
     {
         if (_situation.Leaving.Contains(node)) return NoQuorumPolicy.Stop;
         if (!group.IsScoped) return _configuration.Properties.NoQuorumPolicy;
-        var hasZoneQuorum = ZoneQuorum.GetOrCreate(_configuration).AllowsGroupOn(group, node, _situation.Members, hasClusterQuorum: false);
+        var hasZoneQuorum = ZoneQuorum.GetOrCreate(_configuration)
+            .AllowsGroupOn(group, node, _situation.Members, hasClusterQuorum: false);
         return hasZoneQuorum ? NoQuorumPolicy.Freeze : NoQuorumPolicy.Stop;
     }
 
@@ -256,7 +264,8 @@ internal sealed class Forecast(Situation initial)
     {
         var (resource, node, kind) = action;
         _log?.Add(action, reason);
-        _situation.Table.Set(node, resource, PlanSimulator.GetStatusAfterSuccess(_situation.Table[node, resource], kind));
+        _situation.Table
+            .Set(node, resource, PlanSimulator.GetStatusAfterSuccess(_situation.Table[node, resource], kind));
     }
 }
 

@@ -29,23 +29,28 @@ internal static class MoveValidator
     public static string? WhyNotMoved(Situation settled, string groupId, NodeId node, bool isAway)
     {
         var cluster = settled.Configuration;
-        if (cluster.FindGroup(groupId) < 0 || !cluster.AllNodes.Contains(node)) return "it or the node has been deleted";
+        if (cluster.FindGroup(groupId) < 0 || !cluster.AllNodes.Contains(node))
+            return "it or the node has been deleted";
         var group = cluster.Groups[cluster.FindGroup(groupId)];
         var hosts = isAway ? settled.Table.RunningOn(group.Members[0].Index) : settled.HomesOf(group);
         var runsAsIntended = !hosts.IsEmpty && hosts.Contains(node) != isAway;
         if (runsAsIntended) return null;
         if (!settled.IsWanted[group.Index]) return $"it is disabled; start it with 'ocf resource enable {groupId}'";
-        if (!settled.IsManaged[group.Index] || cluster.Properties.MaintenanceMode) return OperatorCommandForwarder.UnmanagedMessage;
+        if (!settled.IsManaged[group.Index] || cluster.Properties.MaintenanceMode)
+            return OperatorCommandForwarder.UnmanagedMessage;
         if ((hosts & settled.Maintenance) is { IsEmpty: false } inMaintenance && group.CloneOptions is null)
             return $"it runs on {cluster.NameOf(inMaintenance.Lowest)}, which is in maintenance";
         var destinations = isAway ? cluster.AllNodes - node : NodeSet.Of(node);
         var bans = ScheduleExplainer.Explain(settled).ExplainBans(group, destinations);
         var banReasons = string.Join("; ", bans);
         if (banReasons != "") return banReasons;
-        if (group.Members.FirstOrDefault(member => !GetNodesWithFailedStop(member).IsEmpty) is { } stuck && group.CloneOptions is null)
-            return $"the stop of {stuck.Id} on {cluster.NameOf(GetNodesWithFailedStop(stuck).Lowest)} has failed; see 'ocf why {groupId}'";
+        if (group.Members.FirstOrDefault(member => !GetNodesWithFailedStop(member).IsEmpty) is { } stuck
+            && group.CloneOptions is null)
+            return $"the stop of {stuck.Id} on {cluster.NameOf(GetNodesWithFailedStop(stuck).Lowest)} has failed; see "
+                + $"'ocf why {groupId}'";
         var destination = isAway ? "another node" : cluster.NameOf(node);
-        return $"it cannot {(group.IsPromotable && !isAway ? "be promoted" : "start")} on {destination}; see 'ocf why {groupId}'";
+        return $"it cannot {(group.IsPromotable && !isAway ? "be promoted" : "start")} on {destination}; see 'ocf "
+            + $"why {groupId}'";
 
         NodeSet GetNodesWithFailedStop(Resource member) => settled.Table.In(member.Index, ResourceState.StopFailed);
     }

@@ -26,8 +26,10 @@ internal sealed class NodeFailureForecast(
     /// <summary>Yields null after each unit of work that takes about as long as a plan, and then the result.</summary>
     public IEnumerable<NodeSurvival?> Predict()
     {
-        var quorum = before.Quorum with { MembersReachingWitness = before.Quorum.MembersReachingWitness - readiness.WithoutVote };
-        var assumed = before with { MayRun = PredictPossibleHosts(), PromotionScores = PredictPromotionScores(), Quorum = quorum };
+        var quorum = before.Quorum with { MembersReachingWitness =
+            before.Quorum.MembersReachingWitness - readiness.WithoutVote };
+        var assumed = before with { MayRun = PredictPossibleHosts(), PromotionScores = PredictPromotionScores(),
+            Quorum = quorum };
         var forecast = new Forecast(assumed) { Readiness = readiness };
         forecast.SimulateLoss(NodeSet.Of(failedNode));
         var after = before;
@@ -69,20 +71,23 @@ internal sealed class NodeFailureForecast(
     {
         var distinct = losses.Select(loss => loss.Diagnosis).Distinct().Take(MaxDistinctOutages).ToList();
         var remainingNames = Outage.MaxListedServices;
-        foreach (var sameDiagnosis in losses.GroupBy(loss => distinct.Contains(loss.Diagnosis) ? loss.Diagnosis : ToGenericDiagnosis(loss.Diagnosis)))
+        foreach (var sameDiagnosis in losses.GroupBy(
+            loss => distinct.Contains(loss.Diagnosis) ? loss.Diagnosis : ToGenericDiagnosis(loss.Diagnosis)))
         {
             var named = sameDiagnosis.Take(remainingNames).ToList();
             var (cause, reason, remedy) = sameDiagnosis.Key;
             remainingNames -= named.Count;
             if (sameDiagnosis.Count() == 1)
-                remedy = remedy.Replace(Diagnosis.ServicePlaceholder, sameDiagnosis.First().Id, StringComparison.Ordinal);
+                remedy =
+                    remedy.Replace(Diagnosis.ServicePlaceholder, sameDiagnosis.First().Id, StringComparison.Ordinal);
             yield return new Outage(
                 cause, reason, remedy, sameDiagnosis.Count(), [.. from loss in named where loss.IsDown select loss.Id],
                 [.. from loss in named where !loss.IsDown select loss.Id]);
         }
 
         static Diagnosis ToGenericDiagnosis(Diagnosis diagnosis) =>
-            new(diagnosis.Cause, "there are more reasons than can be listed", $"see 'ocf why {Diagnosis.ServicePlaceholder}'");
+            new(diagnosis.Cause, "there are more reasons than can be listed",
+                $"see 'ocf why {Diagnosis.ServicePlaceholder}'");
     }
 
     /// <summary>Whether the resource runs, or is promoted, on a member or on a detached node.</summary>
@@ -100,21 +105,25 @@ internal sealed class NodeFailureForecast(
     }
 
     private bool IsDown(ResourceGroup group, Situation after) =>
-        group.Members.Any(each => IsActive(before, each, isPromoted: false) && !IsActive(after, each, isPromoted: false));
+        group.Members
+            .Any(each => IsActive(before, each, isPromoted: false) && !IsActive(after, each, isPromoted: false));
 
     /// <summary>Whether the group loses its primary. Any instance of a unique clone may take over the role.</summary>
-    private bool LosesPrimary(ResourceGroup group, Situation after) => IsActive(before, group.Members[0], isPromoted: true)
-        && !group.SiblingsIn(Cluster.Groups).Append(group).Any(each => IsActive(after, each.Members[0], isPromoted: true));
+    private bool LosesPrimary(ResourceGroup group, Situation after) =>
+        IsActive(before, group.Members[0], isPromoted: true)
+        && !group.SiblingsIn(Cluster.Groups).Append(group)
+            .Any(each => IsActive(after, each.Members[0], isPromoted: true));
 
     /// <summary>
-    /// Returns what <see cref="LostNodeTracker"/> would know after the failure; null if the coordinator fails, because its
-    /// successor knows nothing.
+    /// Returns what <see cref="LostNodeTracker"/> would know after the failure; null if the coordinator fails, because
+    /// its successor knows nothing.
     /// </summary>
     private NodeSet[]? PredictPossibleHosts()
     {
         if (failedNode == coordinator) return null;
         return before.MayRun?
-            .Select((nodes, i) => before.Table[failedNode, i].State == ResourceState.Stopped ? nodes - failedNode : nodes).ToArray();
+            .Select((nodes, i) =>
+                before.Table[failedNode, i].State == ResourceState.Stopped ? nodes - failedNode : nodes).ToArray();
     }
 
     /// <summary>Returns the promotion scores after the standbys have noticed the loss of their primary.</summary>
@@ -134,7 +143,9 @@ internal sealed class NodeFailureForecast(
     {
         var uncheckedByLevel = readiness.GetWorkingLevels(failedNode, before.Members)
             .Select(level => level.Devices.FirstOrDefault(readiness.IsAwaitingFirstCheck)?.Id).ToList();
-        return Cluster.Properties.FencingEnabled && !uncheckedByLevel.Contains(null) ? uncheckedByLevel.FirstOrDefault() : null;
+        return Cluster.Properties.FencingEnabled && !uncheckedByLevel.Contains(null)
+            ? uncheckedByLevel.FirstOrDefault()
+            : null;
     }
 
     /// <summary>A group that the failure would take down or, if not <c>IsDown</c>, leave without a primary.</summary>

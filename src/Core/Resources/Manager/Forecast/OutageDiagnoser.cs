@@ -99,12 +99,14 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
         var name = Cluster.NameOf(failedNode);
         var executors = survivors & Cluster.MemberNodes;
         var unreliableDevices = Cluster.LevelsOf(failedNode).SelectMany(level => level.Devices)
-            .Where(device => readiness.SelectDeviceUsers(device, executors) != executors).Select(device => device.Id).Distinct().ToList();
+            .Where(device => readiness.SelectDeviceUsers(device, executors) != executors).Select(device => device.Id)
+            .Distinct().ToList();
         return unreliableDevices.Count == 0
             ? new(OutageCause.Fencing, $"no fence device can confirm that {name} is off", $"add one for {name}")
             : new(
                 OutageCause.Fencing,
-                $"{name} could not be fenced, because the other members cannot rely on {string.Join(", ", unreliableDevices)}",
+                $"{name} could not be fenced, because the other members cannot rely on "
+                + $"{string.Join(", ", unreliableDevices)}",
                 "repair the device, then run 'ocf fence device test' on each member");
     }
 
@@ -152,7 +154,8 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
             return new(
                 OutageCause.Constraint, "its constraints cannot be met on the other nodes",
                 $"{remedyPrefix}relax them; see 'ocf why {ServicePlaceholder}'");
-        var reasons = Explainer.ExplainBans(group, after.Members).Take(MaxBansListed).Prepend("no other member may run it");
+        var reasons =
+            Explainer.ExplainBans(group, after.Members).Take(MaxBansListed).Prepend("no other member may run it");
         return new(OutageCause.Constraint, string.Join("; ", reasons), $"{remedyPrefix}allow it on another node");
     }
 

@@ -23,7 +23,8 @@ internal static class PlanSimulator
         var table = situation.Table;
         var bans = situation.FailedBefore?.ToArray();
         var clearsFailures = command.Action is OperatorAction.Cleanup or OperatorAction.Refresh;
-        foreach (var resource in command.GetTargetResources(subject, situation.Configuration).Select(node => node.Index))
+        foreach (var resource in command.GetTargetResources(subject, situation.Configuration)
+            .Select(node => node.Index))
         {
             if (command.Action == OperatorAction.Restart)
                 foreach (var node in table.RunningOn(resource))
@@ -35,7 +36,8 @@ internal static class PlanSimulator
 
         return situation with
         {
-            Locks = clearsFailures ? [.. situation.Locks.Where(held => !groups[held.Group].Has(subject))] : situation.Locks,
+            Locks =
+                clearsFailures ? [.. situation.Locks.Where(held => !groups[held.Group].Has(subject))] : situation.Locks,
             FailedBefore = bans,
         };
     }
@@ -103,7 +105,8 @@ internal static class PlanSimulator
             }
 
             isOnSchedule = situation.Orphans.Count == 0 && plan.Scheduled?.TryAdvance(done) == true;
-            if (endedOrphans.Length > 0) situation = situation with { Orphans = [.. situation.Orphans.Except(endedOrphans)] };
+            if (endedOrphans.Length > 0)
+                situation = situation with { Orphans = [.. situation.Orphans.Except(endedOrphans)] };
             yield return situation;
         }
 
@@ -134,7 +137,8 @@ internal static class PlanSimulator
         var resources = situation.Configuration.Resources;
         if (limit == 0 || actions.Count <= limit) return;
         if (actions.TrueForAll(each => resources[each.Resource].Instance is null)) return;
-        var batch = new ActionLimits(situation.Configuration, situation.Table).PrioritizeStops(actions).GetRange(0, limit);
+        var batch =
+            new ActionLimits(situation.Configuration, situation.Table).PrioritizeStops(actions).GetRange(0, limit);
         actions.RemoveAll(each => !batch.Contains(each));
     }
 
@@ -148,7 +152,8 @@ internal static class PlanSimulator
         var nodeIndex = done.Node.Index;
         if (!resource.IsPromotable || done.Action is not (AgentAction.Start or AgentAction.Demote)) return;
         var peerScores = from peer in configuration.Resources
-            where peer.Index == resource.Index || (resource.Instance is { Owner.Id: var id } && peer.Instance?.Owner.Id == id)
+            where peer.Index == resource.Index
+                || (resource.Instance is { Owner.Id: var id } && peer.Instance?.Owner.Id == id)
             from peerNodeIndex in Enumerable.Range(0, configuration.Nodes.Count)
             select scores[peer.Index, peerNodeIndex];
         if (scores[resource.Index, nodeIndex] is < 0) return;
@@ -160,7 +165,8 @@ internal static class PlanSimulator
     /// </summary>
     private static Situation AdvanceDatabaseRestart(in Situation situation, int resource)
     {
-        if (situation.Databases?[resource] is not { Record.Procedure.Stage: DatabaseStage.Switching } state) return situation;
+        if (situation.Databases?[resource] is not { Record.Procedure.Stage: DatabaseStage.Switching } state)
+            return situation;
         var databases = situation.Databases.ToArray();
         databases[resource] = state with { Record = state.Record.WithStage(DatabaseStage.Following) };
         return situation with { Databases = databases };

@@ -7,7 +7,8 @@ namespace Ocf.Resources;
 /// check, since a database's agent verifies its copy itself. It only spares clients an interruption that would be long
 /// or futile.
 /// </summary>
-internal sealed class SwitchoverValidator(Situation situation, OperatorState decisions, OperatorAction action, string groupId)
+internal sealed class SwitchoverValidator(
+    Situation situation, OperatorState decisions, OperatorAction action, string groupId)
 {
     private readonly ResourceGroup _group = situation.Configuration.Groups[situation.Configuration.FindGroup(groupId)];
 
@@ -55,14 +56,17 @@ internal sealed class SwitchoverValidator(Situation situation, OperatorState dec
         if (IsAlreadyPrimary(node)) return null;
         if ((groupOverride.Preferred ?? groupOverride.Moving) is not null)
             return $"it has been moved; 'ocf resource clear {groupId}' ends that";
-        if (groupOverride.Banned.Contains(node)) return $"it is banned from {NameOf(node)}; 'ocf resource clear {groupId}' ends that";
-        if (situation.StateFreshness != StateFreshness.Current) return "the replicated state is not current; see 'ocf status'";
+        if (groupOverride.Banned.Contains(node))
+            return $"it is banned from {NameOf(node)}; 'ocf resource clear {groupId}' ends that";
+        if (situation.StateFreshness != StateFreshness.Current)
+            return "the replicated state is not current; see 'ocf status'";
         var refusal = action == OperatorAction.ForcePromote ? WhyCannotForce(node) : WhyNotCandidate(node);
         return refusal ?? WhyIneffective(node);
     }
 
     public DryRun Simulate(NodeId node) =>
-        DryRun.SimulateCommand(Promotion is null ? situation : BuildForcedSituation(node), decisions, action, node, [groupId]);
+        DryRun.SimulateCommand(
+            Promotion is null ? situation : BuildForcedSituation(node), decisions, action, node, [groupId]);
 
     /// <summary>Returns the loss of data that forcing the node would cause; empty unless it would be forced.</summary>
     public IEnumerable<Consequence> GetDataLoss(NodeId node) =>
@@ -72,15 +76,18 @@ internal sealed class SwitchoverValidator(Situation situation, OperatorState dec
 
     /// <summary>Returns the loss of the logical replication slots that the node lacks; empty if it has all.</summary>
     public IEnumerable<Consequence> GetSlotLoss(NodeId node) => Copies?.State.GetMissingSlots(node) is [_, ..] lost
-        ? [new Consequence("data", $"lose {DatabaseCopyFormatter.FormatSlots(lost)}, whose consumers then miss changes", IsHarmful: true)]
+        ? [new Consequence("data", $"lose {DatabaseCopyFormatter.FormatSlots(lost)}, whose consumers then miss changes",
+            IsHarmful: true)]
         : [];
 
     private string? WhyCannotForce(NodeId node)
     {
-        if (Promotion is not { } forced) return $"only a database with the agent {DatabaseSettings.Agent} can be forced";
+        if (Promotion is not { } forced)
+            return $"only a database with the agent {DatabaseSettings.Agent} can be forced";
         if (Copies is { State.Record.Procedure.HoldsElections: true, Procedure: { } procedure })
             return $"its {procedure.Name} is under way; see 'ocf status'";
-        if (!PrimaryNodes.IsEmpty) return $"it has a primary on {NameOf(PrimaryNodes.Lowest)}; use 'ocf resource switchover'";
+        if (!PrimaryNodes.IsEmpty)
+            return $"it has a primary on {NameOf(PrimaryNodes.Lowest)}; use 'ocf resource switchover'";
         return forced.WhyRefused(node);
     }
 
@@ -98,7 +105,8 @@ internal sealed class SwitchoverValidator(Situation situation, OperatorState dec
         {
             { Lag: null } copy => $"the copy on {copy.Node} does not stream: it is {copy.Activity}",
             { Lag: { } lag } copy when lag > maxLagBytes =>
-                $"the copy on {copy.Node} lags by {DatabaseCopyFormatter.FormatSize(lag)}, and the limit is {DatabaseCopyFormatter.FormatSize(maxLagBytes)}",
+                $"the copy on {copy.Node} lags by {DatabaseCopyFormatter.FormatSize(lag)}, and the limit is "
+                + $"{DatabaseCopyFormatter.FormatSize(maxLagBytes)}",
             _ => null,
         };
     }
@@ -113,7 +121,8 @@ internal sealed class SwitchoverValidator(Situation situation, OperatorState dec
         if (MoveValidator.WhyNotMoved(after, groupId, node, isAway: false) is { } why) return why;
         if (action == OperatorAction.ForcePromote || !after.Quorate) return null;
         // A switchover leaves no preference behind, so check that the node keeps the role without one.
-        var later = WithDatabaseState(PlanSimulator.ApplyDecisions(decisions, after), state => GetStateAfterSwitchover(state, node));
+        var later = WithDatabaseState(
+            PlanSimulator.ApplyDecisions(decisions, after), state => GetStateAfterSwitchover(state, node));
         if (DryRun.SimulateSituation(later).After.HomesOf(_group).Contains(node)) return null;
         return situation.Unsteady.Contains(node)
             ? $"{NameOf(node)} is degraded, has a full disk, or was fenced repeatedly, so it would not keep the role"

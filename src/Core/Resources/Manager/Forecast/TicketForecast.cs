@@ -43,7 +43,8 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
         var missingNow = FindMissing(situation.Table);
         var isServing = !missingNow.Exists(IsEnabled);
         // What would be missing if this site held the arbitrated tickets.
-        var missing = isServing ? missingNow : PredictMissing(situation, Cluster.ArbitratedTickets.Select(each => each.Id));
+        var missing =
+            isServing ? missingNow : PredictMissing(situation, Cluster.ArbitratedTickets.Select(each => each.Id));
 
         // A resource may need two tickets, and the resources of two tickets may exclude each other.
         if (!isServing && missing.Count > 0 && Cluster.ArbitratedTickets.Count > 1)
@@ -67,7 +68,8 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
         return new TicketUse(ticket, shortfall, blamed?.Resource.Id ?? "", isServing, shouldMove);
     }
 
-    private static string GetResourceOrCloneId(TicketBinding binding) => binding.Resource.Instance?.Owner.Id ?? binding.Resource.Id;
+    private static string GetResourceOrCloneId(TicketBinding binding) =>
+        binding.Resource.Instance?.Owner.Id ?? binding.Resource.Id;
 
     /// <summary>
     /// Returns the number of missing resources, or <c>Unusable</c> if all are missing. A site with an unpromoted
@@ -92,7 +94,8 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
         var allTrue = Cluster.Groups.Select(_ => true).ToArray();
         var unrestricted = situation with
         {
-            IsWanted = allTrue, IsManaged = allTrue, EnabledMemberCounts = [.. Cluster.Groups.Select(each => each.Members.Count)],
+            IsWanted = allTrue, IsManaged = allTrue,
+            EnabledMemberCounts = [.. Cluster.Groups.Select(each => each.Members.Count)],
         };
         return PredictMissing(unrestricted, Cluster.Tickets.Select(each => each.Ticket)).Exists(IsEnabled);
     }
@@ -126,7 +129,8 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
         var mustBePromoted =
             binding.IsPromotedOnly || (binding.Resource.IsPromotable && !GroupOf(binding).StaysUnpromoted);
         var index = binding.Resource.Index;
-        return situation.Members.Overlaps(mustBePromoted ? table.In(index, ResourceState.Promoted) : table.RunningOn(index));
+        return situation.Members
+            .Overlaps(mustBePromoted ? table.In(index, ResourceState.Promoted) : table.RunningOn(index));
     }
 
     /// <summary>Whether the resource is meant to run in the role that needs the ticket.</summary>
@@ -138,5 +142,6 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
             && !(binding.IsPromotedOnly && group.StaysUnpromoted);
     }
 
-    private ResourceGroup GroupOf(TicketBinding binding) => SchedulerModel.GetOrCreate(Cluster).GroupOf(binding.Resource.Index);
+    private ResourceGroup GroupOf(TicketBinding binding) =>
+        SchedulerModel.GetOrCreate(Cluster).GroupOf(binding.Resource.Index);
 }

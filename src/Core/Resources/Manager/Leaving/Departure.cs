@@ -11,8 +11,8 @@ namespace Ocf.Resources;
 /// <remarks>
 /// This folder handles nodes that leave the cluster. <c>Departure</c> runs on the leaving node, and
 /// <c>DepartureGrants</c> decides on the coordinator when it may go, after <c>VoteHandover</c> has secured the quorum.
-/// <c>LockedNodeEvictor</c> asks locked members to leave, and <c>QuorumLossHandler</c> cuts the power of a node without quorum if
-/// the policy says so.
+/// <c>LockedNodeEvictor</c> asks locked members to leave, and <c>QuorumLossHandler</c> cuts the power of a node without
+/// quorum if the policy says so.
 /// </remarks>
 /// <param name="sendReport">Sends this node's <see cref="MemberReport"/> to the coordinator.</param>
 internal sealed class Departure(ManagerView view, OperatorDecisions decisions, Action<Effects> sendReport)

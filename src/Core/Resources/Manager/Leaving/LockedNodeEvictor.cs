@@ -69,7 +69,8 @@ internal sealed class LockedNodeEvictor(ManagerView view, OperatorDecisions deci
         Invariant.That(input.Event is MemberStays or RollCallOver);
         var before = _rollCallReplies;
         if (input.Event is RollCallOver over && over.Number == _rollCallNumber) _rollCallReplies = null;
-        if (input.Event is MemberStays stays && stays.Number == _rollCallNumber && view.IsReportFor(input.From, stays.View))
+        if (input.Event is MemberStays stays && stays.Number == _rollCallNumber
+            && view.IsReportFor(input.From, stays.View))
             _rollCallReplies += input.From;
         return _rollCallReplies != before;
     }

@@ -22,7 +22,8 @@ internal sealed class ReturningNodeTracker(ManagerView view)
     /// <summary>Announces to all members, once in each view, that this node will return.</summary>
     public void Announce(Effects effects)
     {
-        if (view.Current is not { Level: >= FeatureLevel.AwaitedReturns } current || current.Id == _announcedInView) return;
+        if (view.Current is not { Level: >= FeatureLevel.AwaitedReturns } current || current.Id == _announcedInView)
+            return;
         _announcedInView = current.Id;
         effects.Send(current.Nodes, new ReturnAnnounced(current.IncarnationOf(view.Self)));
     }

@@ -29,7 +29,8 @@ internal sealed class VoteHandover(ManagerView view)
         if (_isInProgress) return true;
         if (remaining.Contains(view.Members & view.Configuration.MemberNodes)) return false; // Only remote nodes leave.
         if (recipients == _recipients) return false; // This handover has been tried already.
-        if (rules.PredictNextRuling(remaining).Outcome == QuorumOutcome.Won || !rules.CanHandOverTo(recipients)) return false;
+        if (rules.PredictNextRuling(remaining).Outcome == QuorumOutcome.Won || !rules.CanHandOverTo(recipients))
+            return false;
         if (_recipients.IsEmpty) effects.After(Timeout, new HandoverOverdue(view.Id));
         _recipients = recipients;
         effects.Raise(new HandoverWanted(view.Id, recipients));

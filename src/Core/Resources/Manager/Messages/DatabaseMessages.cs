@@ -56,7 +56,8 @@ internal sealed partial record ProcedureSummary(
     /// <summary>What the procedure is doing now, or why it failed, for status output.</summary>
     public string Activity => Failure != "" ? $"failed: {Failure}" : Stage switch
     {
-        DatabaseStage.Checking when Goal.Task == DatabaseTask.Restore => $"checking the backup and its WAL on {AwaitedNodesText}",
+        DatabaseStage.Checking when Goal.Task == DatabaseTask.Restore =>
+            $"checking the backup and its WAL on {AwaitedNodesText}",
         DatabaseStage.Checking => $"checking on {AwaitedNodesText}",
         DatabaseStage.Standbys when Awaited.Count > 0 => $"restarting the standbys, waiting for {AwaitedNodesText}",
         DatabaseStage.Standbys or DatabaseStage.Switching => "restarting the primary",
@@ -127,7 +128,8 @@ internal sealed partial record CopySummary(
                     + string.Join(", ", facts.HasNewPrograms ? facts.Pending.Append("new programs") : facts.Pending);
             if (facts.Differing.Count > 0)
                 yield return $"differs from the primary in {string.Join(", ", facts.Differing)}";
-            if (facts.Slots.Count > 0) yield return $"a failover to it would lose {DatabaseCopyFormatter.FormatSlots(facts.Slots)}";
+            if (facts.Slots.Count > 0)
+                yield return $"a failover to it would lose {DatabaseCopyFormatter.FormatSlots(facts.Slots)}";
         }
     }
 

@@ -37,7 +37,9 @@ public readonly partial record struct Lifetime(
     /// <summary>Returns the group's overrides without the move or ban that has this lifetime.</summary>
     internal GroupOverride RemoveFrom(GroupOverride overrides)
     {
-        var remaining = Banned is { } node ? overrides with { Banned = overrides.Banned - node } : overrides with { Preferred = null };
+        var remaining = Banned is { } node
+            ? overrides with { Banned = overrides.Banned - node }
+            : overrides with { Preferred = null };
         var endsMoveInProgress = overrides.Moving == (Banned ?? overrides.Preferred);
         return endsMoveInProgress ? remaining with { Moving = null } : remaining;
     }

@@ -41,7 +41,8 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
         new(OperatorAction.Move, OperatorSubject.GroupAndNode, "Prefer a node for a resource or group, until 'unmove'")
         {
             // The preference outweighs all scores except minus infinity, as with crm_resource --move.
-            Change = (state, node, group) => state.WithOverride(state.WordOn(group).WithoutSwitchover with { Preferred = node }),
+            Change = (state, node, group) =>
+                state.WithOverride(state.WordOn(group).WithoutSwitchover with { Preferred = node }),
         },
         new(OperatorAction.Unmove, OperatorSubject.Group, "Remove the moves and bans of a resource")
         {

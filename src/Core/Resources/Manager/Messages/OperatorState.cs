@@ -130,7 +130,8 @@ public sealed partial record OperatorState(
         if (request.IsMove) next = next.WithOverride(next.WordOn(group) with { Moving = node });
         if (request.Lifetime == 0) return next;
         // The call above has appended the command's lifetime. Its countdown starts with this version of the state.
-        var withCountdown = next.Lifetimes[^1] with { Left = request.Lifetime, Epoch = next.Epoch, Change = next.Change };
+        var withCountdown =
+            next.Lifetimes[^1] with { Left = request.Lifetime, Epoch = next.Epoch, Change = next.Change };
         return next with { Lifetimes = [.. next.Lifetimes.SkipLast(1), withCountdown] };
     }
 
@@ -170,7 +171,8 @@ public sealed partial record OperatorState(
         // a-remote-node-outlives-the-disks-of-all-members).
         epoch = Math.Max(epoch, Epoch);
         var next = this with { Epoch = epoch, Change = Epoch == epoch ? Change + 1 : 1 };
-        if (idempotencyKey != "") next = next with { Taken = [.. Taken.TakeLast(MaxIdempotencyKeys - 1), idempotencyKey] };
+        if (idempotencyKey != "")
+            next = next with { Taken = [.. Taken.TakeLast(MaxIdempotencyKeys - 1), idempotencyKey] };
         // Even a command that changes nothing gets a new number, so that a state held only by a lost coordinator cannot
         // win when it returns.
         Invariant.That(next.IsNewerThan(this));
@@ -203,7 +205,8 @@ public sealed partial record OperatorState(
             Maintenance = Maintenance & nodes,
             Locked = Locked & nodes,
             Overrides =
-                [.. Overrides.Select(PruneEntry).Where(entry => entry != new GroupOverride(entry.Group, IsWanted: null))],
+                [.. Overrides.Select(PruneEntry)
+                    .Where(entry => entry != new GroupOverride(entry.Group, IsWanted: null))],
             Lifetimes = [.. Lifetimes.Where(each => configuration.FindGroup(each.Group) >= 0)],
         };
         Invariant.That(next.Overrides.Count <= Overrides.Count);

@@ -86,13 +86,15 @@ internal sealed partial record Regrouping(
     /// <summary>
     /// Applies to the operator state those regroupings that the configuration includes and the state does not yet.
     /// </summary>
-    public static OperatorState ApplyPending(OperatorState state, IReadOnlyList<Regrouping> regroupings, ClusterConfiguration cluster)
+    public static OperatorState ApplyPending(
+        OperatorState state, IReadOnlyList<Regrouping> regroupings, ClusterConfiguration cluster)
     {
         foreach (var change in regroupings.GroupBy(each => each.Revision))
         {
             if (change.Key <= state.Followed || change.Key > cluster.Agreed.Number) continue;
             // For the current revision, the hash excludes regroupings of a different change with the same number.
-            var committed = change.Where(each => change.Key < cluster.Agreed.Number || each.Ids == ComputeIdHash(cluster));
+            var committed =
+                change.Where(each => change.Key < cluster.Agreed.Number || each.Ids == ComputeIdHash(cluster));
             state = InheritCommands(state, committed.SelectMany(each => each.Heirs)) with { Followed = change.Key };
         }
 
@@ -129,7 +131,8 @@ internal sealed partial record Regrouping(
             var hasOwnMove = existing.Preferred is not null || existing.Moving is not null;
             var merged = (hasOwnMove ? existing : inherited) with
             {
-                Group = to, Banned = existing.Banned | inherited.Banned, IsWanted = ChooseStricter(existing.IsWanted, inherited.IsWanted),
+                Group = to, Banned = existing.Banned | inherited.Banned,
+                IsWanted = ChooseStricter(existing.IsWanted, inherited.IsWanted),
                 IsManaged = ChooseStricter(existing.IsManaged, inherited.IsManaged),
             };
             state = state.WithOverride(merged) with
@@ -150,6 +153,7 @@ internal sealed partial record Regrouping(
         Inheritance.All => overrides,
         Inheritance.Placement => overrides with { IsWanted = null },
         Inheritance.Disable => new(overrides.Group, overrides.IsWanted == false ? false : null),
-        _ => new(overrides.Group, IsWanted: null, IsManaged: overrides.IsManaged == false ? false : null, Banned: overrides.Banned),
+        _ => new(overrides.Group, IsWanted: null, IsManaged: overrides.IsManaged == false ? false : null,
+            Banned: overrides.Banned),
     };
 }

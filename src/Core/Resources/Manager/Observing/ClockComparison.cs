@@ -38,7 +38,8 @@ internal sealed class ClockComparison(ManagerView view)
     {
         get
         {
-            var sortedOffsets = _offsets.Where(each => view.Members.Contains(each.Key)).OrderBy(each => each.Value).ToList();
+            var sortedOffsets =
+                _offsets.Where(each => view.Members.Contains(each.Key)).OrderBy(each => each.Value).ToList();
             foreach (var (node, offset) in sortedOffsets)
             {
                 var median = sortedOffsets[sortedOffsets.Count / 2];
@@ -113,7 +114,8 @@ internal sealed class ClockComparison(ManagerView view)
         // The offsets of an earlier head are relative to another clock.
         if (_offsets.GetValueOrDefault(view.Self) != 0) _offsets.Clear();
         _offsets[view.Self] = 0;
-        var offsets = _offsets.Select(entry => new ClockOffset(entry.Key, Math.Max(0, entry.Value), Math.Max(0, -entry.Value)));
+        var offsets =
+            _offsets.Select(entry => new ClockOffset(entry.Key, Math.Max(0, entry.Value), Math.Max(0, -entry.Value)));
         effects.Send(view.Members - view.Self, new ClockWanted(view.Id, _round.Number, [.. offsets]));
         var unmeasured = view.Members.Where(node => !_offsets.ContainsKey(node));
         effects.After(unmeasured.IsEmpty ? RoundInterval : RetryInterval, new ClockRoundDue(_round.Number));
@@ -125,7 +127,8 @@ internal sealed class ClockComparison(ManagerView view)
     /// </summary>
     private void RecordOffset(NodeId node, long offset, Effects effects)
     {
-        if (_offsets.TryGetValue(node, out var previousOffset) && Math.Abs(offset - previousOffset) <= MeasurementErrorSeconds) return;
+        if (_offsets.TryGetValue(node, out var previousOffset)
+            && Math.Abs(offset - previousOffset) <= MeasurementErrorSeconds) return;
         _offsets[node] = Math.Abs(offset) <= MeasurementErrorSeconds ? 0 : offset;
         effects.After(MaxRoundTrip, new ClockRoundDue(_round.Number));
     }

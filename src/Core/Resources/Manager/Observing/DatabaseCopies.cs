@@ -89,9 +89,11 @@ internal sealed class DatabaseCopies(
             ? Create(resource, situation, node => situation.Table[node, resource.Index].State)
             : null;
 
-    public static DatabaseCopies Create(Resource resource, Situation situation, Func<NodeId, ResourceState> stateOn) => new(
-        situation.Configuration, resource, situation.Databases?[resource.Index] ?? DatabaseState.CreateEmpty(0), situation.Members, stateOn,
-        situation is { Quorate: true, IsStale: false });
+    public static DatabaseCopies Create(Resource resource, Situation situation, Func<NodeId, ResourceState> stateOn) =>
+        new(
+            situation.Configuration, resource, situation.Databases?[resource.Index] ?? DatabaseState.CreateEmpty(0),
+            situation.Members, stateOn,
+            situation is { Quorate: true, IsStale: false });
 
     public DatabaseSummary Summarize() => new(
         resource.Id, Settings.Mode.ToString().ToLowerInvariant(),

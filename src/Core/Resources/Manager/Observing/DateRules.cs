@@ -43,7 +43,8 @@ internal sealed class DateRules(ClusterConfiguration configuration)
         return mayHaveChanged;
     }
 
-    public bool OnDue(DateDue due, Effects effects) => due.Changes == _configurationChanges && OnClockRead(due.Date, effects);
+    public bool OnDue(DateDue due, Effects effects) =>
+        due.Changes == _configurationChanges && OnClockRead(due.Date, effects);
 
     public void OnReconfigured(Reconfigured changed, Effects effects)
     {
@@ -58,5 +59,6 @@ internal sealed class DateRules(ClusterConfiguration configuration)
     private static Rule[] FindDateRules(ClusterConfiguration configuration) =>
         [.. configuration.Locations.SelectMany(each => each.Rules).Where(DateChanges.DependsOnDate)];
 
-    private long NextChangeAfter(long date) => _rules.Min(rule => DateChanges.FindNextChange(date, rule)) ?? long.MaxValue;
+    private long NextChangeAfter(long date) =>
+        _rules.Min(rule => DateChanges.FindNextChange(date, rule)) ?? long.MaxValue;
 }

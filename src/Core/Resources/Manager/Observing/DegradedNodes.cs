@@ -36,7 +36,9 @@ internal sealed class DegradedNodes(ManagerView view)
     public void OnConnectivityChanged(Connectivity connectivity, Effects effects)
     {
         Invariant.That(connectivity.Self == view.Self);
-        var symptomatic = HandoverDelay > TimeSpan.Zero ? connectivity.SlowDisks | FindNodesWithOtherSymptoms(connectivity) : NodeSet.Empty;
+        var symptomatic = HandoverDelay > TimeSpan.Zero
+            ? connectivity.SlowDisks | FindNodesWithOtherSymptoms(connectivity)
+            : NodeSet.Empty;
         // If all nodes have symptoms, blame none. Otherwise resources would leave the node that noticed first
         // (scenario no-resource-moves-when-all-disks-are-slow).
         if (symptomatic.Contains(connectivity.Hears + connectivity.Self)) symptomatic = NodeSet.Empty;

@@ -5,7 +5,9 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>Tracks the nodes that have reported a disk that is low on space or full (<see cref="LocalDiskMonitor"/>).</summary>
+/// <summary>
+/// Tracks the nodes that have reported a disk that is low on space or full (<see cref="LocalDiskMonitor"/>).
+/// </summary>
 /// <param name="previous">The instance for the previous configuration in this incarnation.</param>
 internal sealed class DiskShortageTracker(ClusterConfiguration configuration, DiskShortageTracker? previous)
 {
@@ -59,7 +61,8 @@ internal sealed class DiskShortageTracker(ClusterConfiguration configuration, Di
         for (var i = 0; i < changed.Changes.Count; i++)
         {
             var (name, value) = changed.Changes[i];
-            if (name != AttributeName.DiskStatus(name.Owner) || configuration.FindNode(name.Owner) is not { } node) continue;
+            if (name != AttributeName.DiskStatus(name.Owner) || configuration.FindNode(name.Owner) is not { } node)
+                continue;
             Low = value == AttributeName.DiskIsLow ? Low + node : Low - node;
             Full = value == AttributeName.DiskIsFull ? Full + node : Full - node;
         }

@@ -207,7 +207,8 @@ internal sealed class FencingGracePeriod(ManagerView view)
             // A link may lose so much that it counts as silent rather than lossy, so also count the nodes that do not
             // hear this member. Ignore those that hear no member at all (scenario
             // a-lossy-link-does-not-delay-the-failover-from-a-deaf-node).
-            badLinks |= _connectivity.DeafTo(NodeSet.Of(member), heard - member) - _connectivity.DeafTo(view.Members, heard);
+            badLinks |=
+                _connectivity.DeafTo(NodeSet.Of(member), heard - member) - _connectivity.DeafTo(view.Members, heard);
             var hasMostlyBadLinks = badLinks.Count > 1 && 2 * badLinks.Count > heard.Count;
             if (hasMostlyBadLinks) return true;
         }

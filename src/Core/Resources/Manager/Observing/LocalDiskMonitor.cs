@@ -5,7 +5,8 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Decides what a node does as its own disk fills. A node whose store cannot write must terminate, and is fenced. So it
-/// reports a full disk while the reserve lasts (<see cref="DiskShortageTracker"/>), and leaves before the reserve is gone.
+/// reports a full disk while the reserve lasts (<see cref="DiskShortageTracker"/>), and leaves before the reserve is
+/// gone.
 /// </summary>
 /// <remarks>
 /// It does not leave at once, because the disks of all nodes often fill together, and the cluster needs their votes

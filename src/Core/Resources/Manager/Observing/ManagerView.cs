@@ -89,7 +89,8 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         var before = Quorum;
         if (@event is ElectorateEstablished established && established.View == Id)
             Quorum = Quorum with { Rules = Quorum.Rules?.WithEstablished(established.Electorate) };
-        if (@event is WitnessReached reached && reached.View == Id) Quorum = Quorum with { MembersReachingWitness = reached.By };
+        if (@event is WitnessReached reached && reached.View == Id)
+            Quorum = Quorum with { MembersReachingWitness = reached.By };
         return Quorum != before;
     }
 
@@ -123,5 +124,6 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     public bool IsReportFor(NodeId from, ViewId view) => IsHead && IsFromMember(from, view);
 
     /// <summary>Whether the view was formed with a vote configuration that is still valid.</summary>
-    private bool HasValidVotes(View view) => view.Votes == VoteChange.HashOf(configuration) || view.Votes == _singleNodeVotesHash;
+    private bool HasValidVotes(View view) =>
+        view.Votes == VoteChange.HashOf(configuration) || view.Votes == _singleNodeVotesHash;
 }

@@ -35,7 +35,8 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     public IReadOnlyList<(int Resource, NodeId Node)> Electable { get; private set; } = [];
 
     /// <inheritdoc cref="Situation.Databases"/>
-    public IReadOnlyList<DatabaseState?>? Databases { get; private set; } = CreateEmptyDatabaseStates(configuration, generation: 0);
+    public IReadOnlyList<DatabaseState?>? Databases { get; private set; } =
+        CreateEmptyDatabaseStates(configuration, generation: 0);
 
     /// <summary>Returns the names of the attributes that determine the score of a resource on a node.</summary>
     public static AttributeName[] GetAttributeNames(string node, string resource) =>
@@ -73,7 +74,8 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         var databases = changed.IsWhole ? CreateEmptyDatabaseStates(configuration, changed.Generation) : [.. Databases];
         var hasChanged = false;
         foreach (var change in changed.Changes.Where(each => each.Name.Scope == AttributeName.DatabaseScope))
-            if (configuration.FindResource(change.Name.Owner) is >= 0 and var resource && databases?[resource] is { } state)
+            if (configuration.FindResource(change.Name.Owner) is >= 0 and var resource
+                && databases?[resource] is { } state)
             {
                 databases[resource] = state.With(change.Name.Key, change.Value, change.Revision);
                 hasChanged = true;

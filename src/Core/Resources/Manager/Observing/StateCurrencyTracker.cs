@@ -38,15 +38,18 @@ internal sealed class StateCurrencyTracker(ManagerView view)
     /// <summary>
     /// The members that had not caught up when the timeout expired. <see cref="StaleStatePolicy"/> applies to them.
     /// </summary>
-    public NodeSet CatchingUp => _timedOutInView == view.Id && _lastCurrentNotice?.View == view.Id ? _lastCurrentNotice.CatchingUp : default;
+    public NodeSet CatchingUp =>
+        _timedOutInView == view.Id && _lastCurrentNotice?.View == view.Id ? _lastCurrentNotice.CatchingUp : default;
 
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         var cluster = view.Configuration;
         var isUnfencedHalf =
-            PairRules.IsHalfOfPair(cluster, view.Members) && !cluster.Properties.FencingEnabled && view.Quorum.Rules is null;
+            PairRules.IsHalfOfPair(cluster, view.Members) && !cluster.Properties.FencingEnabled
+                && view.Quorum.Rules is null;
         _actsAlone = !decided.Quorate || isUnfencedHalf;
-        if (!view.IsCoordinator || _timerStartedInView == view.Id || decided.View.Level < FeatureLevel.ReplicatedState) return;
+        if (!view.IsCoordinator || _timerStartedInView == view.Id || decided.View.Level < FeatureLevel.ReplicatedState)
+            return;
         _timerStartedInView = view.Id;
         effects.After(cluster.Timing.Token * TimeoutTokens, new StateOverdue(view.Id));
     }

@@ -16,8 +16,8 @@ internal sealed class ActionGraph(int capacity)
     public List<ClusterAction> Actions { get; } = new(capacity);
 
     /// <summary>
-    /// Adds a step. If <paramref name="minPredecessors"/> is positive, the step is a pseudo-action that is possible only while at
-    /// least that many of its predecessors are.
+    /// Adds a step. If <paramref name="minPredecessors"/> is positive, the step is a pseudo-action that is possible
+    /// only while at least that many of its predecessors are.
     /// </summary>
     public ClusterAction Add(
         string task,
@@ -123,7 +123,8 @@ internal sealed class ActionGraph(int capacity)
         foreach (var (first, _) in action.Predecessors)
             if (first.IsPossible) possibleCount++;
             else firstImpossibleInstance ??= first.Instance;
-        if (possibleCount < action.MinPossiblePredecessors) Forbid(action, "too few instances", firstImpossibleInstance);
+        if (possibleCount < action.MinPossiblePredecessors)
+            Forbid(action, "too few instances", firstImpossibleInstance);
     }
 
     /// <summary>Marks a step as required, unless it is fixed. An earlier reason is kept.</summary>
@@ -152,7 +153,8 @@ internal sealed class ActionGraph(int capacity)
     /// <summary>Requires an action because of another. The reason text is built only if the action changes.</summary>
     private void Require(ClusterAction action, string reason, ClusterAction trigger)
     {
-        if (!action.IsRequired && !action.IsFixed) Require(action, $"{reason} {Describe(trigger)}", FindCause(trigger, action));
+        if (!action.IsRequired && !action.IsFixed)
+            Require(action, $"{reason} {Describe(trigger)}", FindCause(trigger, action));
     }
 
     private void Forbid(ClusterAction action, string reason, ClusterAction trigger)

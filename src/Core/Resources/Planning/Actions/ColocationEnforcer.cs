@@ -42,10 +42,12 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
             var hosts = _colocations.GetPrimaryHosts(colocation).ToList();
             foreach (var primitive in resource.Primitives)
             {
-                if (primitive is not { Target: not null, RemoteNode: null } || !IsEnforced(colocation, primitive)) continue;
+                if (primitive is not { Target: not null, RemoteNode: null } || !IsEnforced(colocation, primitive))
+                    continue;
                 var isBesidePrimary = hosts.Exists(host => IsColocatedWith(primitive, host, colocation));
                 var mustBeBesidePrimary = colocation.Score > 0;
-                if (isBesidePrimary != mustBeBesidePrimary) hasChanged |= TryForbidStep(table.GetSteps(primitive), colocation);
+                if (isBesidePrimary != mustBeBesidePrimary)
+                    hasChanged |= TryForbidStep(table.GetSteps(primitive), colocation);
             }
         }
 
@@ -59,7 +61,8 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
         || (colocation.Score > 0 && (FollowsUnmanagedMember(dependent)
             || colocation is { PrimaryRole: Role.Promoted } or { Dependent.Clone: { }, Primary.Clone: { } }));
 
-    private static bool FollowsUnmanagedMember(Instance instance) => instance.Parent is { Kind: ResourceKind.Group } group
+    private static bool FollowsUnmanagedMember(Instance instance) =>
+        instance.Parent is { Kind: ResourceKind.Group } group
         && !group.Children.TakeWhile(member => member != instance).All(Placement.IsManaged);
 
     private static bool IsColocatedWith(Instance dependent, Node node, Colocation colocation) =>

@@ -29,7 +29,8 @@ internal sealed class DependentRestarts(MandatoryOrders orders, ILookup<int, Ins
         if (!Array.Exists(steps.Stops, stop => stop.IsPlanned) && steps.Demotes is []) return [];
         if (MigrationSteps.IsMigrationPlanned(steps)) return [];
         var ends = role.IsPromoted && !provider.IsFailed ? steps.Demotes : steps.Stops;
-        return ends.Where(providerStep => providerStep.IsPlanned && !provider.LeftoverNodes.Contains(providerStep.Node));
+        return ends.Where(
+            providerStep => providerStep.IsPlanned && !provider.LeftoverNodes.Contains(providerStep.Node));
     }
 
     private bool RequireStopsOfUsers(OrderRequirement need, Instance provider, ClusterAction providerStep)

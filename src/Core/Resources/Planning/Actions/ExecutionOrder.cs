@@ -50,7 +50,8 @@ internal static class ExecutionOrder
             {
                 if (!isInPlan[successor.Index]) continue;
                 pendingPredecessors[successor.Index]--;
-                if (pendingPredecessors[successor.Index] == 0 && successor.Index < scanIndex) readyBehindScan.Enqueue(successor, successor.Index);
+                if (pendingPredecessors[successor.Index] == 0 && successor.Index < scanIndex)
+                    readyBehindScan.Enqueue(successor, successor.Index);
             }
         }
     }
@@ -61,7 +62,8 @@ internal static class ExecutionOrder
     /// </summary>
     private static bool IsInPlan(ClusterAction action)
     {
-        if (action.IsPlanned || action is not { MinPossiblePredecessors: > 0, IsPossible: true }) return action.IsPlanned;
+        if (action.IsPlanned || action is not { MinPossiblePredecessors: > 0, IsPossible: true })
+            return action.IsPlanned;
         foreach (var (predecessor, _) in action.Predecessors)
             if (predecessor.IsPlanned)
                 return true;

@@ -50,8 +50,10 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
 
         if (resourceSteps.Instance.Target?.Connection is { } targetConnection)
         {
-            LinkSteps(targetConnection, "start", resourceSteps.Instance, "start", targetConnection.Container is null ? Link.NeedsFirstToAct : Link.NeedsFirst);
-            if (targetConnection.Container is { } host) LinkSteps(host, "start", resourceSteps.Instance, "start", MandatoryLink);
+            LinkSteps(targetConnection, "start", resourceSteps.Instance, "start",
+                targetConnection.Container is null ? Link.NeedsFirstToAct : Link.NeedsFirst);
+            if (targetConnection.Container is { } host)
+                LinkSteps(host, "start", resourceSteps.Instance, "start", MandatoryLink);
         }
 
         foreach (var stop in resourceSteps.Stops)
@@ -100,7 +102,8 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
     /// <summary>
     /// Links two different resources by a constraint, and also in reverse if the constraint is symmetrical.
     /// </summary>
-    public void AddConstraint(OrderConstraint constraint, Instance first, string firstTask, Instance then, string thenTask)
+    public void AddConstraint(
+        OrderConstraint constraint, Instance first, string firstTask, Instance then, string thenTask)
     {
         Invariant.That(first != then);
         // Of two constraints for the same steps the first one counts.
@@ -136,7 +139,8 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
     };
 
     /// <summary>Links two resources in one direction, by the rule that fits their kinds and tasks.</summary>
-    private void LinkResources(Instance first, string firstTask, Instance then, string thenTask, Link link, bool requiresAll)
+    private void LinkResources(
+        Instance first, string firstTask, Instance then, string thenTask, Link link, bool requiresAll)
     {
         // A bundle's first child is the clone of its containers, and its last child is the resource inside. A bundle
         // starts with its containers, and counts as started once the resource inside has, unless that is disabled.
@@ -185,8 +189,10 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
         Instance first, string firstTask, Instance then, string thenTask, Link link, bool requiresAll)
     {
         Invariant.That(first.Clone is not null);
-        var minInstances = state.HasQuirk(Quirk.CloneMinIsStrict) ? first.Clone.Min : Math.Min(first.Clone.Min, first.Clone.Max);
-        var gate = graph.Add("running", first, node: null, isRequired: false, minPredecessors: Math.Max(1, minInstances));
+        var minInstances =
+            state.HasQuirk(Quirk.CloneMinIsStrict) ? first.Clone.Min : Math.Min(first.Clone.Min, first.Clone.Max);
+        var gate =
+            graph.Add("running", first, node: null, isRequired: false, minPredecessors: Math.Max(1, minInstances));
         var gateLink = then.Clone is null || !requiresAll ? Link.Order : Link.RequiresThen;
         // A group runs once its last member does.
         foreach (var primitive in first.Children.Select(child => child.Primitives[^1]))
@@ -202,9 +208,10 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
     }
 
     /// <summary>Returns the primitives that wait for an order. The addresses of a bundle do not wait.</summary>
-    private static Instance[] GetOrderedPrimitives(Instance then) => then is { IsPrimitive: false, Definition.IsImplied: true }
-        ? Array.FindAll(then.Primitives, each => each.Definition.Type != "IPaddr2")
-        : then.Primitives;
+    private static Instance[] GetOrderedPrimitives(Instance then) =>
+        then is { IsPrimitive: false, Definition.IsImplied: true }
+            ? Array.FindAll(then.Primitives, each => each.Definition.Type != "IPaddr2")
+            : then.Primitives;
 
     /// <summary>
     /// Links an action to the clone's instance on the same node, so that the resource restarts with that instance.
@@ -231,7 +238,8 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
             var leader = Array.Find(
                 first.Children,
                 each => node is not null && GetSteps(each.Primitives[0]).Node == node);
-            var needsLeader = state.HasQuirk(Quirk.OneWayOrdersAreWeak) ? (link & Link.NeedsFirst) != 0 : link != Link.Order;
+            var needsLeader =
+                state.HasQuirk(Quirk.OneWayOrdersAreWeak) ? (link & Link.NeedsFirst) != 0 : link != Link.Order;
             if (leader is not null) LinkSteps(leader, firstTask, follower, thenTask, link);
             else if (needsLeader)
                 foreach (var each in follower.Primitives)
@@ -247,7 +255,8 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
     /// </summary>
     private void LinkStopsOrDemotions(Instance user, string userTask, Instance provider, string providerTask, Link link)
     {
-        var hasRemainingInstance = provider.Clone is not null && provider.Children.Select(each => each.Primitives[^1]).Any(KeepsRole);
+        var hasRemainingInstance =
+            provider.Clone is not null && provider.Children.Select(each => each.Primitives[^1]).Any(KeepsRole);
         LinkSteps(user, userTask, provider, providerTask, link, blocksOtherNodes: !hasRemainingInstance);
 
         bool KeepsRole(Instance instance) => instance is { Target: { } node, IsFailed: false }
@@ -283,14 +292,16 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
             if (firstSteps.Length == 0) continue;
             // A group has restarted once its last member has.
             var completesRestart = first.Kind != ResourceKind.Group || firstPrimitive == first.Primitives[^1];
-            var effectiveLink = completesRestart || (link & Link.NeedsFirstToAct) == 0 ? link : link & ~Link.RequiresThen;
+            var effectiveLink =
+                completesRestart || (link & Link.NeedsFirstToAct) == 0 ? link : link & ~Link.RequiresThen;
             if (firstTask == "start" && firstPrimitive is { IsStarting: true, EnclosingClone: not null })
                 effectiveLink &= ~Link.RequiresThen; // Repeating an unconfirmed start is not a restart.
             foreach (var thenPrimitive in GetOrderedPrimitives(then))
             foreach (var before in firstSteps)
             foreach (var after in GetSteps(thenPrimitive).GetStepsForTask(thenTask))
                 ClusterAction.Connect(
-                    before, after, blocksOtherNodes || before.Node == after.Node ? effectiveLink : effectiveLink & ~Link.NeedsFirst);
+                    before, after,
+                    blocksOtherNodes || before.Node == after.Node ? effectiveLink : effectiveLink & ~Link.NeedsFirst);
         }
     }
 }

@@ -39,7 +39,8 @@ internal sealed class OrderSetLinker(ClusterState state, ActionGraph graph, Orde
         {
             // A stop or a demotion that has no step is done already.
             var isStopOrDemote = GetTask(earlier) is "stop" or "demote";
-            if (isStopOrDemote && earlierMembers.Exists(earlierMember => HasNoStep(earlierMember, GetTask(earlier)))) return;
+            if (isStopOrDemote && earlierMembers.Exists(earlierMember => HasNoStep(earlierMember, GetTask(earlier))))
+                return;
             // The gate is a pseudo-action that is possible if any step of the earlier set is.
             var gate = graph.Add("one-or-more", instance: null, node: null, isRequired: false, minPredecessors: 1);
             foreach (var earlierMember in earlierMembers.SelectMany(each => each.Primitives))
@@ -50,7 +51,8 @@ internal sealed class OrderSetLinker(ClusterState state, ActionGraph graph, Orde
                     ClusterAction.Connect(gate, action, Link.NeedsFirst);
             // The inverse order of the stops is only recorded. No link is added for it.
             if (constraint.Symmetrical && (GetTask(earlier), GetTask(later)) is ("start", "start"))
-                orders.AppliedOrders.AddRange(from earlierMember in earlierMembers from laterMember in laterMembers select (laterMember, "stop", earlierMember, "stop"));
+                orders.AppliedOrders.AddRange(from earlierMember in earlierMembers from laterMember in laterMembers
+                    select (laterMember, "stop", earlierMember, "stop"));
             return;
         }
 

@@ -77,13 +77,15 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         if (table.GetSteps(instance).Start is { } start)
             ClusterAction.Connect(probe, start, instance.IsActive ? Link.Order : Link.NeedsFirstToAct);
         // A connection needs its container before it can be tried.
-        if (instance is { RemoteNode: not null, Container: { } container } && table.GetSteps(container).Start is { } containerStart
+        if (instance is { RemoteNode: not null, Container: { } container }
+            && table.GetSteps(container).Start is { } containerStart
             && !containerStart.IsMigration)
             ClusterAction.Connect(
                 containerStart, probe, container.IsActive || instance.Parent is null ? Link.Order : Link.NeedsFirst);
         // On a remote node, probe before the connection closes, or after it opens.
         if (node.Connection is { Target: null } closingConnection)
-            foreach (var disconnect in table.GetSteps(closingConnection).Stops) ClusterAction.Connect(probe, disconnect, Link.Order);
+            foreach (var disconnect in table.GetSteps(closingConnection).Stops)
+                ClusterAction.Connect(probe, disconnect, Link.Order);
         else if (node.Connection is { } connection && table.GetSteps(connection).Start is { } connect)
             ClusterAction.Connect(connect, probe, Link.NeedsFirst);
         if (node.IsPending) ForbidOnJoiningNode(probe, instance);

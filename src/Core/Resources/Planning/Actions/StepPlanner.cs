@@ -180,7 +180,8 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         var isRequired = shouldBePromoted && (mustStop || !isAlreadyPromoted);
         var promote = graph.Add(AgentAction.Promote, instance, instance.Target, isRequired);
         steps.Promote = promote;
-        var mayKeepRole = isAlreadyPromoted || (state.HasQuirk(Quirk.RoleMovesWithInstance) && instance.Role == Role.Promoted);
+        var mayKeepRole =
+            isAlreadyPromoted || (state.HasQuirk(Quirk.RoleMovesWithInstance) && instance.Role == Role.Promoted);
         if (!shouldBePromoted) graph.Forbid(promote, "not to be promoted");
         else if (QuorumForbidsPromotion(instance, mayKeepRole)) graph.Forbid(promote, "no quorum");
         if (steps.Start is { } start && shouldBePromoted)
@@ -188,10 +189,13 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         fencing.OrderPromotionAfterFencing(promote);
         foreach (var demote in steps.Demotes)
         {
-            if (!shouldBePromoted || instance.IsFailed) graph.Require(demote, shouldBePromoted ? "failed" : "no longer promoted");
+            if (!shouldBePromoted || instance.IsFailed)
+                graph.Require(demote, shouldBePromoted ? "failed" : "no longer promoted");
             if (!shouldBePromoted) continue;
-            var repromotionLink = state.HasQuirk(Quirk.PromotesAgain) ? Link.RequiresThen : Link.RequiresThen | Link.RequiresFirst;
-            ClusterAction.Connect(demote, promote, isAlreadyPromoted ? repromotionLink | Link.NeedsFirst : Link.NeedsFirst);
+            var repromotionLink =
+                state.HasQuirk(Quirk.PromotesAgain) ? Link.RequiresThen : Link.RequiresThen | Link.RequiresFirst;
+            ClusterAction.Connect(
+                demote, promote, isAlreadyPromoted ? repromotionLink | Link.NeedsFirst : Link.NeedsFirst);
             if (isAlreadyPromoted) promote.Fallback = demote;
         }
     }

@@ -96,7 +96,8 @@ internal sealed class ClusterState
         if (Options.HealthStrategy != NodeHealthStrategy.None)
             node.Health = new NodeHealth(Options).Evaluate(node.Attributes);
         var rules = Rules with { NodeAttributes = node.Attributes };
-        var capacity = node.Definition.Capacity ?? MetaAttributes.ReadUtilization(rules.MergeBlocks(node.Definition.Utilization));
+        var capacity =
+            node.Definition.Capacity ?? MetaAttributes.ReadUtilization(rules.MergeBlocks(node.Definition.Utilization));
         foreach (var (name, amount) in capacity) node.Capacity[name] = amount;
     }
 

@@ -205,7 +205,8 @@ internal sealed class Instance(
     /// The primitive that represents this resource in placement: the first one, except that a bundle's replica (an
     /// address, a container and a connection) is represented by its container.
     /// </summary>
-    public Instance LeadPrimitive => Primitives[Definition.IsImplied && Children is [_, { RemoteNode: null }, ..] ? 1 : 0];
+    public Instance LeadPrimitive =>
+        Primitives[Definition.IsImplied && Children is [_, { RemoteNode: null }, ..] ? 1 : 0];
 
     /// <summary>An array with only this resource. A primitive reuses its cached array.</summary>
     public Instance[] AsArray => IsPrimitive ? Primitives : [this];
@@ -290,7 +291,8 @@ internal sealed class Instance(
     }
 
     /// <summary>Returns the contained primitive with that configured id, or null.</summary>
-    public Instance? FindPrimitive(string definitionId) => Array.Find(Primitives, each => each.Definition.Id == definitionId);
+    public Instance? FindPrimitive(string definitionId) =>
+        Array.Find(Primitives, each => each.Definition.Id == definitionId);
 
     public void AddChildren(params Instance[] children)
     {

@@ -54,7 +54,8 @@ internal sealed class InstanceBuilder(ClusterState state)
         Invariant.That(clone.Clone is { IsUnique: false });
         var instanceOnNode = Array.Find(clone.Children, child => child.Primitives.Any(each => each.BundleNode == node))
             ?? Array.Find(clone.Children, child => child.Primitives.Any(each => each.RunningOn.Contains(node)));
-        if (instanceOnNode is not null && !GetPrimitive(instanceOnNode, definitionId).RunningOn.Contains(node)) return GetPrimitive(instanceOnNode, definitionId);
+        if (instanceOnNode is not null && !GetPrimitive(instanceOnNode, definitionId).RunningOn.Contains(node))
+            return GetPrimitive(instanceOnNode, definitionId);
         var idleInstance = instanceOnNode is null || !isActive
             ? Array.Find(clone.Children, child => child.Primitives.All(each => !each.IsActive))
             : null;

@@ -91,10 +91,12 @@ internal static class MetaAttributes
         HasNamedInstances = meta.GetBoolean(CloneSettings.NamedInstancesAttribute),
         IsInterleaved = meta.GetBoolean("interleave"),
         Notifies = meta.GetBoolean("notify"),
-        NodeMax = meta.GetBoolean("globally-unique") ? Math.Max(1, meta.GetInt32("clone-node-max", defaultValue: 1)) : 1,
+        NodeMax =
+            meta.GetBoolean("globally-unique") ? Math.Max(1, meta.GetInt32("clone-node-max", defaultValue: 1)) : 1,
         Min = Math.Max(0, meta.GetInt32("clone-min", defaultValue: 0)),
         PromotedNodeMax = meta.GetInt32("promoted-node-max", meta.GetInt32("master-node-max", defaultValue: 1)),
     };
 
-    private static bool? ReadOptionalFlag(Values values, string name) => values[name] is { } text ? Written.IsTrue(text) : null;
+    private static bool? ReadOptionalFlag(Values values, string name) =>
+        values[name] is { } text ? Written.IsTrue(text) : null;
 }

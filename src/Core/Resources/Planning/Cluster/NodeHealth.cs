@@ -10,11 +10,14 @@ internal sealed class NodeHealth(ClusterOptions options)
     /// <summary>Returns the total score, and a reason that lists the attributes with negative scores.</summary>
     public (int Score, Reason Reason) Evaluate(Values attributes)
     {
-        var healthAttributes = attributes.All.Where(each => each.Key.StartsWith("#health", StringComparison.Ordinal)).ToList();
+        var healthAttributes =
+            attributes.All.Where(each => each.Key.StartsWith("#health", StringComparison.Ordinal)).ToList();
         var baseScore = options.HealthStrategy == NodeHealthStrategy.Progressive ? Scores.Base : 0;
         var score = healthAttributes.Select(each => GetScore(each.Value)).Aggregate(baseScore, Score.Add);
-        var negativeAttributes = from each in healthAttributes where GetScore(each.Value) < 0 select $"{each.Key}={each.Value}";
-        return (score, new(ReasonKind.Health, string.Join(" and ", negativeAttributes.DefaultIfEmpty("too little health"))));
+        var negativeAttributes =
+            from each in healthAttributes where GetScore(each.Value) < 0 select $"{each.Key}={each.Value}";
+        return (score,
+            new(ReasonKind.Health, string.Join(" and ", negativeAttributes.DefaultIfEmpty("too little health"))));
     }
 
     private int GetScore(string value) => options.HealthStrategy switch

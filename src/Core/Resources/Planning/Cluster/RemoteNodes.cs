@@ -43,7 +43,9 @@ internal static class RemoteNodes
     }
 
     private static Instance? FindPrimitive(ClusterState state, string id) =>
-        state.Find(id) is { IsPrimitive: true } instance ? instance : Array.Find(state.Primitives, each => each.Id == id);
+        state.Find(id) is { IsPrimitive: true } instance
+            ? instance
+            : Array.Find(state.Primitives, each => each.Id == id);
 
     /// <summary>
     /// Links a remote node to its connection, if that was removed from the configuration but still exists.

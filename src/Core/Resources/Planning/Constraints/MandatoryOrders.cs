@@ -53,7 +53,8 @@ internal sealed class MandatoryOrders
         ];
         _byUser = All.ToLookup(requirement => requirement.User.Index);
         _byProvider = All.Where(requirement => requirement.IsSymmetrical)
-            .SelectMany(requirement => requirement.Providers, (requirement, provider) => (provider.Index, Need: requirement))
+            .SelectMany(
+                requirement => requirement.Providers, (requirement, provider) => (provider.Index, Need: requirement))
             .ToLookup(each => each.Index, each => each.Need);
     }
 
@@ -62,14 +63,16 @@ internal sealed class MandatoryOrders
     public IEnumerable<OrderRequirement> GetRequirements(ResourceRole user) => _byUser[user.Index];
 
     /// <summary>The symmetrical orders in which that role comes first.</summary>
-    public IEnumerable<OrderRequirement> GetRequirementsOnProvider(ResourceRole provider) => _byProvider[provider.Index];
+    public IEnumerable<OrderRequirement> GetRequirementsOnProvider(ResourceRole provider) =>
+        _byProvider[provider.Index];
 
     /// <summary>Returns the implicit orders of a group: each member is promoted after the previous one.</summary>
-    private static IEnumerable<OrderRequirement> CreateGroupPromotionOrders(ResourceGroup group) => group.Members.Skip(1).Select(
-        member => new OrderRequirement(
-            new(member.Index, IsPromoted: true),
-            [new(member.Index - 1, IsPromoted: true)],
-            IsSymmetrical: true) { IsLocal = true });
+    private static IEnumerable<OrderRequirement> CreateGroupPromotionOrders(ResourceGroup group) =>
+        group.Members.Skip(1).Select(
+            member => new OrderRequirement(
+                new(member.Index, IsPromoted: true),
+                [new(member.Index - 1, IsPromoted: true)],
+                IsSymmetrical: true) { IsLocal = true });
 
     /// <summary>
     /// Returns the requirements of an order. A symmetrical order of two stops also orders the two starts, in reverse.
@@ -92,7 +95,8 @@ internal sealed class MandatoryOrders
     /// <summary>Creates a requirement. Only one with a single provider gets more than the default options.</summary>
     private OrderRequirement CreateRequirement(OrderConstraint order, ResourceRole user, ResourceRole[] providers)
     {
-        var requirement = new OrderRequirement(user, [.. providers.SelectMany(GetEquivalentRoles).Distinct()], order.Symmetrical);
+        var requirement =
+            new OrderRequirement(user, [.. providers.SelectMany(GetEquivalentRoles).Distinct()], order.Symmetrical);
         if (requirement.Providers is not [var provider]) return requirement;
         var userGroup = GetGroup(user);
         var providerGroup = GetGroup(provider);

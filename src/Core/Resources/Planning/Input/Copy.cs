@@ -57,7 +57,8 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
         (CopyState.Started, false) => this with { State = CopyState.Broken, StopReason = ReasonKind.LostPrerequisite },
         (CopyState.Promoted, _) => this with
         {
-            State = isPromotedRoleOnly ? CopyState.BrokenRole : CopyState.BrokenPrimary, StopReason = ReasonKind.LostPrerequisite,
+            State = isPromotedRoleOnly ? CopyState.BrokenRole : CopyState.BrokenPrimary,
+            StopReason = ReasonKind.LostPrerequisite,
         },
         _ => this,
     };
@@ -77,7 +78,8 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
             (ResourceState.Promoted, OnFail.Demote) => new(CopyState.BrokenRole),
             (ResourceState.Started or ResourceState.Promoting or ResourceState.Departing, _) => new(CopyState.Started),
             (ResourceState.Promoted or ResourceState.Demoting, _) => new(CopyState.Promoted),
-            (ResourceState.Expected, _) => new(IsMigrationPending(situation, resource) ? CopyState.Stopped : CopyState.Unknown),
+            (ResourceState.Expected, _) =>
+                new(IsMigrationPending(situation, resource) ? CopyState.Stopped : CopyState.Unknown),
             (ResourceState.Departed, _) when FindMigrationTargets(situation, resource) is { IsEmpty: false } target =>
                 new(CopyState.Departed, target.Lowest),
             // A resource that cannot be stopped ends when its node is fenced.
@@ -87,7 +89,8 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
         };
         return copy with
         {
-            StopReason = GetStopReason(status, copy.State), PromotionScore = GetPromotionScore(situation, resource, node, status.State),
+            StopReason = GetStopReason(status, copy.State),
+            PromotionScore = GetPromotionScore(situation, resource, node, status.State),
         };
     }
 
@@ -106,7 +109,8 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
         var state = CopyState.Stopped;
         if (lastState == ResourceState.Promoted && resource.IsPromotable) state = CopyState.Promoted;
         else if (detached.IsActiveOn(node, resource.Id)) state = CopyState.Started;
-        return new(state) { PromotionScore = resource.IsPromotable ? StaleStatePolicy.GetRoleKeepingScore(lastState) : null };
+        return new(
+            state) { PromotionScore = resource.IsPromotable ? StaleStatePolicy.GetRoleKeepingScore(lastState) : null };
     }
 
     /// <summary>
@@ -124,7 +128,9 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
         var isDoubtful = isSuspect
             && situation.Table.In(resource.Index, ResourceState.Promoted).Count >= resource.MaxPromoted;
         var mustKeepRole = situation.IsStale || situation.CatchingUp.Contains(node) || isDoubtful;
-        var score = mustKeepRole ? StaleStatePolicy.GetRoleKeepingScore(state) : situation.GetPromotionScore(resource.Index, node);
+        var score = mustKeepRole
+            ? StaleStatePolicy.GetRoleKeepingScore(state)
+            : situation.GetPromotionScore(resource.Index, node);
         var isInactive = state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Starting;
         return !isInactive || score == Score.MinusInfinity ? score : null;
     }

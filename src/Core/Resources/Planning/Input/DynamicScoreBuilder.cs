@@ -14,7 +14,8 @@ internal readonly record struct Wish(int Group, int Member, NodeSet Nodes, int S
 /// Computes the dynamic location scores: the bans and preferences that commands, failures and lost nodes add to the
 /// configured ones.
 /// </summary>
-internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation situation, LostNodes losses, List<Wish> scores)
+internal readonly struct DynamicScoreBuilder(
+    SchedulerModel model, Situation situation, LostNodes losses, List<Wish> scores)
 {
     /// <summary>
     /// The bonus for nodes that are not degraded, out of space or often fenced. It outweighs ordinary preferences, but
@@ -35,8 +36,10 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
 
         // For a promotable clone, an operator's move applies to the promoted role.
         var role = group.CloneOptions is null ? Role.Unknown : Role.Promoted;
-        if (FindPinnedNodes(group) is { IsEmpty: false } pinnedNodes) AddScores(group, pinnedNodes, Score.Infinity, ReasonKind.None, role);
-        else if (FindPreferredNode(group) is var (preferredNode, score, reasonKind)) AddScores(group, NodeSet.Of(preferredNode), score, reasonKind, role);
+        if (FindPinnedNodes(group) is { IsEmpty: false } pinnedNodes)
+            AddScores(group, pinnedNodes, Score.Infinity, ReasonKind.None, role);
+        else if (FindPreferredNode(group) is var (preferredNode, score, reasonKind))
+            AddScores(group, NodeSet.Of(preferredNode), score, reasonKind, role);
 
         // While the node attributes may be outdated, a group that is placed by them stays where it is.
         if (!situation.IsStale || !model.GetStalePolicy(situation).NeedsCurrentState(group)) return;
@@ -47,10 +50,12 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
         AddScores(group, situation.Members - absent, Score.Infinity, ReasonKind.StaleState);
     }
 
-    private void AddScores(ResourceGroup group, NodeSet nodes, int score, ReasonKind reasonKind, Role role = Role.Unknown) =>
+    private void AddScores(
+        ResourceGroup group, NodeSet nodes, int score, ReasonKind reasonKind, Role role = Role.Unknown) =>
         scores.Add(new Wish(group.Index, Member: -1, nodes, score, role, new(reasonKind)));
 
-    private void AddBan(ResourceGroup group, NodeSet nodes, ReasonKind reasonKind, string? subject = null, int member = -1)
+    private void AddBan(
+        ResourceGroup group, NodeSet nodes, ReasonKind reasonKind, string? subject = null, int member = -1)
     {
         nodes &= situation.Members;
         if (nodes.IsEmpty) return;
@@ -69,8 +74,10 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
         // A lock that is still being written counts already, or the plan would make room for a move that never comes.
         if ((PlacementLock.FindMissingLock(group, situation) ?? situation.LockOn(group)) is { } placementLock
             && placementLock.KeepsStopped(situation))
-            AddBan(group, members, ReasonKind.Setting, placementLock.Node is null ? "multiple-active" : "shutdown-lock");
-        if (QuorumScopeRules.HasLostZoneQuorum(group, situation)) AddBan(group, members, ReasonKind.ZoneQuorum, group.QuorumScope);
+            AddBan(
+                group, members, ReasonKind.Setting, placementLock.Node is null ? "multiple-active" : "shutdown-lock");
+        if (QuorumScopeRules.HasLostZoneQuorum(group, situation))
+            AddBan(group, members, ReasonKind.ZoneQuorum, group.QuorumScope);
 
         var stopped = table.In(group.Members[0].Index, ResourceState.Stopped);
         AddBan(group, FindRemotesLeavingWithLastMember() & stopped, ReasonKind.Leaving);
@@ -96,7 +103,8 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
             var isCritical = i < criticalCount;
             var member = isCritical ? -1 : index;
             var exemptNodes = isCritical ? blocked : NodeSet.Empty;
-            var previouslyFailed = situation is { IsStale: false, FailedBefore: { } bans } ? bans[index] : NodeSet.Empty;
+            var previouslyFailed =
+                situation is { IsStale: false, FailedBefore: { } bans } ? bans[index] : NodeSet.Empty;
             AddBan(group, (table.BannedOn(index) | previouslyFailed) - exemptNodes, ReasonKind.Failures, id, member);
             if (group.Members[i].LeavesAfterRepeatedFailures)
             {
@@ -156,7 +164,9 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
         // Pin only an active group. A stopped one would start on its last node, and be stopped again for the better one
         // (scenario a-stopped-resource-starts-at-its-best-place-during-a-fencing).
         if (group.CloneOptions is null)
-            return situation.IsActive(group) && FindCurrentOrLastNode(group) is { } currentNode ? NodeSet.Of(currentNode) : NodeSet.Empty;
+            return situation.IsActive(group) && FindCurrentOrLastNode(group) is { } currentNode
+                ? NodeSet.Of(currentNode)
+                : NodeSet.Empty;
         return group.IsPromotable && !situation.IsStale ? situation.HomesOf(group) & situation.Members : NodeSet.Empty;
     }
 
@@ -178,7 +188,9 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
         if (situation.LockOn(group) is { Node: { } lockedNode }) return (lockedNode, Score.Infinity, ReasonKind.None);
 
         // Between its stop and its start a group keeps the place that was chosen for it.
-        return group.CloneOptions is null && FindCurrentOrLastNode(group) is { } lastTarget ? (lastTarget, group.TotalStickiness, default) : null;
+        return group.CloneOptions is null && FindCurrentOrLastNode(group) is { } lastTarget
+            ? (lastTarget, group.TotalStickiness, default)
+            : null;
     }
 
     /// <summary>The target of a live migration that has left its source.</summary>
@@ -203,6 +215,8 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
         var nodes = NodeSet.Empty;
         foreach (var primary in model.PrimariesByGroup[group.Index]) nodes |= situation.HomesOf(primary);
         nodes &= situation.Members;
-        return situation.LastTargets[group.Index] is { } lastTarget && (nodes.IsEmpty || nodes.Contains(lastTarget)) ? lastTarget : null;
+        return situation.LastTargets[group.Index] is { } lastTarget && (nodes.IsEmpty || nodes.Contains(lastTarget))
+            ? lastTarget
+            : null;
     }
 }

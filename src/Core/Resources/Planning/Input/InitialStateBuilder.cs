@@ -16,7 +16,8 @@ internal sealed class InitialStateBuilder
         State = new ClusterState(configuration)
         {
             HasQuirk = _ => false, // No quirk of Pacemaker applies.
-            PromotionScoreOf = (instance, node) => input[instance.Definition.Index, model.GetNodeId(node)].PromotionScore,
+            PromotionScoreOf = (instance, node) =>
+                input[instance.Definition.Index, model.GetNodeId(node)].PromotionScore,
         };
         _input = input;
         _tree = new InstanceBuilder(State);
@@ -73,8 +74,9 @@ internal sealed class InitialStateBuilder
     {
         if (copy.State == CopyState.Unknown) return;
         if (instance.EnclosingClone is { Clone.IsUnique: false } clone)
-            instance = _tree.MatchAnonymousInstance(clone, instance.Definition.Id, node, copy.State != CopyState.Stopped)
-                ?? instance;
+            instance =
+                _tree.MatchAnonymousInstance(clone, instance.Definition.Id, node, copy.State != CopyState.Stopped)
+                    ?? instance;
         instance.IsKnownOn[node.Index] = true;
         if (copy.State == CopyState.Leftover) instance.LeftoverNodes = [.. instance.LeftoverNodes, node];
         if (copy.State is CopyState.Stopped or CopyState.Leftover) return;

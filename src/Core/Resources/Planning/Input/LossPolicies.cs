@@ -9,7 +9,8 @@ internal static class LossPolicies
     private const string Stop = "stop";
 
     /// <summary>Returns the constraints with the policies that apply now; the same list if none differs.</summary>
-    public static IReadOnlyList<TicketConstraint> GetEffectiveConstraints(IReadOnlyList<TicketConstraint> constraints, in Situation situation)
+    public static IReadOnlyList<TicketConstraint> GetEffectiveConstraints(
+        IReadOnlyList<TicketConstraint> constraints, in Situation situation)
     {
         TicketConstraint[]? changed = null;
         for (var i = 0; i < constraints.Count; i++)

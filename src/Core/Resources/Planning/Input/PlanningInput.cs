@@ -36,7 +36,8 @@ internal readonly record struct GroupInput(ReasonKind StopReason, int EnabledMem
 /// <remarks>
 /// This folder translates a running cluster into the scheduler's input. <c>SchedulerModel</c> has what depends on the
 /// configuration alone, and <c>PlanningInput</c> has the rest, with a <see cref="Copy"/> for a resource on a node.
-/// <c>DynamicScoreBuilder</c> computes the dynamic location scores, and <c>InitialStateBuilder</c> builds the working model.
+/// <c>DynamicScoreBuilder</c> computes the dynamic location scores, and <c>InitialStateBuilder</c> builds the working
+/// model.
 /// </remarks>
 internal sealed class PlanningInput
 {
@@ -62,11 +63,13 @@ internal sealed class PlanningInput
         var detached = losses.Spared & situation.Detached.NodesWithKnownResources;
         foreach (var node in cluster.AllNodes)
         {
-            if (situation.Members.Contains(node)) Nodes[node.Index] = CreateNodeInput(situation, node, standbyByFailure, losses.Fence);
+            if (situation.Members.Contains(node))
+                Nodes[node.Index] = CreateNodeInput(situation, node, standbyByFailure, losses.Fence);
             else if (detached.Contains(node))
                 Nodes[node.Index] = new(
                     ReasonKind.Absent, IsPresent: true, IsUnderMaintenance: true, situation.Facts?[node.Index]);
-            else Nodes[node.Index] = new(ReasonKind.Absent, IsPresent: false, IsUnderMaintenance: false, Attributes: null);
+            else Nodes[node.Index] =
+                new(ReasonKind.Absent, IsPresent: false, IsUnderMaintenance: false, Attributes: null);
         }
         for (var i = 0; i < cluster.Resources.Count; i++)
             foreach (var node in situation.Members | detached)
@@ -117,21 +120,28 @@ internal sealed class PlanningInput
         return changed;
     }
 
-    public bool IsSameAs(PlanningInput other) => _clusterState == other._clusterState && _copies.SequenceEqual(other._copies)
+    public bool IsSameAs(PlanningInput other) =>
+        _clusterState == other._clusterState && _copies.SequenceEqual(other._copies)
         && Nodes.SequenceEqual(other.Nodes) && Groups.SequenceEqual(other.Groups)
-        && DynamicScores.SequenceEqual(other.DynamicScores) && _ticketConstraints.SequenceEqual(other._ticketConstraints);
+        && DynamicScores.SequenceEqual(other.DynamicScores)
+        && _ticketConstraints.SequenceEqual(other._ticketConstraints);
 
     /// <summary>Builds the resources and constraints that are in force, without the state of any node.</summary>
-    /// <param name="nonMigratingGroups">The indexes of groups that must not be live-migrated, even if they could be.</param>
+    /// <param name="nonMigratingGroups">
+    /// The indexes of groups that must not be live-migrated, even if they could be.
+    /// </param>
     /// <param name="dynamicScores">The dynamic location scores to apply; null for <see cref="DynamicScores"/>.</param>
-    public SchedulerInput BuildSchedulerInput(List<int>? nonMigratingGroups = null, IEnumerable<Wish>? dynamicScores = null)
+    public SchedulerInput BuildSchedulerInput(
+        List<int>? nonMigratingGroups = null, IEnumerable<Wish>? dynamicScores = null)
     {
-        var configured = _clusterState.IsStale ? StaleStatePolicy.WithoutAttributeConstraints(Model.Input) : Model.Input;
+        var configured =
+            _clusterState.IsStale ? StaleStatePolicy.WithoutAttributeConstraints(Model.Input) : Model.Input;
         var locations = configured.Locations.ToList();
         foreach (var dynamicScore in dynamicScores ?? DynamicScores)
             foreach (var node in dynamicScore.Nodes)
                 locations.Add(Model.ToLocationConstraint(dynamicScore, node));
-        var definitions = Array.ConvertAll(Model.Groups, each => DefineGroup(each, nonMigratingGroups?.Contains(each.Index) == true));
+        var definitions =
+            Array.ConvertAll(Model.Groups, each => DefineGroup(each, nonMigratingGroups?.Contains(each.Index) == true));
         return configured with
         {
             Resources = PromotableUniqueClones.WrapInstancesInClones(Model.Groups, definitions), Locations = locations,
@@ -150,7 +160,8 @@ internal sealed class PlanningInput
         return SchedulerModel.CreateAttributeBlock(attributes);
     }
 
-    private static NodeInput CreateNodeInput(in Situation situation, NodeId node, NodeSet standbyByFailure, NodeSet toFence)
+    private static NodeInput CreateNodeInput(
+        in Situation situation, NodeId node, NodeSet standbyByFailure, NodeSet toFence)
     {
         var isLeaving = situation.Leaving.Contains(node);
         var isUnderMaintenance = situation.Maintenance.Contains(node);
@@ -181,10 +192,15 @@ internal sealed class PlanningInput
     {
         var definition = Model.Definitions[group.Index];
         var groupInput = Groups[group.Index];
-        if (groupInput.EnabledMembers != group.StartedMembers) definition = WithEnabledMembers(definition, groupInput.EnabledMembers);
-        if (groupInput.StopReason != ReasonKind.None) definition = definition.WithSettings(settings => settings with { TargetRole = Role.Stopped });
-        if (!groupInput.IsManaged) definition = definition.WithSettings(settings => settings with { IsManaged = false });
-        return groupInput.MayMigrate && !isMigrationForbidden ? definition.WithSettings(settings => settings with { AllowsMigration = true }) : definition;
+        if (groupInput.EnabledMembers != group.StartedMembers)
+            definition = WithEnabledMembers(definition, groupInput.EnabledMembers);
+        if (groupInput.StopReason != ReasonKind.None)
+            definition = definition.WithSettings(settings => settings with { TargetRole = Role.Stopped });
+        if (!groupInput.IsManaged)
+            definition = definition.WithSettings(settings => settings with { IsManaged = false });
+        return groupInput.MayMigrate && !isMigrationForbidden
+            ? definition.WithSettings(settings => settings with { AllowsMigration = true })
+            : definition;
     }
 
     /// <summary>
@@ -197,7 +213,8 @@ internal sealed class PlanningInput
         [
             .. parent.Children.Select((child, i) => parent.Kind == ResourceKind.Clone
                 ? WithEnabledMembers(child, enabledCount)
-                : child.WithSettings(settings => settings with { TargetRole = i == enabledCount ? Role.Stopped : null })),
+                : child.WithSettings(
+                    settings => settings with { TargetRole = i == enabledCount ? Role.Stopped : null })),
         ],
     };
 }

@@ -33,7 +33,8 @@ internal sealed class RestartOrder
     /// <summary>Removes the starts and promotions that must wait from the actions that could be ordered now.</summary>
     public void RemoveDelayedStarts(List<PlannedAction> actions, SchedulerModel model, in Situation situation)
     {
-        if (_prerequisites.Count == 0 || !actions.Exists(each => each.Action is AgentAction.Start or AgentAction.Promote))
+        if (_prerequisites.Count == 0
+            || !actions.Exists(each => each.Action is AgentAction.Start or AgentAction.Promote))
             return;
         var delayed = new SortedSet<(int Group, AgentAction Action)>();
         var pendingGroups = new Queue<int>();

@@ -37,8 +37,9 @@ internal sealed class SchedulerModel
         Definitions = [.. Groups.Select(Define)];
         ComponentByResource = FindComponents();
         PrimariesByGroup = FindPrimaries(configuration);
-        RulesReadScores = configuration.Locations.SelectMany(each => each.Rules).SelectMany(RuleAttributes.GetReferencedNames)
-            .Any(name => name.StartsWith("master-", StringComparison.Ordinal));
+        RulesReadScores =
+            configuration.Locations.SelectMany(each => each.Rules).SelectMany(RuleAttributes.GetReferencedNames)
+                .Any(name => name.StartsWith("master-", StringComparison.Ordinal));
         var components = Groups.ToLookup(group => ComponentByResource[group.Members[0].Index]);
         GroupsByComponent = [.. configuration.Resources.Select(each => components[each.Index].ToArray())];
         RivalsByResource = FindRivals(configuration);
@@ -129,7 +130,9 @@ internal sealed class SchedulerModel
     /// </summary>
     public LocationConstraint ToLocationConstraint(in Wish dynamicScore, NodeId node)
     {
-        string[] resources = dynamicScore.Member < 0 ? _constraintNames[dynamicScore.Group] : [Cluster.Resources[dynamicScore.Member].Id];
+        string[] resources = dynamicScore.Member < 0
+            ? _constraintNames[dynamicScore.Group]
+            : [Cluster.Resources[dynamicScore.Member].Id];
         var admitsResource = Cluster.Properties.SymmetricCluster
             || dynamicScore.Reason.Kind is ReasonKind.NegativeScore or ReasonKind.StaleState;
         var discovery = admitsResource ? LocationConstraint.Always : LocationConstraint.ScoreOnly;
@@ -165,7 +168,8 @@ internal sealed class SchedulerModel
                 ? (Score.MinusInfinity, new Reason(ReasonKind.Zone, group.QuorumScope))
                 : (group.Scores[node.Index], new Reason(ReasonKind.NegativeScore));
             if (score == 0) continue;
-            locations.Add(ToLocationConstraint(new(group.Index, Member: -1, Nodes: default, score, Role: default, reason), node));
+            locations.Add(
+                ToLocationConstraint(new(group.Index, Member: -1, Nodes: default, score, Role: default, reason), node));
         }
 
         locations.AddRange(configuration.Locations.Select(
@@ -213,7 +217,8 @@ internal sealed class SchedulerModel
     /// Translates an order for the scheduler. If any one of several resources is enough for what follows, a group among
     /// them counts by its last step, and the follower is stopped before any of them that also stops.
     /// </summary>
-    private static IEnumerable<OrderConstraint> TranslateOrder(ClusterConfiguration configuration, OrderConstraint order)
+    private static IEnumerable<OrderConstraint> TranslateOrder(
+        ClusterConfiguration configuration, OrderConstraint order)
     {
         var then = GetSchedulerName(configuration, order.Then, order.ThenAction is "promote" or "demote");
         var namesRole = order.FirstAction is "promote" or "demote";
@@ -228,7 +233,8 @@ internal sealed class SchedulerModel
             RequireAll: true,
             Sets: []));
         string[] lastActingIds = [.. alternatives.Resources.Select(GetLastActingResource)];
-        return [order with { Sets = [alternatives with { Resources = lastActingIds }, followerSet with { Resources = [then] }] }, .. stops];
+        return [order with { Sets =
+            [alternatives with { Resources = lastActingIds }, followerSet with { Resources = [then] }] }, .. stops];
 
         // A group is represented by the member that acts last: its first one for a stop, otherwise its last one.
         string GetLastActingResource(string id) =>
@@ -238,7 +244,8 @@ internal sealed class SchedulerModel
                 : GetSchedulerName(configuration, id, namesRole);
     }
 
-    private static string GetSchedulerName(ResourceGroup group) => group.CloneOptions is null ? group.Id : group.Id + CloneSuffix;
+    private static string GetSchedulerName(ResourceGroup group) =>
+        group.CloneOptions is null ? group.Id : group.Id + CloneSuffix;
 
     /// <summary>Returns the scheduler's name for the id of a resource or group.</summary>
     /// <param name="namesRole">
@@ -305,7 +312,9 @@ internal sealed class SchedulerModel
     private static KeyValuePair<string, int>[] ClampUtilization(IReadOnlyList<KeyValuePair<string, int>> amounts) =>
         [.. amounts.Select(each => KeyValuePair.Create(each.Key, Score.Clamp(each.Value)))];
 
-    /// <summary>Computes <see cref="ComponentByResource"/> by union-find. The lowest resource stands for its set.</summary>
+    /// <summary>
+    /// Computes <see cref="ComponentByResource"/> by union-find. The lowest resource stands for its set.
+    /// </summary>
     private int[] FindComponents()
     {
         var components = new int[Cluster.Resources.Count];
@@ -352,7 +361,9 @@ internal sealed class SchedulerModel
         return pairs.ToLookup(pair => pair.Own.Index, pair => pair.Rival);
     }
 
-    /// <summary>Computes <see cref="RivalsByResource"/> from the mandatory anti-colocations that name no role.</summary>
+    /// <summary>
+    /// Computes <see cref="RivalsByResource"/> from the mandatory anti-colocations that name no role.
+    /// </summary>
     private static List<int>[] FindRivals(ClusterConfiguration configuration)
     {
         var rivals = configuration.Resources.Select(_ => new List<int>()).ToArray();

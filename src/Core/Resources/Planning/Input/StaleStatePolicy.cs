@@ -25,10 +25,12 @@ internal sealed class StaleStatePolicy
         _needsCurrentState = new bool[configuration.Groups.Count];
         var restrictsAll = startsNothing || configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None;
         Array.Fill(_needsCurrentState, restrictsAll);
-        foreach (var location in configuration.Locations.Where(each => ReadsReplicatedAttribute(each) && MayForbidStart(each)))
+        foreach (var location in configuration.Locations
+            .Where(each => ReadsReplicatedAttribute(each) && MayForbidStart(each)))
         foreach (var id in location.Resources)
             RequireCurrentState(id);
-        foreach (var colocation in configuration.Colocations.Where(ReadsReplicatedAttribute)) RequireCurrentState(colocation.Dependent);
+        foreach (var colocation in configuration.Colocations.Where(ReadsReplicatedAttribute))
+            RequireCurrentState(colocation.Dependent);
         foreach (var ticket in configuration.Tickets.Where(each => each.Role != Role.Promoted))
             RequireCurrentState(ticket.Resource);
         ReadsAttributes = _needsCurrentState.Contains(true) || configuration.Locations.Any(ReadsReplicatedAttribute)

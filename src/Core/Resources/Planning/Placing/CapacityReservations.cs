@@ -38,7 +38,8 @@ internal sealed class CapacityReservations
             var index = reservedAmounts.FindIndex(sum => sum.Priority == priority && sum.Name == name);
             Invariant.That(shouldReserve || index >= 0);
             if (index < 0) reservedAmounts.Add((priority, name, amount));
-            else reservedAmounts[index] = (priority, name, reservedAmounts[index].Amount + (shouldReserve ? amount : -amount));
+            else reservedAmounts[index] =
+                (priority, name, reservedAmounts[index].Amount + (shouldReserve ? amount : -amount));
         }
     }
 

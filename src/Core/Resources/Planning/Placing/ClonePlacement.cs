@@ -34,7 +34,8 @@ internal sealed class ClonePlacement(
             {
                 placement.Place(colocation.Primary);
                 if (colocation.DependentRole == Role.Promoted || Math.Abs(colocation.Score) < Score.Infinity) continue;
-                foreach (var child in clone.Children) colocations.ApplyToDependent(colocation, child.Primitives[0].Scores);
+                foreach (var child in clone.Children)
+                    colocations.ApplyToDependent(colocation, child.Primitives[0].Scores);
             }
 
         clone.HasInstancePerNode = _settings.Max >= state.Nodes.Count(
@@ -84,7 +85,8 @@ internal sealed class ClonePlacement(
     {
         var unplaced = instances.FindAll(each => each.Phase == PlacingPhase.Open);
         if (!unplaced.Exists(each => FindUsableCurrentNode(each, nodeLimit) is not null)) return false;
-        var spare = unplaced.Find(each => FindUsableCurrentNode(each, nodeLimit) is null || !Placement.IsManaged(each.Primitives[0]));
+        var spare = unplaced.Find(
+            each => FindUsableCurrentNode(each, nodeLimit) is null || !Placement.IsManaged(each.Primitives[0]));
         spare ??= unplaced[^1];
         Place(spare, nodeLimit);
         Invariant.That(spare.Phase == PlacingPhase.Placed);
@@ -99,7 +101,8 @@ internal sealed class ClonePlacement(
     private bool TryPlaceNext(List<Instance> instances)
     {
         var placed = _placedCount;
-        KeepRunningInstances(instances, _settings.NodeMax); // An instance that stays may have filled the better node of another.
+        // An instance that stays may have filled the better node of another.
+        KeepRunningInstances(instances, _settings.NodeMax);
         if (_placedCount > placed) return true;
         var next = instances.Where(each => each.Phase == PlacingPhase.Open)
             .MinBy(each => (Placement.IsManaged(each.Primitives[0]), each.Number));
@@ -194,7 +197,8 @@ internal sealed class ClonePlacement(
         if (MayBeOverlooked(instance)) return FindUsableCurrentNode(instance, nodeLimit);
         if (FindUsableCurrentNode(instance, nodeLimit) is not { } node) return null;
         var hasBetterNode = state.Nodes.Exists(
-            other => other.IsAvailable && _countByNode[other.Index] < nodeLimit && scores[other.Index] > scores[node.Index]);
+            other =>
+                other.IsAvailable && _countByNode[other.Index] < nodeLimit && scores[other.Index] > scores[node.Index]);
         return hasBetterNode ? null : node;
     }
 
@@ -230,7 +234,8 @@ internal sealed class ClonePlacement(
     {
         if (instance.Phase != PlacingPhase.Open) return;
         // A part that cannot be moved holds the whole instance, and keeps other instances from its node.
-        var pinnedNode = Array.Find(instance.Primitives, each => each.IsActive && !Placement.IsManaged(each))?.RunningOn[0];
+        var pinnedNode =
+            Array.Find(instance.Primitives, each => each.IsActive && !Placement.IsManaged(each))?.RunningOn[0];
         foreach (var node in state.Nodes)
             if (IsRuledOut(instance, node, nodeLimit, pinnedNode))
                 foreach (var each in instance.Primitives.Where(each => each.RemoteNode is null))
@@ -253,7 +258,8 @@ internal sealed class ClonePlacement(
 
     private bool IsRuledOut(Instance instance, Node node, int nodeLimit, Node? pinnedNode)
     {
-        if (_countByNode[node.Index] >= nodeLimit || _placedCount >= _settings.Max || _isBanned[node.Index]) return true;
+        if (_countByNode[node.Index] >= nodeLimit || _placedCount >= _settings.Max || _isBanned[node.Index])
+            return true;
         if (pinnedNode is not null && node != pinnedNode) return true;
         return instance.Definition.IsImplied && instance.LeadPrimitive.Scores[node.Index] <= Score.MinusInfinity;
     }
@@ -303,13 +309,15 @@ internal sealed class ClonePlacement(
         var candidates = clone.PlacingOrder
             .OrderByDescending(instance => instance.PromotionScore)
             .ThenByDescending(GetRetainedRole)
-            .ThenBy(each => each.Primitives[0].Target is { IsDegraded: true } or { IsBundleContainer: true, IsUnclean: true })
+            .ThenBy(each =>
+                each.Primitives[0].Target is { IsDegraded: true } or { IsBundleContainer: true, IsUnclean: true })
             .ThenBy(instance => state.HasQuirk(Quirk.RoleMovesWithInstance) && IsBannedFromCurrentNode(instance));
         foreach (var instance in candidates)
         {
             var first = instance.Primitives[0];
             if (first.Target is not { } node) continue;
-            var hasRoom = promotedByNode[node.Index] < _settings.PromotedNodeMax && promotedCount < _settings.PromotedMax;
+            var hasRoom =
+                promotedByNode[node.Index] < _settings.PromotedNodeMax && promotedCount < _settings.PromotedMax;
             var isPromoted = Placement.IsManaged(first)
                 ? node.IsAvailable && instance.PromotionScore >= 0 && hasRoom && MayPromote(instance)
                 : first.Role == Role.Promoted;
@@ -363,6 +371,7 @@ internal sealed class ClonePlacement(
             if (withoutPreference < 0) return withoutPreference;
         }
 
-        return colocations.AdjustPromotionScore(first, node, Score.Add(score, (_promotionScores ?? clone.Scores)[node.Index]));
+        return colocations.AdjustPromotionScore(
+            first, node, Score.Add(score, (_promotionScores ?? clone.Scores)[node.Index]));
     }
 }

@@ -45,7 +45,8 @@ internal sealed class ColocationBuilder(ClusterState state)
             var influences = member.Settings.IsCritical != false
                 && member is not { Definition.IsImplied: true, RemoteNode: not null };
             Add(new Colocation(
-                Colocation.GroupColocationId, member, Role.Unknown, instance.Children[index - 1], Role.Unknown, Score.Infinity,
+                Colocation.GroupColocationId, member, Role.Unknown, instance.Children[index - 1], Role.Unknown,
+                Score.Infinity,
                 "#uname", influences));
         }
     }
@@ -103,7 +104,8 @@ internal sealed class ColocationBuilder(ClusterState state)
             foreach (var primaryInstance in primaries)
                 if (dependentInstance != primaryInstance)
                     Add(new Colocation(
-                        constraint.Id, dependentInstance, GetEffectiveRole(dependentInstance, dependentRole), primaryInstance, GetEffectiveRole(primaryInstance, primaryRole), score,
+                        constraint.Id, dependentInstance, GetEffectiveRole(dependentInstance, dependentRole),
+                        primaryInstance, GetEffectiveRole(primaryInstance, primaryRole), score,
                         constraint.NodeAttribute ?? "#uname",
                         constraint.Influence ?? dependentInstance.Settings.IsCritical ?? true));
     }

@@ -64,7 +64,8 @@ internal sealed class ColocationScores(ClusterState state)
         }
 
         if (outermost.Parent is { Clone: not null } clone)
-            colocations = colocations.Concat(clone.DependentColocations.Where(colocation => AppliesToInstances(colocation, clone)));
+            colocations = colocations.Concat(
+                clone.DependentColocations.Where(colocation => AppliesToInstances(colocation, clone)));
         return colocations.Reverse().OrderByDescending(colocation => colocation.Dependent.Priority)
             .ThenByDescending(colocation => colocation.Dependent.Kind)
             .ThenBy(colocation => colocation.Dependent.Id, StringComparer.Ordinal);
@@ -122,7 +123,8 @@ internal sealed class ColocationScores(ClusterState state)
         {
             // A mandatory colocation bans every node that does not match a host.
             var isWithCloneInstance = colocation is { Primary.Clone: not null, PrimaryRole: not Role.Promoted };
-            var attribute = state.HasQuirk(Quirk.CloneIgnoresAttribute) && isWithCloneInstance ? "#uname" : colocation.Attribute;
+            var attribute =
+                state.HasQuirk(Quirk.CloneIgnoresAttribute) && isWithCloneInstance ? "#uname" : colocation.Attribute;
             foreach (var node in state.Nodes)
                 if (!hosts.Exists(host => HaveSameAttribute(host, node, attribute)))
                     scores[node.Index] = Score.MinusInfinity;
@@ -165,7 +167,8 @@ internal sealed class ColocationScores(ClusterState state)
         foreach (var node in state.Nodes)
             if (host is null || HaveSameAttribute(host, node, colocation.Attribute))
                 scores[node.Index] = Score.Add(scores[node.Index], host is null ? -colocation.Score : colocation.Score);
-        if (isDroppable && colocation.Score > Score.MinusInfinity && ShouldDropPreference(before, scores)) before.CopyTo(scores, 0);
+        if (isDroppable && colocation.Score > Score.MinusInfinity && ShouldDropPreference(before, scores))
+            before.CopyTo(scores, 0);
     }
 
     /// <summary>
@@ -263,7 +266,9 @@ internal sealed class ColocationScores(ClusterState state)
         // Dependents of a group as a whole are merged when the group is placed, unless it has one member.
         if (dependent != colocation.Dependent && colocation.Dependent.Children.Length > 1) group = colocation.Dependent;
         var isInEnteredGroup = group is not null && dependent.Parent == group;
-        var nestedColocations = dependent.IsPrimitive && !isInEnteredGroup ? GetDependentColocations(dependent) : dependent.DependentColocations;
+        var nestedColocations = dependent.IsPrimitive && !isInEnteredGroup
+            ? GetDependentColocations(dependent)
+            : dependent.DependentColocations;
         foreach (var nested in nestedColocations)
             if (HasInfluence(nested, dependent))
                 MergeDependent(nested, scores, colocation.Score < 0 ? -sign : sign, depth + 1, group, owner);
@@ -277,7 +282,8 @@ internal sealed class ColocationScores(ClusterState state)
     private int GetDependentScore(Instance dependent, Node node, Colocation colocation)
     {
         if (colocation.Attribute == "#uname") return dependent.Scores[node.Index];
-        var matching = state.Nodes.Where(other => other.IsAvailable && HaveSameAttribute(other, node, colocation.Attribute));
+        var matching =
+            state.Nodes.Where(other => other.IsAvailable && HaveSameAttribute(other, node, colocation.Attribute));
         return matching.Select(other => dependent.Scores[other.Index]).DefaultIfEmpty(Score.MinusInfinity).Max();
     }
 
@@ -293,7 +299,9 @@ internal sealed class ColocationScores(ClusterState state)
 
     /// <summary>Returns the first member of a group, which is placed first; any other resource is its own.</summary>
     private static Instance GetFirstMember(Instance instance) =>
-        instance.Kind == ResourceKind.Group && instance.Children.Length > 0 ? GetFirstMember(instance.Children[0]) : instance;
+        instance.Kind == ResourceKind.Group && instance.Children.Length > 0
+            ? GetFirstMember(instance.Children[0])
+            : instance;
 
     /// <summary>Weights a dependent's score by a colocation's score, as a fraction of infinity.</summary>
     public static int Scale(int dependentScore, int colocationScore)
@@ -338,7 +346,8 @@ internal sealed class ColocationScores(ClusterState state)
             {
                 if (GetFirstMember(replica) is not { Target: { } host, IsBlocked: false }) continue;
                 var hasRole = role == Role.Unknown
-                    || primary.Children.Skip(1).Any(clone => WillHaveRole(clone.Children[replica.Number].Primitives[0], role));
+                    || primary.Children.Skip(1)
+                        .Any(clone => WillHaveRole(clone.Children[replica.Number].Primitives[0], role));
                 if (hasRole) yield return host;
             }
 

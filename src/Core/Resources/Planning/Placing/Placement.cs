@@ -10,7 +10,7 @@ namespace Ocf.Resources.Scheduling;
 /// This folder chooses a node for each instance. <c>Preferences</c> computes the initial scores,
 /// <c>ColocationScores</c> and <c>TicketRules</c> adjust them, and <c>NodeSelector</c> picks the best node.
 /// <c>Placement</c> directs this work, and leaves clones to <c>ClonePlacement</c>. <c>Utilization</c> and
-/// <c>Reservations</c> account for capacity.
+/// <c>CapacityReservations</c> account for capacity.
 /// </remarks>
 internal sealed class Placement(ClusterState state)
 {
@@ -36,7 +36,8 @@ internal sealed class Placement(ClusterState state)
             if (connection.Container is { } container) Place(container);
             Place(connection);
             node.CancelFencingIfReachable();
-            if (connection is { Target: null, IsFailed: true, Container: null }) RemoteNodes.FenceAfterConnectionFailure(state, connection);
+            if (connection is { Target: null, IsFailed: true, Container: null })
+                RemoteNodes.FenceAfterConnectionFailure(state, connection);
             if (IsLostWithResources(node, connection))
                 node.MarkForFencing("resources may be active but connection is unrecoverable");
             RemoteNodes.RecoverGuest(node);

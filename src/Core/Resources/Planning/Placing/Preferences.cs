@@ -113,7 +113,8 @@ internal sealed class Preferences(ClusterState state)
     /// Adds a constraint's score to a resource and its children. In a group only the first member gets it, or it would
     /// count once per member. A ban applies to every member, because the first one may be unmanaged.
     /// </summary>
-    private static void AddConstraintScore(LocationConstraint constraint, Instance instance, Node node, int score, bool addsScore)
+    private static void AddConstraintScore(
+        LocationConstraint constraint, Instance instance, Node node, int score, bool addsScore)
     {
         Invariant.That(node.Index < instance.Scores.Length);
         // The connection resource of a bundle's container may run on another node, so the constraint skips it.
@@ -134,7 +135,8 @@ internal sealed class Preferences(ClusterState state)
             var isFirst = child == instance.Children[0];
             var inheritsScore = isFirst || instance.Kind != ResourceKind.Group || score <= Score.MinusInfinity;
             // Only a bundle's container (its first child) chooses a node. The resources inside it follow.
-            if (isFirst || instance.Kind != ResourceKind.Bundle) AddConstraintScore(constraint, child, node, score, addsScore && inheritsScore);
+            if (isFirst || instance.Kind != ResourceKind.Bundle)
+                AddConstraintScore(constraint, child, node, score, addsScore && inheritsScore);
         }
     }
 

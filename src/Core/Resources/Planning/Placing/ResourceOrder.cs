@@ -17,7 +17,8 @@ internal static class ResourceOrder
         nodes = [.. nodes.OrderBy(node => !node.IsAvailable)];
         var lexicographicOrder = Comparer<int[]>.Create((one, other) => one.AsSpan().SequenceCompareTo(other));
         var countsAntiColocations = state.HasQuirk(Quirk.RivalsRank);
-        return [.. state.Resources.OrderByDescending(each => GetSortKey(each, nodes, countsAntiColocations), lexicographicOrder)];
+        return [.. state.Resources
+            .OrderByDescending(each => GetSortKey(each, nodes, countsAntiColocations), lexicographicOrder)];
     }
 
     private static int[] GetSortKey(Instance resource, List<Node> nodes, bool countsAntiColocations) =>

@@ -81,7 +81,8 @@ internal static class Utilization
 
     /// <summary>Returns the resources that have an INFINITY colocation with the instance or an ancestor.</summary>
     private static IEnumerable<Instance> GetMandatoryColocationPeers(Instance instance) =>
-        instance.PrimaryColocations.Concat(instance.DependentColocations).Where(colocation => colocation.Score >= Score.Infinity)
+        instance.PrimaryColocations.Concat(instance.DependentColocations)
+            .Where(colocation => colocation.Score >= Score.Infinity)
             .Select(colocation => colocation.Primary == instance ? colocation.Dependent : colocation.Primary)
             .Concat(instance.Parent is { } parent ? GetMandatoryColocationPeers(parent) : []);
 }

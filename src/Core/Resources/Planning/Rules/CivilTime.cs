@@ -41,7 +41,9 @@ internal readonly struct CivilTime
 
     /// <summary>Returns the start of a day of the year, counted from 1, or null if the year has no such day.</summary>
     public static long? FromOrdinalDate(int year, int day) =>
-        year > 0 && day > 0 && day <= GetMonthLengths(year).Sum() ? (GetFirstDayOfYear(year) + day - 1) * SecondsPerDay : null;
+        year > 0 && day > 0 && day <= GetMonthLengths(year).Sum()
+            ? (GetFirstDayOfYear(year) + day - 1) * SecondsPerDay
+            : null;
 
     /// <summary>
     /// The start of a day of an ISO week, or null if there is no such day. Week 1 contains 4 January.
@@ -60,7 +62,9 @@ internal readonly struct CivilTime
         var date = $"{time.Year:D4}-{time.Month:D2}-{time.MonthDay:D2}";
         var secondOfDay = time._secondOfDay;
         Invariant.That(time.Year > 0);
-        return secondOfDay == 0 ? date : $"{date}T{secondOfDay / 3600:D2}:{secondOfDay / 60 % 60:D2}:{secondOfDay % 60:D2}";
+        return secondOfDay == 0
+            ? date
+            : $"{date}T{secondOfDay / 3600:D2}:{secondOfDay / 60 % 60:D2}:{secondOfDay % 60:D2}";
     }
 
     public static bool IsPartName(string name) => new CivilTime(0).GetPart(name) is not null;
@@ -82,7 +86,8 @@ internal readonly struct CivilTime
         var months = Month - 1 + parts[1];
         var year = Year + parts[0] + months / 12;
         var month = months % 12 + 1;
-        var day = GetDaysSince1970(year, month, Math.Min(MonthDay, GetMonthLengths(year)[month - 1])) + 7L * parts[2] + parts[3];
+        var day = GetDaysSince1970(year, month, Math.Min(MonthDay, GetMonthLengths(year)[month - 1])) + 7L * parts[2]
+            + parts[3];
         return day * SecondsPerDay + _secondOfDay + 3600L * parts[4] + 60L * parts[5] + parts[6];
     }
 
@@ -118,7 +123,8 @@ internal readonly struct CivilTime
     private static long GetFirstDayOfYear(long year)
     {
         var precedingYears = year - 1;
-        return precedingYears * 365 + FloorDivide(precedingYears, divisor: 4) - FloorDivide(precedingYears, divisor: 100) + FloorDivide(precedingYears, divisor: 400) - DaysBefore1970;
+        return precedingYears * 365 + FloorDivide(precedingYears, divisor: 4) - FloorDivide(
+            precedingYears, divisor: 100) + FloorDivide(precedingYears, divisor: 400) - DaysBefore1970;
     }
 
     private static (int Year, int Month, int Day) GetDateOfDay(long day)
@@ -140,7 +146,8 @@ internal readonly struct CivilTime
     }
 
     private static int[] GetMonthLengths(long year) =>
-        [31, GetFirstDayOfYear(year + 1) - GetFirstDayOfYear(year) == 366 ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
+        [31, GetFirstDayOfYear(year + 1) - GetFirstDayOfYear(year) == 366 ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30,
+            31];
 
     private static long GetDaysSince1970(int year, int month, int day) =>
         GetFirstDayOfYear(year) + GetMonthLengths(year).Take(month - 1).Sum() + day - 1;

@@ -14,7 +14,8 @@ internal static class DateChanges
 
     private const long SecondsPerDay = 86_400;
 
-    private static readonly (string Part, long Seconds)[] SubDayUnits = [("seconds", 1), ("minutes", 60), ("hours", 3600)];
+    private static readonly (string Part, long Seconds)[] SubDayUnits =
+        [("seconds", 1), ("minutes", 60), ("hours", 3600)];
 
     public static bool DependsOnDate(Rule rule) => GetDateConditions(rule).Any();
 
@@ -31,12 +32,13 @@ internal static class DateChanges
         return next;
     }
 
-    private static IEnumerable<DateCondition> GetDateConditions(Rule rule) => rule.Conditions.SelectMany(each => each switch
-    {
-        NestedCondition nested => GetDateConditions(nested.Rule),
-        DateCondition date => [date],
-        _ => [],
-    });
+    private static IEnumerable<DateCondition> GetDateConditions(Rule rule) =>
+        rule.Conditions.SelectMany(each => each switch
+        {
+            NestedCondition nested => GetDateConditions(nested.Rule),
+            DateCondition date => [date],
+            _ => [],
+        });
 
     /// <summary>
     /// The moments at which a condition may change. A missing bound yields <c>now</c>, which the caller ignores. One
@@ -53,7 +55,8 @@ internal static class DateChanges
     private static long FindSpecificationChange(DateSpecification specification, long now)
     {
         // Advance in the smallest unit that the specification names, or else in days.
-        var unitSeconds = SubDayUnits.FirstOrDefault(each => specification.Ranges.Any(range => range.Key == each.Part)).Seconds;
+        var unitSeconds =
+            SubDayUnits.FirstOrDefault(each => specification.Ranges.Any(range => range.Key == each.Part)).Seconds;
         if (unitSeconds == 0) unitSeconds = SecondsPerDay;
         // Round down to the start of the current unit, also for moments before 1970.
         var moment = now - (now % unitSeconds + unitSeconds) % unitSeconds;

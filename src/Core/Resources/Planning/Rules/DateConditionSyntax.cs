@@ -13,7 +13,8 @@ internal static class DateConditionSyntax
     /// <summary>The largest number allowed, and so the last year.</summary>
     private const int MaxNumber = 9999;
 
-    private static readonly string[] DurationUnits = ["years", "months", "weeks", "days", "hours", "minutes", "seconds"];
+    private static readonly string[] DurationUnits =
+        ["years", "months", "weeks", "days", "hours", "minutes", "seconds"];
 
     /// <summary>
     /// Parses a date condition, or returns null if the words are not one. The caller has already consumed the keyword
@@ -69,8 +70,10 @@ internal static class DateConditionSyntax
     /// <summary>Parses an end such as <c>duration hours=30</c>, which counts from the start of the range.</summary>
     private static long? ParseDurationEnd(string word, long? start, Queue<string> words)
     {
-        if (word != "duration" || start is not { } startSeconds || ParseParts(words) is not { Count: > 0 } parts) return null;
-        var isDuration = parts.TrueForAll(each => DurationUnits.Contains(each.Key) && each.Value.Least == each.Value.Most);
+        if (word != "duration" || start is not { } startSeconds || ParseParts(words) is not { Count: > 0 } parts)
+            return null;
+        var isDuration =
+            parts.TrueForAll(each => DurationUnits.Contains(each.Key) && each.Value.Least == each.Value.Most);
         if (!isDuration) return null;
         // A unit that is not named counts as 0.
         int[] amounts = [.. DurationUnits.Select(name => parts.Find(each => each.Key == name).Value.Least)];
@@ -107,7 +110,8 @@ internal static class DateConditionSyntax
         long? secondOfDay = time switch
         {
             [{ } hour, { } minute] => CivilTime.FromDateTime(year: 1970, month: 1, day: 1, hour, minute, second: 0),
-            [{ } hour, { } minute, { } second] => CivilTime.FromDateTime(year: 1970, month: 1, day: 1, hour, minute, second),
+            [{ } hour, { } minute, { } second] =>
+                CivilTime.FromDateTime(year: 1970, month: 1, day: 1, hour, minute, second),
             _ => null,
         };
         return dayStart + secondOfDay;

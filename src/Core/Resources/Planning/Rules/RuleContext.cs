@@ -7,9 +7,9 @@ namespace Ocf.Resources.Scheduling;
 /// Evaluates rules against a time, node, resource and operation. Conditions on anything that is not given are false.
 /// </summary>
 /// <remarks>
-/// This folder parses and evaluates rules about attributes and dates. <c>RuleText</c> and <c>DateConditionSyntax</c> convert them
-/// to and from text, and <c>RuleContext</c> evaluates them. <c>DateChanges</c> finds the next moment at which a result
-/// may change.
+/// This folder parses and evaluates rules about attributes and dates. <c>RuleText</c> and <c>DateConditionSyntax</c>
+/// convert them to and from text, and <c>RuleContext</c> evaluates them. <c>DateChanges</c> finds the next moment at
+/// which a result may change.
 /// </remarks>
 internal readonly record struct RuleContext(long Now)
 {
@@ -42,7 +42,8 @@ internal readonly record struct RuleContext(long Now)
         return merged;
     }
 
-    public bool IsSatisfied(Rule rule) => rule.Any ? rule.Conditions.Any(IsSatisfied) : rule.Conditions.All(IsSatisfied);
+    public bool IsSatisfied(Rule rule) =>
+        rule.Any ? rule.Conditions.Any(IsSatisfied) : rule.Conditions.All(IsSatisfied);
 
     private bool IsSatisfied(Condition condition) => condition switch
     {
@@ -112,7 +113,8 @@ internal readonly record struct RuleContext(long Now)
             && decimal.TryParse(left, NumberStyles.Float, CultureInfo.InvariantCulture, out var leftNumber)
             && decimal.TryParse(right, NumberStyles.Float, CultureInfo.InvariantCulture, out var rightNumber))
         {
-            return type == "number" ? leftNumber.CompareTo(rightNumber) : decimal.Truncate(leftNumber).CompareTo(decimal.Truncate(rightNumber));
+            return type == "number" ? leftNumber.CompareTo(rightNumber) : decimal.Truncate(leftNumber)
+                .CompareTo(decimal.Truncate(rightNumber));
         }
 
         return string.Compare(left, right, StringComparison.OrdinalIgnoreCase);

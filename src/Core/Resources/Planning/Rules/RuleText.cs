@@ -51,9 +51,11 @@ public static class RuleText
     {
         NestedCondition nested => Write(nested.Rule) is { } text ? $"({text})" : null,
         DateCondition date => DateConditionSyntax.Format(date),
-        AttributeCondition { Operation: "defined" or "not_defined" } attribute => $"{attribute.Operation} {attribute.Attribute}",
+        AttributeCondition { Operation: "defined" or "not_defined" } attribute =>
+            $"{attribute.Operation} {attribute.Attribute}",
         AttributeCondition { Source: "" or "literal", Value: { } value } attribute when IsSingleWord(value) =>
-            string.Join(' ', new[] { attribute.Attribute, attribute.Operation, attribute.Type, value }.Where(word => word != "")),
+            string.Join(' ',
+                new[] { attribute.Attribute, attribute.Operation, attribute.Type, value }.Where(word => word != "")),
         _ => null,
     };
 
@@ -63,8 +65,11 @@ public static class RuleText
 
     private static Rule? ParseAnd(Queue<string> tokens) => ParseSeparatedList(tokens, "and", ParseTerm);
 
-    /// <summary>Parses one or more operands separated by <paramref name="separator"/>. Returns null on an error.</summary>
-    private static Rule? ParseSeparatedList(Queue<string> tokens, string separator, Func<Queue<string>, Rule?> parsePart)
+    /// <summary>
+    /// Parses one or more operands separated by <paramref name="separator"/>. Returns null on an error.
+    /// </summary>
+    private static Rule? ParseSeparatedList(
+        Queue<string> tokens, string separator, Func<Queue<string>, Rule?> parsePart)
     {
         var parts = new List<Rule>();
         while (true)

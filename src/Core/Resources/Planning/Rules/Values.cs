@@ -25,14 +25,15 @@ internal readonly struct Values
     public static Values Create(params KeyValuePair<string, string>[] pairs) => default(Values).WithFallback(pairs);
 
     /// <summary>
-    /// Returns these values plus those of <paramref name="fallbacks"/>. An existing value wins, so add the more specific
-    /// values first.
+    /// Returns these values plus those of <paramref name="fallbacks"/>. An existing value wins, so add the more
+    /// specific values first.
     /// </summary>
     public Values WithFallback(IReadOnlyList<KeyValuePair<string, string>> fallbacks)
     {
         if (fallbacks.Count == 0) return this;
         // Share the caller's array if it can be used as it is.
-        if (Pairs.Length == 0 && fallbacks is KeyValuePair<string, string>[] array && IsSorted(array)) return new Values(array);
+        if (Pairs.Length == 0 && fallbacks is KeyValuePair<string, string>[] array && IsSorted(array))
+            return new Values(array);
         var merged = new KeyValuePair<string, string>[Pairs.Length + fallbacks.Count];
         var count = Pairs.Length;
         Pairs.CopyTo(merged, 0);
@@ -51,9 +52,11 @@ internal readonly struct Values
         return new Values(merged);
     }
 
-    public bool GetBoolean(string name, bool defaultValue = false) => this[name] is { } text ? Written.IsTrue(text) : defaultValue;
+    public bool GetBoolean(string name, bool defaultValue = false) =>
+        this[name] is { } text ? Written.IsTrue(text) : defaultValue;
 
-    public int GetScore(string name, int defaultValue = 0) => this[name] is { } text ? Written.Score(text) : defaultValue;
+    public int GetScore(string name, int defaultValue = 0) =>
+        this[name] is { } text ? Written.Score(text) : defaultValue;
 
     public int GetInt32(string name, int defaultValue) =>
         int.TryParse(this[name], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)

@@ -32,7 +32,8 @@ internal sealed class ClusterSchedule
     private ILookup<int, Instance>? _instances;
 
     /// <summary>
-    /// Runs the scheduler once. <paramref name="nonMigratingGroups"/> has the indexes of the groups that must not migrate live.
+    /// Runs the scheduler once. <paramref name="nonMigratingGroups"/> has the indexes of the groups that must not
+    /// migrate live.
     /// </summary>
     private ClusterSchedule(PlanningInput input, List<int> nonMigratingGroups, IEnumerable<Wish> dynamicScores)
     {
@@ -43,17 +44,21 @@ internal sealed class ClusterSchedule
         _preferences = OwnPreference.ReadAll(State, Model);
         new Placement(State).PlaceAll();
         _transition = new Transition(State);
-        _transition.ResolveSteps(Model.Orders.All is [] ? null : new DependentRestarts(Model.Orders, Instances, _transition));
+        _transition.ResolveSteps(
+            Model.Orders.All is [] ? null : new DependentRestarts(Model.Orders, Instances, _transition));
         Steps = Array.ConvertAll(ExecutionOrder.Sort(_transition.Graph), step =>
             step is { IsPseudo: false, Action: { } action, Instance: { } instance, Node: { } node }
-                ? new ScheduledStep(instance.Definition.Index, Model.GetNodeId(node), action, step.GetPredecessorExecutionIndexes())
-                : new ScheduledStep(Resource: -1, Node: default, Action: default, step.GetPredecessorExecutionIndexes()));
+                ? new ScheduledStep(
+                    instance.Definition.Index, Model.GetNodeId(node), action, step.GetPredecessorExecutionIndexes())
+                : new ScheduledStep(
+                    Resource: -1, Node: default, Action: default, step.GetPredecessorExecutionIndexes()));
         // Each resource has two roles: started and promoted.
         _finalNodes = new NodeSet[2 * Model.ComponentByResource.Length];
         foreach (var instance in State.Primitives)
         {
             var role = new ResourceRole(instance.Definition.Index);
-            foreach (var node in _transition.GetFinalActiveNodes(instance)) _finalNodes[role.Index] += Model.GetNodeId(node);
+            foreach (var node in _transition.GetFinalActiveNodes(instance))
+                _finalNodes[role.Index] += Model.GetNodeId(node);
             foreach (var node in _transition.GetFinalPromotedNodes(instance))
                 _finalNodes[(role with { IsPromoted = true }).Index] += Model.GetNodeId(node);
         }
@@ -109,13 +114,16 @@ internal sealed class ClusterSchedule
         int[] harmedRoots =
         [
             .. from resource in Enumerable.Range(0, related.Length)
-               where withAvoidances.GetFinalActiveNodes(resource).Count < withoutAvoidances.GetFinalActiveNodes(resource).Count
+               where withAvoidances.GetFinalActiveNodes(resource).Count < withoutAvoidances.GetFinalActiveNodes(
+                   resource).Count
                select related[resource],
         ];
         var harmlessScores = dynamicScores.FindAll(each =>
             !IsAvoidance(each) || !harmedRoots.Contains(related[input.Model.Groups[each.Group].Members[0].Index]));
         if (harmlessScores.Count == dynamicScores.Count) return (withAvoidances, dynamicScores);
-        return harmlessScores.Count == otherScores.Count ? (withoutAvoidances, otherScores) : (Compute(input, harmlessScores), harmlessScores);
+        return harmlessScores.Count == otherScores.Count
+            ? (withoutAvoidances, otherScores)
+            : (Compute(input, harmlessScores), harmlessScores);
 
         static bool IsAvoidance(Wish score) => score.Reason.Kind == ReasonKind.RepeatedFailures;
     }
@@ -127,7 +135,8 @@ internal sealed class ClusterSchedule
         while (true)
         {
             var schedule = new ClusterSchedule(input, nonMigratingGroups, dynamicScores);
-            if (MigrationDeadlock.FindDeadlockedGroup(input, schedule.Steps) is not { } deadlockedGroup) return schedule;
+            if (MigrationDeadlock.FindDeadlockedGroup(input, schedule.Steps) is not { } deadlockedGroup)
+                return schedule;
             Invariant.That(!nonMigratingGroups.Contains(deadlockedGroup.Index));
             nonMigratingGroups.Add(deadlockedGroup.Index);
         }
@@ -164,7 +173,8 @@ internal sealed class ClusterSchedule
         Instances[group.Members[0].Index].Max(each => each.Scores[_initial.GetNode(node).Index]);
 
     /// <summary>What keeps the group, or an enabled member of it, from the node; none if it could run there.</summary>
-    public Reason GetBanReason(ResourceGroup group, NodeId node) => GetBanReasonIfAvailable(group, node).OrHigherPrecedence(new(Input.Nodes[node.Index].Ban));
+    public Reason GetBanReason(ResourceGroup group, NodeId node) =>
+        GetBanReasonIfAvailable(group, node).OrHigherPrecedence(new(Input.Nodes[node.Index].Ban));
 
     /// <summary>Returns what would keep the group from the node even if the node were available.</summary>
     public Reason GetBanReasonIfAvailable(ResourceGroup group, NodeId node)
@@ -178,18 +188,22 @@ internal sealed class ClusterSchedule
             var isDown = GetFinalActiveNodes(member.Index).IsEmpty;
             if (ban.Kind != ReasonKind.Sibling || (isDown && Input.Groups[group.Index].StopReason == ReasonKind.None))
                 banReason = banReason.OrHigherPrecedence(ban);
-            if (_transition.Steps.GetSteps(instance).Start is { IsPossible: false, IsFixed: false, Node: { } startNode } start
+            if (_transition.Steps
+                .GetSteps(instance).Start is { IsPossible: false, IsFixed: false, Node: { } startNode } start
                 && (isDown || Model.GetNodeId(startNode) == node))
             {
                 // The start is impossible, because a prerequisite cannot run or the orders form a cycle.
                 Reason obstacle =
-                    start.Cause is { } cause ? new(ReasonKind.Prerequisite, GetResourceId(cause)) : new(ReasonKind.Cycle);
+                    start.Cause is { } cause
+                        ? new(ReasonKind.Prerequisite, GetResourceId(cause))
+                        : new(ReasonKind.Cycle);
                 banReason = banReason.OrHigherPrecedence(obstacle);
             }
         }
 
         // A better placement bans every node that it does not use. The original has the reason, if there was one.
-        return banReason.Kind == ReasonKind.Reconsidered && Original?.GetBanReasonIfAvailable(group, node) is { Exists: true } originalBan
+        return banReason.Kind == ReasonKind.Reconsidered
+            && Original?.GetBanReasonIfAvailable(group, node) is { Exists: true } originalBan
             ? originalBan
             : banReason;
     }
@@ -214,7 +228,9 @@ internal sealed class ClusterSchedule
             return new(ReasonKind.Leftover);
         if (instance is { RunningOn.Length: > 1, PartialMigration: null }) return new(ReasonKind.RunsTwice);
         if (instance.Target != schedulerNode)
-            return GetBanReason(group, node) is { Exists: true } ban ? ban : GetMoveReason(instance.Target, group, node);
+            return GetBanReason(group, node) is { Exists: true } ban
+                ? ban
+                : GetMoveReason(instance.Target, group, node);
 
         // The instance stays on this node, so it is restarted or demoted.
         var steps = _transition.Steps.GetSteps(instance);

@@ -43,8 +43,8 @@ internal static class MigrationDeadlock
 
         bool UsesCapacity(int resource) => model.Cluster.Resources[resource].Utilization.Count > 0;
 
-        // Whether the arrival waits for the stop. These are the rules of StepGuard and PromotionOrder, which the schedule
-        // does not contain.
+        // Whether the arrival waits for the stop. These are the rules of StepGuard and PromotionOrder, which the
+        // schedule does not contain.
         bool MakesRoomFor(ScheduledStep stop, ScheduledStep arrival)
         {
             if (stop.Node != arrival.Node || arrival.Resource < 0) return false;
@@ -76,6 +76,7 @@ internal static class MigrationDeadlock
             .SelectMany(each => each.Utilization)
             .GroupBy(need => need.Key, need => (long)need.Value);
         return needsByAttribute.Any(needs =>
-            needs.Sum() > cluster.Nodes[node.Index].Utilization.FirstOrDefault(capacity => capacity.Key == needs.Key).Value);
+            needs.Sum() > cluster.Nodes[node.Index].Utilization
+                .FirstOrDefault(capacity => capacity.Key == needs.Key).Value);
     }
 }

@@ -81,7 +81,8 @@ internal sealed class PlacementOptimizer
             if (proposal == MaxProposals) return _original;
 
             // The last proposal leaves out what keeps failing, so that it does not hold up unrelated services.
-            if (proposal == MaxProposals - 1) goals.RemoveAll(goal => failedComponents.Contains(GetComponent(goal.Resource)));
+            if (proposal == MaxProposals - 1)
+                goals.RemoveAll(goal => failedComponents.Contains(GetComponent(goal.Resource)));
             foreach (var component in solutions.GroupBy(each => GetComponent(each.Goal.Resource)))
                 if (failedComponents.Contains(component.Key))
                     _rejected.Add(FindFailedSolution([.. component], schedule, placement).Changes);
@@ -114,8 +115,9 @@ internal sealed class PlacementOptimizer
     private List<Wish> CreateBans(TrialPlacement placement, List<PlacementSolution> solutions)
     {
         var solutionsByComponent = solutions.ToLookup(each => GetComponent(each.Goal.Resource));
-        var goalsByChangedResource = solutions.SelectMany(each => each.Changes, (each, change) => (change.Role.Resource, each.Goal))
-            .ToLookup(each => each.Resource, each => each.Goal);
+        var goalsByChangedResource =
+            solutions.SelectMany(each => each.Changes, (each, change) => (change.Role.Resource, each.Goal))
+                .ToLookup(each => each.Resource, each => each.Goal);
         List<Wish> bans = [];
         foreach (var group in _model.Groups)
         {
@@ -156,7 +158,8 @@ internal sealed class PlacementOptimizer
         for (var index = 0; index < 2 * _model.ComponentByResource.Length; index++)
         {
             var role = ResourceRole.FromIndex(index);
-            if (schedule.GetFinalNodes(role).Count < placement[role].Count) failedComponents.Add(GetComponent(role.Resource));
+            if (schedule.GetFinalNodes(role).Count < placement[role].Count)
+                failedComponents.Add(GetComponent(role.Resource));
         }
         SortedSet<int> movable = [.. solutions.SelectMany(each => each.MovableRoles)];
         foreach (var (role, node) in PlacementOptions.GetStoppedRoles(schedule))

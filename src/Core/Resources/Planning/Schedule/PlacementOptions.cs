@@ -130,7 +130,8 @@ internal sealed class PlacementOptions
     {
         var group = schedule.Input.Model.GroupOf(role.Resource);
         // A better placement may keep an instance that this schedule would stop.
-        var active = schedule.GetFinalActiveNodes(role.Resource) | schedule.Input.RunningOn(role with { IsPromoted = false });
+        var active =
+            schedule.GetFinalActiveNodes(role.Resource) | schedule.Input.RunningOn(role with { IsPromoted = false });
         var candidates = (nodes & active).Where(node => GetAgentScore(node) is { } score
             && Score.Add(score, schedule.GetPromotionPreference(role.Resource, node)) >= 0);
         var bestScores = candidates.Select(GetAgentScore).OrderDescending().Take(group.Members[0].MaxPromoted);

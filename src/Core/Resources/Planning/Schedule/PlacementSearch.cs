@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The changes that let one more instance of the goal run. <paramref name="MovableRoles"/> has the indexes of the roles that
-/// may be interrupted for that.
+/// The changes that let one more instance of the goal run. <paramref name="MovableRoles"/> has the indexes of the roles
+/// that may be interrupted for that.
 /// </summary>
 internal sealed record PlacementSolution(ResourceRole Goal, PlacementChange[] Changes, SortedSet<int> MovableRoles);
 
@@ -81,7 +81,8 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         SortedSet<int> visited = [goal.Index];
         var pending = new Queue<ResourceRole>([goal]);
         while (pending.TryDequeue(out var role) && _budget > 0)
-            foreach (var rule in rules.GetRulesForDependent(role).Where(each => !each.IsAntiColocation || each.Influences))
+            foreach (var rule in rules.GetRulesForDependent(role)
+                .Where(each => !each.IsAntiColocation || each.Influences))
                 foreach (var primary in rule.Primaries)
                 {
                     _budget--;
@@ -190,7 +191,8 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         // The goal must gain an instance, and other roles must not lose one.
         var netGain = _changes.Where(each => each.Role == role).Sum(each => each.IsAdded ? 1 : -1);
         var isGoal = role == _changes[0].Role;
-        if (netGain < (isGoal ? 1 : 0) && !MayYieldToGoal(role)) return GetAdditions(role, options.GetAllowedNodes(role));
+        if (netGain < (isGoal ? 1 : 0) && !MayYieldToGoal(role))
+            return GetAdditions(role, options.GetAllowedNodes(role));
         foreach (var rule in rules.GetRulesForPrimary(role).Where(each => !each.IsAntiColocation))
         {
             if (!TrySpendBudget()) return [];
@@ -232,7 +234,8 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         foreach (var primary in rule.Primaries) primaryNodes |= placement[primary] - options.GetBlockedNodes(primary);
         if (primaryNodes.Overlaps(scope) && primaryNodes.Count >= rule.MinInstances) return null;
         // If a primary is within the scope already, only the count is too low, and any node will do.
-        var candidateNodes = primaryNodes.Overlaps(scope) ? options.GetNodesWithSameAttribute(node, attribute: null) : scope;
+        var candidateNodes =
+            primaryNodes.Overlaps(scope) ? options.GetNodesWithSameAttribute(node, attribute: null) : scope;
         return rule.Primaries.SelectMany(primary => GetAdditions(primary, candidateNodes)).Append(removeDependent);
     }
 
@@ -258,7 +261,8 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     /// </summary>
     private IEnumerable<PlacementChange> GetEvictions(NodeId node, string capacityName)
     {
-        for (var startIndex = 0; placement.FindNextConsumer(node, startIndex) is { } resource && TrySpendBudget(); startIndex = resource + 1)
+        for (var startIndex = 0; placement.FindNextConsumer(node, startIndex) is { } resource
+            && TrySpendBudget(); startIndex = resource + 1)
             if (placement.UsesCapacity(resource, capacityName))
                 yield return new PlacementChange(new ResourceRole(resource), node, IsAdded: false);
     }

@@ -24,7 +24,8 @@ internal static class PromotionLoopGuard
             && input[step.Resource, step.Node] is
                 { PromotionScore: not null, State: CopyState.Started or CopyState.Promoted });
         var restarted = stops
-            .Where(stop => schedule.GetFinalNodes(new ResourceRole(stop.Resource, IsPromoted: true)).Contains(stop.Node))
+            .Where(
+                stop => schedule.GetFinalNodes(new ResourceRole(stop.Resource, IsPromoted: true)).Contains(stop.Node))
             .Select(stop => stop.Resource)
             .DistinctBy(resource => input.Model.ComponentByResource[resource])
             .ToList();
@@ -56,7 +57,8 @@ internal static class PromotionLoopGuard
     private static NodeSet? FindUnusedNodes(ResourceRole role, ClusterSchedule schedule, ClusterSchedule nextSchedule)
     {
         var running = schedule.Input.RunningOn(role);
-        var isReverted = !schedule.GetFinalNodes(role).Contains(running) && nextSchedule.GetFinalNodes(role).Contains(running);
+        var isReverted =
+            !schedule.GetFinalNodes(role).Contains(running) && nextSchedule.GetFinalNodes(role).Contains(running);
         return isReverted ? schedule.Input.Model.Cluster.AllNodes - nextSchedule.GetFinalNodes(role) : null;
     }
 }

@@ -56,8 +56,8 @@ internal sealed class TrialPlacement
         .FirstOrDefault(need => need.Value > 0 && _freeCapacity[node.Index].GetValueOrDefault(need.Key) < 0).Key;
 
     /// <summary>
-    /// Returns the lowest resource index, starting at <paramref name="startIndex"/>, that uses capacity on the node; null if
-    /// there is none.
+    /// Returns the lowest resource index, starting at <paramref name="startIndex"/>, that uses capacity on the node;
+    /// null if there is none.
     /// </summary>
     public int? FindNextConsumer(NodeId node, int startIndex)
     {

@@ -40,7 +40,8 @@ internal static class DatabaseScores
     /// <summary>
     /// Returns a bonus for copies with disk space while some copy has a full disk. So a primary that cannot write is
     /// demoted only if a standby can take over. Otherwise it keeps serving reads, and stays available to the
-    /// administrator who frees space. The node gets the bonus only with at least the <paramref name="requiredSpace"/> space.
+    /// administrator who frees space. The node gets the bonus only with at least the <paramref name="requiredSpace"/>
+    /// space.
     /// </summary>
     private static int GetDiskSpaceBonus(DatabaseState state, NodeSet activeNodes, NodeId node, DiskRoom requiredSpace)
     {

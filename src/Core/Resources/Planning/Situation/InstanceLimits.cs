@@ -17,7 +17,8 @@ internal static class InstanceLimits
 {
     /// <summary>
     /// Returns the members without room for the instance. If a node has too many, those with the lowest numbers stay.
-    /// <paramref name="admittedStarts"/> has the starts that are about to be ordered, which the situation does not show yet.
+    /// <paramref name="admittedStarts"/> has the starts that are about to be ordered, which the situation does not show
+    /// yet.
     /// </summary>
     public static NodeSet GetFullNodes(
         ResourceGroup group, in Situation situation, List<(int Group, NodeId Node)>? admittedStarts = null)
@@ -33,7 +34,8 @@ internal static class InstanceLimits
                 // An instance that is on the node already competes only with those that have lower numbers.
                 var competes = occupiesNode ? sibling.Index < group.Index : sibling.Index != group.Index;
                 if (!competes) continue;
-                if (OccupiesNode(node, sibling, situation) || admittedStarts?.Contains((sibling.Index, node)) == true) competitorCount++;
+                if (OccupiesNode(node, sibling, situation) || admittedStarts?.Contains((sibling.Index, node)) == true)
+                    competitorCount++;
             }
             Invariant.That(competitorCount < instance.Owner.Max);
             if (competitorCount >= instance.Owner.NodeMax) full += node;

@@ -120,14 +120,18 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
             ObstacleKind.WaitsForProbe => $"finding out whether {resourceName} runs on {nodeNames}",
             ObstacleKind.WaitsForAction => $"{resourceName} is changing state on {nodeNames}",
             ObstacleKind.WaitsForFencing => $"waiting for {nodeNames} to be confirmed off: it may still run there",
-            ObstacleKind.WaitsForUnseen => $"waiting for {nodeNames} to join, because the resource may be running there",
-            ObstacleKind.WaitsForState => $"waiting for the replicated state, which says whether it may run on {nodeNames}",
+            ObstacleKind.WaitsForUnseen =>
+                $"waiting for {nodeNames} to join, because the resource may be running there",
+            ObstacleKind.WaitsForState =>
+                $"waiting for the replicated state, which says whether it may run on {nodeNames}",
             ObstacleKind.Detached => $"it may run on {nodeNames}, which has detached: start Ocf there",
             ObstacleKind.Disabled => "it is disabled",
             ObstacleKind.Blocked =>
-                $"{resourceName} failed on {nodeNames} ({Detail}) and is left as it is: fix the cause, then {cleanupAdvice}",
+                $"{resourceName} failed on {nodeNames} ({Detail}) and is left as it is: fix the cause, then "
+                + $"{cleanupAdvice}",
             ObstacleKind.KeptDown =>
-                $"{resourceName} failed on {nodeNames} ({Detail}) and stays stopped: fix the cause, then {cleanupAdvice}",
+                $"{resourceName} failed on {nodeNames} ({Detail}) and stays stopped: fix the cause, then "
+                + $"{cleanupAdvice}",
             ObstacleKind.NoTicket => $"this cluster does not hold the ticket {Detail}",
             ObstacleKind.AllStopped => "the cluster has the property stop-all-resources",
             ObstacleKind.RunsTwice =>
@@ -135,7 +139,8 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
                 + "then refresh it",
             ObstacleKind.RanTwice => $"it ran on several nodes: check its data, then {cleanupAdvice}",
             ObstacleKind.ShutdownLock =>
-                $"it is locked to {nodeNames}, which has left: start that node, or run 'ocf resource refresh {resourceName}'",
+                $"it is locked to {nodeNames}, which has left: start that node, or run 'ocf resource refresh "
+                + $"{resourceName}'",
             ObstacleKind.Unmanaged => "it is unmanaged: nothing is started or stopped",
             ObstacleKind.Invalid =>
                 $"{resourceName} cannot run anywhere, because its agent reports an invalid configuration ({Detail}): "
@@ -143,11 +148,14 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
             ObstacleKind.HeldByOrder when Resource < 0 =>
                 $"an order constraint requires that the deleted {Detail} is stopped first on {nodeNames}",
             ObstacleKind.HeldByOrder =>
-                $"an order constraint requires that {resourceName} is {Detail} first{(Nodes.IsEmpty ? "" : $" on {nodeNames}")}",
+                $"an order constraint requires that {resourceName} is {Detail} "
+                + $"first{(Nodes.IsEmpty ? "" : $" on {nodeNames}")}",
             ObstacleKind.NoNodeMayRunIt => $"no node may run it{Detail}",
             // The remaining kind is StopFailed.
-            _ => $"{resourceName} could not be stopped on {nodeNames} ({Detail}) and fencing {DescribeWhyNoFencing(configuration)}: "
-                + $"stop it by hand, then {cleanupAdvice}",
+            _ =>
+                $"{resourceName} could not be stopped on {nodeNames} ({Detail}) and fencing "
+                + $"{DescribeWhyNoFencing(configuration)}: "
+                    + $"stop it by hand, then {cleanupAdvice}",
         };
     }
 

@@ -41,7 +41,8 @@ internal static class OrphanRules
         return Array.FindAll(allOrphans, each => toFence.Contains(each.Node) || !IsBlocked(each));
 
         bool IsBlocked(Orphan orphan) => orphan.HasFailedToStop || blockedIds.Contains(orphan.Id)
-            || GetConfiguredDependents(orphan, situation).Any(each => !situation.Table.In(each, ResourceState.StopFailed).IsEmpty);
+            || GetConfiguredDependents(orphan, situation)
+                .Any(each => !situation.Table.In(each, ResourceState.StopFailed).IsEmpty);
     }
 
     /// <summary>

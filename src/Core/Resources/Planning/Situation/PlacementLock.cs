@@ -45,7 +45,8 @@ public sealed record PlacementLock(int Group, NodeId? Node)
         for (var i = 0; i < reachedGroups.Count; i++)
             foreach (var colocation in cluster.Colocations)
             {
-                if (colocation.Score < Score.Infinity || !cluster.Groups[reachedGroups[i]].Has(colocation.Dependent)) continue;
+                if (colocation.Score < Score.Infinity || !cluster.Groups[reachedGroups[i]].Has(colocation.Dependent))
+                    continue;
                 if (colocation.PrimaryRole == Role.Promoted) return true;
                 var primaryGroup = cluster.FindGroupWith(colocation.Primary);
                 if (primaryGroup >= 0 && !reachedGroups.Contains(primaryGroup)) reachedGroups.Add(primaryGroup);

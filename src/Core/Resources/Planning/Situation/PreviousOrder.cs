@@ -24,9 +24,11 @@ internal sealed class PreviousOrder(ClusterConfiguration previous, ClusterConfig
         if (dueStops.Count == 0) return;
         var stoppingResources = new SortedSet<int>(dueStops.Select(step => step.Resource));
         // Orders of different roles can make two resources depend on each other. Then neither waits for the other.
-        if (dueStops.TrueForAll(step => GetPreviousDependents(step).Any(stoppingResources.Contains))) stoppingResources.Clear();
+        if (dueStops.TrueForAll(step => GetPreviousDependents(step).Any(stoppingResources.Contains)))
+            stoppingResources.Clear();
         dueActions.RemoveAll(
-            step => IsStopOrDemote(step) && GetPreviousDependents(step).Any(dependent => stoppingResources.Contains(dependent) || isStopping(dependent)));
+            step => IsStopOrDemote(step) && GetPreviousDependents(step)
+                .Any(dependent => stoppingResources.Contains(dependent) || isStopping(dependent)));
     }
 
     private static bool IsStopOrDemote(PlannedAction step) => step.Action is AgentAction.Stop or AgentAction.Demote;

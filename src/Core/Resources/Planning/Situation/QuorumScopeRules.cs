@@ -21,7 +21,8 @@ internal static class QuorumScopeRules
             step.Action is AgentAction.Start or AgentAction.Promote or AgentAction.Expect or AgentAction.MigrateTo;
         if (!activates) return true;
         var node = step is { Action: AgentAction.MigrateTo, Peer: { } target } ? target : step.Node;
-        return ZoneQuorum.GetOrCreate(situation.Configuration).AllowsGroupOn(group, node, situation.Members, hasClusterQuorum: true);
+        return ZoneQuorum.GetOrCreate(situation.Configuration)
+            .AllowsGroupOn(group, node, situation.Members, hasClusterQuorum: true);
     }
 
     /// <summary>
@@ -34,7 +35,8 @@ internal static class QuorumScopeRules
         // While the nodes apply a change of the configuration, an absent node counts unless it is known to be off.
         var goneNodes = situation.IsRegrouping ? situation.KnownOff : situation.KnownOff | situation.Missed;
         var countedNodes = situation.Members | (situation.Configuration.AllNodes - goneNodes);
-        return !ZoneQuorum.GetOrCreate(situation.Configuration).IsQuorate(group.QuorumScope, countedNodes, hasClusterQuorum: true);
+        return !ZoneQuorum.GetOrCreate(situation.Configuration)
+            .IsQuorate(group.QuorumScope, countedNodes, hasClusterQuorum: true);
     }
 
     /// <summary>The nodes on which the group may never run.</summary>

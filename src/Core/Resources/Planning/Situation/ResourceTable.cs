@@ -86,7 +86,8 @@ public sealed class ResourceTable
 
         // If all copies are in doubt, none of them is known to be the successor.
         if (possiblyFenced == running) return;
-        foreach (var node in possiblyFenced) Set(node, resource, this[node, resource] with { State = ResourceState.Failed });
+        foreach (var node in possiblyFenced)
+            Set(node, resource, this[node, resource] with { State = ResourceState.Failed });
     }
 
     /// <summary>The nodes on which the resource has a fail count above zero.</summary>
@@ -136,7 +137,8 @@ public sealed class ResourceTable
         _demanding[resource * OnFailCount + (int)status.Demands] += node;
         var threshold = _resources[resource].MigrationThreshold;
         var hasReachedThreshold = threshold > 0 && status.FailCount >= threshold;
-        _banned[resource] = SetMembership(_banned[resource], node, hasReachedThreshold || status.Ban != ResourceBan.None);
+        _banned[resource] =
+            SetMembership(_banned[resource], node, hasReachedThreshold || status.Ban != ResourceBan.None);
         _invalid[resource] = SetMembership(_invalid[resource], node, status.Ban == ResourceBan.Everywhere);
         Invariant.That(_banned[resource].Contains(_invalid[resource]));
         Invariant.That(status.Demands <= OnFail.Restart || status.FailCount > 0);

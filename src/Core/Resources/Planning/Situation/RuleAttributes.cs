@@ -69,10 +69,12 @@ internal sealed class RuleAttributes
     /// <summary>
     /// Lists a node's attributes. The first value of a name wins, so those of the cluster file act as defaults.
     /// </summary>
-    private (string, string)[] ListAttributes(SortedDictionary<(string Scope, string Name), string>? attributes, int node) =>
+    private (string, string)[] ListAttributes(
+        SortedDictionary<(string Scope, string Name), string>? attributes, int node) =>
     [
         .. attributes?.Select(attribute => (attribute.Key.Name, attribute.Value)) ?? [],
-        .. from each in _configuration.Nodes[node].Attributes where IsReferenced(each.Key) select (each.Key, each.Value),
+        .. from each in _configuration.Nodes[node].Attributes where IsReferenced(each.Key)
+            select (each.Key, each.Value),
     ];
 
     private bool IsReferenced(string name) => _referencedNames.Contains(name)

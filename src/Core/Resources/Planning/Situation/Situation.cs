@@ -181,7 +181,8 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
         }
     }
 
-    internal int GetEnabledMemberCount(ResourceGroup group) => EnabledMemberCounts?[group.Index] ?? group.StartedMembers;
+    internal int GetEnabledMemberCount(ResourceGroup group) =>
+        EnabledMemberCounts?[group.Index] ?? group.StartedMembers;
 
     /// <summary>Returns the group's placement lock, or null if it has none.</summary>
     public PlacementLock? LockOn(ResourceGroup group)
@@ -225,7 +226,8 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
         foreach (var constraint in Configuration.Tickets)
         {
             var applies = (forPromotion || constraint.Role != Role.Promoted) && group.Has(constraint.Resource);
-            if (applies && !Tickets.Any(held => held.Id == constraint.Ticket && !held.Standby)) return constraint.Ticket;
+            if (applies && !Tickets.Any(held => held.Id == constraint.Ticket && !held.Standby))
+                return constraint.Ticket;
         }
         return null;
     }
