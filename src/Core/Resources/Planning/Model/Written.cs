@@ -4,10 +4,14 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>Parses booleans, scores and durations in Pacemaker's notation.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Written
 {
     /// <summary>A duration with more digits is read as zero.</summary>
     private const int MaxDurationDigits = 15;
+
+    /// <summary>Longer durations are capped at this, which leaves room for callers to add a few.</summary>
+    private const long MaxSeconds = 1_000_000_000_000_000;
 
     public static bool IsTrue(string text) => text.ToLowerInvariant() is "true" or "on" or "yes" or "y" or "1";
 
@@ -37,11 +41,13 @@ public static class Written
         {
             "ms" or "msec" => number,
             "us" or "usec" => number / 1000,
-            "m" or "min" => number * 60_000,
-            "h" or "hr" => number * 3_600_000,
-            _ => number * 1000,
+            "m" or "min" => ToMilliseconds(number * 60),
+            "h" or "hr" => ToMilliseconds(number * 3600),
+            _ => ToMilliseconds(number),
         };
     }
+
+    private static long ToMilliseconds(long seconds) => Math.Min(seconds, MaxSeconds) * 1000;
 
     /// <summary>Parses an ISO 8601 duration into milliseconds. Years are ignored.</summary>
     private static long ParseIsoDuration(string text)
@@ -70,9 +76,10 @@ public static class Written
                 'S' => 1,
                 _ => 0,
             };
+            totalSeconds = Math.Min(totalSeconds, MaxSeconds);
             number = 0;
         }
 
-        return totalSeconds * 1000;
+        return ToMilliseconds(totalSeconds);
     }
 }
