@@ -18,7 +18,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
 
     /// <summary>The newest change that waits to be applied.</summary>
-    private Wish? _pending;
+    private RequestedChange? _pending;
 
     private bool _isCommandRunning;
 
@@ -36,7 +36,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
         if (_pending is { Attempts: 0 }) lab.Report(node: null, CommandTimelineEntries.FileReplaced);
-        _pending = new Wish(edited, change, Attempts: 0);
+        _pending = new RequestedChange(edited, change, Attempts: 0);
         if (!IsBusy) StartNextChange();
     }
 
@@ -79,7 +79,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         shell.Start($"echo $$ > {PidFile}; exec {command}", result => lab.Loop.Post(() => OnEnded(pending, result)));
     }
 
-    private void OnEnded(Wish pending, ChildResult result)
+    private void OnEnded(RequestedChange pending, ChildResult result)
     {
         _isCommandRunning = false;
         if (result.End == ChildEnd.Signalled)
@@ -117,7 +117,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     /// Updates what the checkers expect after a change was applied. <c>LabTruth</c> keeps the scenario's indexes, so a
     /// removed group counts as disabled, and as enabled again when a later change brings it back.
     /// </summary>
-    private void UpdateExpectations(Wish pending)
+    private void UpdateExpectations(RequestedChange pending)
     {
         lab.Deployed = lab.Deploy(pending.Edited, pending.Change);
         var indexPreservingChange =
@@ -135,5 +135,5 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
 
     private static string LastLine(string text) => text.Trim().Split('\n')[^1];
 
-    private sealed record Wish(ClusterConfiguration Edited, ClusterChange Change, int Attempts);
+    private sealed record RequestedChange(ClusterConfiguration Edited, ClusterChange Change, int Attempts);
 }

@@ -8,14 +8,14 @@ namespace Ocf.Resources;
 /// A dynamic location score, which the current situation gives a group or one of its members on some nodes.
 /// </summary>
 /// <param name="Member">The resource index of the member; -1 for the whole group.</param>
-internal readonly record struct Wish(int Group, int Member, NodeSet Nodes, int Score, Role Role, Reason Reason);
+internal readonly record struct DynamicScore(int Group, int Member, NodeSet Nodes, int Score, Role Role, Reason Reason);
 
 /// <summary>
 /// Computes the dynamic location scores: the bans and preferences that commands, failures and lost nodes add to the
 /// configured ones.
 /// </summary>
 internal readonly struct DynamicScoreBuilder(
-    SchedulerModel model, Situation situation, LostNodes losses, List<Wish> scores)
+    SchedulerModel model, Situation situation, LostNodes losses, List<DynamicScore> scores)
 {
     /// <summary>
     /// The bonus for nodes that are not degraded, out of space or often fenced. It outweighs ordinary preferences, but
@@ -52,14 +52,14 @@ internal readonly struct DynamicScoreBuilder(
 
     private void AddScores(
         ResourceGroup group, NodeSet nodes, int score, ReasonKind reasonKind, Role role = Role.Unknown) =>
-        scores.Add(new Wish(group.Index, Member: -1, nodes, score, role, new(reasonKind)));
+        scores.Add(new DynamicScore(group.Index, Member: -1, nodes, score, role, new(reasonKind)));
 
     private void AddBan(
         ResourceGroup group, NodeSet nodes, ReasonKind reasonKind, string? subject = null, int member = -1)
     {
         nodes &= situation.Members;
         if (nodes.IsEmpty) return;
-        scores.Add(new Wish(group.Index, member, nodes, Score.MinusInfinity, Role.Unknown, new(reasonKind, subject)));
+        scores.Add(new DynamicScore(group.Index, member, nodes, Score.MinusInfinity, Role.Unknown, new(reasonKind, subject)));
     }
 
     /// <summary>

@@ -97,7 +97,7 @@ internal sealed class PlanningInput
 
     public GroupInput[] Groups { get; }
 
-    public List<Wish> DynamicScores { get; } = [];
+    public List<DynamicScore> DynamicScores { get; } = [];
 
     public Copy this[int resource, NodeId node] => _copies[resource * Nodes.Length + node.Index];
 
@@ -132,7 +132,7 @@ internal sealed class PlanningInput
     /// </param>
     /// <param name="dynamicScores">The dynamic location scores to apply; null for <see cref="DynamicScores"/>.</param>
     public SchedulerInput BuildSchedulerInput(
-        List<int>? nonMigratingGroups = null, IEnumerable<Wish>? dynamicScores = null)
+        List<int>? nonMigratingGroups = null, IEnumerable<DynamicScore>? dynamicScores = null)
     {
         var configured =
             _clusterState.IsStale ? StaleStatePolicy.WithoutAttributeConstraints(Model.Input) : Model.Input;

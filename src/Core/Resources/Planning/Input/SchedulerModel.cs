@@ -128,7 +128,7 @@ internal sealed class SchedulerModel
     /// Converts a score on a node into a location constraint. In an opt-in cluster only a configured score, or a
     /// substitute for a rule, admits the resource to the node.
     /// </summary>
-    public LocationConstraint ToLocationConstraint(in Wish dynamicScore, NodeId node)
+    public LocationConstraint ToLocationConstraint(in DynamicScore dynamicScore, NodeId node)
     {
         string[] resources = dynamicScore.Member < 0
             ? _constraintNames[dynamicScore.Group]

@@ -35,7 +35,7 @@ internal sealed class ClusterSchedule
     /// Runs the scheduler once. <paramref name="nonMigratingGroups"/> has the indexes of the groups that must not
     /// migrate live.
     /// </summary>
-    private ClusterSchedule(PlanningInput input, List<int> nonMigratingGroups, IEnumerable<Wish> dynamicScores)
+    private ClusterSchedule(PlanningInput input, List<int> nonMigratingGroups, IEnumerable<DynamicScore> dynamicScores)
     {
         Input = input;
         _initial = new InitialStateBuilder(input, input.BuildSchedulerInput(nonMigratingGroups, dynamicScores));
@@ -78,7 +78,7 @@ internal sealed class ClusterSchedule
 
     private ILookup<int, Instance> Instances => _instances ??= State.Primitives.ToLookup(each => each.Definition.Index);
 
-    private ILookup<int, Wish> DynamicScores => field ??= Input.DynamicScores.ToLookup(each => each.Group);
+    private ILookup<int, DynamicScore> DynamicScores => field ??= Input.DynamicScores.ToLookup(each => each.Group);
 
     /// <summary>Computes the schedule, and again with additional bans if a move in it would undo itself.</summary>
     public static ClusterSchedule Create(PlanningInput input)
@@ -88,7 +88,7 @@ internal sealed class ClusterSchedule
         return bans.Count == 0 ? schedule : ComputeWithSearch(input, input.DynamicScores.Concat(bans).ToList());
     }
 
-    private static ClusterSchedule ComputeWithSearch(PlanningInput input, List<Wish> dynamicScores)
+    private static ClusterSchedule ComputeWithSearch(PlanningInput input, List<DynamicScore> dynamicScores)
     {
         var (original, appliedScores) = ComputeWithAvoidances(input, dynamicScores);
         var better = PlacementOptimizer.Optimize(original, bans => Compute(input, appliedScores.Concat(bans)));
@@ -102,7 +102,7 @@ internal sealed class ClusterSchedule
     /// a-unit-that-keeps-dying-stays-if-it-has-no-other-node). An avoidance is the score that drives it off that node.
     /// </summary>
     /// <returns>The schedule, and the dynamic scores that it has applied.</returns>
-    private static (ClusterSchedule, List<Wish>) ComputeWithAvoidances(PlanningInput input, List<Wish> dynamicScores)
+    private static (ClusterSchedule, List<DynamicScore>) ComputeWithAvoidances(PlanningInput input, List<DynamicScore> dynamicScores)
     {
         var withAvoidances = Compute(input, dynamicScores);
         if (!dynamicScores.Exists(IsAvoidance)) return (withAvoidances, dynamicScores);
@@ -125,10 +125,10 @@ internal sealed class ClusterSchedule
             ? (withoutAvoidances, otherScores)
             : (Compute(input, harmlessScores), harmlessScores);
 
-        static bool IsAvoidance(Wish score) => score.Reason.Kind == ReasonKind.RepeatedFailures;
+        static bool IsAvoidance(DynamicScore score) => score.Reason.Kind == ReasonKind.RepeatedFailures;
     }
 
-    private static ClusterSchedule Compute(PlanningInput input, IEnumerable<Wish> dynamicScores)
+    private static ClusterSchedule Compute(PlanningInput input, IEnumerable<DynamicScore> dynamicScores)
     {
         // A group whose live migration would deadlock is stopped and started instead. Repeat until no deadlock is left.
         List<int> nonMigratingGroups = [];

@@ -49,7 +49,7 @@ internal sealed class PlacementOptimizer
     /// Returns a schedule that runs more than the original, or the original if none is found.
     /// <paramref name="computeWithBans"/> computes a schedule with additional bans.
     /// </summary>
-    public static ClusterSchedule Optimize(ClusterSchedule original, Func<List<Wish>, ClusterSchedule> computeWithBans)
+    public static ClusterSchedule Optimize(ClusterSchedule original, Func<List<DynamicScore>, ClusterSchedule> computeWithBans)
     {
         List<ResourceRole>? goals = null;
         // A goal is a role that has too few instances. Each resource has two roles: started and promoted.
@@ -62,7 +62,7 @@ internal sealed class PlacementOptimizer
         return goals is null ? original : new PlacementOptimizer(original).Optimize(goals, computeWithBans);
     }
 
-    private ClusterSchedule Optimize(List<ResourceRole> goals, Func<List<Wish>, ClusterSchedule> computeWithBans)
+    private ClusterSchedule Optimize(List<ResourceRole> goals, Func<List<DynamicScore>, ClusterSchedule> computeWithBans)
     {
         // Goals that run now come first, so that they do not lose their node to a goal that is down.
         goals =
@@ -112,13 +112,13 @@ internal sealed class PlacementOptimizer
     }
 
     /// <summary>Bans each role of the changed components from all nodes but those of the placement.</summary>
-    private List<Wish> CreateBans(TrialPlacement placement, List<PlacementSolution> solutions)
+    private List<DynamicScore> CreateBans(TrialPlacement placement, List<PlacementSolution> solutions)
     {
         var solutionsByComponent = solutions.ToLookup(each => GetComponent(each.Goal.Resource));
         var goalsByChangedResource =
             solutions.SelectMany(each => each.Changes, (each, change) => (change.Role.Resource, each.Goal))
                 .ToLookup(each => each.Resource, each => each.Goal);
-        List<Wish> bans = [];
+        List<DynamicScore> bans = [];
         foreach (var group in _model.Groups)
         {
             var firstMember = group.Members[0].Index;
@@ -136,7 +136,7 @@ internal sealed class PlacementOptimizer
                 {
                     var memberIndex = member.Index == firstMember ? -1 : member.Index;
                     var banned = remainingNodes - placedNodes;
-                    bans.Add(new Wish(group.Index, memberIndex, banned, Score.MinusInfinity, Role.Unknown, reason));
+                    bans.Add(new DynamicScore(group.Index, memberIndex, banned, Score.MinusInfinity, Role.Unknown, reason));
                 }
 
                 remainingNodes &= placedNodes;
@@ -144,7 +144,7 @@ internal sealed class PlacementOptimizer
 
             if (group is not { IsPromotable: true, Instance: null }) continue;
             var unpromoted = _model.Cluster.AllNodes - placement[new ResourceRole(firstMember, IsPromoted: true)];
-            bans.Add(new Wish(group.Index, Member: -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));
+            bans.Add(new DynamicScore(group.Index, Member: -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));
         }
 
         return bans;

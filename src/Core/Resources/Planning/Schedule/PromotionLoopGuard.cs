@@ -15,7 +15,7 @@ internal static class PromotionLoopGuard
     /// Returns bans that keep healthy resources in place if only the scores that are about to vanish would move them.
     /// <paramref name="compute"/> computes the schedule for another input.
     /// </summary>
-    public static List<Wish> FindBans(ClusterSchedule schedule, Func<PlanningInput, ClusterSchedule> compute)
+    public static List<DynamicScore> FindBans(ClusterSchedule schedule, Func<PlanningInput, ClusterSchedule> compute)
     {
         var input = schedule.Input;
         // Find the running instances with a promotion score that the schedule stops. Those that end up promoted on the
@@ -33,7 +33,7 @@ internal static class PromotionLoopGuard
 
         // Predict the next schedule, which will lack those scores. In a ban, member -1 means the whole group.
         var nextSchedule = compute(input.WithoutPromotionScores(stops.Select(stop => (stop.Resource, stop.Node))));
-        List<Wish> bans = [];
+        List<DynamicScore> bans = [];
         foreach (var clone in restarted)
         {
             var reason = new Reason(ReasonKind.Reconsidered, input.Model.Cluster.Resources[clone].Id);
@@ -41,9 +41,9 @@ internal static class PromotionLoopGuard
             {
                 var startedRole = new ResourceRole(group.Members[0].Index);
                 if (FindUnusedNodes(startedRole, schedule, nextSchedule) is { } unused)
-                    bans.Add(new Wish(group.Index, Member: -1, unused, Score.MinusInfinity, Role.Unknown, reason));
+                    bans.Add(new DynamicScore(group.Index, Member: -1, unused, Score.MinusInfinity, Role.Unknown, reason));
                 if (FindUnusedNodes(startedRole with { IsPromoted = true }, schedule, nextSchedule) is { } unpromoted)
-                    bans.Add(new Wish(group.Index, Member: -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));
+                    bans.Add(new DynamicScore(group.Index, Member: -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));
             }
         }
 
