@@ -72,7 +72,7 @@ internal static partial class Comments
         {
             XElement named when named.Attribute("cref") is { } type => type.Value.Split('.', ':')[^1],
             XElement named when named.Attribute("name") is { } parameter =>
-                $"`{NameCasing.ToSnakeCase(parameter.Value)}`",
+                $"`{ProtoFile.ToSnakeCase(parameter.Value)}`",
             XElement other => other.Value,
             _ => node.ToString(),
         })),

@@ -37,7 +37,7 @@ internal static class ProtoFile
     };
 
     public static string LineOf(Field field) =>
-        $"{TypeOf(field)} {NameCasing.ToSnakeCase(field.Name)} = {field.Number};";
+        $"{TypeOf(field)} {ToSnakeCase(field.Name)} = {field.Number};";
 
     private static void AddNumbers(List<string> lines)
     {
@@ -80,7 +80,7 @@ internal static class ProtoFile
         lines.Add("  Standing standing = 2;");
         lines.Add("  oneof answer {");
         foreach (var type in DeclaredAs("ClientAnswer"))
-            lines.Add($"    {type.Name} {NameCasing.ToSnakeCase(type.Name)} = {type.Tag};");
+            lines.Add($"    {type.Name} {ToSnakeCase(type.Name)} = {type.Tag};");
         lines.AddRange(["  }", "}", ""]);
         lines.Add("// What clients ask their node. All calls of one connection are those of one client.");
         lines.Add("service Node {");
@@ -92,10 +92,13 @@ internal static class ProtoFile
     private static IEnumerable<Declaration> DeclaredAs(string parent) =>
         Declarations.All.Where(each => Derives(each.Symbol, parent)).Select(each => each.Type);
 
+    /// <summary><c>LastSeen</c> is <c>last_seen</c>.</summary>
+    public static string ToSnakeCase(string name) => NameCasing.ToLowerCaseWords(name).Replace(' ', '_');
+
     private static bool Derives(Microsoft.CodeAnalysis.ITypeSymbol type, string ancestor) =>
         type.BaseType is { } parent && (parent.Name == ancestor || Derives(parent, ancestor));
 
     /// <summary>Values of all enumerations share one scope, so each begins with the name of its own.</summary>
     private static string ValueOf(string enumeration, string value) =>
-        $"{NameCasing.ToSnakeCase(enumeration)}_{NameCasing.ToSnakeCase(value)}".ToUpperInvariant();
+        $"{ToSnakeCase(enumeration)}_{ToSnakeCase(value)}".ToUpperInvariant();
 }

@@ -66,7 +66,7 @@ internal static class ProtocolPage
         if (type.Fields.Count == 0) return;
         lines.AddRange(["| | field | type | |", "|---|---|---|---|"]);
         foreach (var field in type.Fields)
-            lines.Add($"| {field.Number} | `{NameCasing.ToSnakeCase(field.Name)}` | {TypeOf(field)} | "
+            lines.Add($"| {field.Number} | `{ProtoFile.ToSnakeCase(field.Name)}` | {TypeOf(field)} | "
                 + $"{declared.MeaningOf(field)}{Since(field.Since)}{Absent(field)} |");
         lines.Add("");
     }

@@ -15,8 +15,6 @@ public sealed class UnusedCodeTests
         ["Ocf.TestbedCli.FaultMatrix.Format"] = "the serializer writes it",
         ["Ocf.Client.DistributedLock.NamedLock."] = "implements interfaces of the package DistributedLock",
         ["Ocf.Client.DistributedLock.NamedSemaphore."] = "implements an interface of the package DistributedLock",
-        ["Ocf.Generator.Words.Snake"] = "names the fields of ocf.proto",
-        ["Ocf.Grpc.Delivery.ServeAsync("] = "its caller uses a type that protoc generates, which this test lacks",
         ["Ocf.Grpc.NodeCalls.AskAsync("] = "the gRPC server calls it through a delegate",
         ["Ocf.Grpc.NodeMethods.OnServiceMethodDiscovery("] = "the gRPC server calls it",
         ["Ocf.Hosting.Codec.Forms"] = "the protocol's pages and the hostile inputs go over every form",

@@ -15,7 +15,7 @@ internal sealed class LostLockGuard(LockspaceClient client, TimeSpan grace) : ID
     private const string GraceVariable = "OCF_DLM_GRACE_MS";
 
     /// <summary>
-    /// The default grace period. systemd waits this long before it restarts a node, which then frees the locks.
+    /// The default grace period. It must end before systemd restarts the node, because that frees the locks.
     /// </summary>
     private const int DefaultGraceMilliseconds = 100;
 

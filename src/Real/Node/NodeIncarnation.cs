@@ -21,14 +21,6 @@ internal readonly record struct IncarnationEnd(int Code, NextConfiguration? Next
     public bool IsUnwritten { get; init; }
 }
 
-/// <summary>A cluster file together with the revision that it belongs to.</summary>
-/// <param name="File">The content of the cluster file.</param>
-internal sealed record NextConfiguration(byte[] File, AgreedText Agreed)
-{
-    /// <summary>The file to fall back to if no incarnation can start with this one, or null if there is none.</summary>
-    public byte[]? Fallback { get; init; }
-}
-
 /// <summary>
 /// Runs one incarnation of this process's node. It opens the data directory, builds the node with its control socket
 /// and cluster file port, starts it, and waits until it leaves, fails or must restart.

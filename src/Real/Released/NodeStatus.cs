@@ -208,7 +208,7 @@ public sealed record NodeCounters(
 /// </param>
 /// <param name="Lifetime">For <c>for-a-time</c>: in seconds.</param>
 /// <param name="Change">
-/// For <c>foresee-change</c> and <c>reloadable</c>: the text of a <see cref="ConfigurationChange"/>.
+/// For <c>foresee-change</c> and <c>reloadable</c>: the text of a <c>ConfigurationChange</c>.
 /// </param>
 /// <param name="Stopped">For <c>foresee-change</c>: the groups that have to stop before it comes into force.</param>
 public sealed record ControlRequest(
