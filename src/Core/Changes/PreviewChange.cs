@@ -14,6 +14,7 @@ namespace Ocf.Changes;
 /// The resources whose agents can apply the new parameters without a stop, as a dry run of that file reported them.
 /// </param>
 [Wire(40, 4), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PreviewChange(
     [Max(ChangeConfiguration.MaxFile)] Payload File,
     [Max(ChangeDecided.MaxReloadable, 255)] IReadOnlyList<string> Reloadable) : PreviewRequest

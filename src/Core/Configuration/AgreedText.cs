@@ -8,6 +8,7 @@ namespace Ocf.Configuration;
 /// <param name="Text">
 /// The packed cluster file. Empty if this node runs a different file, because its own was edited by hand.
 /// </param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AgreedText(ulong Number, string Text)
 {
     public static AgreedText None { get; } = new(Number: 0, Text: "");

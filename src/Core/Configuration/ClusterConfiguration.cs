@@ -18,6 +18,7 @@ namespace Ocf.Configuration;
 /// The nodes, indexed by number. A node keeps its number for as long as anything remembers it, and a number that is not
 /// in use holds <see cref="NodeConfiguration.Gap"/>.
 /// </param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterConfiguration(
     string Name,
     IReadOnlyList<NodeConfiguration> Nodes,
@@ -278,6 +279,7 @@ public sealed record ClusterConfiguration(
 }
 
 /// <summary>One node: its name, its votes, and its network address ("" in the simulator).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeConfiguration(string Name, int Votes = 1, string Address = "", int Port = 0)
 {
     /// <summary>The node's addresses in the <see cref="ClusterConfiguration.Networks"/> after the first.</summary>
@@ -311,14 +313,17 @@ public sealed record NodeConfiguration(string Name, int Votes = 1, string Addres
 /// <param name="Read">The group that may see the cluster; empty for none.</param>
 /// <param name="Use">The group that may also use the cluster's state, process groups and elections.</param>
 /// <param name="Administer">The group that may change it too.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AccessOptions(string Read = "", string Use = "", string Administer = "");
 
 /// <summary>A folder of plug-ins (paper 4.8.1).</summary>
 /// <param name="Folder">An absolute path, the same on every node.</param>
 /// <param name="Licenses">SPDX identifiers of the licences that are accepted; all if there are none.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PluginOptions(string Folder, IReadOnlyList<string> Licenses);
 
 /// <summary>Which partition may act (paper 4.2.4); names as in votequorum(5).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record QuorumOptions(bool TwoNode = false, bool WaitForAll = false)
 {
     /// <summary>
@@ -355,6 +360,7 @@ public sealed record QuorumOptions(bool TwoNode = false, bool WaitForAll = false
 /// <param name="Token">The silence after which a node is considered lost.</param>
 /// <param name="Consensus">How long a proposed view may lack an answer before it is given up.</param>
 /// <param name="Join">How long a node listens before its first proposal, and between resends of one.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TimingOptions(TimeSpan Token, TimeSpan Consensus, TimeSpan Join)
 {
     public static TimingOptions Default { get; } =

@@ -9,6 +9,7 @@ namespace Ocf.Configuration;
 /// <param name="StartupFencing">Whether nodes that were never seen are fenced before resources start.</param>
 /// <param name="DcDeadtime">How long a fresh cluster waits for nodes that it has never seen.</param>
 /// <param name="Stickiness">The score that a resource gets for staying on the node where it runs.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterProperties(
     bool FencingEnabled,
     NoQuorumPolicy NoQuorumPolicy,
@@ -115,6 +116,7 @@ public sealed record ClusterProperties(
 }
 
 /// <summary>How the needs of resources and the capacity of nodes decide where resources run.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum PlacementStrategy
 {
     /// <summary>Capacity is ignored: the node with the fewest resources is chosen.</summary>
@@ -131,6 +133,7 @@ public enum PlacementStrategy
 }
 
 /// <summary>What becomes of resources in a partition without quorum.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum NoQuorumPolicy
 {
     /// <summary>Stop them all.</summary>

@@ -6,6 +6,7 @@ namespace Ocf.Configuration;
 /// component per role.
 /// </param>
 /// <param name="Name">Tells apart the implementations of one role.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record ComponentName(string Role, string Name)
 {
     public sealed override string ToString() => $"{Role}: {Name}";

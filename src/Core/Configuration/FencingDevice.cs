@@ -6,6 +6,7 @@ namespace Ocf.Configuration;
 
 /// <summary>A power switch or other fence device, with the nodes that it can fence.</summary>
 /// <param name="Delays">By node index: how long that node waits before it fences, so that one side wins a race.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FencingDevice(
     int Index,
     string Id,

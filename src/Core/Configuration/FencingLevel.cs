@@ -7,6 +7,7 @@ namespace Ocf.Configuration;
 /// One way to fence a node (paper 4.4.3): a set of devices that are all needed, such as the switches of its two power
 /// supplies. The node is off when all of them confirm it.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> Devices)
 {
     public const int MaxDevices = 4;

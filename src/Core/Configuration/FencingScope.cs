@@ -3,6 +3,7 @@ namespace Ocf.Configuration;
 /// <summary>
 /// What a fence device takes away from a node, widest scope first (paper 4.4.3: levels of granularity).
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum FencingScope
 {
     /// <summary>The node is powered off, so nothing runs on it.</summary>
@@ -31,6 +32,7 @@ internal enum ScopeOrigin
 }
 
 /// <summary>The fencing scopes of well-known fence agents.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class FencingScopes
 {
     private static readonly string[] StorageAgents =

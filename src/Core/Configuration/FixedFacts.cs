@@ -6,6 +6,7 @@ namespace Ocf.Configuration;
 /// The node attributes that only a new configuration can change: the node's name and kind. Each node knows them before
 /// it has met any other, so a rule over them may decide whether the node probes a resource.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class FixedFacts
 {
     private const string NameAttribute = "#uname";

@@ -19,6 +19,7 @@ public interface ITieBreaker
 }
 
 /// <summary>The answer of one rule in the quorum chain, from the worst to the best.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum QuorumAnswer
 {
     No,

@@ -3,6 +3,7 @@ using Ocf.Resources;
 namespace Ocf.Configuration;
 
 /// <summary>How the health attributes of a node affect the placement of resources on it.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum NodeHealthStrategy
 {
     None,
@@ -23,6 +24,7 @@ public enum NodeHealthStrategy
 }
 
 /// <summary>The properties <c>node-health-base</c>, <c>-red</c>, <c>-yellow</c> and <c>-green</c>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HealthScores(int Base, int Red, int Yellow, int Green)
 {
     public static HealthScores Default { get; } = new(Base: 0, Score.MinusInfinity, Yellow: 0, Green: 0);
@@ -47,6 +49,7 @@ public sealed record HealthScores(int Base, int Red, int Yellow, int Green)
 }
 
 /// <summary>The names of the health strategies in the cluster file, and the scores that each uses.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class NodeHealthStrategies
 {
     public static IReadOnlyList<(string Word, NodeHealthStrategy Strategy)> All { get; } =

@@ -1,6 +1,7 @@
 namespace Ocf.Configuration;
 
 /// <summary>Compares node names. Like a host name, a node name keeps its case but matches in any case.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class NodeName
 {
     public static bool Same(string? name, string? other) =>

@@ -13,6 +13,7 @@ namespace Ocf.Configuration;
 /// </param>
 /// <param name="Path">Such as <c>nodes.n3.address</c>.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct Setting(
     bool IsVital, [Max(Setting.MaxText)] string Path, [Max(Setting.MaxText)] string Value) : IComparable<Setting>
 {

@@ -13,6 +13,7 @@ namespace Ocf.Configuration;
 /// A setting that a later release adds is listed only where it is not at its default: otherwise a node of that release
 /// would differ from every older one.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SettingList
 {
     /// <summary>

@@ -4,6 +4,7 @@ namespace Ocf.Configuration;
 /// Compares the node votes of two configurations (paper 4.2.4), to find whether a configuration change alters them and
 /// whether it could cause a split brain.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class VoteChange
 {
     // The parameters of the 64-bit FNV-1a hash.

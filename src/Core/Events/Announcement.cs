@@ -8,6 +8,7 @@ namespace Ocf.Events;
 /// The base of component events that <see cref="EventService"/> also publishes to one of the cluster's topics (paper
 /// 4.8.3).
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record TopicNews : Event
 {
     internal abstract string TopicName { get; }

@@ -9,6 +9,7 @@ namespace Ocf.Events;
 /// <param name="Schema">A regular expression for each line of an event, whose groups name the fields.</param>
 /// <param name="IsSecret">Only administrators read the topic.</param>
 /// <param name="Follows">The key prefix of the replicated state whose changes are published; null for none.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterTopic(
     string Name, string When, string Schema, bool IsSecret = false, string? Follows = null)
 {

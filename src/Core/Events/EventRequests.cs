@@ -21,6 +21,7 @@ namespace Ocf.Events;
 /// <param name="Bytes">A binary payload that the event carries instead of a text.</param>
 /// <param name="Reference">The <see cref="EventTold.Id"/> of an event that this one refers to; zero for none.</param>
 [Wire(26, 16), Since(2), ReleasedAt(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PublishEvent(
     [Max(Topics.MaxName)] string Topic,
     [Max(StateLimits.Value)] string Text,
@@ -47,6 +48,7 @@ public sealed partial record PublishEvent(
 /// <param name="Patience">The timeout for the answer, at most an hour.</param>
 /// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
 [Wire(26, 17), Since(2), ReleasedAt(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record UseTopic(
     [Max(Topics.MaxName)] string Topic,
     TopicAct Act,
@@ -80,6 +82,7 @@ public sealed partial record UseTopic(
 }
 
 /// <summary>The operations of a <c>UseTopic</c> request.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum TopicAct
 {
     /// <summary>
@@ -128,6 +131,7 @@ public enum TopicAct
 /// More topics to read. Their events come in one order with those of this topic: by id, and then by topic.
 /// </param>
 [Wire(26, 18), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ReadEvents(
     [Max(Topics.MaxName)] string Topic,
     ulong After,
@@ -149,6 +153,7 @@ public sealed partial record ReadEvents(
 
 /// <summary>The further topics that a <see cref="ReadEvents"/> reads, with the client's position in each.</summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OtherTopics([Max(OtherTopics.MaxTopics)] IReadOnlyList<TopicPlace> Places)
 {
     public const int MaxTopics = 15;
@@ -156,6 +161,7 @@ public sealed partial record OtherTopics([Max(OtherTopics.MaxTopics)] IReadOnlyL
 
 /// <summary>How far a client has read a topic. The fields are those of <see cref="ReadEvents"/>.</summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct TopicPlace(
     [Max(Topics.MaxName)] string Topic, ulong After, ulong? Generation = null);
 
@@ -171,6 +177,7 @@ public readonly partial record struct TopicPlace(
 /// The topic of the events: zero for the request's own topic, and from one on for its other topics.
 /// </param>
 [Wire(26, 19), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record EventsTold(
     ulong Lost,
     [Max(Topics.MaxEvents)] IReadOnlyList<EventTold> Events,
@@ -188,6 +195,7 @@ public sealed partial record EventsTold(
 /// <param name="Reference">See <see cref="PublishEvent"/>.</param>
 /// <param name="Bytes">Absent if the event carries a text.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record EventTold(
     ulong Number,
     [Max(StateLimits.Value)] string Text,

@@ -19,6 +19,7 @@ namespace Ocf.Events;
 /// <c>StateChangePublisher</c> publish.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 {
     /// <summary>The most topics whose old events are cleared in one second.</summary>

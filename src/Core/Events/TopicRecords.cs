@@ -14,6 +14,7 @@ namespace Ocf.Events;
 /// Where to resume the search for an event to evict; empty until the topic has had to choose among priorities.
 /// </param>
 [Wire, ReleasedAt(4)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct TopicHead(
     ulong Last, [Max(Topics.LowestPriority + 1)] IReadOnlyList<int> Kept, bool IsRemoved = false, ulong Generation = 0,
     [Since(FeatureLevel.EvictionHints), Max(StateLimits.Overhead)] Payload Oldest = default);
@@ -32,6 +33,7 @@ internal sealed partial record OldestEvents([Max(Topics.LowestPriority + 1)] IRe
 /// <param name="IsBinary">The text is bytes in base64.</param>
 /// <param name="NeedsTopic">Only in a request: the publisher may not create the topic.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct EventHeader(
     [Max(Topics.MaxName)] string Subject,
     [Max(Topics.MaxName)] string Publisher,
@@ -56,6 +58,7 @@ public readonly partial record struct EventHeader(
 /// <summary>The form in which a <see cref="UseTopic"/> request is stored in the replicated log.</summary>
 /// <param name="Now">If above zero, the events whose retention has expired by that time are cleared.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record TopicCall(
     TopicAct Act, [Max(Topics.MaxCursor)] string Cursor, ulong? Number, long Now = 0, ulong? Generation = null);
 

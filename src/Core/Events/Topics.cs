@@ -3,6 +3,7 @@ using Ocf.Groups;
 namespace Ocf.Events;
 
 /// <summary>The names and bounds of topics, and the keys under which the replicated state keeps them.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Topics
 {
     /// <summary>The longest name of a topic, and the longest subject or publisher, in bytes.</summary>

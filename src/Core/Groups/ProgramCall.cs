@@ -9,6 +9,7 @@ namespace Ocf.Groups;
 /// <param name="Life">The incarnation of the node that received it.</param>
 /// <param name="Number">Grows with each request of that incarnation.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct ProgramCall(NodeId Node, ulong Life, ulong Number) : IComparable<ProgramCall>
 {
     public int CompareTo(ProgramCall other)

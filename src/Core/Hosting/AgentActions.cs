@@ -1,6 +1,7 @@
 namespace Ocf.Hosting;
 
 /// <summary>Classifies and names the actions of resource agents.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class AgentActions
 {
     /// <summary>Whether the action may activate the resource or one of its roles, on this node or another.</summary>

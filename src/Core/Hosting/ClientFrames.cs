@@ -7,6 +7,7 @@ namespace Ocf.Hosting;
 /// The framing on the local socket between a client and its node (paper 3.3.2). Each frame is a four-byte big-endian
 /// length, followed by a <see cref="ClientAsk"/> or a <see cref="ClientTold"/>.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ClientFrames
 {
     /// <summary>The directory in which each node creates a socket with its own name.</summary>
@@ -72,6 +73,7 @@ public static class ClientFrames
 /// <param name="Request">The request; null to cancel the call, so that the client gets no more answers to it.</param>
 /// <param name="HasFailed">Only for a cancellation: the call ends as if its client had died.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ClientAsk(ulong Call, Message? Request = null, [Since(2)] bool HasFailed = false);
 
 /// <summary>A frame from a node to its client: an answer or a refusal.</summary>
@@ -79,6 +81,7 @@ public sealed partial record ClientAsk(ulong Call, Message? Request = null, [Sin
 /// <param name="Standing">The node's view and quorum state when it answered.</param>
 /// <param name="IsLast">This is the last frame of the call.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ClientTold(
     ulong Call,
     ClientStatus Status,
@@ -91,6 +94,7 @@ public sealed partial record ClientTold(
 }
 
 /// <summary>Whether the node has answered a request, or why it has not.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ClientStatus
 {
     Answered,

@@ -6,6 +6,7 @@ namespace Ocf.Hosting;
 /// Encodes and decodes messages and records as a type tag followed by the type's fields, using the wire forms that the
 /// components declare. The bytes are untrusted, so unreadable input yields null and has no other effect.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Codec : IMessageReader
 {
     // Indexed by tag.

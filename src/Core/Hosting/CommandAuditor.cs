@@ -5,6 +5,7 @@ namespace Ocf.Hosting;
 /// <summary>Raised by the host when an operator's command arrives at this node, and when it is answered.</summary>
 /// <param name="Date">The wall-clock time in seconds since 1970.</param>
 /// <param name="IsRestricted">The user is not an administrator.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CommandAudited(string User, string Command, string Outcome, long Date, bool IsRestricted) : Event;
 
 /// <summary>

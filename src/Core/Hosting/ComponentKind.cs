@@ -86,6 +86,7 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
 }
 
 /// <summary>The node identity and configuration from which a component is created.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configuration)
 {
     // By node index: the names of the nodes that were removed during this incarnation.

@@ -5,12 +5,14 @@ namespace Ocf.Hosting;
 /// <summary>Facts about a node that only its host has, because they belong to no single component.</summary>
 /// <param name="Stack">The node's components. They may only be read, and only to answer a client.</param>
 /// <param name="Date">The wall clock in seconds since 1970.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HostFacts(Stack Stack, long Date, MachineFacts Machine);
 
 /// <summary>The part of the status that comes from the machine.</summary>
 /// <param name="Version">The version of the program that runs the node.</param>
 /// <param name="Missing">The configured agents that the node cannot run, each with the reason.</param>
 /// <param name="Refused">The kinds of packet that the node has recently refused, each with the reason.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MachineFacts(string Version, IReadOnlyList<string> Missing, IReadOnlyList<string> Refused)
 {
     internal static MachineFacts Simulated { get; } = new("simulated", Missing: [], Refused: []);
@@ -35,6 +37,7 @@ public sealed record MachineFacts(string Version, IReadOnlyList<string> Missing,
 }
 
 /// <summary>A request to which the host adds its <see cref="HostFacts"/> on arrival.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record HostedRequest : ClientRequest
 {
     internal HostFacts Host

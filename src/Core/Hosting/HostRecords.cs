@@ -14,6 +14,7 @@ namespace Ocf.Hosting;
 /// The incarnation in which this store was created, or in which it reached protocol level 2.
 /// </param>
 [Wire(0, 32)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record BootRecord(
     ulong Incarnation, NodeId Self, [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Members,
     [Since(2)] bool HadOtherNodes = false, [Since(2)] ulong FirstLife = 0) : Record;

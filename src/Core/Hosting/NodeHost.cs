@@ -22,6 +22,7 @@ namespace Ocf.Hosting;
 /// <c>ProgramCalls</c> serves a client's connection. <c>Ports</c> is the boundary to the environment.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeHost
 {
     /// <summary>

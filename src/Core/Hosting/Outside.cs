@@ -5,6 +5,7 @@ using Ocf.Resources;
 namespace Ocf.Hosting;
 
 /// <summary>The actions that a fencing device can be asked to perform (FenceAgentAPI).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum PowerAction
 {
     Off,
@@ -30,6 +31,7 @@ public enum PowerAction
 }
 
 /// <summary>A fencing device's result. Only <see cref="Off"/> proves that a node is off.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum PowerOutcome
 {
     /// <summary>The action was carried out, or the target is off.</summary>
@@ -50,6 +52,7 @@ public enum PowerOutcome
 /// The device as it was configured when the call was created. The configuration may change while the call waits for
 /// the disk.
 /// </param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PowerCall(long Id, FencingDevice Device, NodeId Target, PowerAction Action, TimeSpan Timeout)
     : Request
 {
@@ -70,6 +73,7 @@ public sealed record PowerCall(long Id, FencingDevice Device, NodeId Target, Pow
 }
 
 /// <summary>A fencing device's answer to a <see cref="PowerCall"/>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PowerReply(long Id, PowerOutcome Outcome, string Reason) : Reply(Id)
 {
     /// <summary>The time in milliseconds since 1970, for display; zero if the environment does not supply it.</summary>
@@ -106,6 +110,7 @@ public sealed record PowerReply(long Id, PowerOutcome Outcome, string Reason) : 
 }
 
 /// <summary>Actions of an OCF resource agent (RA API 1.1).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum AgentAction
 {
     Start,
@@ -131,6 +136,7 @@ public enum AgentAction
 }
 
 /// <summary>How the execution of an agent ended.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum AgentOutcome
 {
     /// <summary>The agent exited, with <see cref="AgentReply.ExitCode"/>.</summary>
@@ -149,6 +155,7 @@ public enum AgentOutcome
 /// <summary>Runs one action of a resource's agent on this node.</summary>
 /// <param name="Definition">The resource as it was configured when the call was decided.</param>
 /// <param name="Interval">Zero for a probe or a single action; else the interval of the recurring monitor.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AgentCall(long Id, Resource Definition, AgentAction Action, TimeSpan Interval, TimeSpan Timeout)
     : Request
 {
@@ -188,6 +195,7 @@ public sealed record AgentCall(long Id, Resource Definition, AgentAction Action,
 /// <param name="Id">The call that this answers.</param>
 /// <param name="ExitCode">The agent's exit code, when it exited.</param>
 /// <param name="Reason">The agent's human-readable explanation of a failure (<c>ocf-exit-reason</c>).</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AgentReply(long Id, AgentOutcome Outcome, int ExitCode, string Reason) : Reply(Id)
 {
     /// <summary>The last part of the agent's output.</summary>

@@ -12,6 +12,7 @@ namespace Ocf.Hosting;
 /// <param name="Promoted">The nodes on which an instance is promoted.</param>
 /// <param name="Transition">The whole planned change; null for an unplanned one, such as the loss of a node.</param>
 [Wire, Since(2), ReleasedAt(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct PeerNews(
     bool IsBefore, AgentAction Action, NodeSet Subjects, NodeSet Active, NodeSet Promoted,
     [Since(3)] CloneTransition? Transition);
@@ -21,6 +22,7 @@ public readonly partial record struct PeerNews(
 /// transition runs. From these an agent can distinguish a switchover from a failover, and a restart from a stop.
 /// </summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record CloneTransition(
     NodeSet Active, NodeSet Promoted, NodeSet Demote, NodeSet Stop, NodeSet Start, NodeSet Promote)
 {

@@ -6,6 +6,7 @@ namespace Ocf.Hosting;
 /// The complete boundary between a node and its environment. The simulator and the production host implement these ten
 /// ports and nothing else. Every call returns at once, and answers come back as inputs of <see cref="NodeHost"/>.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Ports(
     IClock Clock, INetwork Network, IDisk Disk, IPowerSwitch Power, IAgentRunner Agents, IClients Clients,
     IPinger Pinger)
@@ -57,6 +58,7 @@ public sealed record Ports(
 }
 
 /// <summary>The node's own monotonic clock.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IClock
 {
     Instant Now { get; }
@@ -69,6 +71,7 @@ public interface IClock
 }
 
 /// <summary>Datagrams: may be lost, doubled, reordered and late, but not forged or altered unnoticed.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface INetwork
 {
     /// <summary>The protocol level by which messages are encoded from now on.</summary>
@@ -78,6 +81,7 @@ public interface INetwork
 }
 
 /// <summary>The node's durable store of records.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IDisk
 {
     /// <summary>The protocol level by which records are encoded from now on.</summary>
@@ -110,18 +114,21 @@ internal interface IBootNotes
 internal sealed record BootNote(IReadOnlyList<Record> Records, bool IsWhole) : Request;
 
 /// <summary>The port to fencing devices. Replies arrive through <see cref="NodeHost.OnReply"/>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IPowerSwitch
 {
     void Ask(int component, PowerCall call);
 }
 
 /// <summary>The port to OCF resource agents. Replies arrive through <see cref="NodeHost.OnReply"/>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IAgentRunner
 {
     void Ask(int component, AgentCall call);
 }
 
 /// <summary>The port that pings routers. Replies arrive through <see cref="NodeHost.OnReply"/>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IPinger
 {
     void Ask(int component, PingCall call);
@@ -144,6 +151,7 @@ internal interface IWitnesses
 }
 
 /// <summary>The port to clients on this node. Their requests arrive through <see cref="NodeHost.OnCommand"/>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IClients
 {
     /// <summary>Sends an answer to its client.</summary>
@@ -155,6 +163,7 @@ public interface IClients
 }
 
 /// <summary>Observes a node without affecting it, for traces, checkers and the status page.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IHostObserver
 {
     void OnStep(NodeId node, int component, in Input input);

@@ -11,6 +11,7 @@ namespace Ocf.Hosting;
 /// <param name="session">Identifies the connection within one incarnation of the node.</param>
 /// <param name="access">The access level of the client's user; null if the user may do nothing.</param>
 /// <param name="isRemote">The client runs on a remote node.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes routes, bool isRemote = false)
 {
     /// <summary>The most calls that one client may have open, unless a request allows more.</summary>

@@ -12,4 +12,5 @@ namespace Ocf.Hosting;
 /// (<see cref="ComponentKind.KeepsForLife"/>), and includes every member of the view.
 /// </param>
 /// <param name="Date">The machine's current wall-clock time, in seconds since 1970.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Reconfigured(ClusterConfiguration Next, long Date) : Event;

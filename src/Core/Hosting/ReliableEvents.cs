@@ -5,6 +5,7 @@ namespace Ocf.Hosting;
 /// <summary>
 /// Carries a reliable message from the host to the link component, which sends it to the other nodes until it arrives.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Outgoing(NodeSet To, Message Message) : Event;
 
 /// <summary>

@@ -6,6 +6,7 @@ namespace Ocf.Hosting;
 /// The routing table of a node: which components subscribe to which events, and which own which messages (paper 4.1).
 /// It is derived from the kinds alone, so all nodes and incarnations that run the same kinds share it.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Routes
 {
     // Components are identified by their index in Kinds. By message family: the owning component, or -1.

@@ -3,6 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Hosting;
 
 /// <summary>The components of one incarnation of a node, made from their kinds (paper 4.1).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Stack
 {
     // The components as their kinds have created them, before any is replaced.
@@ -81,4 +82,5 @@ public sealed class Stack
 /// <summary>
 /// Thrown before a node starts if its component kinds do not fit together. It indicates a bug in their declarations.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CompositionFault(string message) : Exception(message);

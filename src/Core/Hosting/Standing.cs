@@ -11,9 +11,11 @@ namespace Ocf.Hosting;
 /// fencing token: storage that has seen a greater number can refuse requests that carry this one.
 /// </param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct Standing(ulong View, bool IsQuorate);
 
 /// <summary>The component that provides the node's view and quorum state.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IStanding : IComponent
 {
     Standing Standing { get; }

@@ -3,6 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Hosting;
 
 /// <summary>The identity of a record in a store. A new record replaces the one with the same tag and key.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct RecordKey(int Tag, ulong Key) : IComparable<RecordKey>
 {
     public int CompareTo(RecordKey other) => Tag != other.Tag ? Tag.CompareTo(other.Tag) : Key.CompareTo(other.Key);
@@ -13,6 +14,7 @@ public readonly record struct RecordKey(int Tag, ulong Key) : IComparable<Record
 /// including <paramref name="Last"/> are deleted.
 /// </summary>
 /// <param name="Bytes">The encoded record; null for a deletion.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct StoreChange(RecordKey Key, ulong Last, byte[]? Bytes)
 {
     /// <summary>The size of the header that precedes the record in a file: its kind, its key and its length.</summary>

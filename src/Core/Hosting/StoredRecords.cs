@@ -6,6 +6,7 @@ namespace Ocf.Hosting;
 /// The current records of a store, in key order. Every store, real or simulated, is read back by applying its changes
 /// to one of these in the order in which they were written.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class StoredRecords
 {
     /// <summary>

@@ -20,6 +20,7 @@ namespace Ocf.Locks;
 /// protocol between them (<c>LockOutbox</c>).
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBacklog
 {
     internal static readonly Gauge LocksGauge = new("locks", "locks of programs here");

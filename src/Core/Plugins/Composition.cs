@@ -21,6 +21,7 @@ namespace Ocf.Plugins;
 /// This folder decides what a node consists of. <c>Composition</c> chooses the components, and <c>PluginAttribute</c>
 /// marks an assembly that supplies one. <c>LifeSettings</c> tells which changes of the configuration need a restart.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Composition
 {
     /// <summary>Lowest layer first: events are delivered in this order.</summary>

@@ -9,6 +9,7 @@ namespace Ocf.Plugins;
 /// Decides which configuration changes require a restart of the node, because the settings are fixed for an incarnation
 /// (paper 4.7). All nodes must reach the same answer, because a member that restarted alone would be fenced.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class LifeSettings
 {
     /// <summary>

@@ -12,6 +12,7 @@ namespace Ocf.Plugins;
 /// <see cref="Reconfigured"/> themselves; Ocf's own nodes decide this in <see cref="Changes.RemovalGuard"/>.
 /// </summary>
 /// <param name="tell">Gives the node a command before its next step.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeRemoval(Stack stack, Action<Event> tell)
 {
     // The nodes that were last announced in NodesDismissed, which no view may admit any more.

@@ -19,6 +19,7 @@ namespace Ocf.Resources;
 /// the agents, and <c>Fencing</c> isolates lost nodes.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IFindingSource
 {
     /// <summary>Declares the messages, records and events of both components, and how a node creates them.</summary>

@@ -14,6 +14,7 @@ namespace Ocf.Resources;
 /// <c>StatusBuilder</c> reads the components. <c>NodeFindings</c> collects the findings of this node, and
 /// <c>FindingsExchange</c> fetches those of the others. The subfolders derive health, conditions and remedies.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class StatusBuilder
 {
     private readonly HostFacts _host;

@@ -10,12 +10,14 @@ internal sealed record ChangeTimer(long Id) : Alarm;
 
 /// <summary>Asks which incarnations of removed nodes are known to have ended.</summary>
 [Wire(40, 8), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record RemovalProofWanted(NodeSet Nodes) : Message;
 
 /// <summary>
 /// Reports that the sender has removed a node, and knew that this incarnation of it and all earlier ones had ended.
 /// </summary>
 [Wire(40, 9), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record RemovalProof(NodeId Node, ulong Incarnation) : Message;
 
 /// <summary>
@@ -29,6 +31,7 @@ internal sealed partial record NodeRemoved(ulong Revision) : Message;
 /// The stored data from which this node sends a <see cref="RemovalProof"/>. It becomes durable before the removal does.
 /// </summary>
 [Wire(40, 32), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record RemovalRecord(NodeId Node, ulong Incarnation) : Record
 {
     public override ulong Key => Node.Index;

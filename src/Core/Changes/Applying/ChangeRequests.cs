@@ -20,6 +20,7 @@ namespace Ocf.Changes;
 /// </param>
 /// <param name="Command">For the audit trail: the command line that has made the file, without secrets.</param>
 [Wire(40, 0), Since(3), ReleasedAt(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ChangeConfiguration(
     [Max(ChangeConfiguration.MaxFile)] Payload File,
     ulong? Expected,
@@ -61,6 +62,7 @@ public sealed partial record ChangeConfiguration(
 }
 
 /// <summary>What became of a change of the configuration.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ChangeOutcome
 {
     /// <summary>The change may have been committed, or may yet be.</summary>
@@ -90,6 +92,7 @@ public enum ChangeOutcome
 
 /// <summary>A reason against a change, with its remedy.</summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Objection([Max(2000)] string Why, bool CanBeForced = false);
 
 /// <summary>The answer to a <see cref="ChangeConfiguration"/>.</summary>
@@ -120,6 +123,7 @@ public sealed partial record ChangeDecided(
 /// </param>
 /// <param name="Timeout">After this time, at most an hour, the node answers with what it runs.</param>
 [Wire(40, 2), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GetConfiguration(ulong AtLeast, TimeSpan Timeout) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
@@ -133,6 +137,7 @@ public sealed partial record GetConfiguration(ulong AtLeast, TimeSpan Timeout) :
 /// <param name="Obstacle">Why the node does not run the revision that was asked for; else empty.</param>
 /// <param name="HasFailed">True if the machine cannot run that revision; false if the node is only waiting.</param>
 [Wire(40, 3), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ConfigurationTold(
     ulong Revision,
     [Max(ConfigurationTold.MaxPart)] Payload Part,

@@ -69,4 +69,5 @@ internal sealed class AttributeDebouncer
 /// <summary>
 /// The timer for the end of an attribute's quiet period. It is stale if there has been a later change.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AttributeRests(string Name, long Change) : Alarm;

@@ -9,6 +9,7 @@ namespace Ocf.Groups;
 /// that the change is pending.
 /// </param>
 [Wire(16, 0), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SetAttribute(
     AttributeName Name, [Max(StateLimits.Value)] string? Value, TimeSpan Delay) : ClientRequest
 {
@@ -19,6 +20,7 @@ public sealed partial record SetAttribute(
 
 /// <summary>The answer to a <see cref="SetAttribute"/>, with the outcome of the change.</summary>
 [Wire(16, 1), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record AttributeSet(StateOutcome Outcome) : ClientAnswer;
 
 /// <summary>
@@ -67,6 +69,7 @@ internal sealed partial record AttributeOwner(
 internal sealed partial record ListedAttribute(AttributeName Name, [Max(StateLimits.Value)] string Value);
 
 /// <summary>The current value of an attribute. A null value means that there is no attribute of that name.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct AttributeValue(AttributeName Name, string? Value)
 {
     /// <summary>

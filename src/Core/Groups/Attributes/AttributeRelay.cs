@@ -17,6 +17,7 @@ namespace Ocf.Groups;
 /// it, each command also updates a marker entry for its node, and applies only if that marker still has the revision
 /// that its coordinator knew.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class AttributeRelay(NodeId self, ClusterConfiguration configuration) : IComponent
 {
     private const string MarkerPrefix = ClusterEntry.Prefix + "relayed/";

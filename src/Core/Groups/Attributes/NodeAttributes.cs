@@ -20,6 +20,7 @@ namespace Ocf.Groups;
 /// remote node runs <c>RemoteAttributes</c>, which <c>AttributeRelay</c> serves from the coordinator.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeAttributes(NodeId self, ClusterConfiguration configuration) : IAttributes, IDescribed, IReported
 {
     // The name of the attribute that holds the number of routers that this node reaches.

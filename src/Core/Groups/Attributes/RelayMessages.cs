@@ -7,6 +7,7 @@ namespace Ocf.Groups;
 /// A remote node's subscription: it asks the coordinator of that view for all attributes, and then for each change.
 /// </summary>
 [Wire(30, 0), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record AttributesWanted(ViewId View) : Message
 {
     public override Channel Channel => Channel.Repeated;
@@ -17,6 +18,7 @@ public sealed partial record AttributesWanted(ViewId View) : Message
 /// <param name="IsWhole">The page belongs to a complete set of the attributes, and not to a change.</param>
 /// <param name="IsLast">The page is the last one of that set or change.</param>
 [Wire(30, 1), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record AttributesRelayed(
     ViewId View,
     ulong Number,
@@ -35,12 +37,14 @@ public sealed partial record AttributesRelayed(
 
 /// <summary>A <see cref="ClusterEntry"/> on its way to a remote node.</summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct RelayedEntry(
     [Max(StateLimits.Key)] string Key, [Max(StateLimits.Value)] string? Value, ulong Revision);
 
 /// <summary>A remote node asks the coordinator of that view to change an attribute.</summary>
 /// <param name="Number">Grows with each command of an incarnation of the node.</param>
 [Wire(30, 2), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record CommandRelayed(ViewId View, ulong Number, StateCommand Command) : Message
 {
     public override Channel Channel => Channel.Repeated;
@@ -48,10 +52,12 @@ public sealed partial record CommandRelayed(ViewId View, ulong Number, StateComm
 
 /// <summary>The coordinator's answer to a <see cref="CommandRelayed"/>, with the result of the command.</summary>
 [Wire(30, 3), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record RelayedCommandDone(ViewId View, ulong Number, StateResult Result) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }
 
 /// <summary>The timer at which a remote node repeats its requests to the coordinator of that view.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RelayDue(ViewId View) : Alarm;

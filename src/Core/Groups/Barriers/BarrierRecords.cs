@@ -6,6 +6,7 @@ namespace Ocf.Groups;
 /// The rules of a barrier, which all its parties must specify identically (<see cref="JoinBarrier"/>).
 /// </summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct BarrierRules(BarrierParties Parties, int Count, NodeSet Nodes, PartyLoss OnLoss);
 
 /// <summary>The state of a barrier, as stored in the replicated state.</summary>
@@ -18,6 +19,7 @@ public readonly partial record struct BarrierRules(BarrierParties Parties, int C
 /// </param>
 /// <param name="Accuser">The id of the party whose timeout requested that fencing; zero for none.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record BarrierHead(
     BarrierRules Rules,
     ulong Created,
@@ -33,5 +35,6 @@ public sealed partial record BarrierHead(
 /// <param name="Request">The request by which the party has entered.</param>
 /// <param name="Entered">The revision of that request.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PartyEntry(
     BarrierArrival? Arrival = null, ProgramCall Request = default, ulong Entered = 0);

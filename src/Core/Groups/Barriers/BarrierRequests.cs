@@ -11,6 +11,7 @@ namespace Ocf.Groups;
 /// With <see cref="BarrierParties.Nodes"/>: the names of the nodes that must each have a party.
 /// </param>
 [Wire(25, 16), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record JoinBarrier(
     [Max(SessionLimits.Name)] string Barrier,
     BarrierParties Parties,
@@ -22,6 +23,7 @@ public sealed partial record JoinBarrier(
 }
 
 /// <summary>Which parties a generation waits for.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum BarrierParties
 {
     /// <summary>A fixed number of parties, taken in the order in which they enter.</summary>
@@ -50,6 +52,7 @@ public enum PartyLoss
 /// <summary>A party has reached the barrier. The last answer says whether it may go on.</summary>
 /// <param name="Party">The number of the call by which the client has joined.</param>
 [Wire(25, 17), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record EnterBarrier(ulong Party, BarrierArrival Arrival) : ClientRequest
 {
     public override ClientAccess Needs =>
@@ -62,6 +65,7 @@ public sealed partial record EnterBarrier(ulong Party, BarrierArrival Arrival) :
 /// </summary>
 /// <param name="Entry">The number of the call by which the party has entered.</param>
 [Wire(25, 19), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record WithdrawFromBarrier(ulong Entry) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
@@ -69,12 +73,14 @@ public sealed partial record WithdrawFromBarrier(ulong Entry) : ClientRequest
 
 /// <summary>The node has accepted the withdrawal. The outcome comes as the last answer to the entry.</summary>
 [Wire(25, 20), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record WithdrawalTaken : ClientAnswer;
 
 /// <summary>What a party specifies when it enters a barrier.</summary>
 /// <param name="Text">The text that the other parties receive with the release.</param>
 /// <param name="Timeout">How long the party waits, at most a day; absent for no limit.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record BarrierArrival(
     [Max(SessionLimits.Text)] string Text, TimeSpan? Timeout = null, BarrierTimeout OnTimeout = default);
 
@@ -104,6 +110,7 @@ public enum BarrierTimeout
 /// </param>
 /// <param name="Nodes">The nodes of the lost parties, or of the stragglers as far as these are known.</param>
 [Wire(25, 18), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record BarrierTold(
     BarrierOutcome Outcome,
     ulong Barrier,
@@ -113,6 +120,7 @@ public sealed partial record BarrierTold(
     [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Nodes) : ClientAnswer;
 
 /// <summary>The event that a <see cref="BarrierTold"/> reports.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum BarrierOutcome
 {
     Joined,

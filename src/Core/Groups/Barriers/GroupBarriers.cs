@@ -12,6 +12,7 @@ namespace Ocf.Groups;
 /// This folder implements barriers. <c>GroupBarriers</c> is the component that clients talk to, and
 /// <c>CyclicBarrier</c> runs inside the replicated state. The remaining types are their requests and stored records.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class GroupBarriers(ClusterConfiguration configuration) : IComponent
 {
     internal const string KeyPrefix = "barriers/";

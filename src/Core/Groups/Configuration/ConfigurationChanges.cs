@@ -23,6 +23,7 @@ namespace Ocf.Groups;
 /// committed revision, and <c>RevisionFetcher</c> fetches a long one from a peer.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ConfigurationChanges(ClusterConfiguration configuration, bool isRemote = false)
     : IComponent, IDescribed
 {

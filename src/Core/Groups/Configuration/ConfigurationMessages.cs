@@ -6,6 +6,7 @@ namespace Ocf.Groups;
 /// <param name="After">The number of the last revision that the sender knows.</param>
 /// <param name="Digest">The digest of that revision's text; zero if the sender does not have the text.</param>
 [Wire(12, 0), Since(2), ReleasedAt(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ChangeWanted(ulong After, [Since(3), Fixed64] ulong Digest) : Message
 {
     internal override int PeerLevel => FeatureLevel.ConfigurationChanges;
@@ -14,6 +15,7 @@ public sealed partial record ChangeWanted(ulong After, [Since(3), Fixed64] ulong
 /// <summary>Carries the whole text of a committed revision of the configuration to a peer.</summary>
 /// <param name="Number">The revision number.</param>
 [Wire(12, 1), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ChangeGiven(ulong Number, [Max(StateLimits.Value)] string Text) : Message
 {
     internal override int PeerLevel => FeatureLevel.ConfigurationChanges;
@@ -22,6 +24,7 @@ public sealed partial record ChangeGiven(ulong Number, [Max(StateLimits.Value)] 
 /// <summary>A part of a revision that is too long for a <see cref="ChangeGiven"/>.</summary>
 /// <param name="Digest">The digest of the whole text.</param>
 [Wire(12, 3), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record RevisionPart(
     ulong Number,
     [Fixed64] ulong Digest,
@@ -34,6 +37,7 @@ public sealed partial record RevisionPart(
 
 /// <summary>Asks the sender of a <see cref="RevisionPart"/> for another one.</summary>
 [Wire(12, 4), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record RevisionPartWanted(ulong Number, [Max(RevisionEntries.MaxParts)] int Index) : Message
 {
     internal override int PeerLevel => FeatureLevel.RevisionParts;
@@ -45,12 +49,14 @@ public sealed partial record RevisionPartWanted(ulong Number, [Max(RevisionEntri
 /// </summary>
 /// <param name="Nodes">All nodes of the configuration after the change.</param>
 [Wire(12, 2), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ChangeSettled(ulong Number, NodeSet Nodes) : Message;
 
 /// <summary>
 /// The record on disk of the newest revision that this node has itself seen settle (see <see cref="ChangeSettled"/>).
 /// </summary>
 [Wire(12, 32), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SettledRecord(ulong Number, NodeSet Nodes) : Record;
 
 /// <summary>A peer has reported a newer <see cref="ChangeSettled"/>.</summary>

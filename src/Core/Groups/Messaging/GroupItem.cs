@@ -4,6 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>The kinds of items in a process group. All nodes deliver them in the same total order.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum GroupItemKind
 {
     /// <summary>A client sends a message.</summary>
@@ -59,6 +60,7 @@ public enum GroupItemKind
 }
 
 /// <summary>What the sender's node knew of the group's quorum when it accepted a message.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum QuorumCheck
 {
     /// <summary>The message needed no quorum.</summary>
@@ -86,6 +88,7 @@ public enum QuorumCheck
 /// <param name="About">For a reply or a state: the number of the item that it answers.</param>
 /// <param name="Process">The process of a client that joins, is announced, or sends as a non-member.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GroupItem(
     GroupItemKind Kind,
     [Max(GroupName.MaxText)] string Group,

@@ -11,6 +11,7 @@ namespace Ocf.Groups;
 /// send.
 /// </summary>
 [Wire(11, 9), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OrderConfirmed(ViewId View, ulong Received, bool WantsTurn) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -22,6 +23,7 @@ public sealed partial record OrderConfirmed(ViewId View, ulong Received, bool Wa
 /// </summary>
 /// <param name="Stable">Every member has received the items up to this position.</param>
 [Wire(11, 10), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record TurnGiven(ViewId View, ulong Turn, ulong Stable) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -31,6 +33,7 @@ public sealed partial record TurnGiven(ViewId View, ulong Turn, ulong Stable) : 
 /// Reports that every member has received the items up to a position, so that safe ones can be delivered.
 /// </summary>
 [Wire(11, 11), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OrderStable(ViewId View, ulong Stable) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -40,6 +43,7 @@ public sealed partial record OrderStable(ViewId View, ulong Stable) : Message
 /// <param name="First">The position of the first item. Positions count from one in each view.</param>
 /// <param name="Stable">Every member has received the items up to this position.</param>
 [Wire(11, 1), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ItemsOrdered(
     ViewId View, ulong First, ulong Stable, [Max(ItemsOrdered.MaxItems)] IReadOnlyList<GroupItem> Items,
     bool EndsTurn) : Message
@@ -79,6 +83,7 @@ public sealed partial record ItemsOrdered(
 /// The id of the last total order that the member took part in; default in a new incarnation.
 /// </param>
 [Wire(11, 2), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OrderEnds(ViewId View, OrderId Last, ulong Received) : Message
 {
     public override Channel Channel => Channel.Repeated;
@@ -89,6 +94,7 @@ public sealed partial record OrderEnds(ViewId View, OrderId Last, ulong Received
 /// no client uses groups, a new view costs no such messages.
 /// </summary>
 [Wire(11, 8), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record EndsWanted(ViewId View) : Message
 {
     public override Channel Channel => Channel.Repeated;
@@ -98,6 +104,7 @@ public sealed partial record EndsWanted(ViewId View) : Message
 /// The coordinator's plan: which items each member must have before the order of the new view begins.
 /// </summary>
 [Wire(11, 3), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record EndsPlanned(
     ViewId View, [Max(NodeSet.Capacity)] IReadOnlyList<PlannedEnd> Ends) : Message
 {
@@ -110,6 +117,7 @@ public sealed partial record EndsPlanned(
 /// <param name="Received">The position at which that order ends.</param>
 /// <param name="Source">A member that has everything up to there.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct PlannedEnd(OrderId Last, NodeSet Members, ulong Received, NodeId Source);
 
 /// <summary>
@@ -117,6 +125,7 @@ public readonly partial record struct PlannedEnd(OrderId Last, NodeSet Members, 
 /// have the same id. The incarnation of their founder tells them apart.
 /// </summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct OrderId(ViewId View, ulong FounderLife) : IComparable<OrderId>
 {
     public static OrderId Of(View view) => new(view.Id, view.IncarnationOf(view.Id.Founder));
@@ -129,6 +138,7 @@ public readonly partial record struct OrderId(ViewId View, ulong FounderLife) : 
 
 /// <summary>Requests the items of the previous order that the sender lacks, from a position on.</summary>
 [Wire(11, 4), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ItemsWanted(ViewId View, OrderId Last, ulong From) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -136,6 +146,7 @@ public sealed partial record ItemsWanted(ViewId View, OrderId Last, ulong From) 
 
 /// <summary>Answers <see cref="ItemsWanted"/> with items of the previous view that the member lacks.</summary>
 [Wire(11, 5), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ItemsAgain(
     ViewId View, ulong First, [Max(ItemsOrdered.MaxItems)] IReadOnlyList<GroupItem> Items) : Message
 {
@@ -149,6 +160,7 @@ public sealed partial record ItemsAgain(
 
 /// <summary>Reports that the sender has all the items that the plan requires.</summary>
 [Wire(11, 6), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OrderEnded(ViewId View) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -158,6 +170,7 @@ public sealed partial record OrderEnded(ViewId View) : Message
 /// Reports that all members have the items that the plan requires, so the order of the new view begins.
 /// </summary>
 [Wire(11, 7), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OrderBegins(ViewId View) : Message
 {
     public override Channel Channel => Channel.Reliable;

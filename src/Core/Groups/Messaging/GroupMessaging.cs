@@ -20,6 +20,7 @@ namespace Ocf.Groups;
 /// each through a <c>GroupSubscription</c>.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 {
     private const int MaxEffectsPerStep = 4096;

@@ -4,6 +4,7 @@ using System.Text.Unicode;
 namespace Ocf.Groups;
 
 /// <summary>Encodes binary group names, such as those of Corosync's CPG, as text (paper 4.3.1).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class GroupName
 {
     /// <summary>

@@ -17,6 +17,7 @@ public sealed record GroupQuorumDecided(string Group, bool IsQuorate, GroupNodes
 /// <param name="Place">The position in that view's total order.</param>
 /// <param name="Nodes">The nodes that have members at that position.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct GroupNodes(ulong View, ulong Place, NodeSet Nodes)
 {
     public bool IsAfter(GroupNodes other) => (View, Place).CompareTo((other.View, other.Place)) > 0;

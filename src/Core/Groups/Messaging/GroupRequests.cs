@@ -18,6 +18,7 @@ namespace Ocf.Groups;
 /// The client receives the cluster's view after the member list, and then each new view.
 /// </param>
 [Wire(11, 16), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record JoinGroup(
     [Max(GroupName.MaxText)] string Group,
     [Max(GroupItem.MaxName)] string Text,
@@ -46,6 +47,7 @@ public sealed partial record JoinGroup(
 /// </summary>
 /// <param name="View">The id of the node's view, packed into one number that grows with each view.</param>
 [Wire(11, 17), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GroupChanged(
     ulong View,
     [Max(GroupChanged.MaxMembers)] IReadOnlyList<MemberJoined> Joined,
@@ -59,15 +61,18 @@ public sealed partial record GroupChanged(
 /// <param name="Text">The text that describes the member.</param>
 /// <param name="WasThere">The member did not join just now, but this node had no contact with its node.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct MemberJoined(
     ProgramCall Id, [Max(255)] string Node, [Max(GroupItem.MaxName)] string Text, bool WasThere,
     ProgramProcess? Process = null);
 
 /// <summary>A member that is no longer in its group, and the reason.</summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct MemberGone(ProgramCall Id, GoneReason Reason);
 
 /// <summary>Why a member is gone.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum GoneReason
 {
     Left,
@@ -89,6 +94,7 @@ public enum GoneReason
 /// The nodes that continue with this one. All of them deliver the same items of that view.
 /// </param>
 [Wire(11, 27), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GroupViewEnds(ulong View, NodeSet Together) : ClientAnswer;
 
 /// <summary>
@@ -97,15 +103,18 @@ public sealed partial record GroupViewEnds(ulong View, NodeSet Together) : Clien
 /// </summary>
 /// <param name="Nodes">The names of its nodes, oldest first.</param>
 [Wire(11, 31), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GroupViewBegins(ulong View, [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Nodes)
     : ClientAnswer;
 
 /// <summary>Asks a member whether the described client may join the group.</summary>
 [Wire(11, 24), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GroupAsked(MemberJoined Program) : ClientAnswer;
 
 /// <summary>Whether the members here may act for the group. Sent when a client joins, and when it changes.</summary>
 [Wire(11, 26), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GroupQuorumTold(bool IsQuorate) : ClientAnswer;
 
 /// <summary>A step in the transfer of the group's state to a new member.</summary>
@@ -115,11 +124,13 @@ public sealed partial record GroupQuorumTold(bool IsQuorate) : ClientAnswer;
 /// In a request for the state: the value that the member returns as <c>About</c> with each part.
 /// </param>
 [Wire(11, 25), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GroupStateTold(
     GroupStateStep Step, ProgramCall Member, [Max(GroupItem.MaxContent)] Payload Content, ulong Request = 0)
     : ClientAnswer;
 
 /// <summary>The steps of a state transfer that a <see cref="GroupStateTold"/> reports.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum GroupStateStep
 {
     /// <summary>This member must send its current state to another one.</summary>
@@ -143,6 +154,7 @@ public enum GroupStateStep
 
 /// <summary>Delivers messages that were sent in the group, in order.</summary>
 [Wire(11, 18), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GroupSaid([Max(ItemsOrdered.MaxItems)] IReadOnlyList<MessageTold> Messages) : ClientAnswer;
 
 /// <summary>One message, or a part of a long one, as it is delivered to a client.</summary>
@@ -158,16 +170,19 @@ public sealed partial record GroupSaid([Max(ItemsOrdered.MaxItems)] IReadOnlyLis
 /// <param name="About">For a reply: the number of the message that it answers.</param>
 /// <param name="Outsider">Present if the sender was not a member when it sent the message.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record MessageTold(
     ProgramCall From, [Max(GroupItem.MaxContent)] Payload Content, bool IsPart, bool IsRest, ulong Number, ulong View,
     bool IsSafe, ulong About, Outsider? Outsider = null);
 
 /// <summary>The node and process of a client that sends to a group without being a member.</summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Outsider([Max(255)] string Node, ProgramProcess Process);
 
 /// <summary>The long message that this client has begun will never be completed. Its parts can be discarded.</summary>
 [Wire(11, 30), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record MessageAbandoned(ProgramCall From) : ClientAnswer;
 
 /// <summary>
@@ -192,6 +207,7 @@ public sealed partial record MessageAbandoned(ProgramCall From) : ClientAnswer;
 /// <c>Unknown</c>.
 /// </param>
 [Wire(11, 19), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SayInGroup(
     [Max(GroupName.MaxText)] string Group,
     ulong Member,
@@ -223,6 +239,7 @@ public sealed partial record SayInGroup(
 /// <param name="To">The client that the action concerns.</param>
 /// <param name="About">For a reply or a state: the number of the message or request that it answers.</param>
 [Wire(11, 23), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ActInGroup(
     [Max(GroupName.MaxText)] string Group,
     ulong Member,
@@ -240,9 +257,11 @@ public sealed partial record ActInGroup(
 /// <see cref="JoinGroup"/> whose client was refused or expelled.
 /// </summary>
 [Wire(11, 20), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SaidInGroup(GroupOutcome Outcome) : ClientAnswer;
 
 /// <summary>The outcomes that a <see cref="SaidInGroup"/> reports.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum GroupOutcome
 {
     /// <summary>
@@ -296,12 +315,14 @@ public enum GroupOutcome
 /// Only groups whose names sort after this one are listed, because an answer holds at most a thousand.
 /// </param>
 [Wire(11, 21), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ListGroups([Max(GroupName.MaxText)] string After) : ClientRequest;
 
 /// <summary>
 /// The answer to <see cref="ListGroups"/>: one page of groups, sorted by name. If the page is full, there may be more.
 /// </summary>
 [Wire(11, 22), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GroupsTold([Max(GroupsTold.MaxGroups)] IReadOnlyList<GroupSize> Groups) : ClientAnswer
 {
     public const int MaxGroups = 1000;
@@ -309,5 +330,6 @@ public sealed partial record GroupsTold([Max(GroupsTold.MaxGroups)] IReadOnlyLis
 
 /// <summary>The name of a group and its number of members.</summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct GroupSize(
     [Max(GroupName.MaxText)] string Group, [Max(int.MaxValue)] int Members);

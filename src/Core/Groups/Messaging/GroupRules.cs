@@ -14,6 +14,7 @@ namespace Ocf.Groups;
 /// <param name="Own">The sets for the rule <see cref="GroupQuorumRule.Sets"/>; absent with any other rule.</param>
 /// <param name="IsPrimaryOnly">Every message needs quorum, so the members in other partitions receive none.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct GroupRules(
     bool IsClosed, bool AsksMembers, GroupQuorumRule Quorum = GroupQuorumRule.None, NodeSet Voters = default,
     bool NeedsCluster = false, QuorumSets? Own = null, bool IsPrimaryOnly = false);
@@ -23,12 +24,14 @@ public readonly partial record struct GroupRules(
 /// </summary>
 /// <param name="Sets">The members may act when each node of one of these sets has a member.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record QuorumSets([Max(QuorumSets.MaxSets)] IReadOnlyList<NodeSet> Sets)
 {
     public const int MaxSets = 64;
 }
 
 /// <summary>When the members of a group in one partition may act for it (paper 4.3.2).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum GroupQuorumRule
 {
     /// <summary>Always: every partition goes on.</summary>
@@ -50,6 +53,7 @@ public enum GroupQuorumRule
 }
 
 /// <summary>Whether a member has the shared state of its group.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum MemberState
 {
     /// <summary>The member does not keep the state.</summary>

@@ -4,6 +4,7 @@ namespace Ocf.Groups;
 
 /// <summary>Asks for the size limit of messages, and whether this node currently accepts more.</summary>
 [Wire(11, 28), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record AskGroupService : ClientRequest;
 
 /// <summary>
@@ -15,5 +16,6 @@ public sealed partial record AskGroupService : ClientRequest;
 /// <param name="Waiting">The number of bytes that are waiting to be ordered.</param>
 /// <param name="IsBusy">A message would be refused now, because too many bytes or messages wait.</param>
 [Wire(11, 29), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GroupServiceTold(
     [Max(int.MaxValue)] int LargestAtomic, ulong MaxWaiting, ulong Waiting, bool IsBusy) : ClientAnswer;

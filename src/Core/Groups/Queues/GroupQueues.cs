@@ -12,6 +12,7 @@ namespace Ocf.Groups;
 /// This folder implements work queues. <c>GroupQueues</c> is the component that clients talk to. Inside the replicated
 /// state, <c>QueueProcedure</c> passes each call to a <c>WorkQueue</c>. <c>QueueHealth</c> reports the failed messages.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class GroupQueues : IComponent
 {
     /// <summary>The queue rules that run inside the replicated state machine.</summary>

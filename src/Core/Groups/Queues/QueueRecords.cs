@@ -5,6 +5,7 @@ namespace Ocf.Groups;
 /// <summary>The stored state of a queue as a whole.</summary>
 /// <param name="Length">The number of unfinished messages, including assigned and failed ones.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record QueueHead(int Length);
 
 /// <summary>The metadata that the replicated state stores beside the text of a queued message.</summary>
@@ -16,6 +17,7 @@ public sealed partial record QueueHead(int Length);
 /// <param name="IsFailing">The message has no limit and has failed ten times, so it is retried with pauses.</param>
 /// <param name="IsPaused">No worker gets the message until the leader of the log ends the pause.</param>
 [Wire, ReleasedAt(3, 4)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record QueuedEntry(
     int Priority,
     ulong Attempts = 0,
@@ -87,10 +89,12 @@ internal sealed partial record QueueEdit(ulong Number, bool Retries);
 /// </param>
 /// <param name="Message">The key of the message that the worker holds; empty for none.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record WorkerEntry(
     ProgramCall? Wish = null, ulong Since = 0, [Max(StateLimits.Key)] string Message = "");
 
 /// <summary>A worker's request to get or to finish a message, in the form in which it is stored in the log.</summary>
 /// <param name="Finished">The token of the finished message; null if the worker asks for the next one.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record WorkerAct(ulong? Finished);

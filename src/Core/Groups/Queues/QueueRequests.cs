@@ -12,6 +12,7 @@ namespace Ocf.Groups;
 /// </param>
 /// <param name="Patience">The timeout for the answer, at most an hour.</param>
 [Wire(27, 16), Since(2), ReleasedAt(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PutInQueue(
     [Max(SessionLimits.Name)] string Queue,
     [Max(StateLimits.Value)] string Text,
@@ -27,6 +28,7 @@ public sealed partial record PutInQueue(
 
 /// <summary>A client's request to join a queue as a worker. It stays a worker while this request is open.</summary>
 [Wire(27, 17), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record JoinQueue([Max(SessionLimits.Name)] string Queue) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
@@ -38,6 +40,7 @@ public sealed partial record JoinQueue([Max(SessionLimits.Name)] string Queue) :
 /// </summary>
 /// <param name="Worker">The number of the call by which the client has joined.</param>
 [Wire(27, 18), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record TakeFromQueue(ulong Worker) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
@@ -47,6 +50,7 @@ public sealed partial record TakeFromQueue(ulong Worker) : ClientRequest
 /// <param name="Worker">The number of the call by which the client has joined.</param>
 /// <param name="Token">The token of the <see cref="QueuedMessage"/>.</param>
 [Wire(27, 19), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record FinishInQueue(ulong Worker, ulong Token) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
@@ -55,6 +59,7 @@ public sealed partial record FinishInQueue(ulong Worker, ulong Token) : ClientRe
 /// <summary>The answer to <see cref="JoinQueue"/> and to <see cref="FinishInQueue"/>.</summary>
 /// <param name="Length">The number of messages in the queue, including assigned and failed ones.</param>
 [Wire(27, 20), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record QueueTold(int Length) : ClientAnswer;
 
 /// <summary>The answer to <see cref="TakeFromQueue"/>: a message that is now assigned to this worker alone.</summary>

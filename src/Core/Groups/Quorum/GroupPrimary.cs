@@ -6,6 +6,7 @@ namespace Ocf.Groups;
 /// <summary>A primary component: a set of nodes whose members had quorum for their group together.</summary>
 /// <param name="Number">Grows with each primary of the group.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct GroupPrimary(ulong Number, NodeSet Nodes)
 {
     /// <summary>
@@ -23,7 +24,9 @@ public readonly partial record struct GroupPrimary(ulong Number, NodeSet Nodes)
 }
 
 /// <summary>This node tries to form a primary. Reported to checkers.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record GroupPrimaryTried(string Group, GroupPrimary Primary) : Event;
 
 /// <summary>This node knows that a primary is formed. Reported to checkers.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record GroupPrimaryFormed(string Group, GroupPrimary Primary) : Event;

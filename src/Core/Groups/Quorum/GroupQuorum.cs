@@ -14,6 +14,7 @@ namespace Ocf.Groups;
 /// the dynamic voting that forms a <c>GroupPrimary</c> for one group. <c>AttemptDisks</c> and <c>ForgottenGroups</c>
 /// keep that voting safe when nodes lose their disks.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class GroupQuorum : IComponent
 {
     /// <summary>

@@ -21,6 +21,7 @@ namespace Ocf.Groups;
 /// <param name="HadEmptyDisk">The node has joined others with an empty disk, and may lack its own attempts.</param>
 /// <param name="Disk">Distinguishes the node's disk from its earlier ones, which have lower numbers.</param>
 [Wire(19, 0), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PrimaryKnown(
     [Max(GroupName.MaxText)] string Group,
     NodeId From,
@@ -42,6 +43,7 @@ public sealed partial record PrimaryKnown(
 
 /// <summary>Round two of dynamic voting: reports that the sender has persisted its attempt to form a primary.</summary>
 [Wire(19, 1), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PrimaryTried([Max(GroupName.MaxText)] string Group, GroupNodes Nodes) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -52,6 +54,7 @@ public sealed partial record PrimaryTried([Max(GroupName.MaxText)] string Group,
 /// these voters would form another first primary.
 /// </summary>
 [Wire(19, 4), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record FirstPrimaryFormed([Max(GroupName.MaxText)] string Group, GroupPrimary Primary) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -70,6 +73,7 @@ public sealed partial record FirstPrimaryFormed([Max(GroupName.MaxText)] string 
 /// </param>
 /// <param name="IsForgotten">The group is older than the disk of this node, or than its list of nodes.</param>
 [Wire(19, 32), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PrimaryRecord(
     ulong Number,
     [Max(GroupName.MaxText)] string Group,
@@ -84,6 +88,7 @@ public sealed partial record PrimaryRecord(
 /// <summary>Requests the names of the groups that may have had a primary of which the sender does not know.</summary>
 /// <param name="After">The last name of the previous page; empty for the first page.</param>
 [Wire(19, 2), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GroupNamesWanted(ViewId View, [Max(GroupName.MaxText)] string After) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -93,6 +98,7 @@ public sealed partial record GroupNamesWanted(ViewId View, [Max(GroupName.MaxTex
 /// The answer to <see cref="GroupNamesWanted"/>: a sorted page of group names. A full page may be followed by more.
 /// </summary>
 [Wire(19, 3), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GroupNamesTold(
     [Max(GroupNamesTold.MaxNames, GroupName.MaxText)] IReadOnlyList<string> Names, ViewId View) : Message
 {
@@ -107,6 +113,7 @@ public sealed partial record GroupNamesTold(
 /// </summary>
 /// <param name="Nodes">The nodes that have yet to name their groups.</param>
 [Wire(19, 33), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record UnheardRecord(NodeSet Nodes, bool HadEmptyDisk) : Record;
 
 /// <summary>The disk number of a store that was rolled back, which replaces its <see cref="Started.Store"/>.</summary>
@@ -115,4 +122,5 @@ internal sealed partial record RenamedDiskRecord(ulong Disk) : Record;
 
 /// <summary>The configured members as of their last change, which this node uses as the voters.</summary>
 [Wire(19, 34), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record VotersRecord(NodeSet Nodes) : Record;

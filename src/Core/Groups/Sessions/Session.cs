@@ -6,6 +6,7 @@ namespace Ocf.Groups;
 /// <param name="Call">The request that opened the session.</param>
 /// <param name="Timer">The revision that set its timer; zero if no timer runs.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SessionEntry(ProgramCall Call, ulong Timer, [Max(StateLimits.Data)] Payload Data);
 
 /// <summary>One client of a barrier, voting group or queue, as held in memory while a command is applied.</summary>
@@ -33,6 +34,7 @@ internal sealed class Session<T>(ulong id, ProgramCall call, T data)
 }
 
 /// <summary>The limits of barriers, voting groups and their sessions.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class SessionLimits
 {
     /// <summary>The longest name of a barrier or voting group, in bytes.</summary>

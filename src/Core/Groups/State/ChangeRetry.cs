@@ -8,6 +8,7 @@ namespace Ocf.Groups;
 /// sends the change with <see cref="Session"/>, and reports each attempt until it is given a result.
 /// </summary>
 /// <param name="idle">The <see cref="Idle"/> session of an earlier change; null if the client has none.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ChangeRetry(SessionSequence? idle)
 {
     private static readonly StateResult UnknownResult = new(StateOutcome.Unknown, Revision: 0);

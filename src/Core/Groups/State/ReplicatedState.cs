@@ -22,6 +22,7 @@ namespace Ocf.Groups;
 /// decides when this copy is current. <c>LocalState</c> keeps the entries that are not replicated.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IBacklog
 {
     /// <summary>The status key for the name of the log's leader. Its value is empty while there is none.</summary>

@@ -8,6 +8,7 @@ namespace Ocf.Groups;
 /// <param name="Name">The entry's key, as clients know it.</param>
 /// <param name="Version">The version of the branch that last wrote the entry.</param>
 [Wire(20, 32), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record EntryRecord(
     ulong Slot,
     [Max(StoreLimits.Key)] string Name,
@@ -35,6 +36,7 @@ public sealed partial record EntryRecord(
 /// <param name="Version">The version of the values that the branch writes, once it is committed; zero before.</param>
 /// <param name="Once">The branch's idempotency key, or empty; see <see cref="PrepareBranch"/>.</param>
 [Wire(20, 33), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record BranchRecord(
     ulong Slot,
     [Max(TransactionLimits.Branch)] string Branch,
@@ -61,6 +63,7 @@ public sealed partial record BranchRecord(
 /// <param name="Number">The sequence number of the commit.</param>
 /// <param name="Once">The idempotency key.</param>
 [Wire(20, 34), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record CommitKeyRecord(ulong Number, [Max(StateCommand.MaxOnce)] string Once) : Record
 {
     public override ulong Key => Number % StoreLimits.Keys;

@@ -7,6 +7,7 @@ namespace Ocf.Groups;
 /// another client.
 /// </summary>
 [Wire(20, 16), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ReadStore(
     [Max(StoreLimits.Parts, StoreLimits.Key)] IReadOnlyList<string> Keys) : ClientRequest
 {
@@ -16,6 +17,7 @@ public sealed partial record ReadStore(
 /// <summary>The answer to <c>ReadStore</c>.</summary>
 /// <param name="Entries">The values, in the order of the requested keys.</param>
 [Wire(20, 17), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record StoreTold(
     [Max(StoreLimits.Parts)] IReadOnlyList<StoreValue> Entries) : ClientAnswer;
 
@@ -23,6 +25,7 @@ public sealed partial record StoreTold(
 /// <param name="Value">Null if there is no such entry.</param>
 /// <param name="Version">Grows with each write of the entry; zero if there is no value.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct StoreValue([Max(StoreLimits.Value)] string? Value, ulong Version);
 
 /// <summary>Asks the store to prepare a branch of a transaction, which guarantees that it can be committed.</summary>
@@ -38,6 +41,7 @@ public readonly partial record struct StoreValue([Max(StoreLimits.Value)] string
 /// nothing, and answers <see cref="BranchState.Unreachable"/>.
 /// </param>
 [Wire(20, 18), Since(2), ReleasedAt(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PrepareBranch(
     [Max(TransactionLimits.Branch)] string Branch,
     [Max(StoreLimits.Parts)] IReadOnlyList<StoreRead> Reads,
@@ -51,16 +55,19 @@ public sealed partial record PrepareBranch(
 
 /// <summary>An entry that a client has read, and the version that it saw.</summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct StoreRead([Max(StoreLimits.Key)] string Key, ulong Version);
 
 /// <summary>One entry that a branch writes or removes.</summary>
 /// <param name="Value">The new value; null to remove the entry.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct StoreWrite(
     [Max(StoreLimits.Key)] string Key, [Max(StoreLimits.Value)] string? Value);
 
 /// <summary>Commits or rolls back a prepared branch.</summary>
 [Wire(20, 19), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record EndBranch([Max(TransactionLimits.Branch)] string Branch, bool IsCommit) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
@@ -69,10 +76,12 @@ public sealed partial record EndBranch([Max(TransactionLimits.Branch)] string Br
 /// <summary>The answer to <c>PrepareBranch</c> and <c>EndBranch</c>: the resulting state of the branch.</summary>
 /// <param name="Why">The reason for a refusal, as a human-readable clause.</param>
 [Wire(20, 20), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record BranchTold(BranchState State, [Max(400)] string Why) : ClientAnswer;
 
 /// <summary>Asks for the prepared branches, so that a client can recover those that others have left behind.</summary>
 [Wire(20, 21), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ListBranches : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
@@ -81,10 +90,12 @@ public sealed partial record ListBranches : ClientRequest
 /// <summary>The answer to <c>ListBranches</c>.</summary>
 /// <param name="Branches">All prepared branches.</param>
 [Wire(20, 22), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record BranchesTold(
     [Max(StoreLimits.Branches, TransactionLimits.Branch)] IReadOnlyList<string> Branches) : ClientAnswer;
 
 /// <summary>The size limits of a node's transactional store. A request that exceeds one is refused.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class StoreLimits
 {
     /// <summary>The longest key, in bytes.</summary>

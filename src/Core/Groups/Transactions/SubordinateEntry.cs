@@ -3,6 +3,7 @@ namespace Ocf.Groups;
 /// <summary>The replicated entry of a transaction that waits for a superior coordinator.</summary>
 /// <param name="Name">The name of the transaction in this cluster.</param>
 /// <param name="Text">The description that its client gave.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SubordinateEntry(SubordinateState State, string Name, string Text)
 {
     /// <summary>The entry's value in the replicated state, which <see cref="Read"/> parses.</summary>
@@ -20,6 +21,7 @@ public sealed record SubordinateEntry(SubordinateState State, string Name, strin
 }
 
 /// <summary>The state of a subordinate transaction. The names of the members are persisted.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum SubordinateState
 {
     /// <summary>Its branches are neither committed nor rolled back until the superior has decided.</summary>

@@ -19,6 +19,7 @@ public sealed partial record SuperiorBranch(
 /// An administrator decides, because the superior does not. The transaction must be prepared.
 /// </param>
 [Wire(14, 20), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record DecideSubordinate(
     [Max(TransactionLimits.Participant)] string Participant,
     [Max(TransactionLimits.Branch)] string Branch,
@@ -33,6 +34,7 @@ public sealed partial record DecideSubordinate(
 
 /// <summary>Asks which branches wait for the decision of a superior coordinator that is recovering.</summary>
 [Wire(14, 21), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ListSubordinates([Max(TransactionLimits.Participant)] string Participant) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
@@ -43,6 +45,7 @@ public sealed partial record ListSubordinates([Max(TransactionLimits.Participant
 /// the rest are listed once these are decided.
 /// </summary>
 [Wire(14, 22), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SubordinatesListed(
     [Max(SubordinatesListed.Most, TransactionLimits.Branch)] IReadOnlyList<string> Branches) : ClientAnswer
 {

@@ -7,6 +7,7 @@ namespace Ocf.Groups;
 /// node is lost. A decision to commit replaces it with one entry for each branch, which stays until the branch is
 /// committed. So a branch without an entry must be rolled back (presumed abort), and a rollback needs no write.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class TransactionEntries
 {
     /// <summary>The common prefix of the keys of all transaction entries.</summary>

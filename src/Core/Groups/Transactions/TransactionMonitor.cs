@@ -19,6 +19,7 @@ namespace Ocf.Groups;
 /// that can take part.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IReported, IBacklog
 {
     /// <summary>The maximum number of transactions on one node. More are refused, and can be begun later.</summary>

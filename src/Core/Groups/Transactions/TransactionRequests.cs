@@ -10,6 +10,7 @@ namespace Ocf.Groups;
 /// <param name="Text">A description that others can read.</param>
 /// <param name="QuorumOf">A voting group that must have quorum when the transaction is decided; empty for none.</param>
 [Wire(14, 16), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record BeginTransaction(
     TimeSpan Patience,
     [Max(TransactionLimits.Text)] string Text,
@@ -30,6 +31,7 @@ public sealed partial record BeginTransaction(
 /// </param>
 /// <param name="Superior">In the first report: the transaction is only prepared, and this superior decides.</param>
 [Wire(14, 17), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ReportBranches(
     ulong Transaction,
     [Max(TransactionLimits.Branches)] IReadOnlyList<BranchReport> Branches,
@@ -46,6 +48,7 @@ public sealed partial record ReportBranches(
 /// At first the prepared branches; later also those that the client had instructions for.
 /// </param>
 [Wire(14, 18), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record RecoverBranches(
     [Max(TransactionLimits.Participant)] string Participant,
     [Max(TransactionLimits.Branches)] IReadOnlyList<BranchReport> Branches) : ClientRequest
@@ -60,12 +63,14 @@ public sealed partial record RecoverBranches(
 /// </param>
 /// <param name="Orders">Instructions, whose results the client sends in its next report.</param>
 [Wire(14, 19), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record TransactionTold(
     TransactionOutcome Outcome,
     [Max(TransactionLimits.Branch)] string Id,
     [Max(TransactionLimits.Branches)] IReadOnlyList<BranchOrder> Orders) : ClientAnswer;
 
 /// <summary>The outcome of a transaction, or the reason why a request was refused.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum TransactionOutcome
 {
     /// <summary>The transaction is not decided yet.</summary>
@@ -104,12 +109,14 @@ public enum TransactionOutcome
 /// <param name="Participant">The store, by the name that all clients give it.</param>
 /// <param name="Branch">The whole name of the branch.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct BranchReport(
     [Max(TransactionLimits.Participant)] string Participant,
     [Max(TransactionLimits.Branch)] string Branch,
     BranchState State);
 
 /// <summary>The state of a branch.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum BranchState
 {
     /// <summary>The client has finished its work in the branch, which is not yet prepared and can be lost.</summary>
@@ -138,12 +145,14 @@ public enum BranchState
 
 /// <summary>An instruction to a client to prepare, commit or roll back one branch.</summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct BranchOrder(
     [Max(TransactionLimits.Participant)] string Participant,
     [Max(TransactionLimits.Branch)] string Branch,
     BranchAction Action);
 
 /// <summary>The operation that a <see cref="BranchOrder"/> asks for.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum BranchAction
 {
     /// <summary>Make the branch durable, so that it can be committed even after a crash.</summary>
@@ -159,6 +168,7 @@ public enum BranchAction
 }
 
 /// <summary>The size limits of one transaction.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class TransactionLimits
 {
     /// <summary>The maximum number of branches in one transaction, report or answer.</summary>

@@ -8,6 +8,7 @@ namespace Ocf.Groups;
 /// A node-local key-value store of texts that can take part in transactions (paper 4.3.6), for clients on this node. It
 /// is not replicated, so it is only as durable as the node's disk.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TransactionalStore : IComponent
 {
     private readonly StoreTable _table = new();

@@ -14,6 +14,7 @@ namespace Ocf.Groups;
 /// inside the replicated state, with <c>VotingQuorum</c> and <c>Admission</c> as the rules of a group.
 /// <c>LeaseTerms</c> has the client's rules for an election with a lease.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
 {
     internal const string Prefix = "votes/";

@@ -8,6 +8,7 @@ namespace Ocf.Groups;
 /// counting before it requests a renewal, and a candidate only after it has seen that renewal, so the lease expires for
 /// the leader first.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeaseTerms(string election, TimeSpan length)
 {
     /// <summary>
@@ -89,4 +90,5 @@ public sealed class LeaseTerms(string election, TimeSpan length)
 }
 
 /// <summary>The conditions and writes that a client sends in a <see cref="ChangeState"/> to change a lease.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LeaseChange(StateCondition[] Conditions, StateWrite[] Writes);

@@ -17,6 +17,7 @@ public sealed partial record VotersTold(
 /// <param name="Id">An id that is unique among the voters of all groups.</param>
 /// <param name="Text">The description that the voter gave when it joined.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct Voter(
     ulong Id, [Max(255)] string Node, [Max(SessionLimits.Text)] string Text, int Weight);
 
@@ -36,6 +37,7 @@ public sealed partial record VoteAsked(
 
 /// <summary>Confirms that the vote of a <see cref="CastVote"/> has been counted.</summary>
 [Wire(24, 21), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record VoteTaken(ulong Number, int Phase) : ClientAnswer;
 
 /// <summary>The result of a proposal, the same for all voters and subscribers.</summary>
@@ -55,10 +57,12 @@ public sealed partial record VoteDecided(
 
 /// <summary>One voter's vote in a finished phase.</summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct CountedVote(
     Voter Voter, Vote Vote, VoteSource Source, [Max(SessionLimits.Text)] string Message);
 
 /// <summary>Whether a counted vote was cast by its voter, or is the default vote.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum VoteSource
 {
     /// <summary>The voter has cast the vote itself.</summary>

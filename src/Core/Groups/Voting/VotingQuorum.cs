@@ -19,6 +19,7 @@ namespace Ocf.Groups;
 /// The group names no nodes, so <c>Voters</c> are the cluster's members as of the last proposal.
 /// </param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record VotingQuorum(
     GroupQuorumRule Rule, NodeSet Voters, [Max(NodeSet.Capacity)] IReadOnlyList<int> Votes, QuorumSets? Own,
     NodeSet Last = default, bool HasAllNodes = false)

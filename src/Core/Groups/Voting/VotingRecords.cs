@@ -10,6 +10,7 @@ namespace Ocf.Groups;
 /// <param name="Phase">The current phase, starting at one; zero if no vote is under way.</param>
 /// <param name="Proposer">The request that waits for the result.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record VotingHead(
     [Max(SessionLimits.Text)] string State,
     ulong Last,
@@ -27,6 +28,7 @@ public sealed partial record VotingHead(
 /// </param>
 /// <param name="IsApplicant">The client waits for the voters to admit it.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record VoterEntry(
     [Max(SessionLimits.Text)] string Text,
     int Weight,
@@ -44,5 +46,6 @@ public sealed partial record VoterEntry(
 /// </param>
 /// <param name="Nodes">With a proposal: the members of the cluster.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record VoterAct(
     Proposal? Proposal, Ballot? Ballot, [Max(NodeSet.Capacity)] IReadOnlyList<int> Votes, NodeSet Nodes = default);

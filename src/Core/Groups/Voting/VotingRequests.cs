@@ -19,6 +19,7 @@ namespace Ocf.Groups;
 /// voters have decided whether to admit it. The rule does not apply to subscribers.
 /// </param>
 [Wire(24, 16), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record JoinVoting(
     [Max(SessionLimits.Name)] string Group,
     [Max(SessionLimits.Text)] string Text,
@@ -36,6 +37,7 @@ public sealed partial record JoinVoting(
 /// <summary>A client asks its group to vote. The answer is the <see cref="VoteDecided"/>.</summary>
 /// <param name="Member">The number of the call by which the client has joined.</param>
 [Wire(24, 17), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ProposeVote(ulong Member, Proposal Proposal) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
@@ -72,6 +74,7 @@ public sealed partial record Proposal(
 /// <summary>A voter's reply to a <see cref="VoteAsked"/>.</summary>
 /// <param name="Member">The number of the call by which the client has joined.</param>
 [Wire(24, 18), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record CastVote(ulong Member, Ballot Ballot) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;

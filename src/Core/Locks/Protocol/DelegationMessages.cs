@@ -6,6 +6,7 @@ namespace Ocf.Locks;
 /// <summary>The master recalls a delegated name, because clients on other nodes want to lock it.</summary>
 /// <param name="Delegation">The token of the grant that delegated the name to the receiver.</param>
 [Wire(13, 12), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record NameRecalled(
     ViewId View, [Max(LockLimits.Key)] string Name, ulong Delegation, ulong Serial = 0) : PostedMessage;
 
@@ -16,6 +17,7 @@ public sealed partial record NameRecalled(
 /// <param name="Last">An upper bound on the tokens that the sender has issued.</param>
 /// <param name="Locks">The locks of the sender's clients, with the waiting ones in queue order.</param>
 [Wire(13, 13), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record NameReturned(
     ViewId View,
     [Max(LockLimits.Key)] string Name,
@@ -50,6 +52,7 @@ public sealed partial record NameReturned(
 /// The highest <c>Asked</c> number up to which its client has been notified of waiting requests.
 /// </param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct ReturnedLock(
     ulong Number,
     LockMode? Mode,

@@ -8,6 +8,7 @@ namespace Ocf.Locks;
 /// </param>
 /// <param name="Filter">Which locks to list; absent for all.</param>
 [Wire(13, 19), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ListLocks([Max(LockLimits.Key)] string After, LockFilter? Filter) : ClientRequest
 {
     /// <summary>The most locks that one node contributes to an answer.</summary>
@@ -26,6 +27,7 @@ public sealed partial record LockFilter(
     LockRange? Range = null);
 
 /// <summary>Which kind of locks is listed.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum LockSelection
 {
     All,
@@ -50,6 +52,7 @@ public enum LockSelection
 /// release that supports locks. The list then has only the requests of this node's clients.
 /// </param>
 [Wire(13, 20), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LocksListed(
     [Max(LocksListed.MaxLocks)] IReadOnlyList<LockSeen> Locks,
     bool IsMore,
@@ -72,6 +75,7 @@ public sealed partial record LocksListed(
 /// <param name="Value">The lock's value as its client knows it.</param>
 /// <param name="Cycle">For a deadlock victim, the transactions in the cycle, as many as fit.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LockSeen(
     [Max(LockLimits.Key)] string Key,
     [Max(255)] string Node,

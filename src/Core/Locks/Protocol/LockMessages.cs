@@ -5,6 +5,7 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>A message about locks between the members of one view. It has no effect in any other view.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record LockMessage : Message
 {
     public abstract ViewId View { get; init; }
@@ -15,6 +16,7 @@ public abstract record LockMessage : Message
 /// <summary>
 /// A sequenced lock message, which is valid only after all earlier ones from its sender in this view.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record PostedMessage : LockMessage
 {
     /// <summary>The sequence number among such messages from one node to another in a view.</summary>
@@ -25,6 +27,7 @@ public abstract record PostedMessage : LockMessage
 
 /// <summary>Asks a master to recover its locks and open, because a client on the sender has a request for it.</summary>
 [Wire(13, 0), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record MasterWanted(ViewId View) : LockMessage
 {
     public override Channel Channel => Channel.Repeated;
@@ -32,11 +35,13 @@ public sealed partial record MasterWanted(ViewId View) : LockMessage
 
 /// <summary>The master has recovered all locks of its names, and grants from now on.</summary>
 [Wire(13, 1), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record MasterOpen(ViewId View) : LockMessage;
 
 /// <summary>A new master asks a member for its clients' locks on the names of that master.</summary>
 /// <param name="From">The offset of the first item to send. The master already has the items before it.</param>
 [Wire(13, 2), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LocksWanted(ViewId View, [Max(int.MaxValue)] int From) : LockMessage
 {
     public override Channel Channel => Channel.Repeated;
@@ -54,6 +59,7 @@ public sealed partial record LocksWanted(ViewId View, [Max(int.MaxValue)] int Fr
 /// greater number still exists, or was released cleanly.
 /// </param>
 [Wire(13, 3), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LocksBrought(
     ViewId View,
     [Max(int.MaxValue)] int From,
@@ -73,6 +79,7 @@ public sealed partial record LocksBrought(
 /// <param name="IsWitness">Whether the master has admitted no writer since the lock got that value.</param>
 /// <param name="Flags">The flags with which the lock was acquired.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct BroughtLock(
     ulong Number,
     [Max(LockLimits.Key)] string Name,
@@ -90,6 +97,7 @@ public readonly partial record struct BroughtLock(
 /// <summary>The value of a lock name, as its master in an earlier view reports it to the new master.</summary>
 /// <param name="Writer">The lock that was allowed to change the value; the default if there was none.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct BroughtValue(
     [Max(LockLimits.Key)] string Name, LockValue Value, ProgramCall Writer);
 
@@ -99,6 +107,7 @@ public readonly partial record struct BroughtValue(
 /// with other masters.
 /// </param>
 [Wire(13, 4), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LocksOrdered(
     ViewId View, [Max(LockLimits.Parts)] IReadOnlyList<LockOrder> Orders, ulong Last, ulong Serial = 0) : PostedMessage
 {
@@ -106,6 +115,7 @@ public sealed partial record LocksOrdered(
 }
 
 /// <summary>What a <see cref="LockOrder"/> asks the master to do.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum LockOrderKind
 {
     /// <summary>Acquires a lock in the given mode, or converts it to that mode.</summary>
@@ -131,6 +141,7 @@ public enum LockOrderKind
 /// <param name="Value">The value that a writer stores, or the rules of a lockspace; null for no change.</param>
 /// <param name="Newest">The newest value, if the lock knows it and ends before its master is open.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct LockOrder(
     LockOrderKind Kind,
     ulong Number,
@@ -157,6 +168,7 @@ public readonly partial record struct LockOrder(
 
 /// <summary>A batch of a master's decisions about a member's locks.</summary>
 [Wire(13, 5), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LocksDecided(
     ViewId View, [Max(LockLimits.Parts)] IReadOnlyList<LockNews> News, ulong Serial = 0) : PostedMessage
 {
@@ -173,6 +185,7 @@ public sealed partial record LocksDecided(
 /// <param name="IsWitness">Whether the granted value stays the newest until the master dismisses the lock.</param>
 /// <param name="Signal">The signal of the blocked request.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct LockNews(
     ulong Number,
     LockOutcome Outcome,
@@ -187,11 +200,13 @@ public readonly partial record struct LockNews(
 /// <param name="Number">The sequence number of this query within the sender's incarnation.</param>
 /// <param name="After">Only locks with a greater key are listed.</param>
 [Wire(13, 6), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LockListWanted(
     ViewId View, ulong Number, [Max(LockLimits.Key)] string After, LockFilter Filter) : LockMessage;
 
 /// <summary>The answer to the <c>LockListWanted</c> with the same number: the locks of the sender's clients.</summary>
 [Wire(13, 7), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LockListTold(
     ViewId View, ulong Number, [Max(ListLocks.MaxLocks)] IReadOnlyList<LockSeen> Locks) : LockMessage;
 
@@ -199,10 +214,12 @@ public sealed partial record LockListTold(
 /// Asks for an acknowledgement of the sequenced messages that the sender has sent in this view, up to the count.
 /// </summary>
 [Wire(13, 14), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LockReceiptWanted(ViewId View, ulong Count) : LockMessage;
 
 /// <summary>Acknowledges the sequenced messages up to the count, so that more may follow.</summary>
 [Wire(13, 15), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LockReceipt(ViewId View, ulong Count) : LockMessage;
 
 /// <summary>The timer for asking again the masters that are not open.</summary>

@@ -25,6 +25,7 @@ public enum LockMode
 }
 
 /// <summary>How the modes relate to each other.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class LockModes
 {
     /// <summary>The compatibility matrix. For each held mode, bit n is set if others may hold mode n too.</summary>

@@ -4,6 +4,7 @@ using System.Text.Unicode;
 namespace Ocf.Locks;
 
 /// <summary>Converts a binary lock name, such as an inode number, to a textual lock name (paper 4.5).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class LockName
 {
     private const string Prefix = "base64:";

@@ -6,6 +6,7 @@ namespace Ocf.Locks;
 /// A client's request about its own locks. These requests share a connection, so one can refer to another by its call
 /// number.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record LockRequest : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
@@ -34,6 +35,7 @@ public abstract record LockRequest : ClientRequest
 /// <param name="Signal">Any number. The holders that keep the lock waiting find it in their notification.</param>
 /// <param name="BinaryName">The name as arbitrary bytes. If it is set, <c>Name</c> is empty.</param>
 [Wire(13, 16), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record TakeLock(
     [Max(LockLimits.Name)] string Name,
     LockMode Mode,
@@ -60,6 +62,7 @@ public sealed partial record TakeLock(
 /// The new value; absent for no change. Only a sole writer may set it, and only in a conversion that need not wait.
 /// </param>
 [Wire(13, 17), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ConvertLock(
     ulong Lock,
     LockMode Mode,
@@ -77,6 +80,7 @@ public sealed partial record ConvertLock(
 /// found a deadlock that includes waits outside the cluster.
 /// </param>
 [Wire(13, 22), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record CancelLock(ulong Lock, bool IsDeadlock = false) : LockRequest;
 
 /// <summary>
@@ -85,6 +89,7 @@ public sealed partial record CancelLock(ulong Lock, bool IsDeadlock = false) : L
 /// </summary>
 /// <param name="Lock">The number of the call that took or opened it.</param>
 [Wire(13, 23), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ReleaseLock(ulong Lock, ReleaseScope Scope) : LockRequest;
 
 /// <summary>What a client releases.</summary>
@@ -101,6 +106,7 @@ public enum ReleaseScope
 }
 
 /// <summary>The outcome of a lock request, or a later event of the lock.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum LockOutcome
 {
     /// <summary>The client holds the lock in the given mode.</summary>
@@ -187,6 +193,7 @@ public enum LockOutcome
 /// <param name="Why">For an invalid request, the reason in human-readable form.</param>
 /// <param name="Signal">In a notification, the signal of the blocked request.</param>
 [Wire(13, 18), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LockTold(
     LockOutcome Outcome,
     LockMode Mode,

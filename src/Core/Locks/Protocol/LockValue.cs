@@ -12,6 +12,7 @@ namespace Ocf.Locks;
 /// The protected data may have changed since, because a holder that could write has ended without releasing the lock.
 /// </param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct LockValue(
     [Max(LockLimits.Value)] Payload Content, ulong Version, bool IsStale)
 {
@@ -38,6 +39,7 @@ public readonly partial record struct LockValue(
 }
 
 /// <summary>Limits of the lock service: the maximum lengths of texts in bytes, and maximum counts.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class LockLimits
 {
     public const int Name = 128;

@@ -16,6 +16,7 @@ namespace Ocf.Locks;
 /// </param>
 /// <param name="Text">The client's description of itself, which others can read.</param>
 [Wire(13, 24), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OpenLockspace(
     [Max(LockLimits.Space)] string Name,
     LockspaceRules? Rules,
@@ -37,6 +38,7 @@ public sealed partial record OpenLockspace(
 /// node, and other names by any member.
 /// </param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LockspaceRules(
     [Max(LockLimits.Value)] int ValueLength,
     bool IsFair,

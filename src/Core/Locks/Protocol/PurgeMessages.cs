@@ -15,6 +15,7 @@ namespace Ocf.Locks;
 /// released.
 /// </param>
 [Wire(13, 25), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PurgeLocks(
     ulong Parent,
     [Max(LockLimits.Name)] string Name,
@@ -26,6 +27,7 @@ public sealed partial record PurgeLocks(
 
 /// <summary>The answer to <c>PurgeLocks</c>: the number of orphans that the members have released.</summary>
 [Wire(13, 26), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LocksPurged([Max(int.MaxValue)] int Count) : ClientAnswer
 {
     internal override string AuditOutcome => $"done: {Count} released";
@@ -35,12 +37,14 @@ public sealed partial record LocksPurged([Max(int.MaxValue)] int Count) : Client
 /// <param name="Number">The sequence number of this request within the sender's incarnation.</param>
 /// <param name="Text">A filter on the client description, as in <c>PurgeLocks</c>.</param>
 [Wire(13, 27), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PurgeWanted(
     ViewId View, ulong Number, [Max(LockLimits.Key)] string Key, bool IsOnlyBelow, [Max(LockLimits.Text)] string Text)
     : LockMessage;
 
 /// <summary>A member's reply to the purge request with the same number: how many orphans it has released.</summary>
 [Wire(13, 28), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PurgeDone(ViewId View, ulong Number, [Max(LockLimits.OnNode)] int Count) : LockMessage
 {
     internal override bool IsPlausible => Count <= LockLimits.OnNode;

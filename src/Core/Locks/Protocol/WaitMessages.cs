@@ -6,6 +6,7 @@ namespace Ocf.Locks;
 
 /// <summary>Asks the coordinator to search for a deadlock, because a transaction has waited for a long time.</summary>
 [Wire(13, 8), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record DeadlockSuspected(ViewId View) : LockMessage
 {
     public override Channel Channel => Channel.Repeated;
@@ -14,6 +15,7 @@ public sealed partial record DeadlockSuspected(ViewId View) : LockMessage
 /// <summary>The coordinator asks a member for its part of the wait-for graph. It answers <c>WaitsTold</c>.</summary>
 /// <param name="Round">The sequence number of this query within the view.</param>
 [Wire(13, 9), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record WaitsWanted(ViewId View, ulong Round) : LockMessage;
 
 /// <summary>
@@ -22,6 +24,7 @@ public sealed partial record WaitsWanted(ViewId View, ulong Round) : LockMessage
 /// <param name="Locks">The locks of the member's clients that wait or belong to a transaction.</param>
 /// <param name="Waits">The waits on the names that the member is the master of.</param>
 [Wire(13, 10), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record WaitsTold(
     ViewId View,
     ulong Round,
@@ -40,6 +43,7 @@ public sealed partial record WaitsTold(
 /// <param name="Owner">The transaction that it belongs to, or empty.</param>
 /// <param name="Age">How long ago the lock was first requested.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct OwnedLock(
     ulong Number, ulong Turn, [Max(LockLimits.Text)] string Owner, uint Priority = 0, TimeSpan Age = default);
 
@@ -47,11 +51,13 @@ public readonly partial record struct OwnedLock(
 /// An edge of the wait-for graph: one lock waits for another that holds a conflicting mode, or is ahead in the queue.
 /// </summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct LockWait(ProgramCall Waiting, ProgramCall For);
 
 /// <summary>Names the victim of a deadlock, whose request is to be refused if it still waits.</summary>
 /// <param name="Cycle">The transactions in the cycle, for display.</param>
 [Wire(13, 11), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record DeadlockFound(
     ViewId View, ulong Number, ulong Turn, [Max(DeadlockFound.MaxCycle)] string Cycle) : LockMessage
 {

@@ -17,6 +17,7 @@ namespace Ocf.Nodes;
 /// confirms it, and reports a peer that makes no progress with <c>DeliveryStalled</c> and <c>PeerStuck</c>.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : IComponent, IDescribed
 {
     /// <summary>The most messages that are queued for one peer. Beyond that the peer counts as stuck.</summary>

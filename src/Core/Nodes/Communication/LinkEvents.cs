@@ -11,6 +11,7 @@ namespace Ocf.Nodes;
 /// Grows whenever the sender resets its stream to the receiver, so that an old stream cannot continue.
 /// </param>
 [Wire(2, 0)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Data(ulong From, ulong To, ulong Stream, ulong Sequence, Message Payload)
     : Message, IWireChecked
 {
@@ -22,9 +23,11 @@ public sealed partial record Data(ulong From, ulong To, ulong Stream, ulong Sequ
 /// <paramref name="From"/> and <paramref name="To"/> are the incarnations of this message's sender and receiver.
 /// </summary>
 [Wire(2, 1)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Acknowledge(ulong From, ulong To, ulong Stream, ulong Sequence) : Message;
 
 /// <summary>The timer for retransmitting the unacknowledged messages of a stream.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ResendDue(NodeId Peer, ulong Stream) : Alarm;
 
 /// <summary>A message to these peers, or from them, was repeated several times and has not arrived.</summary>
@@ -39,6 +42,7 @@ public sealed record PeerStuck(NodeId Node) : Event;
 /// Raised by the layer that monitors the peers. Says which of them this node has two-way contact with, and the
 /// incarnation of each.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record ContactsChanged : Event
 {
     public abstract NodeSet Reachable { get; }

@@ -7,6 +7,7 @@ namespace Ocf.Nodes;
 /// Asks a node with a different configuration for a page of its settings, starting at the given index.
 /// </summary>
 [Wire(8, 0)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SettingsWanted([Max(int.MaxValue)] int First) : Message;
 
 /// <summary>The answer to <see cref="SettingsWanted"/>: a page of the sender's <see cref="SettingList"/>.</summary>
@@ -14,6 +15,7 @@ public sealed partial record SettingsWanted([Max(int.MaxValue)] int First) : Mes
 /// <param name="First">The index of the page's first setting.</param>
 /// <param name="Total">How many settings the sender has.</param>
 [Wire(8, 1)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SettingsTold(
     [Max(int.MaxValue)] int Revision,
     [Max(int.MaxValue)] int First,

@@ -17,6 +17,7 @@ namespace Ocf.Nodes;
 /// messages that find the setting, and the status reads the result through <c>IConfigurationComparison</c>.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ConfigurationComparison(ClusterConfiguration configuration) : IConfigurationComparison, IDescribed
 {
     public static ComponentKind Kind { get; } = new("configuration", "comparison", Family: 8)

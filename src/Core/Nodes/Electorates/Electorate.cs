@@ -23,6 +23,7 @@ namespace Ocf.Nodes;
 /// The view in which leaving members passed the deciding vote on through this electorate; otherwise zero.
 /// </param>
 [Wire, Since(FeatureLevel.Electorates), ReleasedAt(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Electorate(
     NodeSet Voters,
     [Max(NodeSet.Capacity, int.MaxValue / NodeSet.Capacity)] IReadOnlyList<int> Votes,
@@ -180,6 +181,7 @@ public sealed partial record Electorate(
 }
 
 /// <summary>Which views an arbiter or a quorum disk decides.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum WitnessScope
 {
     /// <summary>There is no witness.</summary>

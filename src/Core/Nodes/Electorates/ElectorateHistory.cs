@@ -6,6 +6,7 @@ namespace Ocf.Nodes;
 /// <param name="View">The quorate view that made the attempt, as one number.</param>
 /// <param name="Number">The sequence number of the attempt within that view.</param>
 [Wire, Since(FeatureLevel.Electorates)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ElectorateAttempt(ulong View, uint Number, Electorate Electorate)
 {
     internal (ulong, uint) SortKey => (View, Number);
@@ -20,6 +21,7 @@ public sealed partial record ElectorateAttempt(ulong View, uint Number, Electora
 /// The nodes known to have stored an electorate with rules. Any other may still count a plain majority by its file.
 /// </param>
 [Wire, Since(FeatureLevel.Electorates)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ElectorateHistory(
     [Max(ElectorateHistory.MaxAttempts)] IReadOnlyList<ElectorateAttempt> Attempts, NodeSet Informed) : IWireChecked
 {

@@ -9,6 +9,7 @@ namespace Ocf.Nodes;
 /// </param>
 /// <param name="Wanted">The electorate that the member's cluster file asks for.</param>
 [Wire, Since(FeatureLevel.Electorates)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ElectorateReport(ElectorateHistory History, ulong Known, Electorate Wanted);
 
 /// <summary>
@@ -22,6 +23,7 @@ public sealed partial record ElectorateReport(ElectorateHistory History, ulong K
 /// Whether the view directly follows a quorate view and has all its members, so that it needs no witness.
 /// </param>
 [Wire, Since(FeatureLevel.Electorates)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ViewElectorates(
     ElectorateHistory History, Electorate? Target, NodeSet Configured, ulong Known, NodeSet Keepers, bool Inherits)
 {

@@ -9,6 +9,7 @@ namespace Ocf.Nodes;
 /// <param name="Length">The time from the sending of this request to the end of the lease.</param>
 /// <param name="Expired">The nodes outside the view whose last lease from the sender has expired.</param>
 [Wire(37, 0), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ClientLeaseWanted(ViewId View, long Until, TimeSpan Length, NodeSet Expired) : Message
 {
     internal override bool IsPlausible => Length > TimeSpan.Zero && Length.Ticks < long.MaxValue / 4;
@@ -22,6 +23,7 @@ public sealed partial record ClientLeaseWanted(ViewId View, long Until, TimeSpan
 /// <param name="ExpiredIn">The last view in which the sender has reported the receiver's lease as expired.</param>
 /// <param name="WaitsForFencing">True if the sender reassigns nothing until the receiver has been powered off.</param>
 [Wire(37, 1), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ClientLeaseGranted(ViewId View, long Until, ViewId ExpiredIn, bool WaitsForFencing = false)
     : Message;
 

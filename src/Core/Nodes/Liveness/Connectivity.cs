@@ -8,6 +8,7 @@ namespace Ocf.Nodes;
 /// An immutable snapshot of which nodes hear each other's heartbeats, as seen by one node, the owner (<c>Self</c>).
 /// </summary>
 /// <param name="Said">By node index: the last heartbeat of each node, that of the owner included.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
 {
     /// <summary>The nodes that the owner hears.</summary>

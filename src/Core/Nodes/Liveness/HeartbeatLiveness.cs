@@ -19,6 +19,7 @@ namespace Ocf.Nodes;
 /// </remarks>
 /// <param name="configuration">The hash of this node's <see cref="SettingList"/>.</param>
 /// <param name="detectors">Creates the detector for the link from a peer. Without one, the timeout is a token.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class HeartbeatLiveness(
     NodeId self, NodeSet members, TimingOptions timing, ulong configuration, Func<NodeId, string> nameOf,
     Func<NodeId, ILinkDetector?>? detectors = null, IReadOnlyList<string>? networks = null)

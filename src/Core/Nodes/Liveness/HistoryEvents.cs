@@ -11,12 +11,14 @@ namespace Ocf.Nodes;
 /// <param name="Cluster">The <see cref="ClusterIdentity.Id"/>. Zero until the sender's store has learnt it.</param>
 /// <param name="IsOriginal">See <see cref="ClusterIdentity.IsOriginal"/>.</param>
 [Wire, Since(FeatureLevel.Identity)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record HistoryReport([Fixed64] ulong Cluster, bool IsOriginal, ServiceState State);
 
 /// <summary>
 /// Whether a node is serving its history of the cluster. Nodes with unrelated histories use this to decide which side
 /// runs.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ServiceState
 {
     /// <summary>The node's view lacks the votes for quorum.</summary>

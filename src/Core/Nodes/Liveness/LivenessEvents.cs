@@ -35,6 +35,7 @@ namespace Ocf.Nodes;
 /// Encodes the kind and the timeout of the sender's watchdog. Zero if it has none, and below protocol level 4.
 /// </param>
 [Wire(1, 0), ReleasedAt(2, 3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Heartbeat(
     ulong Incarnation,
     [Fixed64] ulong Configuration,
@@ -87,6 +88,7 @@ public sealed partial record Heartbeat(
 
 /// <summary>Announces that the sender is leaving on purpose, so that its peers need not wait for a timeout.</summary>
 [Wire(1, 1)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Goodbye(ulong Incarnation) : Message;
 
 /// <summary>
@@ -96,6 +98,7 @@ public sealed partial record Goodbye(ulong Incarnation) : Message;
 internal sealed partial record DetachGoodbye(ulong Incarnation) : Message;
 
 /// <summary>The timer for sending the next heartbeat and checking which peers have been silent.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record BeatDue : Alarm
 {
     public static BeatDue Instance { get; } = new();
@@ -123,12 +126,15 @@ public sealed record DiskAnswered : Event
 /// A peer's machine has reported that no process listens on the port. The report comes from the network and is not
 /// authenticated.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PortClosed(NodeId Node) : Event;
 
 /// <summary>The interface with the address of this node has lost its carrier, or has it again.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CarrierChanged(bool IsUp) : Event;
 
 /// <summary>The timer for the moment at which a peer's silence may exceed its limit.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SilenceDue(Instant At) : Alarm;
 
 /// <summary>Raised by membership to set the values that this node's heartbeats announce.</summary>
@@ -139,9 +145,11 @@ public sealed record SilenceDue(Instant At) : Alarm;
 public sealed record BeaconSet(ulong Value, int Level, NodeSet Refuses, bool IsMajority) : Event;
 
 /// <summary>Raised by a layer above: this node is about to leave, and starts nothing any more.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record LeaveBegun : Event;
 
 /// <summary>Raised by a layer above: this node is leaving, and must stop sending heartbeats.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record Departing : Event
 {
     /// <summary>Whether the node's resources keep running, so that it must not count as off.</summary>
@@ -177,6 +185,7 @@ internal sealed record PeersFenced(NodeSet Nodes) : Event;
 /// <summary>
 /// Every peer knows that this node has left, or has had time to learn it, so this incarnation may end.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record GoodbyeSaid : Event;
 
 /// <summary>

@@ -8,6 +8,7 @@ namespace Ocf.Nodes;
 /// Registers the variants of the liveness component, <see cref="HeartbeatLiveness"/>. They differ in how long a peer
 /// may be silent.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class LivenessKinds
 {
     /// <summary>The variant with a fixed timeout: each peer may be silent for the token timeout.</summary>

@@ -7,6 +7,7 @@ namespace Ocf.Nodes;
 /// How well one of several redundant networks carries the packets of a peer (paper 4.2.1 and 4.2.2). It is measured
 /// with <see cref="NetworkBeat"/> messages, called beats below.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum NetworkCondition
 {
     /// <summary>The peer's beats arrive on this network in time.</summary>
@@ -32,6 +33,7 @@ public enum NetworkCondition
 /// <param name="Lag">How much later the last beat arrived than on the fastest network.</param>
 /// <param name="IsImpairedThere">True if the peer reports the network as lossy or down for this node's packets.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record NetworkEvidence(
     [Max(63)] string Network,
     NetworkCondition Condition,
@@ -57,6 +59,7 @@ public sealed partial record NetworkEvidence(
 /// <param name="Number">Grows with each heartbeat of an incarnation, and is the same on all networks.</param>
 /// <param name="Impaired">By network index: the peers for which the sender finds that network lossy or down.</param>
 [Wire(1, 4), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record NetworkBeat(
     [Max(ClusterConfiguration.MaxNetworks - 1)] int Network,
     ulong Incarnation,
@@ -64,4 +67,5 @@ public sealed partial record NetworkBeat(
     [Max(ClusterConfiguration.MaxNetworks)] IReadOnlyList<NodeSet> Impaired) : Message;
 
 /// <summary>The condition of the networks to a peer has changed. Reported to checkers.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NetworksJudged(NodeId Peer) : Event;

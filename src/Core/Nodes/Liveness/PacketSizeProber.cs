@@ -238,12 +238,14 @@ internal sealed class PacketSizeProber(NodeId self)
 /// <param name="IsForAll">True if the receiver's large probes were lost, so that it must test all its links.</param>
 /// <param name="HasStalled">True if a message between the two nodes was retransmitted without success.</param>
 [Wire(1, 5), Since(FeatureLevel.SizeProbes)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ProbesAsked(bool IsForAll, bool HasStalled = false) : Message;
 
 /// <summary>A packet that tests whether its size gets through a link.</summary>
 /// <param name="Padding">Empty, or enough to fill the largest packet that a node sends.</param>
 /// <param name="IsRoutine">The receiver has not asked for this probe.</param>
 [Wire(1, 6), Since(FeatureLevel.SizeProbes)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SizeProbe([Max(SizeProbe.MaxPadding)] Payload Padding = default, bool IsRoutine = false)
     : Message
 {

@@ -7,6 +7,7 @@ namespace Ocf.Nodes;
 /// How a node assesses a peer, in more detail than alive or dead (paper 4.2.1). "Token" is the timeout after which a
 /// silent peer is lost.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum PeerCondition
 {
     /// <summary>The peer has not been heard since this node started.</summary>
@@ -106,8 +107,10 @@ public sealed record PeerJudged(NodeId Peer, PeerEvidence Evidence) : Event;
 
 /// <summary>Requests this node's current assessment of its peers.</summary>
 [Wire(1, 2), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GetLiveness : ClientRequest;
 
 /// <summary>The answer to <c>GetLiveness</c>: the assessment of each peer, ordered by node number.</summary>
 [Wire(1, 3), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LivenessTold([Max(NodeSet.Capacity)] IReadOnlyList<PeerEvidence> Peers) : ClientAnswer;

@@ -80,5 +80,6 @@ internal sealed class RoundTripTracker(NodeId self, NodeSet nodes)
 /// <param name="Round">The last three bits of that round.</param>
 /// <param name="HeldMicroseconds">The time from the arrival of that heartbeat until this answer.</param>
 [Wire, Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct Echo(
     NodeId Node, [Max(RoundTripTracker.RoundHistoryLength - 1)] int Round, [Max(int.MaxValue)] int HeldMicroseconds);

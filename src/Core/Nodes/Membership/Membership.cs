@@ -21,6 +21,7 @@ namespace Ocf.Nodes;
 /// electorates by which <c>ViewQuorum</c> judges a view.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Membership : IMembership, IDescribed, IFindingSource
 {
     private static readonly FindingKind LevelHeldBack = new(

@@ -9,6 +9,7 @@ namespace Ocf.Nodes;
 /// <param name="Level">The protocol level that is to be in force.</param>
 /// <param name="Votes">A hash of the configured members and their votes, by which all count quorum.</param>
 [Wire(3, 0)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Propose(
     ulong Epoch,
     NodeSet Members,
@@ -62,6 +63,7 @@ public sealed partial record Propose(
 /// Zero if there is none.
 /// </param>
 [Wire(3, 1), ReleasedAt(2, 3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Accept(
     ulong Epoch,
     ulong Incarnation,
@@ -86,6 +88,7 @@ public sealed partial record Accept(
 /// higher epoch.
 /// </summary>
 [Wire(3, 2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Reject(ulong Epoch, ulong Promised) : Message
 {
     internal override bool IsPlausible => Promised < ViewId.EpochLimit;
@@ -93,6 +96,7 @@ public sealed partial record Reject(ulong Epoch, ulong Promised) : Message
 
 /// <summary>Withdraws a proposal, so that the members that accepted it stop waiting for the view.</summary>
 [Wire(3, 5)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Withdraw(ulong Epoch) : Message;
 
 /// <summary>
@@ -100,10 +104,12 @@ public sealed partial record Withdraw(ulong Epoch) : Message;
 /// protocol level 1; later levels report this in their heartbeats (<see cref="ViewId.Spent"/>).
 /// </summary>
 [Wire(3, 4)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Renew(ulong View) : Message;
 
 /// <summary>Announces the new view, once all its members have accepted.</summary>
 [Wire(3, 3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Install(View View) : Message
 {
     internal override bool IsPlausible => View.IsPlausible;
@@ -118,6 +124,7 @@ public sealed partial record Install(View View) : Message
 /// True if the node has been in a view with a node that has a vote, so that it never founds a cluster.
 /// </param>
 [Wire(3, 32), ReleasedAt(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PromiseRecord(
     ulong Epoch,
     NodeId Founder,
@@ -131,6 +138,7 @@ public sealed partial record PromiseRecord(
 /// do not know this record, and therefore refuse a store of a newer level.
 /// </summary>
 [Wire(3, 33), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LevelRecord([Max(int.MaxValue)] int Level) : Record, ILevelRecord;
 
 /// <summary>The members have agreed on a new view, and this node is one of them.</summary>
@@ -173,18 +181,21 @@ public sealed record NodesKeptOut(NodeSet Nodes) : Event;
 public sealed record AgreementHeldUp : Event;
 
 /// <summary>The timer that ends a starting node's wait for other nodes, after which it may propose a view.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ListenDue : Alarm
 {
     public static ListenDue Instance { get; } = new();
 }
 
 /// <summary>A timer that makes membership check its timeouts.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LookDue : Alarm
 {
     public static LookDue Instance { get; } = new();
 }
 
 /// <summary>The timer for retransmitting the messages about an epoch, which may have been lost.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RepeatDue(ulong Epoch) : Alarm;
 
 /// <summary>Helpers for lists of incarnations indexed by node, as stored in messages and records.</summary>

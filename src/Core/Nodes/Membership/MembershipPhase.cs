@@ -1,6 +1,7 @@
 namespace Ocf.Nodes;
 
 /// <summary>The state of a node's <see cref="Membership"/> component in the agreement on its next view.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum MembershipPhase
 {
     /// <summary>Just started: listens for other nodes before it proposes a view.</summary>

@@ -4,6 +4,7 @@ namespace Ocf.Nodes;
 
 /// <summary>Records that an incarnation of a node has durably promised a view with the given epoch.</summary>
 [Wire, Since(FeatureLevel.NewDisks)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct PromiseMark(ulong Incarnation, ulong Epoch);
 
 /// <summary>
@@ -19,6 +20,7 @@ public readonly partial record struct PromiseMark(ulong Incarnation, ulong Epoch
 /// </param>
 /// <param name="Peers">By node index: that node's promise of the last view that was installed here with it.</param>
 [Wire, Since(FeatureLevel.NewDisks)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PromiseMemory(
     [Max(PromiseMemory.MaxOwnMarks)] IReadOnlyList<PromiseMark> Own,
     [Max(NodeSet.Capacity)] IReadOnlyList<PromiseMark> Peers)

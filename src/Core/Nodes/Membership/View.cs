@@ -7,6 +7,7 @@ namespace Ocf.Nodes;
 /// Names one view: the epoch in which it was proposed and the node that proposed it. A node proposes at most once in
 /// an epoch, and remembers that through a crash, so no two views share an id.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct ViewId(ulong Epoch, NodeId Founder) : IComparable<ViewId>, IPacked<ViewId>
 {
     /// <summary>
@@ -47,6 +48,7 @@ public readonly record struct ViewId(ulong Epoch, NodeId Founder) : IComparable<
 /// True if the node's store was empty or rolled back, and it has not caught up yet. It then has no vote.
 /// </param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulong Born, bool IsNew = false);
 
 /// <summary>
@@ -79,6 +81,7 @@ public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulo
 /// True if all members are new and an absent node may have the data. The view then has no quorum.
 /// </param>
 [Wire, ReleasedAt(2, 3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record View(
     ViewId Id,
     [Max(NodeSet.Capacity)] IReadOnlyList<Member> Members,

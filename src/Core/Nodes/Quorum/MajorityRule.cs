@@ -7,6 +7,7 @@ namespace Ocf.Nodes;
 /// The rule that quorum takes more than half of the expected votes (paper 4.2.4), which no two disjoint partitions can
 /// have.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MajorityRule(IReadOnlyList<NodeConfiguration> nodes) : IQuorumRule
 {
     private readonly Votes _votes = new(nodes);

@@ -21,6 +21,7 @@ namespace Ocf.Nodes;
 /// nodes, and <c>Authority</c> says what the partition may do. <c>QuorumForecast</c> predicts quorum after a loss.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
 {
     private static readonly FindingKind WaitsForAll = new(

@@ -37,6 +37,7 @@ public sealed record NodesKnownOff(NodeSet Nodes, NodeSet Fenced) : Event
 
 /// <summary>Sent to a view's members by a node whose wait-for-all has ended because it has seen every node.</summary>
 [Wire(4, 0)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record AllSeen(ViewId View) : Message
 {
     public override Channel Channel => Channel.Reliable;

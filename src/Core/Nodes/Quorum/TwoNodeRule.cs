@@ -7,6 +7,7 @@ namespace Ocf.Nodes;
 /// of a cut link are quorate, so the fencing race decides. A node that has just started must first have seen the other
 /// (wait-for-all), which <see cref="NodeQuorum"/> enforces.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TwoNodeRule : IQuorumRule
 {
     public bool IsQuorate(NodeSet members) => !members.IsEmpty;

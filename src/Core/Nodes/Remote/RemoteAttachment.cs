@@ -18,6 +18,7 @@ namespace Ocf.Nodes;
 /// better, and <c>RivalAttachments</c> chooses between the halves of a split pair.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configuration)
     : IComponent, IDescribed, IFindingSource
 {

@@ -10,6 +10,7 @@ namespace Ocf.Nodes;
 /// link (scenario a-coordinator-that-loses-large-packets-keeps-its-remote-node).
 /// </remarks>
 [Wire(29, 0), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Attach(View View) : Message
 {
     internal override bool IsPlausible => View.IsPlausible;
@@ -18,11 +19,14 @@ public sealed partial record Attach(View View) : Message
 /// <summary>
 /// The timer for resending <see cref="Attach"/> to the remote nodes that have not accepted this view.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AttachDue(ViewId View) : Alarm;
 
 /// <summary>The newest protocol level of a view to which this remote node was attached.</summary>
 [Wire(29, 32), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record AttachedRecord([Max(int.MaxValue)] int Level) : Record, ILevelRecord;
 
 /// <summary>A remote node has waited too long for a view to follow the given one, and gives up quorum.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DetachedTooLong(ViewId View) : Alarm;

@@ -12,6 +12,7 @@ namespace Ocf.Nodes;
 /// This folder checks whether this node reaches its routers. <c>RouterWatch</c> is the component, and keeps a
 /// <see cref="RouterState"/> with the ping results of each.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent, IDescribed, IFindingSource
 {
     private static readonly FindingKind Unreachable = new(

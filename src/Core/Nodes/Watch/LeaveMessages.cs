@@ -30,6 +30,7 @@ public enum LeaveStep
 /// <param name="Program">The client's name, as shown to operators.</param>
 /// <param name="OfAllMembers">The client is also asked before another member leaves.</param>
 [Wire(35, 0), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record WatchLeave([Max(WatchLeave.MaxName)] string Program, bool OfAllMembers = false)
     : ClientRequest
 {
@@ -44,6 +45,7 @@ public sealed partial record WatchLeave([Max(WatchLeave.MaxName)] string Program
 /// </param>
 /// <param name="Node">The other member that is to leave; empty for the node of the client.</param>
 [Wire(35, 1), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LeaveStepTold(LeaveStep Step, ulong Number, [Max(MemberTold.MaxName)] string Node = "")
     : ClientAnswer;
 
@@ -56,6 +58,7 @@ public sealed partial record LeaveStepTold(LeaveStep Step, ulong Number, [Max(Me
 /// <param name="Veto">Why the node must stay; empty if it may leave. It counts only in the step Validate.</param>
 /// <param name="Node">The node named in the step.</param>
 [Wire(35, 2), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record FinishLeaveStep(
     ulong Watch, ulong Number, [Max(FinishLeaveStep.MaxVeto)] string Veto, [Max(MemberTold.MaxName)] string Node = "")
     : ClientRequest
@@ -72,6 +75,7 @@ public sealed partial record FinishLeaveStep(
 /// <param name="Program">The name of a client that vetoes, or else of one that has yet to reply.</param>
 /// <param name="Finished">The number of the step with which all clients are done, or which one has vetoed.</param>
 [Wire(35, 3), Since(FeatureLevel.LeaveWatches)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LeaveWatched(
     ViewId View, bool IsWatched, [Max(WatchLeave.MaxName)] string Program, ulong Finished = 0,
     [Max(FinishLeaveStep.MaxVeto)] string Veto = "") : Message
@@ -81,6 +85,7 @@ public sealed partial record LeaveWatched(
 
 /// <summary>Reports the current step of the sender's leave to a member whose clients want to be asked.</summary>
 [Wire(35, 4), Since(FeatureLevel.LeaveWatches)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LeaveProgress(ViewId View, LeaveStep Step, ulong Number) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -96,7 +101,9 @@ public sealed record LeaveDecided(string Veto) : Event;
 
 /// <summary>This node starts or stops waiting for a client. Sent to the log.</summary>
 /// <param name="Text">A readable clause whose subject is this node.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LeaveHeldUp(string Text) : Event;
 
 /// <summary>The timer that ends the wait for the clients in the step with this number.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LeaveStepOverdue(ulong Number) : Alarm;

@@ -13,6 +13,7 @@ namespace Ocf.Nodes;
 /// The step timeouts are fractions of the command's timeout: a tenth for the question and a half for the work. So a
 /// hanging client leaves half of the time for the resources to move, before a stop is abandoned and the node is fenced.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, IFindingSource
 {
     private const int MaxWarnings = 10;

@@ -8,6 +8,7 @@ namespace Ocf.Nodes;
 /// Liveness does not track these clients itself, because it receives events only after the writes that caused them, so
 /// ended calls would pile up behind a slow disk.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribed, IReported
 {
     public static ComponentKind Kind { get; } = new("liveness-watch", "local", Family: 34)
@@ -80,4 +81,5 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
 /// heard, and again with each change.
 /// </summary>
 [Wire(34, 0), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record WatchLiveness : ClientRequest;

@@ -16,6 +16,7 @@ namespace Ocf.Nodes;
 /// <c>QuorumReportBuilder</c>. <c>LeaveWatch</c> and <c>PeerLeaveRelay</c> involve the clients when a node leaves.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MembershipWatch(NodeId self, ClusterConfiguration configuration) : IStanding, IDescribed
 {
     public static ComponentKind Kind { get; } = new("membership-watch", "local", Family: 9)

@@ -6,6 +6,7 @@ namespace Ocf.Nodes;
 /// Subscribes to the list of members. Answered at once, and again with every change until the client ends the call.
 /// </summary>
 [Wire(9, 0), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record WatchMembership : ClientRequest;
 
 /// <summary>The answer to <see cref="WatchMembership"/>: the membership as one node knows it.</summary>
@@ -17,6 +18,7 @@ public sealed partial record WatchMembership : ClientRequest;
 /// <param name="IsQuorate">Whether the members may act for the cluster.</param>
 /// <param name="Members">Oldest first; none before the node is a member, and after it has left.</param>
 [Wire(9, 1), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record MembershipTold(
     [Max(MemberTold.MaxName)] string Node,
     ulong View,
@@ -27,6 +29,7 @@ public sealed partial record MembershipTold(
 /// <param name="Incarnation">Grows with every start of the node.</param>
 /// <param name="Born">The epoch in which it joined.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct MemberTold([Max(MemberTold.MaxName)] string Name, ulong Incarnation, ulong Born)
 {
     public const int MaxName = 255;

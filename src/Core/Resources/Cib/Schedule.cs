@@ -4,6 +4,7 @@ namespace Ocf.Resources.Scheduling;
 /// The scheduler's result: the actions that the cluster should take next, and the placement of resources after them.
 /// </summary>
 /// <param name="Scores">The placement score of each resource on each node.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Schedule(
     IReadOnlyList<PlacedResource> Resources,
     IReadOnlyList<PlannedAction> Actions,
@@ -19,6 +20,7 @@ internal sealed record InstanceChange(
 
 /// <summary>A primitive, or an instance of one in a clone, after the plan was carried out.</summary>
 /// <param name="CloneId">The clone or bundle around it; null if it stands alone.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PlacedResource(
     string Id, string Definition, string? CloneId, Role Role, IReadOnlyList<string> Nodes);
 
@@ -26,6 +28,7 @@ public sealed record PlacedResource(
 /// <param name="Resource">Null for a step that concerns a node as a whole.</param>
 /// <param name="IsPseudo">True for a step that only marks a point in the plan, and that no node carries out.</param>
 /// <param name="After">The indexes of the steps that must come first.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PlannedAction(
     string Task,
     string? Resource,
@@ -36,4 +39,5 @@ public sealed record PlannedAction(
     IReadOnlyList<int> After);
 
 /// <summary>How strongly a resource prefers a node. Minus infinity means that it must not run there.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PlacementScore(string Resource, string Node, int Score);

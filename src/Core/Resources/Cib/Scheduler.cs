@@ -11,6 +11,7 @@ namespace Ocf.Resources.Scheduling;
 /// and <c>ImpliedOrders</c> add the steps and orders that only such a plan has. <see cref="Outcome"/> computes the
 /// final state.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Scheduler
 {
     public static Schedule Plan(SchedulerInput input) => Plan(input, _ => input.IsOfPacemaker);

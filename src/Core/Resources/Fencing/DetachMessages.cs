@@ -9,6 +9,7 @@ namespace Ocf.Resources;
 /// comes after adopting.
 /// </summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct DetachFact(NodeId Node, ulong Incarnation, bool IsDetached)
 {
     internal bool IsOlderThan(DetachFact other) =>

@@ -6,6 +6,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>Lists the most recent fencing attempts for the status of a node (paper 4.4.3).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class FenceHistory
 {
     /// <summary>The most attempts that a status lists.</summary>
@@ -62,6 +63,7 @@ public static class FenceHistory
 /// <param name="Why">Why the target was to be fenced.</param>
 /// <param name="At">When the last device answered, in milliseconds since 1970; zero if none did.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record FenceLine(
     [Max(255)] string Target, [Max(255)] string Coordinator, [Max(255)] string Executor, [Max(500)] string Device,
     int Attempt, [Max(WireBounds.Id)] string Outcome, [Max(WireBounds.Text)] string Text,

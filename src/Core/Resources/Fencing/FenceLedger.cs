@@ -9,6 +9,7 @@ namespace Ocf.Resources;
 /// the next. So a node that was powered on again and did work is never mistaken for off, even if every node has crashed
 /// in between.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FenceLedger(NodeSet configured)
 {
     // The newest fact about each node, by node index. Its Life is the last incarnation that is known to have ended.

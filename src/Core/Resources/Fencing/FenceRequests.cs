@@ -12,6 +12,7 @@ namespace Ocf.Resources;
 /// names the newest incarnation.
 /// </param>
 [Wire(5, 16), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record FenceNode(
     [Max(255)] string Node,
     [Max(255)] string Operator,
@@ -32,6 +33,7 @@ public sealed partial record FenceNode(
 /// Set only if the command named no incarnation: the node's newest, or zero if it never was a member.
 /// </param>
 [Wire(5, 17), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record NodeFenced(
     FenceOutcome Outcome, [Max(FenceEntry.MaxText)] string Why, ulong? Life = null) : ClientAnswer
 {
@@ -55,6 +57,7 @@ internal sealed partial record TerminateNode([Max(255)] string By, ulong? Life =
 /// <summary>Forwards a fence command to the coordinator. It is resent until the target is fenced.</summary>
 /// <param name="Life">The newest incarnation of the target that was known when the command was given.</param>
 [Wire(5, 4), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record FenceOrdered(ViewId View, NodeId Target, ulong Life, [Max(255)] string Operator) : Message
 {
     /// <summary>The protocol level since which members understand it.</summary>
@@ -64,7 +67,9 @@ public sealed partial record FenceOrdered(ViewId View, NodeId Target, ulong Life
 }
 
 /// <summary>The timer for resending the pending fence commands to the coordinator.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OrdersDue : Alarm;
 
 /// <summary>The timeout of the fence command with this number.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OrderOverdue(ulong Number) : Alarm;

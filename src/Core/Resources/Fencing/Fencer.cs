@@ -23,6 +23,7 @@ namespace Ocf.Resources;
 /// <c>RebootLimit</c> limit fence loops.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Fencer : IFencing, IDescribed, IFindingSource
 {
     public static ComponentKind Kind { get; } = new("fencing", "power-off", Family: 5)

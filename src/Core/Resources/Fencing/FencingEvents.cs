@@ -62,6 +62,7 @@ public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pendi
 }
 
 /// <summary>How an attempt to fence ended. Only <see cref="Confirmed"/> releases recovery.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum FenceOutcome
 {
     /// <summary>The device cut the power, and a status query confirmed it.</summary>
@@ -75,6 +76,7 @@ public enum FenceOutcome
 }
 
 /// <summary>Why a node counts as off.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum OffReason
 {
     /// <summary>A device or an operator has confirmed that the node is fenced.</summary>
@@ -90,6 +92,7 @@ public enum OffReason
 /// </summary>
 /// <param name="Life">The number of that incarnation; zero if the node was never seen.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct OffFact(NodeId Node, ulong Life, OffReason Reason);
 
 /// <summary>One fencing attempt, as stored in the history.</summary>
@@ -101,6 +104,7 @@ public readonly partial record struct OffFact(NodeId Node, ulong Life, OffReason
 /// Distinguishes attempts with the same number, coordinator and target; zero at protocol level 1.
 /// </param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record FenceEntry(
     NodeId Target,
     NodeId Coordinator,
@@ -122,9 +126,11 @@ public sealed partial record FenceEntry(
 }
 
 /// <summary>Raised on the coordinator when the attempt begins.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FenceBegun(NodeId Target, NodeId Executor, string Device, int Attempt) : Event;
 
 /// <summary>Raised on the node that enters the attempt into the history; at level 1 on every member.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FenceEnded(FenceEntry Entry) : Event;
 
 /// <summary>

@@ -9,6 +9,7 @@ namespace Ocf.Resources;
 /// <param name="Why">The reason, which the executor needs for the history if the coordinator is the target.</param>
 /// <param name="MayLeaveOff">The fencing is not an operator's command, so the <c>fence-loop-window</c> applies.</param>
 [Wire(5, 0), ReleasedAt(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record FenceExecute(
     ViewId View,
     ulong Id,
@@ -26,6 +27,7 @@ public sealed partial record FenceExecute(
 /// <param name="Life">If confirmed, the newest incarnation of the target that has certainly ended.</param>
 /// <param name="At">When the last device answered, in milliseconds since 1970; zero if none did.</param>
 [Wire(5, 1)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record FenceExecuted(
     ulong Id, FenceOutcome Outcome, ulong Life, [Max(FenceEntry.MaxText)] string Text, [Since(2)] long At = 0) : Message
 {
@@ -37,6 +39,7 @@ public sealed partial record FenceExecuted(
 /// members of a new view, and after each change.
 /// </summary>
 [Wire(5, 2), ReleasedAt(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OffNotice(
     ViewId View,
     [Max(NodeSet.Capacity)] IReadOnlyList<OffFact> Facts,
@@ -50,6 +53,7 @@ public sealed partial record OffNotice(
 /// its coordinator. At protocol level 1, which has no replicated state, it goes to every member.
 /// </summary>
 [Wire(5, 3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record FenceReport(FenceEntry Entry) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -58,6 +62,7 @@ public sealed partial record FenceReport(FenceEntry Entry) : Message
 /// <summary>Stores the newest <see cref="OffFact"/> about a node. There is one record for each node.</summary>
 /// <param name="Boot">The <see cref="Started.Boot"/> in which this node learned the fact.</param>
 [Wire(5, 32), ReleasedAt(4)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OffRecord(OffFact Fact, [Since(FeatureLevel.PairBoots), Max(255)] string Boot) : Record
 {
     public override ulong Key => Fact.Node.Index;
@@ -65,6 +70,7 @@ public sealed partial record OffRecord(OffFact Fact, [Since(FeatureLevel.PairBoo
 
 /// <summary>Stores a fencing attempt that this node has yet to add to the replicated history.</summary>
 [Wire(5, 33)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record FenceHistoryRecord(ulong Sequence, FenceEntry Entry) : Record
 {
     public override ulong Key => Sequence;

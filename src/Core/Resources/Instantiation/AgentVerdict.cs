@@ -8,6 +8,7 @@ namespace Ocf.Resources;
 /// Interprets the result of an agent action (paper 4.4.4; exit codes of the OCF RA API 1.1). Only an exit code is
 /// evidence: a timeout is a failure with an unknown result, never "stopped".
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class AgentVerdict
 {
     public const int Success = 0;

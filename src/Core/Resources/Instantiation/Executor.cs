@@ -24,6 +24,7 @@ namespace Ocf.Resources;
 /// <c>AutonomousStopRunner</c> stop resources without a coordinator.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Executor : IInstantiation, IDescribed
 {
     public static ComponentKind Kind { get; } = new("instantiation", "agents", Family: 6)

@@ -9,11 +9,13 @@ namespace Ocf.Resources;
 /// The timer for the <c>failure-timeout</c> of a resource's last failure. <c>Resource</c> is the resource's local
 /// number. <c>Failure</c> is the version of its failure state, which makes the timer stale if it has failed again.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FailureExpired(int Resource, long Failure) : Alarm;
 
 /// <summary>
 /// The timer for retrying a probe that could not be run. It is stale if the resource's state has changed.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ProbeAgainDue(int Resource, long Generation) : Alarm;
 
 /// <summary>
@@ -22,14 +24,17 @@ public sealed record ProbeAgainDue(int Resource, long Generation) : Alarm;
 internal sealed record ProbesDue(long Ended) : Alarm;
 
 /// <summary>The timeout for a newly started node to find a partition with quorum.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AloneTooLong : Alarm;
 
 /// <summary>
 /// The timeout for an announced restart with another configuration. If it fires, the restart has not happened.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NotStartedAgain : Alarm;
 
 /// <summary>The timer for retrying a failed stop, if the node is still stopping resources on its own.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record StopAgainDue(int Resource, long Generation) : Alarm;
 
 /// <summary>The timer on which a fenced node probes the resources that keep it from unfencing itself.</summary>
@@ -39,6 +44,7 @@ internal sealed record LeftoversDue : Alarm;
 /// Records the resources that may arrive by live migration at any moment (<see cref="ResourceState.Expected"/>).
 /// </summary>
 [Wire(6, 32), Since(FeatureLevel.LiveMigration)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ExpectedRecord(
     [Max(NodeReport.MaxResources, WireBounds.Id)] IReadOnlyList<string> Resources) : Record
 {

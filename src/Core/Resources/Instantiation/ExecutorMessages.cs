@@ -14,6 +14,7 @@ namespace Ocf.Resources;
 /// The hash of the configuration with which the action was planned; zero before protocol level 3.
 /// </param>
 [Wire(6, 0), ReleasedAt(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record RunAction(
     ViewId View,
     long ActionId,
@@ -59,6 +60,7 @@ internal sealed partial record ActionsRevoked(ViewId View, long UpTo) : Message
 /// </param>
 /// <param name="Heard">The number of the last restart, reload or cleanup request that the node has applied.</param>
 [Wire(7, 6)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ResourceReport(
     ViewId View, [Max(WireBounds.Id)] string Resource, ResourceStatus Status, bool Refused,
     [Since(2)] ulong Heard = 0) : Message
@@ -80,6 +82,7 @@ public sealed partial record ResourceReport(
 /// <param name="First">The index of the first resource in this part.</param>
 /// <param name="Orphans">How many orphans the sender has reported just before.</param>
 [Wire(7, 7), ReleasedAt(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record NodeReport(
     ViewId View,
     [Max(NodeReport.MaxResources)] int First,
@@ -102,6 +105,7 @@ public sealed partial record NodeReport(
 /// an older view. Other members send it on behalf of their clients.
 /// </summary>
 [Wire(6, 1)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record NodeReportWanted(ViewId View) : Message
 {
     public override Channel Channel => Channel.Repeated;
@@ -121,6 +125,7 @@ internal interface IResourceRequest
 
 /// <summary>An operator's request to stop a resource and start it again, wherever it runs.</summary>
 [Wire(6, 3), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record RestartWanted(ViewId View, [Max(WireBounds.Id)] string Resource, ulong Number = 0)
     : Message, IResourceRequest
 {
@@ -129,6 +134,7 @@ public sealed partial record RestartWanted(ViewId View, [Max(WireBounds.Id)] str
 
 /// <summary>An operator's request that a resource's agent apply changed parameters while the resource runs.</summary>
 [Wire(6, 4), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ReloadWanted(ViewId View, [Max(WireBounds.Id)] string Resource, ulong Number = 0)
     : Message, IResourceRequest
 {
@@ -138,6 +144,7 @@ public sealed partial record ReloadWanted(ViewId View, [Max(WireBounds.Id)] stri
 /// <summary>An operator's cleanup request: clears the failures of a resource, and probes it again.</summary>
 /// <param name="LooksAlways">Probe the resource even where it runs without failures.</param>
 [Wire(6, 2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ForgetFailures(
     ViewId View, [Max(WireBounds.Id)] string Resource, [Since(2)] bool LooksAlways = false,
     [Since(2)] ulong Number = 0) : Message, IResourceRequest

@@ -7,6 +7,7 @@ namespace Ocf.Resources;
 /// <summary>A machine-readable description of a failed agent action.</summary>
 /// <param name="ExitCode">Meaningful only if the agent has exited.</param>
 [Wire, Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct FailedAction(AgentAction Action, AgentOutcome Outcome, int ExitCode)
 {
     internal static FailedAction FromReply(AgentAction action, AgentReply reply) =>

@@ -15,6 +15,7 @@ namespace Ocf.Resources;
 /// This is separate from the executor, which would otherwise have to wait for the disk before it stops a failed
 /// resource.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FailureMemory(string self, ClusterConfiguration configuration) : IComponent
 {
     private const string AttributePrefix = "failures-";

@@ -6,6 +6,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// The state of a resource on one node, as that node knows it. In any state but <see cref="Stopped"/> it may be active.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ResourceState
 {
     /// <summary>Not probed yet: it may run from an earlier incarnation of this node's process.</summary>
@@ -41,6 +42,7 @@ public enum ResourceState
 }
 
 /// <summary>Predicates on <c>ResourceState</c>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ResourceStates
 {
     /// <summary>Whether an agent action that changes the state is in progress.</summary>
@@ -66,6 +68,7 @@ public static class ResourceStates
 }
 
 /// <summary>Where a resource must not be started again until its failures are forgotten.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ResourceBan
 {
     None,
@@ -90,6 +93,7 @@ public enum ResourceBan
 /// <param name="HasOverdueScore">Its agent has set a promotion score that the log has not committed in time.</param>
 /// <param name="IsUnmonitored">It is degraded because its node could not launch the agent.</param>
 [Wire, ReleasedAt(2, 4)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct ResourceStatus(
     ResourceState State,
     [Max(int.MaxValue)] int FailCount,
@@ -135,4 +139,5 @@ public readonly partial record struct ResourceStatus(
 
 /// <summary>The status of the resource with that id.</summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct NamedStatus([Max(WireBounds.Id)] string Resource, ResourceStatus Status);

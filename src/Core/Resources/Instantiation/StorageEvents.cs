@@ -6,6 +6,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>Whether this incarnation of the node may use the storage that fence devices can take from it.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum StorageAccess
 {
     /// <summary>The node may use its storage, or no fence device controls the storage.</summary>

@@ -13,6 +13,7 @@ namespace Ocf.Resources;
 /// Whether another clone that is ordered after this one waits only for the instance on its own node.
 /// </param>
 /// <param name="IsOrdered">The instances start one after the other.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CloneOptions(int Max, int PromotedMax, bool IsInterleaved, bool IsOrdered)
 {
     public bool IsPromotable => PromotedMax > 0;

@@ -1,6 +1,7 @@
 namespace Ocf.Resources;
 
 /// <summary>How the cluster responds when an action of a resource fails (<c>on-fail</c>), for each action.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FailurePolicy(
     OnFail Start = OnFail.Restart,
     OnFail Monitor = OnFail.Restart,

@@ -1,6 +1,7 @@
 namespace Ocf.Resources;
 
 /// <summary>What follows when a unique resource is found running on several nodes (<c>multiple-active</c>).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum MultipleActivePolicy
 {
     /// <summary>All copies are stopped, and one is started.</summary>
@@ -14,6 +15,7 @@ public enum MultipleActivePolicy
 }
 
 /// <summary>Pacemaker's words for <see cref="MultipleActivePolicy"/>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class MultipleActivePolicies
 {
     public static IReadOnlyList<(string Word, MultipleActivePolicy Policy)> All { get; } =

@@ -4,6 +4,7 @@ namespace Ocf.Resources;
 /// The response when an action of a resource fails (Pacemaker's <c>on-fail</c>). The values are in ascending order of
 /// severity, and the most severe of several wins.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum OnFail
 {
     /// <summary>The resource is treated as healthy.</summary>

@@ -5,6 +5,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// Classifies the parameters of an agent by their names: whether the value comes from a file, and whether it is secret.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ParameterName
 {
     /// <summary>With <c>password@file: PATH</c> the agent gets the content of that file as <c>password</c>.</summary>

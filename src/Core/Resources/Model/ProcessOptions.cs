@@ -4,6 +4,7 @@ namespace Ocf.Resources;
 /// <param name="User">Empty for the user of the node.</param>
 /// <param name="Limits">Limits of each process, named and written as for <c>prlimit</c>.</param>
 /// <param name="HasCgroup">A timeout and a stop also end processes that have left the session of the agent.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ProcessOptions(string User, IReadOnlyList<KeyValuePair<string, string>> Limits, bool HasCgroup)
 {
     public static ProcessOptions None { get; } = new(User: "", Limits: [], HasCgroup: false);

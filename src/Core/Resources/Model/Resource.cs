@@ -12,6 +12,7 @@ namespace Ocf.Resources;
 /// <param name="Index">The resource's position in <c>ClusterConfiguration.Resources</c>.</param>
 /// <param name="MigrationThreshold">Failures on one node after which the resource leaves it; zero for never.</param>
 /// <param name="FailureTimeout">How long a failure counts; zero for ever.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Resource(
     int Index,
     string Id,

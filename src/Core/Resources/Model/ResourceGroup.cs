@@ -7,6 +7,7 @@ namespace Ocf.Resources;
 /// <param name="Scores">The location score by node index; <see cref="Score.MinusInfinity"/> forbids the node.</param>
 /// <param name="Stickiness">The score that the group adds to the node on which it already runs.</param>
 /// <param name="Started">False keeps the group stopped (<c>target-role</c>).</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ResourceGroup(
     int Index,
     string Id,

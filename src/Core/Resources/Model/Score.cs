@@ -3,6 +3,7 @@ using System.Globalization;
 namespace Ocf.Resources;
 
 /// <summary>Scores as Pacemaker counts them: a million is infinite, and minus infinity beats plus infinity.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Score
 {
     public const int Infinity = 1_000_000;

@@ -8,6 +8,7 @@ namespace Ocf.Resources;
 /// <param name="Pattern">The resource or group from the cluster file, of which each instance is a copy.</param>
 /// <param name="Max">The number of instances (<c>clone-max</c>, <c>replicas</c>).</param>
 /// <param name="NodeMax">The most instances on one node (<c>clone-node-max</c>, <c>replicas-per-host</c>).</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record UniqueClone(ResourceGroup Pattern, int Max, int NodeMax)
 {
     /// <summary>
@@ -34,4 +35,5 @@ public sealed record UniqueClone(ResourceGroup Pattern, int Max, int NodeMax)
 
 /// <summary>Which instance of which clone a resource is part of.</summary>
 /// <param name="Number">The zero-based number of the instance within its clone.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CloneInstance(UniqueClone Owner, int Number);

@@ -1,6 +1,7 @@
 namespace Ocf.Resources;
 
 /// <summary>In which state of a resource a monitor runs, named as in Pacemaker.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum MonitorRole
 {
     /// <summary>Where the resource runs, in any role.</summary>
@@ -14,10 +15,12 @@ public enum MonitorRole
 
 /// <summary>A recurring health check by the agent of a resource.</summary>
 /// <param name="Depth">How thorough the check is (<c>OCF_CHECK_LEVEL</c>): 0, or for some agents 10 or 20.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct RecurringMonitor(
     TimeSpan Interval, TimeSpan Timeout, int Depth = 0, MonitorRole Role = MonitorRole.Started);
 
 /// <summary>How the health of a resource is watched, beyond its one plain monitor (paper 4.4.2).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record WatchOptions
 {
     public const int MaxMonitors = 8;

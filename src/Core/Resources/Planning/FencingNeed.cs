@@ -10,6 +10,7 @@ namespace Ocf.Resources;
 /// could not stop a resource, and members with a resource whose policy demands fencing after a failure or the loss of
 /// its ticket.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class FencingNeed
 {
     /// <summary>Adds to the plan the nodes to fence, and classifies the absent nodes.</summary>

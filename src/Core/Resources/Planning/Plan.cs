@@ -6,6 +6,7 @@ namespace Ocf.Resources;
 /// The result of the <see cref="Planner"/>: the actions that the coordinator should order now, the nodes to fence, and
 /// for each resource group the obstacle that keeps it from running.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Plan(int groups)
 {
     // Survives Clear, because its schedule may still be valid for the next plan.

@@ -17,6 +17,7 @@ namespace Ocf.Resources;
 /// <c>ScheduleExplainer</c> and <c>Refusals</c> give operators the reasons.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Planner
 {
     public static Plan Make(in Situation situation)

@@ -3,6 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>Explains to operators, node by node, why a group may not run. Each call computes a schedule.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Refusals
 {
     /// <summary>Explains why the group cannot run on any node.</summary>

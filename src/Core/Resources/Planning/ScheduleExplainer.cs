@@ -7,6 +7,7 @@ namespace Ocf.Resources;
 /// <summary>Explains whether a group can run on a node (paper 4.4.5).</summary>
 /// <param name="Text">Such as "could run it" or "is in standby".</param>
 /// <param name="Score">The group's placement score on the node; null where that does not matter.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct PlaceVerdict(NodeId Node, string Text, int? Score);
 
 /// <summary>Turns the reasons recorded in a schedule into text for operators.</summary>

@@ -22,10 +22,12 @@ public sealed partial record ChangeTicket(
 
 /// <summary>Asks what this node knows of the arbitrated tickets.</summary>
 [Wire(42, 5), Since(FeatureLevel.Tickets)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ListTickets : ClientRequest;
 
 /// <summary>Answers <see cref="ListTickets"/>.</summary>
 [Wire(42, 6), Since(FeatureLevel.Tickets)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record TicketsListed(
     [Max(ArbitratedTicket.MaxCount)] IReadOnlyList<TicketStatus> Tickets) : ClientAnswer
 {

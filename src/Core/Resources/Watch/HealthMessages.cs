@@ -19,6 +19,7 @@ public enum ResourceHealth
 }
 
 /// <summary>How the node handled a <see cref="ReportHealth"/>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum HealthOutcome
 {
     /// <summary>The node has applied the report.</summary>
@@ -48,6 +49,7 @@ public enum HealthOutcome
 /// affect the next instance. Zero only asks for the number. If absent, the token alone identifies the instance.
 /// </param>
 [Wire(6, 16), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ReportHealth(
     [Max(WireBounds.Id)] string Resource,
     ulong Token,
@@ -64,4 +66,5 @@ public sealed partial record ReportHealth(
 /// Identifies the instance that ran when the report arrived, and is valid until this node restarts. Zero if none ran.
 /// </param>
 [Wire(6, 17), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record HealthNoted(HealthOutcome Outcome, ulong Instance = 0) : ClientAnswer;

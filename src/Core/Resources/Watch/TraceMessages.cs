@@ -8,6 +8,7 @@ namespace Ocf.Resources;
 /// </summary>
 /// <param name="Follows">Every later action and failure is sent too, until the client ends the call.</param>
 [Wire(6, 18), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record TraceResource([Max(WireBounds.Id)] string Resource, bool Follows) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
@@ -17,6 +18,7 @@ public sealed partial record TraceResource([Max(WireBounds.Id)] string Resource,
 /// <param name="Exists">False if the configuration has no such resource.</param>
 /// <param name="Entries">The trace entries, oldest first.</param>
 [Wire(6, 19), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ResourceTraced(
     bool Exists, [Max(ResourceTraced.MaxEntries)] IReadOnlyList<TraceEntry> Entries) : ClientAnswer
 {

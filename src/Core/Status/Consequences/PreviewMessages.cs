@@ -8,6 +8,7 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>A request for a dry run. It changes nothing, and is answered from what all members run now.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record PreviewRequest : HostedRequest
 {
     /// <summary>How long the node waits for the reports of the other members.</summary>
@@ -80,6 +81,7 @@ internal sealed partial record PreviewStop : PreviewRequest
 
 /// <summary>Asks what the cluster would do after an operator's command. The fields are those of the command.</summary>
 [Wire(7, 40), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PreviewCommand(
     OperatorAction Action, [Max(MemberTold.MaxName)] string Node, [Max(WireBounds.Id)] string Subject) : PreviewRequest
 {
@@ -161,6 +163,7 @@ public sealed partial record PreviewCommand(
 
 /// <summary>Asks what the cluster would do if another node were fenced, or confirmed to be off.</summary>
 [Wire(7, 41), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PreviewLoss([Max(MemberTold.MaxName)] string Node) : PreviewRequest
 {
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
@@ -177,6 +180,7 @@ public sealed partial record PreviewLoss([Max(MemberTold.MaxName)] string Node) 
 /// <param name="Key">Its key in the replicated state.</param>
 /// <param name="Value">Absent if the attribute is removed, or the ticket revoked.</param>
 [Wire(7, 42), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PreviewAttribute(
     [Max(WireBounds.Text)] string Key, [Max(StateLimits.Value)] string? Value) : PreviewRequest
 {
@@ -244,6 +248,7 @@ public sealed partial record PreviewAttribute(
 /// <param name="IsSoAlready">The command would change nothing.</param>
 /// <param name="Objection">Why the command would be refused unless it is forced; empty if it would be accepted.</param>
 [Wire(7, 43), Since(3), ReleasedAt(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Previewed(
     OperatorOutcome Outcome,
     [Max(WireBounds.Text)] string Why,
@@ -280,6 +285,7 @@ public sealed partial record Previewed(
 /// Asks for the configuration and state of the cluster as a Pacemaker CIB, for a client's own planning.
 /// </summary>
 [Wire(7, 44), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GetCib : PreviewRequest
 {
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster) =>
@@ -295,6 +301,7 @@ internal sealed partial record GetConfiguredCib : HostedRequest
 
 /// <summary>The next bytes of a CIB in UTF-8. It is empty without quorum, or while a member does not answer.</summary>
 [Wire(7, 45), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record CibPart([Max(CibPart.MaxBytes)] Payload Xml) : ClientAnswer
 {
     public const int MaxBytes = 256 << 10;

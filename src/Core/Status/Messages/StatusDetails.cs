@@ -121,6 +121,7 @@ public sealed partial record StatusDetails(
 /// <param name="Problem">Which members cannot rely on it, and why; empty if there are none.</param>
 /// <param name="Targets">The nodes that it can fence.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record DeviceSummary(
     [Max(WireBounds.Id)] string Id,
     [Max(WireBounds.Text)] string Agent,
@@ -144,6 +145,7 @@ public sealed partial record DeviceSummary(
 /// <param name="Until">When it ends by itself, in seconds since 1970; zero for never.</param>
 /// <param name="IsPromotedOnly">The ban keeps the promoted role off the node, and no other.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LocationSummary(
     [Max(WireBounds.Text)] string Id,
     [Max(WireBounds.Text)] string Resource,
@@ -156,6 +158,7 @@ public sealed partial record LocationSummary(
 /// <param name="Text">Such as "could run it" or "is in standby".</param>
 /// <param name="Score">How much the group wants to be there; absent where that does not matter.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PlaceSummary(
     [Max(MemberTold.MaxName)] string Node, [Max(WireBounds.Text)] string Text, int? Score);
 
@@ -163,6 +166,7 @@ public sealed partial record PlaceSummary(
 /// <param name="Subject"><c>cluster</c>, or the id of a resource or group.</param>
 /// <param name="Remedies">Each removes one cause. Empty if the wait ends by itself.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record WaitSummary(
     [Max(WireBounds.Id)] string Subject,
     [Max(WireBounds.Text)] string Reason,
@@ -180,4 +184,5 @@ public sealed partial record WaitSummary(
 /// <param name="Condition">Where to run it, or what to make sure of first; may be empty.</param>
 /// <param name="Command">For a shell. The operator fills in <c>FILE</c> and <c>NODE</c>.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Remedy([Max(500)] string Condition, [Max(500)] string Command);

@@ -20,6 +20,7 @@ namespace Ocf.Resources;
 /// sends the whole status.
 /// </param>
 [Wire(7, 20), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GetStatus(
     [Since(3)] bool IsDetailed,
     [Since(3)] TimeSpan Timeout,
@@ -54,6 +55,7 @@ public sealed partial record GetStatus(
 /// <param name="Resources">The next resources, in the order of the configuration.</param>
 /// <param name="Details">Sent in the parts that follow the resources, if the request asked for details.</param>
 [Wire(7, 21), Since(2), ReleasedAt(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record StatusTold(
     [Max(NodeSet.Capacity)] IReadOnlyList<NodeSummary> Nodes,
     [Max(StatusTold.MaxResources)] IReadOnlyList<ResourceSummary> Resources,
@@ -114,6 +116,7 @@ public readonly partial record struct NodeSummary(
 /// <summary>
 /// The state of a node in Pacemaker's terms, derived from the flags of its <see cref="NodeSummary"/>.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum NodeCondition
 {
     Online,
@@ -167,6 +170,7 @@ public sealed partial record ResourceSummary(
 /// <param name="Id">The id that Pacemaker would give it.</param>
 /// <param name="IsUnique">Each instance is a group of its own.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record CloneSummary([Max(2 * WireBounds.Id)] string Id, bool IsUnique, bool IsPromotable);
 
 /// <summary>A resource on one node.</summary>
@@ -175,6 +179,7 @@ public sealed partial record CloneSummary([Max(2 * WireBounds.Id)] string Id, bo
 /// <param name="Failed">The action of the agent that failed last.</param>
 /// <param name="FailedAt">The time of the last failure, in seconds since 1970; zero if unknown.</param>
 [Wire, ReleasedAt(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct InstanceSummary(
     [Max(MemberTold.MaxName)] string Node,
     ResourceState State,
@@ -198,4 +203,5 @@ public readonly partial record struct InstanceSummary(
 }
 
 /// <summary>The timer that ends a client's wait for the reports of the members.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record StatusOverdue : Alarm;

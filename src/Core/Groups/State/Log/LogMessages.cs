@@ -13,6 +13,7 @@ namespace Ocf.Groups;
 /// The term in which the member came back with an empty disk; zero if none is recorded.
 /// </param>
 [Wire(10, 0), Since(2), ReleasedAt(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LogReport(
     ViewId View, LogPoint Last, LogPoint Applied, bool IsBehind, [Since(3)] ulong ForgotBefore = 0) : Message
 {
@@ -23,6 +24,7 @@ public sealed partial record LogReport(
 
 /// <summary>Sent by the coordinator of the view to name the member that leads the log.</summary>
 [Wire(10, 1), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LogLed(ViewId View, NodeId Leader) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -33,6 +35,7 @@ public sealed partial record LogLed(ViewId View, NodeId Leader) : Message
 /// <param name="Agreed">The leader's commit index.</param>
 /// <param name="Round">A number that the follower echoes, by which the leader confirms that it still leads.</param>
 [Wire(10, 2), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record EntriesGiven(
     ViewId View,
     LogPoint Previous,
@@ -79,6 +82,7 @@ public sealed partial record EntriesGiven(
 /// <summary>Acknowledges that a member has persisted all entries up to a position.</summary>
 /// <param name="Round">Echoes <see cref="EntriesGiven.Round"/>; zero when a snapshot is acknowledged.</param>
 [Wire(10, 3), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record EntriesKept(ViewId View, ulong Position, ulong Round) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -100,6 +104,7 @@ internal sealed partial record CommitAdvanced(ViewId View, LogPoint At) : Messag
 
 /// <summary>Offers a snapshot to a follower, because the leader no longer has the entries that it lacks.</summary>
 [Wire(10, 4), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SnapshotOffered(ViewId View, SnapshotHead Head) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -110,6 +115,7 @@ public sealed partial record SnapshotOffered(ViewId View, SnapshotHead Head) : M
 
 /// <summary>A follower's request for the next chunk (piece) of the snapshot taken at the given point.</summary>
 [Wire(10, 5), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PieceWanted(
     ViewId View, LogPoint At, [Max(SnapshotHead.MaxPieces)] int Index) : Message
 {
@@ -118,6 +124,7 @@ public sealed partial record PieceWanted(
 
 /// <summary>The leader's answer to <see cref="PieceWanted"/>, which carries one chunk of the snapshot.</summary>
 [Wire(10, 6), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PieceGiven(
     ViewId View, LogPoint At, [Max(SnapshotHead.MaxPieces)] int Index, StatePiece Piece) : Message
 {
@@ -130,6 +137,7 @@ public sealed partial record PieceGiven(
 /// The number of the preceding command, which the leader must have accepted first; zero for the first command.
 /// </param>
 [Wire(10, 7), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record CommandGiven(ViewId View, ulong Number, StateCommand Command, ulong Previous) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -145,6 +153,7 @@ public sealed partial record CommandGiven(ViewId View, ulong Number, StateComman
 
 /// <summary>Asks the leader for the position that a linearizable read must wait for (Raft's read index).</summary>
 [Wire(10, 8), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record NewestWanted(ViewId View, ulong Number) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -156,6 +165,7 @@ public sealed partial record NewestWanted(ViewId View, ulong Number) : Message
 /// Answers <c>NewestWanted</c>: the state at this position includes everything committed before the request.
 /// </summary>
 [Wire(10, 9), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record NewestIs(ViewId View, ulong Number, ulong Position) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -183,6 +193,7 @@ internal sealed record SnapshotDue : Alarm;
 /// is durable.
 /// </summary>
 [Wire(10, 10), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LocalStateKept : Message
 {
     public override Channel Channel => Channel.Reliable;

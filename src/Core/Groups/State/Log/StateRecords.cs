@@ -4,6 +4,7 @@ namespace Ocf.Groups;
 
 /// <summary>One persisted log entry. This node counts towards the entry's commit only once it is durable.</summary>
 [Wire(10, 32), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LogRecord(LogEntry Entry) : Record
 {
     public override ulong Key => Entry.At.Position;
@@ -22,10 +23,12 @@ public sealed partial record LogRecord(LogEntry Entry) : Record
 /// </summary>
 /// <param name="Generation">Distinguishes the pieces of this snapshot from those of others.</param>
 [Wire(10, 33), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SnapshotRecord(ulong Generation, SnapshotHead Head) : Record;
 
 /// <summary>One piece of a snapshot.</summary>
 [Wire(10, 34), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SnapshotPieceRecord(ulong Generation, ulong Index, StatePiece Piece) : Record
 {
     /// <summary>How many low bits of the key hold the index. The bits above them hold the generation.</summary>
@@ -43,11 +46,13 @@ public sealed partial record SnapshotPieceRecord(ulong Generation, ulong Index, 
 /// the node has lost.
 /// </param>
 [Wire(10, 35), Since(2), ReleasedAt(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record BehindRecord(bool IsBehind, [Since(FeatureLevel.ForgottenTerms)] ulong ForgotBefore = 0)
     : Record;
 
 /// <summary>The persisted node-local entries (<see cref="LocalState"/>), and the results of the last changes.</summary>
 [Wire(10, 36), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LocalRecord(SnapshotHead Head, StatePiece Piece) : Record;
 
 /// <summary>Announces whether this node may lack committed changes; see <see cref="BehindRecord"/>.</summary>

@@ -8,6 +8,7 @@ namespace Ocf.Groups;
 /// </summary>
 /// <param name="Value">Null if the entry has been removed.</param>
 /// <param name="Revision">The revision that changed it last, for the condition of a later change.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct ClusterEntry(string Key, string? Value, ulong Revision)
 {
     /// <summary>The key prefix that is reserved for the cluster's internal entries.</summary>

@@ -10,6 +10,7 @@ namespace Ocf.Groups;
 /// <param name="Term">The view, as one number. Zero before the first entry.</param>
 /// <param name="Position">Counts the entries from one on.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct LogPoint(ulong Term, ulong Position) : IComparable<LogPoint>
 {
     /// <summary>An upper bound that no valid position reaches, so that sums of positions do not overflow.</summary>
@@ -31,6 +32,7 @@ public readonly partial record struct LogPoint(ulong Term, ulong Position) : ICo
 /// The cluster identity proposed by a leader that knows none yet. The first one in the log wins.
 /// </param>
 [Wire, ReleasedAt(2, 3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LogEntry(
     LogPoint At, ProgramCall? Caller, StateCommand Command, [Since(3), Max(int.MaxValue)] int Level = 2,
     [Since(FeatureLevel.Identity)] ClusterIdentity? Cluster = null);

@@ -32,10 +32,12 @@ public sealed record SessionWithdrawal(ClientCall Call, string Key) : Event;
 /// lost nodes.
 /// </param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SessionCall(
     SessionStep Step, ulong Session, ulong About = 0, [Max(StateLimits.Data)] Payload Data = default);
 
 /// <summary>The kinds of event in a session.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum SessionStep
 {
     /// <summary>The client opens the session.</summary>
@@ -66,6 +68,7 @@ public enum SessionStep
 /// <summary>The last answer to a request that is not carried out, or to a session that is lost.</summary>
 /// <param name="Why">A human-readable clause that gives the reason.</param>
 [Wire(10, 22), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ProgramRefused(RefusalReason Reason, [Max(1000)] string Why) : ClientAnswer
 {
     internal override string AuditOutcome => $"refused: {Why}";

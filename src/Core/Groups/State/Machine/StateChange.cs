@@ -3,6 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>The reason for a change to an entry.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum StateChangeReason
 {
     Set,

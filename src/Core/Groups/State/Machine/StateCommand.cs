@@ -18,6 +18,7 @@ namespace Ocf.Groups;
 /// because members apply a new configuration at different log positions, yet must expire the same sessions.
 /// </param>
 [Wire, ReleasedAt(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record StateCommand(
     [Max(StateLimits.Parts)] IReadOnlyList<StateCondition> Conditions,
     [Max(StateLimits.Parts)] IReadOnlyList<StateAction> Actions,
@@ -55,6 +56,7 @@ public sealed partial record StateCommand(
 /// <param name="User">The client's user and process, as the kernel names them.</param>
 /// <param name="At">The time of the request, in seconds since 1970 by the clock of the client's node.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record StateAuthor([Max(32)] string User, long At);
 
 /// <summary>A request whose changes are audited. The port that receives it names the author.</summary>
@@ -66,9 +68,11 @@ internal interface IAuditedRequest
 /// <summary>A precondition of a command, which makes it a compare-and-swap.</summary>
 /// <param name="Revision">The revision that must have changed the entry last; zero if it must not exist.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct StateCondition([Max(StateLimits.Key)] string Key, ulong Revision);
 
 /// <summary>The operation that a <see cref="StateAction"/> performs.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum StateActionKind
 {
     /// <summary>Sets the value of the entry, creating it if needed.</summary>
@@ -121,6 +125,7 @@ public enum StateActionKind
 /// <param name="Life">The last incarnation of that node to which the action applies.</param>
 /// <param name="Data">For a call, its arguments. Otherwise the time to live, if there is one.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct StateAction(
     StateActionKind Kind,
     [Max(StateLimits.Key)] string Key = "",
@@ -143,6 +148,7 @@ public readonly partial record struct StateAction(
 }
 
 /// <summary>Whether a command was carried out, or the reason why it was not.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum StateOutcome
 {
     Done,
@@ -189,4 +195,5 @@ public enum StateOutcome
 /// </param>
 /// <param name="Sum">If the last write of the change is an addition, the entry's new value.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct StateResult(StateOutcome Outcome, ulong Revision, long Sum = 0);

@@ -18,6 +18,7 @@ namespace Ocf.Groups;
 /// is the time to live, if there is one.
 /// </param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record StateEntry(
     [Max(StateLimits.Key)] string Key,
     [Max(StateLimits.Value)] string Value,
@@ -42,9 +43,11 @@ public sealed partial record StateEntry(
 /// <summary>A request that waits to hold an entry.</summary>
 /// <param name="Value">The value that the entry gets when this request becomes its holder.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct StateWaiter(ProgramCall Caller, [Max(StateLimits.Value)] string Value);
 
 /// <summary>The size limits of the replicated state. A change that exceeds one is refused as a whole.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class StateLimits
 {
     /// <summary>The separator between a parent key and the keys below it.</summary>

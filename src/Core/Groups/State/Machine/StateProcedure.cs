@@ -10,6 +10,7 @@ namespace Ocf.Groups;
 /// A procedure keeps nothing outside its entries, and what it writes depends on nothing but them and the call. Its
 /// rules are part of the protocol: a change of them needs a new protocol level.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class StateProcedure
 {
     /// <summary>

@@ -7,6 +7,7 @@ namespace Ocf.Groups;
 /// <param name="Once">An idempotency key, or empty; see <see cref="StateCommand"/>.</param>
 /// <param name="Patience">The timeout within which the request is answered, at most an hour.</param>
 [Wire(10, 16), Since(2), ReleasedAt(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ChangeState(
     [Max(StateLimits.Parts)] IReadOnlyList<StateCondition> Conditions,
     [Max(StateLimits.Parts)] IReadOnlyList<StateWrite> Writes,
@@ -53,6 +54,7 @@ public readonly partial record struct StateWrite(
 
 /// <summary>The answer to a <see cref="ChangeState"/>.</summary>
 [Wire(10, 17), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record StateChanged(StateResult Result) : ClientAnswer
 {
     internal override string AuditOutcome => FormatOutcome(Result.Outcome);
@@ -77,6 +79,7 @@ public sealed partial record StateChanged(StateResult Result) : ClientAnswer
 /// advances the revision that the client knows.
 /// </param>
 [Wire(10, 18), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ReadState(
     [Max(StateLimits.Key)] string Key, bool IsPrefix, bool IsNewest, bool IsWatch, ulong After) : ClientRequest
 {
@@ -92,6 +95,7 @@ public sealed partial record ReadState(
 /// <param name="IsMore">Another answer follows with more entries of the same revision.</param>
 /// <param name="Gone">The entries that have been removed.</param>
 [Wire(10, 19), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record StateTold(
     ulong Revision,
     bool IsWhole,
@@ -105,6 +109,7 @@ public sealed partial record StateTold(
 /// <param name="Changed">The revision that changed the entry last, for the condition of a later change.</param>
 /// <param name="Node">The node whose client holds the entry; empty if none does.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct EntryTold(
     [Max(StateLimits.Key)] string Key,
     [Max(StateLimits.Value)] string Value,
@@ -117,6 +122,7 @@ public readonly partial record struct EntryTold(
 
 /// <summary>An entry that has been removed, and why.</summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct EntryGone([Max(StateLimits.Key)] string Key, StateChangeReason Reason);
 
 /// <summary>
@@ -129,6 +135,7 @@ public readonly partial record struct EntryGone([Max(StateLimits.Key)] string Ke
 /// the holder's node has left the view.
 /// </param>
 [Wire(10, 20), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record HoldEntry(
     [Max(StateLimits.Key)] string Key, [Max(StateLimits.Value)] string Value, bool IsExclusive) : ClientRequest
 {
@@ -142,6 +149,7 @@ public sealed partial record HoldEntry(
 }
 
 /// <summary>The state of a <see cref="HoldEntry"/> request.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum HoldState
 {
     /// <summary>Others hold the entry first.</summary>
@@ -160,6 +168,7 @@ public enum HoldState
 /// </param>
 /// <param name="Outcome">Why the request is over.</param>
 [Wire(10, 21), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record HoldTold(HoldState State, ulong Token, StateOutcome Outcome) : ClientAnswer
 {
     /// <summary>Whether the answer takes the entry away from its holder.</summary>

@@ -61,6 +61,7 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
 /// The packed <see cref="RemovalMarks"/>, which watches need. They are not part of the state or its digest.
 /// </param>
 [Wire, ReleasedAt(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SnapshotHead(
     LogPoint At,
     [Fixed64] ulong Digest,
@@ -76,6 +77,7 @@ public sealed partial record SnapshotHead(
 /// <summary>One chunk of a snapshot, small enough for a message. Its entries are in the order of their keys.</summary>
 /// <param name="Audit">Records of the audit trail, in a form that only the cluster reads.</param>
 [Wire, ReleasedAt(2, 4)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record StatePiece(
     [Max(StatePiece.MaxParts)] IReadOnlyList<StateEntry> Entries,
     [Max(StatePiece.MaxParts)] IReadOnlyList<KeptResult> Results,
@@ -90,4 +92,5 @@ public sealed partial record StatePiece(
 
 /// <summary>The stored result of a command, with the idempotency key by which a retry is recognised.</summary>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct KeptResult([Max(StateCommand.MaxOnce)] string Once, StateResult Result);

@@ -7,6 +7,7 @@ namespace Ocf.Groups;
 /// separate entry with a consecutive number, so all nodes have the same events in the same order, and a client can
 /// resume where it stopped.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class StateTopic
 {
     /// <summary>The separator between the topic and the number. No topic may contain it.</summary>

@@ -14,6 +14,7 @@ namespace Ocf.Resources;
 /// the options, and <c>StatusExporter</c> writes the status section. <c>SituationAttributes</c> adds what a CIB cannot
 /// otherwise express.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ClusterDescription
 {
     /// <summary>Exports the configuration alone, with the parameters of its agents and without fence devices.</summary>

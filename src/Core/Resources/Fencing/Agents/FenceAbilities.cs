@@ -4,6 +4,7 @@ namespace Ocf.Resources;
 /// What the meta-data of a fence agent declare. If a list is empty, the agent does not declare it, and any action or
 /// parameter counts as supported.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FenceAbilities(IReadOnlyList<string> Actions, IReadOnlyList<string> Parameters)
 {
     /// <summary>

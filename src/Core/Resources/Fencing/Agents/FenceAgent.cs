@@ -11,6 +11,7 @@ namespace Ocf.Resources;
 /// The cluster must not switch the node on afterwards. See <see cref="PowerReply.ForbidsOn"/>.
 /// </param>
 /// <param name="Refusal">Why the agent must not be run; null if it may.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FenceStep(string Action, bool IsStateless = false, bool ForbidsOn = false, string? Refusal = null);
 
 /// <summary>
@@ -22,6 +23,7 @@ public sealed record FenceStep(string Action, bool IsStateless = false, bool For
 /// <c>HostMap</c>. <c>FenceAbilities</c> holds what an agent's meta-data declare, and <c>AgentScopes</c> tells from
 /// them whether a device cuts power or storage.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
 {
     private static readonly string[] HealthCheckActions = ["monitor", "status"];

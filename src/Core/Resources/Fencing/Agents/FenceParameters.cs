@@ -8,6 +8,7 @@ namespace Ocf.Resources;
 /// could change which action the agent performs. The options that Pacemaker keeps for itself (<c>pcmk_*</c>) have the
 /// same names and meaning here, and are not passed to the agent.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FenceParameters(FencingDevice device)
 {
     private const string PacemakerPrefix = "pcmk_";

@@ -7,6 +7,7 @@ namespace Ocf.Resources;
 /// <c>alice:1;bob=2,3 carol:plug\ 4</c>. Semicolons or white space separate the entries, the first colon or equals sign
 /// ends a name, and a backslash escapes the next character.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class HostMap
 {
     public const string Parameter = "pcmk_host_map";

@@ -8,6 +8,7 @@ namespace Ocf.Resources;
 /// </summary>
 /// <param name="Problem">Why the member cannot rely on the device; empty if it can.</param>
 [Wire(17, 0), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record DeviceSeen(
     [Max(WireBounds.Id)] string Device, [Max(FenceEntry.MaxText)] string Problem) : Message
 {
@@ -22,6 +23,7 @@ public sealed partial record DeviceSeen(
 /// </summary>
 /// <param name="Device">The id of the device to test; empty for all devices.</param>
 [Wire(17, 16), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record TestDevices([Max(WireBounds.Id)] string Device) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
@@ -32,6 +34,7 @@ public sealed partial record TestDevices([Max(WireBounds.Id)] string Device) : C
 /// <param name="Problem">Empty if the device works for all nodes for which it was asked.</param>
 /// <param name="Asked">All nodes for whose state the device was asked.</param>
 [Wire(17, 17), Since(2), ReleasedAt(5)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record DeviceTested(
     [Max(WireBounds.Id)] string Device, [Max(255)] string Target, [Max(FenceEntry.MaxText)] string Problem,
     [Since(FeatureLevel.PlugChecks), Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Asked) : ClientAnswer;
@@ -55,6 +58,7 @@ internal sealed partial record PlugCheckResponse(long Id, [Max(FenceEntry.MaxTex
 }
 
 /// <summary>The timer for the next round of periodic device checks.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DevicesDue(ViewId View, int Round) : Alarm;
 
 /// <summary>Raised on every member when any member has finished checking a device.</summary>

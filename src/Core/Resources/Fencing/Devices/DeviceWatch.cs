@@ -20,6 +20,7 @@ namespace Ocf.Resources;
 /// them through <c>IFenceDevices</c>.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration) : IFenceDevices, IFindingSource
 {
     private static readonly FindingKind WeakLevel = new(

@@ -17,4 +17,5 @@ public interface IFenceDevices : IComponent
 /// When the device last answered a member correctly; null if it has not in this incarnation.
 /// </param>
 /// <param name="Problem">Which members cannot rely on it, and why; empty if there are none.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DeviceHealth(FencingDevice Device, Instant? AnsweredAt, string Problem);

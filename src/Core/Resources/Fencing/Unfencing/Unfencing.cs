@@ -22,6 +22,7 @@ namespace Ocf.Resources;
 /// return of a node that was fenced for bad links or a slow processor.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 {
     internal static readonly FindingKind FencedFinding = new(

@@ -6,6 +6,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// Ends this incarnation, because it has lost its storage, or has regained storage that only the next one may use.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record StorageLifeOver(string Why) : LifeOver(Why);
 
 /// <summary>
@@ -13,6 +14,7 @@ public sealed record StorageLifeOver(string Why) : LifeOver(Why);
 /// </summary>
 /// <param name="Life">The incarnation that ends.</param>
 [Wire(18, 0), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record StorageRestart(ulong Life) : Message
 {
     /// <summary>The protocol level since which members understand it.</summary>
@@ -42,9 +44,11 @@ internal sealed record UnfencingLearned(string Agent) : LifeOver($"is told by a 
 public sealed record RestartsAwaited(NodeSet Nodes) : Event;
 
 /// <summary>The timer for this node's restart, after the members have had time to receive its announcement.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RestartDue : Alarm;
 
 /// <summary>The timeout for a restarting node to rejoin with the incarnation after the given one.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RestartOverdue(NodeId Node, ulong Life) : Alarm;
 
 /// <summary>The timeout for this node to join a quorum before it unfences itself.</summary>
@@ -53,6 +57,7 @@ internal sealed record JoinOverdue : Alarm;
 /// <summary>
 /// The timer for calling a device again. It is ignored unless <c>Call</c> is still the last call to that device.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AccessDue(long Call) : Alarm;
 
 /// <summary>Acknowledges the <see cref="StorageRestart"/> of the given incarnation.</summary>

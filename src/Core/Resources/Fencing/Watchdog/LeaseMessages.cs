@@ -8,6 +8,7 @@ namespace Ocf.Resources;
 /// A member's request for a watchdog lease, which asks the others whether they still count it as a member.
 /// </summary>
 [Wire(15, 0), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LeaseAsked(ViewId View, ulong Number) : Message
 {
     /// <summary>The protocol level since which members understand it.</summary>
@@ -16,11 +17,13 @@ public sealed partial record LeaseAsked(ViewId View, ulong Number) : Message
 
 /// <summary>Grants a requested lease. Only a member of the same view sends it.</summary>
 [Wire(15, 1), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LeaseGranted(ViewId View, ulong Number) : Message;
 
 /// <summary>Asks a member to reset itself, when it must be fenced and its only device is its watchdog.</summary>
 /// <param name="Life">The incarnation that is to be reset. Any other incarnation ignores the message.</param>
 [Wire(15, 2), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ResetYourself(ViewId View, ulong Life) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -31,6 +34,7 @@ public sealed partial record ResetYourself(ViewId View, ulong Life) : Message
 /// boot.
 /// </summary>
 [Wire(15, 32), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record WatchedBoot([Max(255)] string Boot, ulong FirstLife) : Record;
 
 /// <summary>
@@ -63,6 +67,7 @@ internal sealed record ResetOverdue : Alarm;
 internal sealed record DisarmDue : Alarm;
 
 /// <summary>The timer for the next lease request.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LeaseDue(ulong Number) : Alarm;
 
 /// <summary>The timer for repeating a lease request to the members that have not answered it.</summary>
@@ -75,6 +80,7 @@ internal sealed record LeaseRepeatDue(ulong Number) : Alarm;
 /// </param>
 /// <param name="PillAge">A lower bound for the age of that pill.</param>
 [Wire(5, 5), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record AbsenceReport(
     ViewId View, NodeId Node, TimeSpan WithoutLease, bool HasPill, TimeSpan PillAge) : Message
 {
@@ -89,4 +95,5 @@ public sealed partial record AbsenceReport(
 }
 
 /// <summary>The timer that adds another period to the time for which a lost node has been absent.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AbsenceDue(long Id) : Alarm;

@@ -22,6 +22,7 @@ namespace Ocf.Resources;
 /// sides.
 /// </para>
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
 {
     private const int RequestsPerPeriod = 16;

@@ -9,6 +9,7 @@ namespace Ocf.Resources;
 /// node's clock may run up to a third faster than the watchdog's.
 /// </summary>
 /// <param name="Wait">How long the others wait after the last of them has ceased to grant leases.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct WatchdogTimes(TimeSpan Wait)
 {
     /// <summary>The number of periods in the wait.</summary>

@@ -8,12 +8,14 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>Makes this node keep a <see cref="ResourceHistory"/> from now on, whenever it is the coordinator.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HistoryWanted : Event;
 
 /// <summary>
 /// Publishes each action that the coordinator requests, with its time and its reason, for <c>ocf why</c> (paper 4.4.5).
 /// No action waits for that, so the last entries may be lost if the coordinator dies.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ResourceHistory
 {
     /// <summary>The key of <see cref="Topics.Resources"/> in the replicated state.</summary>

@@ -5,6 +5,7 @@ namespace Ocf.Resources;
 
 /// <summary>At protocol level 1, the coordinator's request that every member store the newest operator state.</summary>
 [Wire(7, 4)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OperatorStateChosen(ViewId View, OperatorState State) : Message
 {
     public override Channel Channel => Channel.Repeated;
@@ -14,6 +15,7 @@ public sealed partial record OperatorStateChosen(ViewId View, OperatorState Stat
 
 /// <summary>Confirms that the sender has persisted the operator state with this number.</summary>
 [Wire(7, 8)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OperatorStateKept(ViewId View, ulong Epoch, ulong Change) : Message
 {
     public override Channel Channel => Channel.Reliable;

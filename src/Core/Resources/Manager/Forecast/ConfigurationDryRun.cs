@@ -9,6 +9,7 @@ namespace Ocf.Resources;
 /// <summary>What the cluster would do under another configuration.</summary>
 /// <param name="Before">The steps under the current configuration: what has to stop, and its dependents.</param>
 /// <param name="After">The steps under the next configuration, whose resource indexes they use.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ForeseenChange(IReadOnlyList<PlannedAction> Before, IReadOnlyList<PlannedAction> After)
 {
     /// <summary>The source of <see cref="After"/>; null from the manager of a plug-in.</summary>

@@ -78,6 +78,7 @@ internal sealed class LockedNodeEvictor(ManagerView view, OperatorDecisions deci
 
 /// <summary>Sent by the coordinator to the members whose votes it would need after a locked member has left.</summary>
 [Wire(7, 23), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record RollCall(ViewId View, ulong Number) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -85,20 +86,24 @@ public sealed partial record RollCall(ViewId View, ulong Number) : Message
 
 /// <summary>The answer to a roll call: the sender is in contact with all members and has no command to leave.</summary>
 [Wire(7, 24), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record MemberStays(ViewId View, ulong Number) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }
 
 /// <summary>The timeout of the roll call with this number, after which its answers are too old to count.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RollCallOver(ulong Number) : Alarm;
 
 /// <summary>Sent by the coordinator to ask a locked member to leave.</summary>
 [Wire(7, 22), Since(2)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LockedOut(ViewId View) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }
 
 /// <summary>This node begins to leave because it is locked. Sent to the log.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LockObeyed : Event;

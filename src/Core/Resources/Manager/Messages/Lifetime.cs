@@ -13,6 +13,7 @@ namespace Ocf.Resources;
 /// With <paramref name="Change"/>, the version of the operator state in which the countdown began.
 /// </param>
 [Wire, ReleasedAt(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct Lifetime(
     [Max(WireBounds.Id)] string Group, NodeId? Banned, [Max(Lifetime.LastDate)] long Until,
     [Since(FeatureLevel.Countdowns), Max(Lifetime.MaxSeconds)] long Left,

@@ -4,45 +4,55 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>The timer after which the coordinator of the given view repeats its unanswered requests.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AskAgainDue(ViewId View) : Alarm;
 
 /// <summary>The end of <c>dc-deadtime</c>, which is how long the cluster waits for nodes it has never seen.</summary>
 /// <param name="Turn">
 /// How often nodes had been added in this incarnation when the timer was set. A later addition makes the timer stale.
 /// </param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DeadtimeOver(int Turn = 0) : Alarm;
 
 /// <summary>The timer for the next moment at which a date rule may change its result.</summary>
 /// <param name="Changes">How often the configuration had changed in this incarnation when the timer was set.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DateDue(long Changes) : DatedAlarm;
 
 /// <summary>
 /// The timer after which a move or ban may have expired. <c>Epoch</c> and <c>Change</c> identify the version of the
 /// operator state.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LifetimeDue(ulong Epoch, ulong Change) : DatedAlarm;
 
 /// <summary>
 /// The timer after which a node's departure should have reached the other nodes' fencing. If it has not, the leaving
 /// node is fenced needlessly, which is safe.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DepartureKnown(ViewId View, NodeId Node) : Alarm;
 
 /// <summary>The timer that ends the <c>shutdown-lock-limit</c> of a group's placement lock.</summary>
 /// <param name="Number">Identifies the timer, so that it cannot expire a later lock of the same group.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ShutdownLockExpired(string Group, long Number) : Alarm;
 
 /// <summary>The timer after which this node powers itself off, unless it has regained quorum.</summary>
 /// <param name="Loss">The sequence number of the quorum loss for which the timer was set.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SelfFenceDue(long Loss, int Attempt) : Alarm;
 
 /// <summary>The timer for publishing the actions that the <see cref="ResourceHistory"/> has gathered.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HistoryDue : DatedAlarm;
 
 /// <summary>The timer for resending the commands that no coordinator has confirmed.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ForwardAgainDue : Alarm;
 
 /// <summary>The timeout of the command with this id.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CommandOverdue(long Id) : Alarm;
 
 /// <summary>
@@ -50,12 +60,14 @@ public sealed record CommandOverdue(long Id) : Alarm;
 /// the nodes whose heartbeats still arrive has also expired.
 /// </summary>
 /// <param name="IsPatienceOver">True when the timer fires the second time.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ViewLasted(ViewId View, bool IsPatienceOver) : Alarm;
 
 /// <summary>
 /// The timer after which a node has shown signs of degradation, or has been free of them, for long enough. It is stale
 /// if the signs have changed since it was set.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ConditionLasted(NodeId Node, long Change) : Alarm;
 
 /// <summary>The timer for computing the next plan of the <see cref="SurvivalSurvey"/>.</summary>

@@ -20,6 +20,7 @@ namespace Ocf.Resources;
 /// <param name="Remembered">The nodes that the member's earlier incarnations have seen, and that may still run.</param>
 /// <param name="StopsCluster">The member leaves as part of a shutdown of all members of this view.</param>
 [Wire(7, 0), ReleasedAt(2, 3, 4)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record MemberReport(
     ViewId View, NodeSet Seen, bool Leaving, OperatorState Operator, [Since(FeatureLevel.Detaching)] bool IsDetaching,
     [Since(FeatureLevel.Detaching)] bool IsDetached, [Since(FeatureLevel.RememberedNodes)] NodeSet Remembered,
@@ -35,6 +36,7 @@ public sealed partial record MemberReport(
 /// older view. Other members send it on behalf of their clients.
 /// </summary>
 [Wire(7, 1)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record MemberReportWanted(ViewId View) : Message
 {
     public override Channel Channel => Channel.Repeated;
@@ -70,6 +72,7 @@ public sealed partial record MemberReportWanted(ViewId View) : Message
 /// </param>
 /// <param name="StopsCluster">For a leave: all members of the view get the same command.</param>
 [Wire(7, 2), ReleasedAt(2, 3, 4)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OperatorRequest(
     ViewId View,
     long Id,
@@ -108,6 +111,7 @@ public sealed partial record OperatorRequest(
 /// </param>
 /// <param name="WasSoAlready">The coordinator accepted the command in this view, and found nothing to change.</param>
 [Wire(7, 3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OperatorRequestDone(
     ViewId View, long Id, [Since(2), Max(400)] string Veto = "", [Since(2)] bool WasSoAlready = false) : Message
 {
@@ -118,6 +122,7 @@ public sealed partial record OperatorRequestDone(
 /// Asks to be notified when the cluster has settled, because the sender has confirmed commands that wait for that.
 /// </summary>
 [Wire(7, 9)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ClusterSettledWanted(ViewId View) : Message
 {
     public override Channel Channel => Channel.Repeated;
@@ -128,6 +133,7 @@ public sealed partial record ClusterSettledWanted(ViewId View) : Message
 /// command that it has confirmed to the receiver has been carried out.
 /// </summary>
 [Wire(7, 10)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ClusterSettled(ViewId View) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -137,6 +143,7 @@ public sealed partial record ClusterSettled(ViewId View) : Message
 /// Sent by the coordinator to a leaving node: it runs no resources any more, and its departure is known.
 /// </summary>
 [Wire(7, 5)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record DepartGranted(ViewId View) : Message
 {
     public override Channel Channel => Channel.Reliable;

@@ -31,6 +31,7 @@ public enum OperatorAction
 }
 
 /// <summary>The kind of target that an <see cref="OperatorAction"/> applies to.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum OperatorSubject
 {
     Node,

@@ -13,6 +13,7 @@ namespace Ocf.Resources;
 /// decisions. Each member describes itself to the coordinator in a <c>MemberReport</c>.
 /// </remarks>
 /// <param name="Summary">The description that the command line's help shows.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject Subject, string Summary)
 {
     /// <summary>All actions, in the order of <see cref="OperatorAction"/>.</summary>

@@ -9,6 +9,7 @@ namespace Ocf.Resources;
 /// </summary>
 /// <param name="Node">The node, for the actions that concern a node.</param>
 /// <param name="Resource">The index of the resource or group, for the other actions.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Resource) : Event
 {
     /// <summary>The maximum number of pending commands on one node; more are refused.</summary>
@@ -79,6 +80,7 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
 }
 
 /// <summary>What became of an operator's command.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum OperatorOutcome
 {
     Done,
@@ -99,6 +101,7 @@ public enum OperatorOutcome
 /// <summary>The result of an <see cref="OperatorCommand"/>, raised once on the node that received it.</summary>
 /// <param name="Why">Why the command was not done, as text.</param>
 /// <param name="WasSoAlready">The command is done, and is known to have changed nothing.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OperatorAnswer(
     OperatorCommand Command, OperatorOutcome Outcome, string Why, bool WasSoAlready = false) : Event;
 
@@ -107,14 +110,17 @@ public sealed record OperatorAnswer(
 /// command has no effect.
 /// </summary>
 /// <param name="Epoch">The epoch of the coordinator's view.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OrderTaken(string Once, ulong Epoch) : Event;
 
 /// <summary>
 /// Requests the status of the whole cluster for a local client. A <see cref="ClusterPictureTaken"/> answers it.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterPictureWanted : Event;
 
 /// <summary>Raised when this node knows what every member of its view runs, or has no view.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterPictureTaken : Event;
 
 /// <summary>Raised on a node that has left cleanly or has detached: the process may end.</summary>

@@ -13,6 +13,7 @@ namespace Ocf.Resources;
 /// </param>
 /// <param name="IsSwitchover">The move is a switchover, which is removed even when it has succeeded.</param>
 [Wire, ReleasedAt(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct GroupOverride(
     [Max(WireBounds.Id)] string Group,
     bool? IsWanted,
@@ -39,6 +40,7 @@ public readonly partial record struct GroupOverride(
 /// <param name="Locked">The nodes that are not to be members (<see cref="LockedNodeEvictor"/>).</param>
 /// <param name="Followed">The last configuration revision whose renames have been applied to the decisions.</param>
 [Wire, ReleasedAt(4)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OperatorState(
     ulong Epoch,
     ulong Change,
@@ -271,4 +273,5 @@ public sealed partial record OperatorState(
 
 /// <summary>The decisions that a node keeps without a log: at protocol level 1, or as a remote node.</summary>
 [Wire(7, 32)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OperatorRecord(OperatorState State) : Record;

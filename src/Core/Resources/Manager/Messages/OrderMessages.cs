@@ -36,6 +36,7 @@ namespace Ocf.Resources;
 /// </param>
 /// <param name="IsMove">For a ban: the command fails as a move does, unless another node then runs the group.</param>
 [Wire(7, 11), Since(2), ReleasedAt(2, 3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OrderGiven(
     OperatorAction Action,
     [Max(255)] string Node,
@@ -81,6 +82,7 @@ public sealed partial record OrderGiven(
 /// <param name="IsNotFound">It is refused because it names a node or subject that does not exist.</param>
 /// <param name="IsWithdrawn">A move was tried before it was refused, so the group may have restarted.</param>
 [Wire(7, 12), Since(2), ReleasedAt(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OrderAnswered(
     OperatorOutcome Outcome, [Max(400)] string Why, bool WasSoAlready, [Since(3)] bool IsNotFound,
     [Since(FeatureLevel.Findings)] bool IsWithdrawn) : ClientAnswer
@@ -104,6 +106,7 @@ public sealed partial record OrderAnswered(
 /// </summary>
 /// <param name="Timeout">The time within which it is answered, at most an hour.</param>
 [Wire(7, 46), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record AwaitSettled(TimeSpan Timeout) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
@@ -115,6 +118,7 @@ public sealed partial record AwaitSettled(TimeSpan Timeout) : ClientRequest
 /// </summary>
 /// <param name="Timeout">The time within which it is answered, at most an hour.</param>
 [Wire(7, 57), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record StopCluster(TimeSpan Timeout) : ClientRequest
 {
     internal override string AuditText => "cluster stop";

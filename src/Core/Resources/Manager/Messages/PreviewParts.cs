@@ -41,6 +41,7 @@ public sealed partial record PreviewStep(
 /// The consequence is known to interrupt a service or a client, so <c>ocf</c> asks or warns first.
 /// </param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Consequence([Max(20)] string Kind, [Max(1000)] string Text, bool IsHarmful)
 {
     internal const string Quorum = "quorum";

@@ -12,10 +12,12 @@ namespace Ocf.Resources;
 /// the token timeout.
 /// </param>
 [Wire(7, 62), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GetSurvival(TimeSpan Timeout) : ClientRequest;
 
 /// <summary>The answer to <see cref="GetSurvival"/> for one node.</summary>
 [Wire(7, 63), Since(3)]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SurvivalTold(NodeSurvival Survival) : ClientAnswer
 {
     internal override bool IsObservation => true;
@@ -40,6 +42,7 @@ public sealed partial record NodeSurvival(
 }
 
 /// <summary>Whether all services that run now would run after the failure of a node.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum SurvivalVerdict
 {
     Unknown,
@@ -56,6 +59,7 @@ public enum SurvivalVerdict
 /// <param name="Down">The ids of the services that would not run in full on any node.</param>
 /// <param name="WithoutPrimary">The ids of promotable services that would run with no instance promoted.</param>
 [Wire]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record Outage(
     OutageCause Cause,
     [Max(Outage.MaxTextLength)] string Reason,
@@ -78,6 +82,7 @@ public sealed partial record Outage(
 }
 
 /// <summary>Why a service would not be recovered.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum OutageCause
 {
     /// <summary>Locations, rules, node health or colocations leave it no node.</summary>

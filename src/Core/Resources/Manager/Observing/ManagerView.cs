@@ -11,7 +11,7 @@ namespace Ocf.Resources;
 /// <remarks>
 /// This folder collects the facts from which the coordinator plans. <c>ManagerView</c> has the view and quorum,
 /// <c>MemberReports</c> has what the members run, and <c>FencingGracePeriod</c> keeps the grace period of absent nodes.
-/// <c>PlacementAttributes</c> bundles the attributes that affect placement, and <c>StateTransferMonitor</c> decides
+/// <c>PlacementAttributes</c> bundles the attributes that affect placement, and <c>StateCurrencyTracker</c> decides
 /// whether they are current enough.
 /// </remarks>
 internal sealed class ManagerView(ClusterConfiguration configuration, NodeId self)

@@ -5,7 +5,7 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// A hard constraint for the placement search. The dependent role may run on a node only if one of the primaries runs
-/// in the same place. With <c>IsApart</c> it may run there only if none does.
+/// in the same place. With <c>IsAntiColocation</c> it may run there only if none does.
 /// </summary>
 /// <param name="Attribute">
 /// Nodes with the same value of this attribute count as one place. Null if the primary may run on any node.

@@ -4,6 +4,7 @@ namespace Ocf.Resources.Scheduling;
 /// Gives resources a score on one named node, or on the nodes that its rules match. <paramref name="Discovery"/> is
 /// Pacemaker's <c>resource-discovery</c>: whether those nodes probe the resources.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LocationConstraint(
     string Id,
     IReadOnlyList<string> Resources,
@@ -43,10 +44,12 @@ public sealed record LocationConstraint(
 /// <summary>Several resources that a constraint names together.</summary>
 /// <param name="Sequential">Whether they are also constrained among themselves, in their order.</param>
 /// <param name="RequireAll">Whether all must be active for what follows. Otherwise one is enough.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ResourceSet(
     IReadOnlyList<string> Resources, bool Sequential, bool RequireAll, string? Action, Role Role, int? Score);
 
 /// <summary>How strictly an <see cref="OrderConstraint"/> applies.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum OrderKind
 {
     /// <summary>The second action happens only after the first one has.</summary>
@@ -63,6 +66,7 @@ public enum OrderKind
 /// Orders an action of one resource before an action of another. If it is <paramref name="Symmetrical"/>, the inverse
 /// actions run in reverse order. A constraint between resource sets has them in <paramref name="Sets"/>.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OrderConstraint(
     string Id,
     string First,
@@ -119,6 +123,7 @@ public sealed record OrderConstraint(
 /// <paramref name="Influence"/> says whether the dependent's preferences affect the primary; null means the dependent's
 /// <c>critical</c> option.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ColocationConstraint(
     string Id,
     string Dependent,
@@ -131,6 +136,7 @@ public sealed record ColocationConstraint(
     IReadOnlyList<ResourceSet> Sets);
 
 /// <summary>A resource may have its role only while the site holds the ticket.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TicketConstraint(
     string Id, string Ticket, string Resource, Role Role, string LossPolicy, IReadOnlyList<ResourceSet> Sets)
 {
@@ -139,4 +145,5 @@ public sealed record TicketConstraint(
 }
 
 /// <summary>Whether this site has been granted a ticket, and whether the ticket is in standby.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TicketState(string Id, bool Granted, bool Standby);

@@ -1,5 +1,6 @@
 namespace Ocf.Resources.Scheduling;
 
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum NodeKind
 {
     Member,
@@ -12,6 +13,7 @@ public enum NodeKind
 }
 
 /// <summary>A node as it is configured, for the scheduler's input.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeDefinition(string Id, string Name, NodeKind Kind)
 {
     /// <summary>The score of every resource on this node.</summary>
@@ -36,6 +38,7 @@ public sealed record NodeDefinition(string Id, string Name, NodeKind Kind)
 /// <param name="ProcessOnline">Whether the node's cluster manager answers.</param>
 /// <param name="Join">The node's join state: down, pending or member.</param>
 /// <param name="Expected">The expected join state: member, or down once the node was asked to leave.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeRecord(
     string Id,
     string Name,
@@ -51,6 +54,7 @@ public sealed record NodeRecord(
 
 /// <summary>The history of one resource on one node: its agent, and the last results of its operations.</summary>
 /// <param name="Container">For the connection to a guest node: the resource in which the guest ran.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ResourceRecord(
     string Id,
     string Class,
@@ -64,6 +68,7 @@ public sealed record ResourceRecord(
 }
 
 /// <summary>How an operation ended, with Pacemaker's numbers. Numbers without a name here are other failures.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum OperationStatus
 {
     Pending = -1,
@@ -79,6 +84,7 @@ public enum OperationStatus
 /// <param name="Digest">The checksum of the parameters with which the operation ran.</param>
 /// <param name="RestartDigest">The checksum of only those parameters whose change requires a restart.</param>
 /// <param name="RestartParameters">The names of those parameters, separated by spaces.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OperationRecord(
     string Id,
     string Task,

@@ -1,5 +1,6 @@
 namespace Ocf.Resources.Scheduling;
 
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ResourceKind
 {
     Primitive,
@@ -15,6 +16,7 @@ public enum ResourceKind
 /// and <c>Rule</c> constrain them. <c>NodeRecord</c> and <c>OperationRecord</c> describe the observed state, and a
 /// <c>Reason</c> explains a decision.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ResourceDefinition(ResourceKind Kind, string Id)
 {
     public string Class { get; init; } = "";
@@ -57,6 +59,7 @@ public sealed record ResourceDefinition(ResourceKind Kind, string Id)
 
 /// <summary>An operation of a resource: a recurring monitor, or an action with other than default settings.</summary>
 /// <param name="Role">The role in which a recurring monitor runs; unknown for every active role.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OperationDefinition(
     string Id,
     string Name,
@@ -75,6 +78,7 @@ public sealed record OperationDefinition(
 /// <param name="Technology">The agent of the container: docker, podman or rkt.</param>
 /// <param name="FirstAddress">The first of the replicas' addresses; null if they have none.</param>
 /// <param name="HasConnection">Whether a remote executor runs inside, which makes each replica a guest node.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ContainerDefinition(
     string Technology,
     int Replicas,

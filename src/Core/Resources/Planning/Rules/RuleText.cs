@@ -4,6 +4,7 @@ namespace Ocf.Resources.Scheduling;
 /// Parses and formats rules about node attributes and dates, in the syntax of <c>pcs constraint</c>: <c>pingd lt 1 or
 /// date-spec hours=9-16</c>. Parentheses bind tightest, then <c>and</c>, then <c>or</c>.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class RuleText
 {
     /// <summary>The deepest nesting of parentheses that a rule may have.</summary>

@@ -4,6 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>What keeps a group from running in full.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ObstacleKind
 {
     /// <summary>Nothing: it runs.</summary>
@@ -89,6 +90,7 @@ public enum ObstacleKind
 /// <param name="Resource">The index of the resource concerned, or -1.</param>
 /// <param name="Nodes">The nodes concerned, such as those that are waited for.</param>
 /// <param name="Detail">Text for the sentence, such as a failure reason, or the name of a ticket or zone.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet Nodes, string Detail)
 {
     public static Obstacle Of(ObstacleKind kind, NodeSet nodes = default, int resource = -1, string detail = "") =>

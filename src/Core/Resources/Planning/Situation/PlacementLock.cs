@@ -10,6 +10,7 @@ namespace Ocf.Resources;
 /// The node that left while it ran the group (<c>shutdown-lock</c>); null if the group was found running twice
 /// (<c>multiple-active: stop_only</c>).
 /// </param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PlacementLock(int Group, NodeId? Node)
 {
     /// <summary>Whether the lock keeps the group stopped. False once its node is back.</summary>

@@ -4,6 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>An action to be ordered now. What must come after it is planned when it has ended.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct PlannedAction(int Resource, NodeId Node, AgentAction Action)
 {
     /// <summary>For a live migration, the node at its other end.</summary>
@@ -11,6 +12,7 @@ public readonly record struct PlannedAction(int Resource, NodeId Node, AgentActi
 }
 
 /// <summary>The progress of an action that was sent, as reported by its node.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum Progress
 {
     /// <summary>The action was sent, and the node has not answered yet.</summary>
@@ -24,6 +26,7 @@ public enum Progress
 }
 
 /// <summary>An action that a node was ordered to carry out and has not ended yet.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PendingAction(long ActionId, NodeId Node, AgentAction Action, Progress Progress)
 {
     /// <summary>For an <see cref="AgentAction.Notify"/>, the notification about the clone's other instances.</summary>

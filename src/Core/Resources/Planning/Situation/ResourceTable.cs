@@ -7,6 +7,7 @@ namespace Ocf.Resources;
 /// The members' reports in the current view, indexed by resource: for each resource and state, the set of nodes in that
 /// state. The planner asks about a resource on all nodes at once, so its cost does not grow with the number of nodes.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ResourceTable
 {
     private const int StateCount = (int)ResourceState.Departed + 1;

@@ -15,6 +15,7 @@ namespace Ocf.Resources;
 /// <c>ResourceTable</c> of reports, and facts such as each <c>Orphan</c> and <c>PlacementLock</c>. A plan answers with
 /// a <c>PlannedAction</c> for each step, and an <c>Obstacle</c> for a group that cannot run.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct Situation(ClusterConfiguration Configuration, ResourceTable Table)
 {
     /// <summary>The nodes of the current view.</summary>

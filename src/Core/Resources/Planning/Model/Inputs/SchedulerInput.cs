@@ -5,6 +5,7 @@ namespace Ocf.Resources.Scheduling;
 /// This folder holds the top level of the scheduler's data. <c>SchedulerInput</c> combines the definitions and records
 /// of the parent folder, and <c>ClusterOptions</c> has the options for the whole cluster.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SchedulerInput
 {
     /// <summary>Seconds since 1970 in UTC.</summary>
