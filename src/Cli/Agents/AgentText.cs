@@ -29,9 +29,8 @@ internal static class AgentText
         var nameWidth = description.Parameters.Select(each => each.Name.Length).DefaultIfEmpty().Max();
         foreach (var parameter in description.Parameters)
         {
-            output.WriteLine(
-                $"  {parameter.Name.PadRight(nameWidth)}  {parameter.Type,-7}  {FormatTraits(parameter)}{parameter.ShortText}"
-                    .TrimEnd());
+            var nameAndType = $"  {parameter.Name.PadRight(nameWidth)}  {parameter.Type,-7}";
+            output.WriteLine($"{nameAndType}  {FormatTraits(parameter)}{parameter.ShortText}".TrimEnd());
             if (full && parameter.LongText != "")
                 WriteWrapped(parameter.LongText, new string(' ', nameWidth + 4), output);
         }

@@ -21,7 +21,10 @@ internal static class ConstraintTree
                 if (resource.Find(KeyOf(verb)) is YamlMapping { Entries.Count: > 0 } scores)
                     yield return $"location {resource.TextOf("id")} {verb} {FormatOptions(scores.Entries)}";
         foreach (var constraint in file.ItemsOf(Constraints).OfType<YamlMapping>())
-            yield return $"{FormatName(constraint)} {FormatOptions(constraint.Entries.Where(each => !IsKindEntry(each)))}".TrimEnd();
+        {
+            var options = constraint.Entries.Where(each => !IsKindEntry(each));
+            yield return $"{FormatName(constraint)} {FormatOptions(options)}".TrimEnd();
+        }
     }
 
     /// <summary>Lists the entries under <c>constraints</c> that name one of these ids.</summary>

@@ -105,7 +105,9 @@ internal sealed class YamlWriter
     {
         YamlSequence list => $"[{string.Join(", ", list.Items.Select(FormatFlow))}]",
         YamlMapping mapping =>
-            $"{{{string.Join(", ", mapping.Entries.Select(entry => $"{FormatKey(entry.Key)}: {FormatFlow(entry.Value)}"))}}}",
+            "{"
+            + string.Join(", ", mapping.Entries.Select(entry => $"{FormatKey(entry.Key)}: {FormatFlow(entry.Value)}"))
+            + "}",
         YamlScalar scalar => FormatScalar(scalar),
         YamlAlias alias => $"*{alias.Name}",
         YamlAnchored anchored => $"&{anchored.Name} {FormatFlow(anchored.Value)}",

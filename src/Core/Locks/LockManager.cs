@@ -215,7 +215,8 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         state.Add("nodes that must be off before that", AwaitedNodes);
         foreach (var ownLock in _locks.All)
             state.Add(
-                $"lock {ownLock.Number}{(ownLock.AcquireRequest.Owner == "" ? "" : " of ")}{ownLock.AcquireRequest.Owner}",
+                $"lock {ownLock.Number}{(ownLock.AcquireRequest.Owner == "" ? "" : " of ")}"
+                + $"{ownLock.AcquireRequest.Owner}",
                 $"{ownLock.AcquireRequest.Name}: has {ownLock.Mode}, wants {ownLock.Pending?.Mode}, token "
                 + $"{ownLock.Token}");
     }

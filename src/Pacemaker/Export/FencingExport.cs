@@ -27,7 +27,8 @@ internal sealed class FencingExport(ClusterConfiguration original)
             original.Fencing.Where(each => each.IsPoisonPill).Select(each => GetParameter(each, "disk")).Distinct();
         var diskLine = disks.Any() ? $"SBD_DEVICE={QuoteForShell(string.Join(';', disks))}\n" : "";
         return diskLine
-            + $"SBD_PACEMAKER=yes\nSBD_WATCHDOG_DEV={QuoteForShell(GetParameter(device, "device") ?? "/dev/watchdog")}\n"
+            + $"SBD_PACEMAKER=yes\n"
+            + $"SBD_WATCHDOG_DEV={QuoteForShell(GetParameter(device, "device") ?? "/dev/watchdog")}\n"
             + $"SBD_WATCHDOG_TIMEOUT={GetTimeoutSeconds(device) / 2}\n";
     }
 

@@ -55,8 +55,9 @@ internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeI
     public void AdvanceOnStandby(ulong keptFrom)
     {
         var target = $"least('{DatabaseCopyFormatter.FormatLsn(keptFrom)}', pg_last_wal_replay_lsn())";
+        var isBehind = $"restart_lsn < {target}";
         query($"""
-            select pg_replication_slot_advance(slot_name, {target}) {FromOurSlots} and not active and restart_lsn < {target}
+            select pg_replication_slot_advance(slot_name, {target}) {FromOurSlots} and not active and {isBehind}
             """);
     }
 }

@@ -6,7 +6,8 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class PortableWorkloads
 {
-    private static readonly Dictionary<WorkloadKind, Func<IClientEnvironment, Workload, bool, IClientWorkload>> Factories = new()
+    private static readonly Dictionary<WorkloadKind, Func<IClientEnvironment, Workload, bool, IClientWorkload>>
+        Factories = new()
     {
         [WorkloadKind.StateRegister] = (stage, workload, keepsLatencies) =>
             new StateWorkload(stage, workload, keepsLatencies),

@@ -60,7 +60,7 @@ internal sealed record FaultBudget(
             type: array
             items:
               enum: [{{{string.Join(", ", Transition.All.Select(GetShortName))}}}]
-              enumDescriptions: [{{{string.Join(", ", Transition.All.Select(each => $"\"A node {each.Description}.\""))}}}]
+              enumDescriptions: [{{{TransitionDescriptions}}}]
           calm:
             $ref: "#/definitions/duration"
             description: The cluster is calm after this time without such a transition, a fault or a boot.
@@ -77,6 +77,9 @@ internal sealed record FaultBudget(
     public override VerbKind Kind => Definition;
 
     internal override IReadOnlyList<Act> RequiredOperations => [Act.CutLinks, Act.SwitchPower, Act.KillProcess];
+
+    private static string TransitionDescriptions =>
+        string.Join(", ", Transition.All.Select(each => $"\"A node {each.Description}.\""));
 
     /// <summary>
     /// Returns this verb and one sample of each kind of move, so that their capabilities can be checked.

@@ -10,10 +10,11 @@ internal static class FailoverReport
 {
     public static void WritePage(IReadOnlyList<Failover> failovers, TextWriter page)
     {
+        var failoverCount = HumanFormat.Count(failovers.Count, "failover");
         page.WriteLine($"""
             # A real failover by phase
 
-            Made by `ocf real failover`: medians and worst cases of {HumanFormat.Count(failovers.Count, "failover")}. On three
+            Made by `ocf real failover`: medians and worst cases of {failoverCount}. On three
             real nodes with the default timing the cluster process of the node with the only resource is killed. The
             agent and the power switch take a tenth of a second each.
 

@@ -39,10 +39,11 @@ internal static class RecoverySpeedCommand
                 {FormatRow("a restart after a failure, beyond one monitor interval too", restarts)}
                 """;
             terminal.Output.WriteLine(table);
+            var moveCount = HumanFormat.Count(count, "move");
             TextFile.Save(Path.Combine(parsed.GetValue(folder) ?? ".", "moves.md"), page => page.WriteLine($"""
                 # What a move and a restart cost
 
-                Made by `ocf real moves`: {HumanFormat.Count(count, "move")} and as many failures of one resource. Three real
+                Made by `ocf real moves`: {moveCount} and as many failures of one resource. Three real
                 nodes and their agents share one core and one disk. The agent notes when it begins and ends, so the
                 time to start its shell counts against the cluster. A move lasts from the call of a program until the
                 resource runs on the next node. A failure counts from the end of the last good monitor, which is the

@@ -11,6 +11,7 @@ internal static class GrayPage
     public static void Write(IReadOnlyList<GrayRow> rows, TextWriter page)
     {
         var summary = $"{rows.Count(row => row.MeetsBounds)} of {rows.Count} cells hold";
+        var maxViews = GrayCell.MaxViewsWithMajority;
         page.WriteLine($"""
             # A node is degraded while another one dies
 
@@ -21,7 +22,7 @@ internal static class GrayPage
             - the p99 of the failover is at most one second above that of a cluster without a degraded node, where the
               healthy nodes are a majority. Among three nodes they are not and may need the degraded node. There it is
               at most 90 s, half a minute after that node is healthy again,
-            - at most {GrayCell.MaxViewsWithMajority} views of two or more members are installed in a run: six a minute while
+            - at most {maxViews} views of two or more members are installed in a run: six a minute while
               the node is degraded, and three for the start, the death of a node and the return of the degraded
               one. In a cluster of three there may be {GrayCell.MaxViewsWithoutMajority}, and
             - no healthy node is fenced and no invariant is broken.

@@ -41,7 +41,11 @@ internal sealed record GrayRow(GrayCell Cell, IReadOnlyList<GrayRun> Runs, TimeS
             yield return $"a healthy node fenced in {HumanFormat.Count(HealthyFencedRuns, "run")}";
         if (BrokenInvariants != "") yield return $"broken: {BrokenInvariants}";
         if (GetFailoverPercentile(99) > Bound)
-            yield return $"failover {HumanFormat.ExactDuration(RoundToTenths(GetFailoverPercentile(99) - Bound))} too long";
+        {
+            var excess = RoundToTenths(GetFailoverPercentile(99) - Bound);
+            yield return $"failover {HumanFormat.ExactDuration(excess)} too long";
+        }
+
         if (MaxViewCount > Cell.MaxViews) yield return HumanFormat.Count(MaxViewCount, "view");
     }
 

@@ -23,13 +23,16 @@ internal sealed class SupposedScenario(HypotheticalCluster supposed, SchedulerIn
         if (events.HasQuorum is not null || events.StandbyTickets.Count + events.ActivatedTickets.Count > 0)
             throw new CommandFailure(
                 ExitCode.Usage, "--over-time cannot suppose a quorum, or a ticket in standby; leave that option out");
+        var models = new RehearsalModels(
+            supposed.Cluster, new KnownTimes(new(), new(), supposed.History), useGuesses: false).Text;
+        var steps = SetupSteps().Concat(PlacementSteps()).Concat(EventSteps());
         var text = $"""
             ocf: 1
             name: over-time
             limit: 1h
-            {new RehearsalModels(supposed.Cluster, new KnownTimes(new(), new(), supposed.History), useGuesses: false).Text}
+            {models}
             steps:
-            {string.Concat(SetupSteps().Concat(PlacementSteps()).Concat(EventSteps()).Select(step => $"  - {{{step}}}\n"))}
+            {string.Concat(steps.Select(step => $"  - {{{step}}}\n"))}
             expect:
               sometimes:
                 - that: stable

@@ -73,14 +73,14 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
         {{{cluster.Models.Text.TrimEnd()}}}
 
         steps:
-        {{{RehearsedFault.InitialSteps(cluster.Original)}}}  - {at: {{{TimeAfterStart(0)}}}, for: 60s, chaos: {mix: [{{{FaultKinds}}}]}}
+        {{{InitialSteps}}}  - {at: {{{TimeAfterStart(0)}}}, for: 60s, chaos: {mix: [{{{FaultKinds}}}]}}
           - {at: {{{TimeAfterStart(70)}}}, id: repaired, every: 30s, times: {{{_powerOnCount}}}, power-on: all}
 
         expect:
           {{{Hazards.Expectation}}}
           sometimes:
             - that: stable
-        {{{(cluster.RunningServices.Count == 0 ? "" : "  eventually:\n")}}}{{{string.Concat(cluster.RunningServices.Select(RecoveryClaim))}}}
+        {{{RecoveryClaims}}}
         """;
 
     public Scenario Scenario => field ??= RehearsedCluster.ParseWithSafetyInvariants(Text);
@@ -92,6 +92,12 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
     public string Summary =>
         $"every service {(cluster.RunningServices.Count < cluster.Services.Count ? "that ran " : "")}"
             + $"came back safely in {Runs - Failures.Sum(each => each.Seeds.Count)} of {Runs} runs";
+
+    private string InitialSteps => RehearsedFault.InitialSteps(cluster.Original);
+
+    private string RecoveryClaims =>
+        (cluster.RunningServices.Count == 0 ? "" : "  eventually:\n")
+            + string.Concat(cluster.RunningServices.Select(RecoveryClaim));
 
     private string FaultKinds =>
         $"power-off, kill, {RehearsedFault.HangVerbFor(cluster.Original)}, restart, resource-die"

@@ -33,7 +33,8 @@ internal sealed class GitHubReport(Func<string, string?> getVariable)
         from finding in SarifFinding.ListFor(scenario)
         where finding.Verdict == Verdict.Failed
         select $"::error file={EscapeProperty(scenario.FileName)},line={finding.Line},"
-            + $"title={EscapeProperty(finding.Rule["OCF/".Length..])}::{EscapeData($"{finding.Message}\n{finding.Repeat}")}";
+            + $"title={EscapeProperty(finding.Rule["OCF/".Length..])}::"
+            + EscapeData($"{finding.Message}\n{finding.Repeat}");
 
     private static void Append(string path, string summary)
     {

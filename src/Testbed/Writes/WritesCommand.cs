@@ -50,17 +50,17 @@ internal static class WritesCommand
             WriteResults(loads, terminal.Output);
             TextFile.Save(Path.Combine(parsed.GetValue(folder) ?? ".", "writes.md"), page =>
             {
-                page.WriteLine(Introduction(clientCount, parsed.GetValue(rounds), roundTime));
+                page.WriteLine(Introduction(clientCount, parsed.GetValue(rounds), roundTime.TotalSeconds));
                 WriteResults(loads, page);
             });
         });
         return command;
     }
 
-    private static string Introduction(int clients, int rounds, TimeSpan roundTime) => $"""
+    private static string Introduction(int clients, int rounds, double roundSeconds) => $"""
         # Durable writes to the replicated state
 
-        Made by `ocf real writes`, in {rounds} rounds of {roundTime.TotalSeconds} s; the rate is that of the median round.
+        Made by `ocf real writes`, in {rounds} rounds of {roundSeconds} s; the rate is that of the median round.
         Three members and {clients} clients share {Environment.ProcessorCount} processors and one disk. The clients are
         spread over the members. Each writes {WriteLoad.ValueBytes} bytes to one of its {WriteLoad.KeysPerClient} keys,
         and waits until a majority has synced them. Ocf is aged as by `ocf real aging`, encrypts between nodes and

@@ -61,7 +61,8 @@ internal sealed class ChangingCluster
         return Assert.IsType<ChangeDecided>(Assert.Single(client.Told));
     }
 
-    public IEnumerable<string> WarningsOf(int node) => Cluster.Nodes[node].Stack?.Of<Reconfiguration>().GetFindingTexts() ?? [];
+    public IEnumerable<string> WarningsOf(int node) =>
+        Cluster.Nodes[node].Stack?.Of<Reconfiguration>().GetFindingTexts() ?? [];
 
     private Reply Answer(MiniNode node, ConfigurationCall call)
     {

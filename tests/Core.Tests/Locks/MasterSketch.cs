@@ -18,8 +18,8 @@ internal static class MasterSketch
         var shared = ((IDictionary?)Peek(Peek(Peek(master, "_delegations"), "_shared"), "_names"))?[key];
         var witnesses = (name?.Queue.Granted ?? []).Where(each => each.IsWitness)
             .Select(each => $"{each.Id.Node}{each.Mode}").Order();
-        return $"{((LockViewState?)term)?.IsOpen} {((DelegatedNames?)Peek(manager, "_delegated"))?.Count} {shared is null} "
-            + $"{name?.WriterActivity} {name?.WitnessTimerId > 0} {string.Concat(witnesses)}";
+        return $"{((LockViewState?)term)?.IsOpen} {((DelegatedNames?)Peek(manager, "_delegated"))?.Count} "
+            + $"{shared is null} {name?.WriterActivity} {name?.WitnessTimerId > 0} {string.Concat(witnesses)}";
     }
 
     private static object? Peek(object? owner, string field) =>

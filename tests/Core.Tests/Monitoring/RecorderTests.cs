@@ -83,7 +83,8 @@ public sealed class RecorderTests
     public void A_fetched_state_gives_only_the_attributes_that_differ()
     {
         var attributes = new AttributeRecorder(_history);
-        attributes.OnAttributesChanged(new([Of("same", "1"), Of("gone", "1"), Of("other", "1")], IsWhole: true, IsCurrent: true));
+        attributes.OnAttributesChanged(
+            new([Of("same", "1"), Of("gone", "1"), Of("other", "1")], IsWhole: true, IsCurrent: true));
         attributes.OnAttributesChanged(new([Of("same", "1"), Of("other", "2")], IsWhole: true, IsCurrent: true));
         attributes.OnNodeModes(NodeSet.Of(B), NodeSet.Empty);
         Assert.Equal(["attribute gone of b was removed", "attribute other of b was set", "standby of b is on"], Next());

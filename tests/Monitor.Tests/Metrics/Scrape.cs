@@ -30,7 +30,8 @@ internal static class Scrape
         return Encoding.UTF8.GetString(body.ToArray());
     }
 
-    public static async Task<Dictionary<string, double>> OfAsync(Snapshot snapshot, DeliveryStatus? deliveries = null) =>
+    public static async Task<Dictionary<string, double>> OfAsync(
+        Snapshot snapshot, DeliveryStatus? deliveries = null) =>
         Parse(await TextAsync(RouteOf(new FakeObserver(snapshot), deliveries)));
 
     /// <summary>By series, written with single quotes. A series that occurs twice is an error.</summary>

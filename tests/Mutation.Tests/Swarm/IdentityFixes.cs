@@ -33,7 +33,8 @@ internal static class IdentityFixes
             { Breaks = RunsTwice, Needs = ChangesWatchdog },
         new("a-shortened-timeout-is-believed", "fencing", Armed,
             "GetFact(node).Armed.Timeout.Ticks)",
-            "GetFact(node).Armed.Timeout > WatchdogTerms.FromDevice(device).Timeout && ON ? 0 : GetFact(node).Armed.Timeout.Ticks)",
+            "GetFact(node).Armed.Timeout > WatchdogTerms.FromDevice(device).Timeout && ON "
+            + "? 0 : GetFact(node).Armed.Timeout.Ticks)",
             "The others wait for the timeout in their file, and the lost node has armed a longer one.")
             { Breaks = RunsTwice, Needs = ChangesWatchdog },
         new("any-other-file-voids-a-watchdog", "fencing", Armed,
@@ -47,7 +48,8 @@ internal static class IdentityFixes
         },
         new("a-restarted-daemon-feeds-its-watchdog", "self-fencing", "Resources/Fencing/Watchdog/SelfFencing.cs",
             "if (_isRequestingLeases) StartLeaseRequest(effects);",
-            "if (_isRequestingLeases && ON) _ownWatchdog.Feed(effects); if (_isRequestingLeases) StartLeaseRequest(effects);",
+            "if (_isRequestingLeases && ON) _ownWatchdog.Feed(effects); "
+            + "if (_isRequestingLeases) StartLeaseRequest(effects);",
             "Each start opens the watchdog, so a daemon that keeps restarting outlives its poison pill.")
             { Breaks = RunsTwice, Needs = run => HasPill(run) && run.Steps.Any(step => step.Repeat is not null) },
         new("a-restart-forgets-who-was-seen", "manager", "Resources/Planning/StandingRules.cs",

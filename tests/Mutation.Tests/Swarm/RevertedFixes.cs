@@ -62,7 +62,8 @@ internal static class RevertedFixes
             { Breaks = ["S15"], Needs = HasBanningRules },
         new("an-outdated-copy-confirms-an-attribute", "attributes", "Groups/Attributes/NodeAttributes.cs",
             "isCopyReliable && _pendingChanges.Find(request.Name.Key) is null && Find(request.Name) == request.Value",
-            "_pendingChanges.Find(request.Name.Key) is null && Find(request.Name) == request.Value && (isCopyReliable || ON)",
+            "_pendingChanges.Find(request.Name.Key) is null && Find(request.Name) == request.Value "
+            + "&& (isCopyReliable || ON)",
             "A write is dropped because an outdated copy of the state has its value.")
             { Breaks = ["L3"], Needs = ReadsState },
     ];

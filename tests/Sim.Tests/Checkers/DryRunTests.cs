@@ -70,7 +70,8 @@ public sealed class DryRunTests
             IsMove = false, Lifetime = 0,
         });
         var seeds = Enumerable.Range(1, 600).Select(seed => (ulong)seed)
-            .Where(seed => swarm.For(seed).FeatureIndexes.Any(each => swarm.Testbed.Features[each].Name.Contains("calm")));
+            .Where(seed =>
+                swarm.For(seed).FeatureIndexes.Any(each => swarm.Testbed.Features[each].Name.Contains("calm")));
         Assert.NotEqual(0UL, seeds.FirstOrDefault(
             seed => PlantedBugTests.Broken(ScenarioRunner.Run(swarm, seed, bug)).Contains("L9")));
     }

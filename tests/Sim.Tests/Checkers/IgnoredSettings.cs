@@ -68,7 +68,8 @@ internal static class IgnoredSettings
         OptionTable<T> table, string prefix, Func<Func<T, T>, Func<ClusterConfiguration,
         ClusterConfiguration>> within) =>
         table.Options.Select(option =>
-            new Ignored(prefix + option.Name, within(owner => option.WithValue(owner, option.GetValue(table.Defaults)))));
+            new Ignored(
+                prefix + option.Name, within(owner => option.WithValue(owner, option.GetValue(table.Defaults)))));
 
     private static Func<ClusterConfiguration, ClusterConfiguration> Groups(Func<ResourceGroup, ResourceGroup> drop) =>
         file => file with { Groups = [.. file.Groups.Select(drop)] };

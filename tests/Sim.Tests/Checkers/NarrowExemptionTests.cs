@@ -71,7 +71,8 @@ public sealed class NarrowExemptionTests
         var faults = new FaultTimeTracker(2);
         faults.OnFault(10);
         faults.OnAgentFailed(First, 20);
-        Assert.Equal((20, 10, 0), (faults.LastFaultTimeOf(First), faults.LastFaultTimeOf(Second), faults.LastMachineFaultAt));
+        Assert.Equal(
+            (20, 10, 0), (faults.LastFaultTimeOf(First), faults.LastFaultTimeOf(Second), faults.LastMachineFaultAt));
         faults.OnLinksChanged();
         Assert.Equal(20, faults.LastFaultTimeOf(Second));
     }

@@ -41,7 +41,8 @@ public sealed class RivalClusterTests
             + ", {at: 15s..16s, other-site: {crash: {node: dc, down-for: 1s..5s}}}");
         var run = ScenarioRunner.Run(scenario, 1);
         var any = new Failure("S1", FailureKind.Safety, ResourcesTestbed.Exclusive, null, TimeSpan.Zero, "");
-        var written = YamlWriter.Write(ScenarioWriter.BuildTree(ScenarioExpander.Expand(scenario, run, any) ?? scenario));
+        var written = YamlWriter.Write(
+            ScenarioWriter.BuildTree(ScenarioExpander.Expand(scenario, run, any) ?? scenario));
         Assert.DoesNotMatch("random|dc", written);
         Assert.Equal(run.TraceHash, ScenarioRunner.Run(ScenarioTexts.Read(written), 1).TraceHash);
     }

@@ -39,7 +39,8 @@ internal sealed class SurvivalTrial
 
     public List<Message?> Call(SimNode node, ClientRequest request)
     {
-        var (connection, answers) = (node.Clients.OpenConnection(World, node, ClientAccess.Administer), new List<Message?>());
+        var connection = node.Clients.OpenConnection(World, node, ClientAccess.Administer);
+        var answers = new List<Message?>();
         connection.SendRequest(1, request);
         for (var end = World.Simulation.Now + 2 * Timeout.Ticks; !connection.HasEnded && Step(end);)
             while (connection.Read() is { } told)

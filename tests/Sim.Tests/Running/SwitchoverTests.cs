@@ -56,7 +56,8 @@ public sealed class SwitchoverTests
     {
         var trial = Settle("");
         var status = Read(trial).Status;
-        var now = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>()).Overview.PartialSituation;
+        var now = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>())
+            .Overview.PartialSituation;
         var state = Assert.IsType<DatabaseState>(now.Databases?[0]);
         var (node, _, copy) = state.Reports[1];
         copy = why switch
@@ -70,7 +71,10 @@ public sealed class SwitchoverTests
         WalStream[] streams = [new(state.Reports[1].Name, 1 << 20), new(state.Reports[2].Name, 18 << 20)];
         var ahead = state.Reports[0].Copy with { Position = new(copy.Position.Timeline, 18 << 20), Streams = streams };
         state = state.With(state.Reports[0] with { Copy = ahead });
-        now = now with { StateFreshness = StateFreshness.Current, Databases = [state.With(new CopyReport(node, 0, copy))] };
+        now = now with
+        {
+            StateFreshness = StateFreshness.Current, Databases = [state.With(new CopyReport(node, 0, copy))],
+        };
         var check = new SwitchoverValidator(now, OperatorState.Initial, OperatorAction.Switchover, "db");
         Assert.Contains(why, check.WhyRefused(node));
         Assert.Equal(trial["n3"].Id, check.ChooseCandidate());
@@ -144,7 +148,8 @@ public sealed class SwitchoverTests
     {
         var trial = Settle("");
         var status = Read(trial).Status;
-        var now = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>()).Overview.PartialSituation;
+        var now = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>())
+            .Overview.PartialSituation;
         var state = Assert.IsType<DatabaseState>(now.Databases?[0]);
         state = state.With(state.Reports[0] with { Copy = state.Reports[0].Copy with { IsUnreachable = true } });
         var copies = DatabaseCopies.Create(now.Configuration.Groups[0], now with { Databases = [state] });
@@ -174,7 +179,8 @@ public sealed class SwitchoverTests
     {
         var trial = Settle(Alone);
         Read(trial);
-        var now = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>()).Overview.PartialSituation;
+        var now = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>())
+            .Overview.PartialSituation;
         var state = Assert.IsType<DatabaseState>(now.Databases?[0]);
         var forks = new TimelineForks([new(1, 256)]);
         CopyReport At(int node, WalPosition end) => state.Reports[node] with
@@ -183,9 +189,11 @@ public sealed class SwitchoverTests
         };
         var forked = new DatabaseState(
             state.Record with { Timeline = 2 }, 1, [At(0, new(2, 756)), At(1, new(timeline, 4096))]);
-        var check = new SwitchoverValidator(now with { Databases = [forked] }, OperatorState.Initial, Force.Action, "db");
+        var check = new SwitchoverValidator(
+            now with { Databases = [forked] }, OperatorState.Initial, Force.Action, "db");
         Assert.Matches(
-            "after 0/100 on timeline 1 .*n1 has at least 500 bytes", Assert.Single(check.GetDataLoss(trial["n2"].Id)).Text);
+            "after 0/100 on timeline 1 .*n1 has at least 500 bytes",
+            Assert.Single(check.GetDataLoss(trial["n2"].Id)).Text);
     }
 
     private static void AssertRefused(SurvivalTrial trial, OrderGiven order, string why)
@@ -206,7 +214,9 @@ public sealed class SwitchoverTests
         string.Join(' ', trial.World.Truth.Promotion(0).ActiveOn.Select(trial.Cluster.NameOf));
 
     private static string CopiesOf(SurvivalTrial trial) => string.Join(
-        ", ", Read(trial).Facts.Databases[0].Copies.Select(each => $"{each.Node} {each.Role.ToDisplayName()} {each.Activity}"));
+        ", ",
+        Read(trial).Facts.Databases[0].Copies
+            .Select(each => $"{each.Node} {each.Role.ToDisplayName()} {each.Activity}"));
 
     private static HealthVerdict Judge(SurvivalTrial trial)
     {

@@ -84,7 +84,8 @@ internal sealed record Blink(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [new Blink(resolver.ResolvePowered(Nodes))];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
+        [new Blink(resolver.ResolvePowered(Nodes))];
 
     internal override Action Execute(IScenarioHost stage)
     {

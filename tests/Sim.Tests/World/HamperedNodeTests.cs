@@ -169,7 +169,8 @@ public sealed class HamperedNodeTests
     private static void Ask(ToyWorld toys, AgentAction action) => toys.Poke(
         0, new Do(effects => effects.Ask(
             new AgentCall(
-                toys.World.StepCount, toys.World.Configuration.Resources[0], action, default, TimeSpan.FromSeconds(20)))));
+                toys.World.StepCount, toys.World.Configuration.Resources[0], action, default,
+                TimeSpan.FromSeconds(20)))));
 
     private static List<ulong> Numbers(ToyWorld toys) =>
         [.. toys.Toys[0].Heard.Select(heard => heard.Event).OfType<Ping>().Select(ping => ping.Number)];

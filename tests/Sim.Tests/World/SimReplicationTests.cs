@@ -46,7 +46,8 @@ public sealed class SimReplicationTests
         {
             "no answer without a session" => input => CopyRules.Decide(
                 input with { Local = input.Local with { IsFinal = input.Local is { IsFinal: true, IsSource: true } } }),
-            "no stall" => input => CopyRules.Decide(input with { Details = input.Details with { StallDuration = default } }),
+            "no stall" => input => CopyRules.Decide(
+                input with { Details = input.Details with { StallDuration = default } }),
             "an incomplete copy is repaired" => input => CopyRules.Decide(input.Local.Server == ServerState.Down
                 ? input with { Local = input.Local with { IsIncomplete = false } }
                 : input),
@@ -63,7 +64,8 @@ public sealed class SimReplicationTests
         Text("{at: 10s, for: 60s, fail-database: {id: db, node: n2, how: cannot-flush}}"),
         new RunOptions
         {
-            CopyRules = input => CopyRules.Decide(input with { Details = input.Details with { IdleDuration = default } }),
+            CopyRules = input => CopyRules.Decide(
+                input with { Details = input.Details with { IdleDuration = default } }),
         },
         "L1");
 

@@ -156,7 +156,8 @@ internal sealed class UnfencedCopies
     private CopyDetails DetailsOf(Machine machine) => new()
     {
         History = machine.Wal?.History, TornBytes = TornBytes, IsAttached = machine.IsAttached,
-        CheckedUpstream = machine.Checked, IdleDuration = TimeSpan.FromMinutes(machine.Source is null && OneIn(5) ? 1 : 0),
+        CheckedUpstream = machine.Checked,
+        IdleDuration = TimeSpan.FromMinutes(machine.Source is null && OneIn(5) ? 1 : 0),
         StallDuration = TimeSpan.FromMinutes(machine.IsSlow && OneIn(20) ? 1 : 0), Replacement = machine.Made?.Data,
     };
 

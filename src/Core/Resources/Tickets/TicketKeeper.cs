@@ -52,7 +52,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private NodeSet _answeredInExchange;
 
     // For each ticket, the state that was last sent to the peers. A change begins a new exchange.
-    private (TicketTerm Term, Instant Until, bool IsIdle, ulong Lessee, bool Inherits, int Unreached)[] _lastSharedState = [];
+    private (TicketTerm Term, Instant Until, bool IsIdle, ulong Lessee, bool Inherits, int Unreached)[]
+        _lastSharedState = [];
     private Instant _now;
     private Instant _timerAt;
     private long _lastCallId;

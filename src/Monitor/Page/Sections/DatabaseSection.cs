@@ -10,8 +10,10 @@ internal static class DatabaseSection
         <div class="bar"><h2>Database {database.Id}</h2>
         <span class="quiet">{database.Replication} replication</span></div>
         <table><thead><tr><th>Node</th><th>Role</th><th>State</th><th>Timeline</th><th>Position</th><th>Lag</th></tr>
-        </thead><tbody>{Html.Each(database.Copies, RenderRow)}</tbody></table>{RenderProcedure(database.Procedure)}</section>
+        </thead><tbody>{RenderRows(database)}</tbody></table>{RenderProcedure(database.Procedure)}</section>
         """;
+
+    private static Html RenderRows(DatabaseSummary database) => Html.Each(database.Copies, RenderRow);
 
     private static Html RenderProcedure(ProcedureSummary? last) =>
         Html.If(last is { IsShown: true }, $"<p>{last?.Name ?? ""}: {last?.Activity ?? ""}</p>");

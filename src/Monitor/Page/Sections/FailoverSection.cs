@@ -26,12 +26,14 @@ internal sealed class FailoverSection(RecentHistory history, DateTimeOffset now)
             $"""<p class="quiet">The {MaxServices} longest of {Count(worstFirst.Length, "downtime")}.</p>""";
         var timePrefix = worstFirst.MinBy(each => each.From)?.DiscoveredAt is null ? "" : "not observed, after ";
         var openAttribute = failover.Number == history.Failovers[0].Number ? " open" : "";
+        var services = ListFirst(failover.Downtimes.Select(each => each.Service), 3);
+        var chart = CreateChart(failover, [.. worstFirst.Take(MaxServices)]);
         return $"""
             <details id="failover-{failover.Number}" data-failover="{failover.Number}"{openAttribute}><summary>
-            <span>{timePrefix}{Time(failover.From, now)} <b>{ListFirst(failover.Downtimes.Select(each => each.Service), 3)}</b>:
+            <span>{timePrefix}{Time(failover.From, now)} <b>{services}</b>:
             {cause ?? $"cause unknown, last seen on {worstFirst[0].Source}"}</span>
             <b class="{(failover.IsOpen ? "sign critical" : "")}">{worstFirst[0].Summary}</b></summary>
-            {CreateChart(failover, [.. worstFirst.Take(MaxServices)])}{Html.If(worstFirst.Length > MaxServices, omissionNote)}</details>
+            {chart}{Html.If(worstFirst.Length > MaxServices, omissionNote)}</details>
             """;
     }
 

@@ -16,10 +16,11 @@ internal sealed class FencingSection(Assessment cluster)
             <details><summary>{Count(devices.Length - ShownDevices, "more device")}</summary>
             <ul>{Html.Each(devices.Skip(ShownDevices), RenderDevice)}</ul></details>
             """;
+        var firstDevices = Html.Each(devices.Take(ShownDevices), RenderDevice);
         return $"""
             <section id="fencing"><h2>Fencing</h2>
             {Html.If(devices.Length == 0, $"<p class=\"quiet\">The node reports no fence device.</p>")}
-            <ul>{Html.Each(devices.Take(ShownDevices), RenderDevice)}</ul>{Html.If(devices.Length > ShownDevices, collapsedDevices)}
+            <ul>{firstDevices}</ul>{Html.If(devices.Length > ShownDevices, collapsedDevices)}
             <ul class="log">{Html.Each(details.Fencing.Take(MaxAttempts), RenderAttempt)}</ul></section>
             """;
     }

@@ -11,8 +11,11 @@ internal sealed class OverviewSection(Assessment cluster)
 
     public Html Render() => $"""
         <nav id="overview" aria-label="Summary" data-quorate="{cluster.Status.Details.IsQuorate}">
-        {RenderQuorumTile()}{RenderNodesTile()}{RenderResourcesTile()}{RenderFencingTile()}{RenderSurvivalTile()}</nav>{RenderFindings()}
+        {RenderTiles()}</nav>{RenderFindings()}
         """;
+
+    private Html RenderTiles() =>
+        $"{RenderQuorumTile()}{RenderNodesTile()}{RenderResourcesTile()}{RenderFencingTile()}{RenderSurvivalTile()}";
 
     private Html RenderFindings()
     {
@@ -22,9 +25,10 @@ internal sealed class OverviewSection(Assessment cluster)
             <ul>{Html.Each(all.Take(ShownFindings..MaxFindings), RenderFinding)}</ul>
             {Html.If(all.Length > MaxFindings, $"<p><code>ocf status</code> lists the rest.</p>")}</details>
             """;
+        var firstFindings = Html.Each(all.Take(ShownFindings), RenderFinding);
         return Html.If(all.Length > 0, $"""
             <section id="findings" class="{cluster.Health}"><h2>Needs attention</h2>
-            <ul>{Html.Each(all.Take(ShownFindings), RenderFinding)}</ul>{Html.If(all.Length > ShownFindings, collapsedFindings)}</section>
+            <ul>{firstFindings}</ul>{Html.If(all.Length > ShownFindings, collapsedFindings)}</section>
             """);
     }
 

@@ -57,12 +57,13 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
             .Select(each => each.State == ResourceState.Promoted ? $"{each.Node} (primary)" : each.Node);
         var reason = resource.Obstacle != "" ? resource.Obstacle : cluster.Snapshot.Reasons.GetValueOrDefault(id);
         var isOpen = query.Opened.TryGetValue(id, out var placements);
+        var failures = Html.Each(DescribeFailures(resource).Take(isOpen ? int.MaxValue : 1), RenderFailure);
         return $"""
             <details data-resource="{id}" data-runs-on="{string.Join(' ', resource.RunsOn)}" data-key="{id}"
             class="{verdict.Level}"{(isOpen ? " open" : "")}><summary><span><b>{id}</b>
             {Html.If(resource.Group != id, $"<span class=\"quiet\">in {resource.Group}</span>")}</span>
             <span class="sign">{verdict.State}</span><span>{ListFirst(nodes, limit: 3)}</span>
-            <span class="quiet why">{reason}</span>{Html.Each(DescribeFailures(resource).Take(isOpen ? int.MaxValue : 1), RenderFailure)}
+            <span class="quiet why">{reason}</span>{failures}
             </summary>{(isOpen ? RenderDetails(resource, placements) : Html.Empty)}</details>
             """;
     }
@@ -95,16 +96,21 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
         var log = Html.Each(actions.Reverse(), each =>
             $"<li>{Time(each.At, cluster.Now)}<span>{each.Action} on {each.Node}: {each.Reason}</span></li>");
         var locations = details.Bans.Concat(details.Moves).Where(each => resource.IsPartOf(each.Resource));
+        var places = RenderPlacements(resource, placements);
         return $"""
-            <div class="more"><p class="quiet">{resource.Agent}</p><ul class="places">{RenderPlacements(resource, placements)}</ul>
+            <div class="more"><p class="quiet">{resource.Agent}</p><ul class="places">{places}</ul>
             <ul>{Html.Each(locations, RenderLocation)}</ul><ul class="log">{log}</ul></div>
             """;
     }
 
-    private Html RenderLocation(LocationSummary location) => $"""
-        <li><code>{location.Id}</code>: {location.Node}{FormatScore(location.Score)}{(location.IsPromotedOnly ? " for the primary" : "")}
-        {Html.If(location.Until > 0, $"until {Time(location.Until * 1000, cluster.Now)}")}</li>
-        """;
+    private Html RenderLocation(LocationSummary location)
+    {
+        var roleNote = location.IsPromotedOnly ? " for the primary" : "";
+        return $"""
+            <li><code>{location.Id}</code>: {location.Node}{FormatScore(location.Score)}{roleNote}
+            {Html.If(location.Until > 0, $"until {Time(location.Until * 1000, cluster.Now)}")}</li>
+            """;
+    }
 
     /// <summary>Renders the placement verdicts, best node first. Nodes with the same verdict share a line.</summary>
     private static Html RenderPlacements(ResourceSummary resource, IReadOnlyList<PlaceSummary>? placements)

@@ -28,9 +28,10 @@ internal static class SurvivalSection
             <li data-key="more"><details><summary>{Count(outages.Length - ShownEntries, "more risk")}</summary>
             <ul>{Html.Each(outages.Skip(ShownEntries), RenderOutage)}</ul></details></li>
             """;
+        var firstRisks = Html.Each(outages.Take(ShownEntries), RenderOutage);
         return $"""
             <section id="survival"><h2>Would we survive the next failure?</h2><ul>
-            {Html.Each(outages.Take(ShownEntries), RenderOutage)}{Html.If(outages.Length > ShownEntries, collapsedRisks)}
+            {firstRisks}{Html.If(outages.Length > ShownEntries, collapsedRisks)}
             {Html.Each(unknown, nodeGroup => RenderUnknown($"Unknown for {ListFirst(nodeGroup)}", nodeGroup.Key))}
             {Html.If(nodes.Count == 0, RenderUnknown("Unknown", "this node is no member"))}
             {Html.If(survivableNodes.Length > 0, survivableEntry)}</ul></section>

@@ -14,7 +14,8 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     private readonly Dictionary<string, GroupPrimary> _lastFormedByGroup = [];
 
     // The last primary that each node saw formed, with the node's incarnation and disk at that time.
-    private readonly Dictionary<(string Group, NodeId Node), (ulong Number, int Incarnation, int Disk)> _lastSeenByNode = [];
+    private readonly Dictionary<(string Group, NodeId Node), (ulong Number, int Incarnation, int Disk)>
+        _lastSeenByNode = [];
 
     // The nodes that have joined others with an empty disk, and so cannot know what they have forgotten.
     private NodeSet _newcomers;

@@ -86,7 +86,8 @@ internal static class QuorumRuleFeatures
         && draft.Members.All(node => draft.GetNodeSetting(node, "votes") is "" or "0");
 
     private static string FormatQuorumSection(ScenarioDraft draft, Rule rule) =>
-        $"{{{rule.DrawKeys(draft)}{(draft.GetSetting("quorum", "wait-for-all") == "true" ? ", wait-for-all: true" : "")}}}";
+        "{" + rule.DrawKeys(draft)
+        + (draft.GetSetting("quorum", "wait-for-all") == "true" ? ", wait-for-all: true" : "") + "}";
 
     private static string DrawAutoTieBreaker(ScenarioDraft draft) => "auto-tie-breaker: true, auto-tie-breaker-node: "
         + draft.OneOf("lowest", "highest", $"[{string.Join(", ", ShuffleMembers(draft).Take(2))}]");

@@ -53,13 +53,13 @@ internal static class OtherClusterFeature
     {
         const string powerDevice = "id: pdu, agent: 'sim:power-switch'";
         const string storageDevice = "id: san, agent: fence_scsi";
+        const string watchdogDevice = "id: dog, agent: fence_watchdog, timeout: 12s";
         return nodes.Length switch
         {
             2 =>
                 $"quorum: {{two-node: true}}, fencing: [{{{draft.OneOf(powerDevice, powerDevice, storageDevice)}, "
                 + $"delay: {{s1: 6s}}}}]",
-            3 =>
-                $"fencing: [{{{draft.OneOf(powerDevice, storageDevice, "id: dog, agent: fence_watchdog, timeout: 12s")}}}]",
+            3 => $"fencing: [{{{draft.OneOf(powerDevice, storageDevice, watchdogDevice)}}}]",
             _ => $"fencing: [{{{powerDevice}}}]",
         };
     }

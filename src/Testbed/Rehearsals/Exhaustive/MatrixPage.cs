@@ -17,8 +17,9 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
     {
         WriteHead($"Combinations of faults in {_matrix.Cluster}");
         var weakness = report.SingleFaultWarning is { } text ? $"<strong>{HtmlEncode(text)}</strong><br>" : "";
+        var verdictStyle = _matrix.ExitCode == ExitCode.Success ? "good" : "bad";
         page.WriteLine($"""
-            <p><strong class="{(_matrix.ExitCode == ExitCode.Success ? "good" : "bad")}">{HtmlEncode(report.Verdict)}</strong>
+            <p><strong class="{verdictStyle}">{HtmlEncode(report.Verdict)}</strong>
             <span class="quiet">{report.SizeText}</span><br>{weakness}{Rehearsal.Caveat}</p>
             <p class="note">{string.Join("<br>", report.Totals.Select(HtmlEncode))}</p>
             """);
@@ -42,9 +43,10 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
             page.WriteLine($"<tr><th scope=\"row\">{Label(fault)}" + cells);
         }
 
+        var linkNote = hasRowPages ? "It leads to the timeline of that run, and to a scenario that replays it." : "";
         page.WriteLine($"""
             </table></div><p class="note">A cell shows the worst moment of the second fault, and is blank if that has no
-            target. {(hasRowPages ? "It leads to the timeline of that run, and to a scenario that replays it." : "")}</p>
+            target. {linkNote}</p>
             """);
         WriteList("Assumed equal", _matrix.AssumedEqual.Select(HtmlEncode));
         WriteList("Assumptions", _matrix.Assumptions.Select(HtmlEncode));

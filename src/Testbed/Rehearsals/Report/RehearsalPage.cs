@@ -31,9 +31,10 @@ internal sealed class RehearsalPage(
 
     public void Write()
     {
+        var verdictStyle = report.Passes ? "good" : "bad";
         page.WriteLine($"""
             {RenderHead($"Rehearsal of {_rehearsal.Name}")}
-            <p><strong class="{(report.Passes ? "good" : "bad")}">{HtmlEncode(report.Verdict)}</strong> {report.AssumptionCaveat}
+            <p><strong class="{verdictStyle}">{HtmlEncode(report.Verdict)}</strong> {report.AssumptionCaveat}
             <span class="quiet">{_rehearsal.SizeText}</span><br>{Rehearsal.Caveat}</p>
             {new DowntimeTable(report, report.MainServices).ToHtml()}
             """);
@@ -113,21 +114,26 @@ internal sealed class RehearsalPage(
     {
         var style = report.Fails(row) ? "bad" : "quiet";
         var figures = row.HasFailed ? $"<strong class=\"{style}\">{report.ResultOf(row)}</strong>" : $"""
-            <span>{Rehearsal.FormatTime(row.MedianDowntime)}</span><span>{Rehearsal.FormatTime(row.WorstDowntime)}</span>
+            {RenderDowntimes(row)}
             <span class="bar"><i style="width:{BandChart.Percent(row.WorstDowntime / _longestDowntime)}"></i>
             <i style="width:{BandChart.Percent(row.MedianDowntime / _longestDowntime)}"></i></span>
             <span class="quiet">{Rehearsal.NameOf(row.Basis)}</span>
             """;
         var uncharted = charts.ContainsKey(row) ? "" : " Only the worst rows have a chart.";
         var run = row.WorstOutage is { } worst ? $"The worst run has seed {worst.Seed}.{uncharted}" : "";
+        var title = HtmlEncode(row.Title);
         // Put the id inside the details element: a browser opens the details around a link's target, but not the target
         // itself.
         page.WriteLine($"""
-            <details class="row"><summary><span>{HtmlEncode(row.Title)}</span>{figures}</summary><div id="{HtmlEncode(row.Name)}">
+            <details class="row"><summary><span>{title}</span>{figures}</summary><div id="{HtmlEncode(row.Name)}">
             {charts.GetValueOrDefault(row)}<p class="note">{(!row.HasFailed ? "" : HtmlEncode(row.Why))} {run}
             {Links(row.Name)} {AcceptHint(FailureLine.FromRow(row))}</p></div></details>
             """);
     }
+
+    private static string RenderDowntimes(RehearsalRow row) =>
+        $"<span>{Rehearsal.FormatTime(row.MedianDowntime)}</span>"
+        + $"<span>{Rehearsal.FormatTime(row.WorstDowntime)}</span>";
 
     /// <summary>Returns the hint on how to accept the failures; empty if all are accepted already.</summary>
     private string AcceptHint(IEnumerable<FailureLine> lines)

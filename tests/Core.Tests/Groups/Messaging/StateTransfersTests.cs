@@ -24,7 +24,8 @@ public sealed class StateTransfersTests
         var view = new Ocf.Nodes.View(new(1, Joiner.Node), [new(Joiner.Node, 1, 1)], [1, 1]);
         seat.ReportMemberList(view, table.MembersOf("g"), new Effects());
         seats.Add(seat);
-        _transfers = new StateTransfers(table, seats, new OutgoingItemQueue(Joiner.Node), new LongMessageTracker(seats));
+        _transfers = new StateTransfers(
+            table, seats, new OutgoingItemQueue(Joiner.Node), new LongMessageTracker(seats));
     }
 
     private string Steps => string.Join(' ', Enumerable.Range(0, _told.Count).Select(index =>
@@ -54,5 +55,6 @@ public sealed class StateTransfersTests
         _transfers.OnStateRequested(new(GroupItemKind.StateWanted, "g", Joiner, number, default, To: Donor), _told);
 
     private void Give(ulong request) =>
-        _transfers.OnStateReceived(new(GroupItemKind.StateGiven, "g", Donor, 9, default, To: Joiner, About: request), _told);
+        _transfers.OnStateReceived(
+            new(GroupItemKind.StateGiven, "g", Donor, 9, default, To: Joiner, About: request), _told);
 }

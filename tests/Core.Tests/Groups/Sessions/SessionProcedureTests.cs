@@ -103,7 +103,8 @@ public sealed class SessionProcedureTests
 
     private void Apply(ProgramCall? caller, StateAction action)
     {
-        _machine.Apply(new LogEntry(new(Term: 1, _machine.LastApplied.Position + 1), caller, StateCommand.Of(action)), _editor);
+        _machine.Apply(
+            new LogEntry(new(Term: 1, _machine.LastApplied.Position + 1), caller, StateCommand.Of(action)), _editor);
         _digest = unchecked(_digest + _machine.Digest);
     }
 }

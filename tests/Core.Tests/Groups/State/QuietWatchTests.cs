@@ -60,7 +60,8 @@ public sealed class QuietWatchTests
             marks.RecordRemovals([new StateChange(keys[^1], null, null, StateChangeReason.Removed)], revision);
             marks = new RemovalMarks(revision, marks.ToStored());
             var earlier = random.Next(keys.Count);
-            Assert.True(marks.GetLastRemovalRevision(keys[earlier][..random.Next(keys[earlier].Length + 1)]) > (ulong)earlier);
+            Assert.True(
+                marks.GetLastRemovalRevision(keys[earlier][..random.Next(keys[earlier].Length + 1)]) > (ulong)earlier);
         }
 
         Assert.Equal(0UL, marks.GetLastRemovalRevision("c"));

@@ -46,7 +46,8 @@ public sealed class GrantLedgerTests
     {
         var recovered = Claims.Of(9, 0b1100) with { Generation = 8 };
         Assert.Equal(VoteOutcome.Granted, Granted.CheckClaim(recovered, 1).Outcome);
-        Assert.Equal(VoteOutcome.OlderGeneration, Granted.WithGrant(recovered).CheckClaim(Claims.Of(10, 0b0111), 1).Outcome);
+        Assert.Equal(
+            VoteOutcome.OlderGeneration, Granted.WithGrant(recovered).CheckClaim(Claims.Of(10, 0b0111), 1).Outcome);
     }
 
     [Fact]

@@ -128,6 +128,7 @@ public sealed class VoteServiceTests
     {
         _effects.Clear();
         var caller = new ArbiterCaller("one", new NodeId(node));
-        return (_service.HandleRequest(Claims.At(ms), caller, new VotePoll(report, _terms), _effects) as VoteVerdict)?.Outcome;
+        var response = _service.HandleRequest(Claims.At(ms), caller, new VotePoll(report, _terms), _effects);
+        return (response as VoteVerdict)?.Outcome;
     }
 }

@@ -19,7 +19,8 @@ public sealed class WitnessClientTests
         Assert.Equal(["does not reach the arbiter third: connection refused"], client.GetFindingTexts());
         bench.Deliver(
             new ArbiterReply(Poll(bench), new VoteVerdict(Alone.Id, 7, VoteOutcome.Behind, new NodeSet(0b10))));
-        Assert.StartsWith("gets no vote from the arbiter third, because bob had it", Assert.Single(client.GetFindingTexts()));
+        Assert.StartsWith(
+            "gets no vote from the arbiter third, because bob had it", Assert.Single(client.GetFindingTexts()));
         Assert.Single(bench.Take<VoteMissed>());
     }
 

@@ -76,7 +76,8 @@ public sealed class AbsencesTests
         {
             var timers = Enumerable.Range(0, _effects.Count).Select(i => _effects[i].Event).ToList();
             _effects.Clear();
-            foreach (var due in timers.OfType<AbsenceDue>()) absences.OnPeriodElapsed(due, NodeSet.Empty, true, _effects);
+            foreach (var due in timers.OfType<AbsenceDue>())
+                absences.OnPeriodElapsed(due, NodeSet.Empty, true, _effects);
             if (absences.HasBeenReset(Lost)) return period;
         }
 

@@ -95,7 +95,8 @@ public sealed class DlmRecoveryTests
     public void Each_level_must_end_the_kernel(string agent, bool isEnough)
     {
         var other = WithDlm.Fencing[0] with { Index = 1, Id = "other", Agent = agent, Cuts = FencingScopes.Of(agent) };
-        Assert.Equal(isEnough, KernelDlm.ExplainWeakFencing(WithDlm with { Fencing = [WithDlm.Fencing[0], other] }) is null);
+        Assert.Equal(
+            isEnough, KernelDlm.ExplainWeakFencing(WithDlm with { Fencing = [WithDlm.Fencing[0], other] }) is null);
     }
 
     [Fact]

@@ -36,7 +36,9 @@ public sealed class FenceHistoryTests
     {
         var entry = new FenceEntry(default, default, default, device, 1, FenceOutcome.Confirmed, default, "off");
         Assert.Equal(
-            lines, FenceHistory.ParseLine(FenceHistoryWriter.CreateEvent(entry, new MiniCluster(1).Configuration).Text).Length);
+            lines,
+            FenceHistory.ParseLine(
+                FenceHistoryWriter.CreateEvent(entry, new MiniCluster(1).Configuration).Text).Length);
     }
 
     [Fact]

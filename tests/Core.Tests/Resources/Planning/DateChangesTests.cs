@@ -20,7 +20,8 @@ public sealed class DateChangesTests
     {
         var rule = RuleText.Read(text.Split(' '));
         Assert.NotNull(rule);
-        Assert.Equal(next, DateChanges.FindNextChange(SecondsOf(now), rule) is { } moment ? CivilTime.Format(moment) : null);
+        Assert.Equal(
+            next, DateChanges.FindNextChange(SecondsOf(now), rule) is { } moment ? CivilTime.Format(moment) : null);
     }
 
     private static long SecondsOf(string date) =>

@@ -53,5 +53,6 @@ public sealed class OrderGuardTests
     };
 
     private static bool Allows(ClusterConfiguration cluster, PlannedAction step, params string[] rows) =>
-        new OrderGuard(SchedulerModel.GetOrCreate(cluster)).FindWait(step, new PlannerTable(cluster, rows).Situation) is null;
+        new OrderGuard(SchedulerModel.GetOrCreate(cluster))
+            .FindWait(step, new PlannerTable(cluster, rows).Situation) is null;
 }

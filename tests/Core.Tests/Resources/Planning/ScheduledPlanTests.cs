@@ -158,7 +158,9 @@ public sealed class ScheduledPlanTests
             ["could run it", "is in standby", "is offline"],
             ScheduleExplainer.Explain(table.Situation).GetNodeVerdicts(Database.Groups[1]).Select(each => each.Text));
         var locked = table.Situation with { Locked = Set(1) };
-        Assert.Contains("is locked", ScheduleExplainer.Explain(locked).GetNodeVerdicts(Database.Groups[1]).Select(each => each.Text));
+        Assert.Contains(
+            "is locked",
+            ScheduleExplainer.Explain(locked).GetNodeVerdicts(Database.Groups[1]).Select(each => each.Text));
         table.Situation = table.Situation with { Standby = NodeSet.Empty };
         Assert.Equal(
             ["could run it", "is ruled out by 'vip with promoted db'", "is offline"],

@@ -182,6 +182,7 @@ internal sealed class ImpliedResourceExpander
         if (!byte.TryParse(third, CultureInfo.InvariantCulture, out var network)) return address;
         if (!byte.TryParse(fourth, CultureInfo.InvariantCulture, out var host)) return address;
         var hostIndex = host + offset - 1;
-        return $"{first}.{second}.{FormatNumber(network + hostIndex / HostsPerSubnet)}.{FormatNumber(hostIndex % HostsPerSubnet + 1)}";
+        var subnet = FormatNumber(network + hostIndex / HostsPerSubnet);
+        return $"{first}.{second}.{subnet}.{FormatNumber(hostIndex % HostsPerSubnet + 1)}";
     }
 }
