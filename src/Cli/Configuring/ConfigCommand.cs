@@ -42,17 +42,8 @@ internal static class ConfigCommand
         async Task RollBackAsync(ParseResult parsed, RunningCluster cluster)
         {
             var revision = parsed.GetRequiredValue(number);
-            var history = await cluster.ReadHistoryAsync();
-            if (!history.TryGetValue(revision, out var change) || change is null)
-                throw new CommandFailure(ExitCode.NoSuchObject, $"there is no change {revision} any more");
-            var earlier = RevisionHeader.Split(change.File, $"change {revision}").File;
-            await ApplyAsync(parsed, cluster, parsed.GetValue(dryRun), $"change {revision}", running =>
-            {
-                // Use the keys of the latest change, because the running file may be an edit that names a retired key.
-                var latest = history.Last().Value?.File ?? running;
-                var withCurrentKeys = KeyChanges.KeepKeys(latest, earlier, terminal);
-                return KeepModes(running, withCurrentKeys, Scenarios.CommandedModes.PreserveModesInRollback, terminal);
-            });
+            var buildFile = await PrepareRollbackAsync(cluster, revision, terminal);
+            await ApplyAsync(parsed, cluster, parsed.GetValue(dryRun), $"change {revision}", buildFile);
         }
 
         Task ApplyFileAsync(ParseResult parsed, RunningCluster cluster, bool isDryRun)
@@ -69,6 +60,23 @@ internal static class ConfigCommand
             if (change is { AffectsResources: true } && !parsed.GetValue(noWait))
                 await AwaitCarriedOutOrWarnAsync(change, terminal);
         }
+    }
+
+    /// <summary>Reads an earlier revision, and returns a function that builds its file from the running one.</summary>
+    private static async Task<Func<byte[], byte[]>> PrepareRollbackAsync(
+        RunningCluster cluster, ulong revision, Terminal terminal)
+    {
+        var history = await cluster.ReadHistoryAsync();
+        if (!history.TryGetValue(revision, out var change) || change is null)
+            throw new CommandFailure(ExitCode.NoSuchObject, $"there is no change {revision} any more");
+        var earlier = RevisionHeader.Split(change.File, $"change {revision}").File;
+        return running =>
+        {
+            // Use the keys of the latest change, because the running file may be an edit that names a retired key.
+            var latest = history.Last().Value?.File ?? running;
+            var withCurrentKeys = KeyChanges.KeepKeys(latest, earlier, terminal);
+            return KeepModes(running, withCurrentKeys, Scenarios.CommandedModes.PreserveModesInRollback, terminal);
+        };
     }
 
     public static Option<bool> ForceOption() =>

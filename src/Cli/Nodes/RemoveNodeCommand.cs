@@ -102,6 +102,13 @@ internal static class RemoveNodeCommand
         if (status.HasMember(name))
             terminal.Output.WriteLine($"leave {name}: {DescribeLeave(name, status, await cluster.StatusAsync())}");
         terminal.Output.WriteLine($"change {revision} is in force");
+        await FinishRemovalAsync(change, name, parsed, terminal);
+    }
+
+    /// <summary>Waits for the removal to be carried out, unless told not to, and prints the next steps.</summary>
+    private static async Task FinishRemovalAsync(
+        AppliedChange change, string name, ParseResult parsed, Terminal terminal)
+    {
         if (!parsed.GetValue<bool>("--no-wait"))
         {
             var shortfall = await change.AwaitCarriedOutAsync(subject: null);

@@ -32,8 +32,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
     {
         if (!addressesNeeded) ClusterFileReader.ReadLocalKeys(values, cluster, isKeyNeeded: false);
         var name = ReadName(cluster.Get("name")) ?? defaultName;
-        var revision = values.Number(
-            cluster.Get("revision"), "'revision'", otherwise: 0, least: 0, most: 1_000_000_000);
+        var revision = ReadRevision(cluster.Get("revision"));
         var networks = NetworksText.ReadNames(values, cluster.Get("networks"));
         var nodes = new NodesReader(values, networks).Read(cluster.Require("nodes"), addressesNeeded);
         if (nodes is null) return null;
@@ -45,10 +44,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         var timing = options.ReadTiming(cluster.Get("timing"));
         var properties = options.ReadProperties(cluster.Get("properties"));
         CheckRemoteNodes(nodes, properties);
-        var fencing = new FencingReader(values, names, properties, quorum, timing);
-        var devices = fencing.Read(cluster.Get("fencing"));
-        fencing.WarnOfUnfenceableNodes(cluster.Mapping);
-        var topology = new TopologyReader(values, names, devices).Read(cluster.Get("fencing-topology"));
+        var (devices, topology) = ReadFencing(cluster, names, properties, quorum, timing);
         var (groups, constraints) = ReadResources(cluster, names, properties);
         var plugins = options.ReadPlugins(cluster.Get("plugins"), out var mayLoadPlugins);
         var components = cluster.Get("components"); // Requested before Finish, but parsed after it, like the tickets.
@@ -77,19 +73,37 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
             Alerts = alerts,
         };
         if (addressesNeeded) constraints.ReportConflicts(configuration);
-        DeviceCheck.Check(configuration, cluster.Mapping, values.Diagnostics);
-        ScopeCheck.Check(configuration, cluster.Mapping, values.Diagnostics);
-        ZoneCheck.Check(configuration, nodes, cluster.Mapping, values.Diagnostics);
+        CheckDevicesAndZones(configuration, nodes, cluster.Mapping);
         var componentsReader = new ComponentsReader(values, configuration, extraComponents, mayLoadPlugins);
         var arbitratedTickets = new TicketsText(values, configuration, addressesNeeded)
             .Read(tickets, cluster.Mapping.ItemsOf("constraints"));
         configuration = configuration with { Components = componentsReader.Read(components),
             ArbitratedTickets = arbitratedTickets };
+        var clocks = IndexByNodeNumber(names.Ids, nodes, node => node.Clock, ClockModel.Right);
         return new ClusterParts(
-            configuration,
-            [.. devices.Select(device => device.Model)],
-            IndexByNodeNumber(names.Ids, nodes, node => node.Clock, ClockModel.Right),
-            componentsReader.Plugins);
+            configuration, [.. devices.Select(device => device.Model)], clocks, componentsReader.Plugins);
+    }
+
+    private int ReadRevision(YamlNode? node) =>
+        values.Number(node, "'revision'", otherwise: 0, least: 0, most: 1_000_000_000);
+
+    private (IReadOnlyList<DeviceEntry> Devices, IReadOnlyList<FencingLevel> Topology) ReadFencing(
+        MappingReader cluster, NodeNames names, ClusterProperties properties, QuorumOptions quorum,
+        TimingOptions timing)
+    {
+        var fencing = new FencingReader(values, names, properties, quorum, timing);
+        var devices = fencing.Read(cluster.Get("fencing"));
+        fencing.WarnOfUnfenceableNodes(cluster.Mapping);
+        var topology = new TopologyReader(values, names, devices).Read(cluster.Get("fencing-topology"));
+        return (devices, topology);
+    }
+
+    private void CheckDevicesAndZones(
+        ClusterConfiguration configuration, IReadOnlyList<NodeEntry> nodes, YamlMapping file)
+    {
+        DeviceCheck.Check(configuration, file, values.Diagnostics);
+        ScopeCheck.Check(configuration, file, values.Diagnostics);
+        ZoneCheck.Check(configuration, nodes, file, values.Diagnostics);
     }
 
     private string? ReadName(YamlNode? node)

@@ -76,16 +76,8 @@ internal sealed class OptionsReader(ValueReader values)
     {
         var defaults = ClusterProperties.Default;
         if (values.Mapping(node, "'properties'") is not { } properties) return defaults;
-        var fencingNode = properties.Get("fencing-enabled");
-        var isFencingEnabled = values.Flag(fencingNode, "'fencing-enabled'", defaults.FencingEnabled);
-        if (!isFencingEnabled && fencingNode is not null)
-            values.Diagnostics.Warning(
-                fencingNode.Place,
-                Codes.NoFencing,
-                "without fencing a lost node counts as off, and nothing keeps a resource from running twice");
-        var health = values.Word(
-            properties.Get("node-health-strategy"), "'node-health-strategy'", NodeHealthStrategy.None,
-            [.. NodeHealthStrategies.All]);
+        var isFencingEnabled = ReadFencingEnabled(properties.Get("fencing-enabled"));
+        var health = ReadHealthStrategy(properties.Get("node-health-strategy"));
         var result = new ClusterProperties(
             isFencingEnabled,
             ReadNoQuorumPolicy(properties.Get("no-quorum-policy"), isFencingEnabled),
@@ -109,37 +101,51 @@ internal sealed class OptionsReader(ValueReader values)
             SymmetricCluster = values.Flag(
                 properties.Get("symmetric-cluster"), "'symmetric-cluster'", otherwise: true),
             ShutdownLock = values.Flag(properties.Get("shutdown-lock"), "'shutdown-lock'", otherwise: false),
-            ShutdownLockLimit = ReadTimeOrZero("shutdown-lock-limit"),
+            ShutdownLockLimit = ReadTimeOrZero(properties, "shutdown-lock-limit"),
             IsFounded = values.Word(
                 properties.Get("initial-cluster-state"), "'initial-cluster-state'", false,
                 [("new", false), ("existing", true)]),
             Routers = ReadRouters(properties.Get("routers")),
             AgentEnvironment = EnvironmentText.Read(values, properties.Get(EnvironmentText.Key)),
-            SickNodeHandover = ReadTimeOrZero("sick-node-handover"),
+            SickNodeHandover = ReadTimeOrZero(properties, "sick-node-handover"),
             ImpairedNodeWaits = values.Flag(
                 properties.Get("impaired-node-waits"), "'impaired-node-waits'", otherwise: true),
-            PriorityFencingDelay = ReadTimeOrZero("priority-fencing-delay"),
+            PriorityFencingDelay = ReadTimeOrZero(properties, "priority-fencing-delay"),
             FenceLoopWindow = values.Time(
                 properties.Get("fence-loop-window"),
                 "'fence-loop-window'",
                 defaults.FenceLoopWindow,
                 zeroAllowed: true),
-            BatchLimit = ReadLimit("batch-limit", otherwise: 0, least: 0),
-            NodeActionLimit = ReadLimit("node-action-limit", defaults.NodeActionLimit, least: 1),
-            MigrationLimit = ReadLimit("migration-limit", otherwise: 0, least: 0),
+            BatchLimit = ReadLimit(properties, "batch-limit", otherwise: 0, least: 0),
+            NodeActionLimit = ReadLimit(properties, "node-action-limit", defaults.NodeActionLimit, least: 1),
+            MigrationLimit = ReadLimit(properties, "migration-limit", otherwise: 0, least: 0),
             ClientSessions = ReadLimit(
-                "client-sessions", defaults.ClientSessions, least: 1, ClusterProperties.MaxClientSessions),
+                properties, "client-sessions", defaults.ClientSessions, least: 1, ClusterProperties.MaxClientSessions),
         };
         properties.MarkUnsupported("cluster-recheck-interval", "concurrent-fencing", "fencing-action");
         properties.Finish();
         return result;
-
-        TimeSpan ReadTimeOrZero(string key) =>
-            values.Time(properties.Get(key), $"'{key}'", otherwise: default, zeroAllowed: true);
-
-        int ReadLimit(string key, int otherwise, int least, int most = 1000) =>
-            values.Number(properties.Get(key), $"'{key}'", otherwise, least, most);
     }
+
+    private bool ReadFencingEnabled(YamlNode? node)
+    {
+        var isFencingEnabled = values.Flag(node, "'fencing-enabled'", ClusterProperties.Default.FencingEnabled);
+        if (!isFencingEnabled && node is not null)
+            values.Diagnostics.Warning(
+                node.Place,
+                Codes.NoFencing,
+                "without fencing a lost node counts as off, and nothing keeps a resource from running twice");
+        return isFencingEnabled;
+    }
+
+    private NodeHealthStrategy ReadHealthStrategy(YamlNode? node) =>
+        values.Word(node, "'node-health-strategy'", NodeHealthStrategy.None, [.. NodeHealthStrategies.All]);
+
+    private TimeSpan ReadTimeOrZero(MappingReader properties, string key) =>
+        values.Time(properties.Get(key), $"'{key}'", otherwise: default, zeroAllowed: true);
+
+    private int ReadLimit(MappingReader properties, string key, int otherwise, int least, int most = 1000) =>
+        values.Number(properties.Get(key), $"'{key}'", otherwise, least, most);
 
     private string[] ReadRouters(YamlNode? node)
     {

@@ -35,19 +35,7 @@ internal static class ExportedSituation
         var situation = ClusterDescription.CreateIdleSituation(configuration, NodeSet.Empty);
         foreach (var (each, number) in Fields.Zip(FindNumbers(ClusterProperty) ?? []))
             situation = each.With(situation, number);
-        var scores = new int?[configuration.Resources.Count, configuration.Nodes.Count];
-        foreach (var node in situation.Members)
-        foreach (var (i, resource) in configuration.Resources.Index())
-        {
-            if (FindNumbers(GetPropertyName(resource, node))
-                is not [var state, var count, var ban, var demands, var score, ..])
-                continue;
-            situation.Table.Set(
-                node,
-                i,
-                new((ResourceState)state, (int)count, (ResourceBan)ban, ActionId: 0, Reason: "", (OnFail)demands));
-            scores[i, node.Index] = score == None ? null : (int)score;
-        }
+        var scores = ReadInstances(configuration, situation, FindNumbers);
 
         // A group has no attribute if it was created between the client's two requests. It then gets its defaults.
         var groupFields = configuration.Groups
@@ -89,6 +77,27 @@ internal static class ExportedSituation
                where each.Key.StartsWith(prefix, StringComparison.Ordinal)
                select (each.Key[prefix.Length..], each.Value),
         ];
+    }
+
+    /// <summary>Fills the situation's table, and returns the promotion scores by resource and node.</summary>
+    private static int?[,] ReadInstances(
+        ClusterConfiguration configuration, Situation situation, Func<string, long[]?> findNumbers)
+    {
+        var scores = new int?[configuration.Resources.Count, configuration.Nodes.Count];
+        foreach (var node in situation.Members)
+        foreach (var (i, resource) in configuration.Resources.Index())
+        {
+            if (findNumbers(GetPropertyName(resource, node))
+                is not [var state, var count, var ban, var demands, var score, ..])
+                continue;
+            situation.Table.Set(
+                node,
+                i,
+                new((ResourceState)state, (int)count, (ResourceBan)ban, ActionId: 0, Reason: "", (OnFail)demands));
+            scores[i, node.Index] = score == None ? null : (int)score;
+        }
+
+        return scores;
     }
 
     private static DetachedNodes ReadDetached(

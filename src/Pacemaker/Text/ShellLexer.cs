@@ -62,8 +62,7 @@ internal static partial class ShellLexer
                     current = new ShellCommand(Words: [], word.Text, depth > 0, depth >= arithmeticDepth);
                 if (word.Text == "\n" && documentEnd?.Match(text, end) is { } terminator)
                 {
-                    var body = word with { Text = text[offset..terminator.Index],
-                        UnquotedLength = isDocumentQuoted ? 0 : int.MaxValue };
+                    var body = CreateDocumentWord(word, text[offset..terminator.Index], isDocumentQuoted);
                     AttachDocument(body, documentCommand, commands);
                     end = terminator.Index + terminator.Length;
                     documentEnd = null;
@@ -72,16 +71,25 @@ internal static partial class ShellLexer
                 redirection = "";
             }
 
-            for (; offset < end; offset++)
-                if (text[offset] == '\n')
-                {
-                    line++;
-                    lineStart = offset + 1;
-                }
+            AdvanceTo(end, text, ref offset, ref line, ref lineStart);
         }
 
         return current.Words.Count > 0 ? [.. commands, current] : commands;
     }
+
+    /// <summary>Moves the offset to <paramref name="end"/>, and counts the lines that it passes.</summary>
+    private static void AdvanceTo(int end, string text, ref int offset, ref int line, ref int lineStart)
+    {
+        for (; offset < end; offset++)
+            if (text[offset] == '\n')
+            {
+                line++;
+                lineStart = offset + 1;
+            }
+    }
+
+    private static CibWord CreateDocumentWord(CibWord lineBreak, string body, bool isQuoted) =>
+        lineBreak with { Text = body, UnquotedLength = isQuoted ? 0 : int.MaxValue };
 
     /// <summary>Appends a here-document to its command as a word, so that pcs commands in it get reported.</summary>
     private static void AttachDocument(CibWord body, ShellCommand command, List<ShellCommand> commands)

@@ -135,12 +135,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         var agents = CreateAgentHost(configuration, options);
         Parameters = new ParameterValidator(agents);
         ReplacedAgents = new ReplacedAgentCheck(agents, _fenceRunner);
-        _agents = new AgentRunner(configuration, agents, Pump.PostReply)
-        {
-            OnAgentFinished = events is null ? null : events.OnAgentRan,
-            Processes = new ResourceProcesses(configuration, ended => Pump.PostCommand(ended)),
-            OnRoleObserved = (resource, isPromoted) => Pump.PostCall(() => PublishRole(resource, isPromoted)),
-        };
+        _agents = CreateAgentRunner(configuration, agents, events);
         Stack = Composition.Build(configuration, self);
         Clients = new ClientPort(Pump.PostClientRequest, Pump.PostClientRequest, Pump.Poller, Codec, Stack)
         {
@@ -152,12 +147,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         };
         _bootNotes = OpenBootNotes(options, events);
         _host = CreateHost(options);
-        _disk.Failed += reason => End(NodeEndReason.Store, $"the store failed: {reason}");
-        Pump.Ended += () =>
-        {
-            if (Pump.Fault is { } bug) End(NodeEndReason.Bug, $"a bug of ours: {bug}");
-            else End(NodeEndReason.Store, _host.HaltReason);
-        };
+        EndOnFailure();
     }
 
     /// <summary>
@@ -373,6 +363,25 @@ internal sealed class RealNode : IClusterFile, IDisposable
         var host = new AgentHost(options.AgentRoot, configuration.NameOf(Self), _commands, _children, options.Socket);
         host.ApplyConfiguration(configuration);
         return host;
+    }
+
+    private AgentRunner CreateAgentRunner(ClusterConfiguration configuration, AgentHost agents, NodeEvents? events) =>
+        new(configuration, agents, Pump.PostReply)
+        {
+            OnAgentFinished = events is null ? null : events.OnAgentRan,
+            Processes = new ResourceProcesses(configuration, ended => Pump.PostCommand(ended)),
+            OnRoleObserved = (resource, isPromoted) => Pump.PostCall(() => PublishRole(resource, isPromoted)),
+        };
+
+    /// <summary>Makes the node end when its store fails or its thread stops.</summary>
+    private void EndOnFailure()
+    {
+        _disk.Failed += reason => End(NodeEndReason.Store, $"the store failed: {reason}");
+        Pump.Ended += () =>
+        {
+            if (Pump.Fault is { } bug) End(NodeEndReason.Bug, $"a bug of ours: {bug}");
+            else End(NodeEndReason.Store, _host.HaltReason);
+        };
     }
 
     private NodeHost CreateHost(RealNodeOptions options)

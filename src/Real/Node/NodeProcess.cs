@@ -36,45 +36,7 @@ public static class NodeProcess
         using var guard = options.Realtime ? StartGuard(startupLog) : null;
         try
         {
-            var file = ReadFile(options.ConfigPath);
-            var end = default(IncarnationEnd);
-            var hasRun = false;
-            var agreed = default(AgreedText);
-            var fallbackFile = default(byte[]);
-            while (true)
-            {
-                var settings = read(file, options.ConfigPath);
-                LogRemarks(settings.Remarks, startupLog);
-                if (settings.Cluster is null) return NodeExitCode.BadConfiguration;
-                var incarnation = new NodeIncarnation(options, read, log, signals) { PreviousEnd = end, Guard = guard };
-                // A member whose new address is missing must not wait for it, because its resources are still running.
-                var hasFallback = hasRun && fallbackFile is not null
-                    && !HaveSameAddresses(read(fallbackFile, options.ConfigPath), settings);
-                var wait = new AddressWait(startupLog, signals.StopRequested) { HasFallback = hasFallback };
-                try
-                {
-                    end = await incarnation.RunAsync(file, settings, agreed, wait).ConfigureAwait(false);
-                    hasRun |= incarnation.HasStarted;
-                    if (end.Next is not { } next) return end.Code;
-                    if (end.AwaitedReserve is { } reserve
-                        && !await AwaitSpaceAsync(reserve, signals.StopRequested, startupLog))
-                        return NodeExitCode.Left;
-                    file = next.File;
-                    agreed = next.Agreed;
-                    fallbackFile = next.Fallback;
-                }
-                catch (ConfigurationFault fault) when (fallbackFile is not null && agreed is not null)
-                {
-                    // Go back to the previous file. The resources still run, so a node that exited here would be
-                    // fenced, and the same could happen to every node.
-                    startupLog.Error(
-                        "config", $"this node cannot run change {agreed.Number} of the configuration, and " +
-                        $"goes on with the last one: {fault.Message}");
-                    file = fallbackFile;
-                    agreed = agreed with { Text = "" };
-                    fallbackFile = null;
-                }
-            }
+            return await RunIncarnationsAsync(options, read, log, startupLog, signals, guard).ConfigureAwait(false);
         }
         catch (ConfigurationFault fault)
         {
@@ -85,6 +47,52 @@ public static class NodeProcess
         {
             startupLog.Error("store", fault.Message);
             return NodeExitCode.Store;
+        }
+    }
+
+    /// <summary>Runs one incarnation after another, until one ends for good. Returns the exit code.</summary>
+    private static async Task<int> RunIncarnationsAsync(
+        NodeProcessOptions options, Func<byte[], string, NodeSettings> read, Stream log, NodeLog startupLog,
+        StopSignals signals, PriorityGuard? guard)
+    {
+        var file = ReadFile(options.ConfigPath);
+        var end = default(IncarnationEnd);
+        var hasRun = false;
+        var agreed = default(AgreedText);
+        var fallbackFile = default(byte[]);
+        while (true)
+        {
+            var settings = read(file, options.ConfigPath);
+            LogRemarks(settings.Remarks, startupLog);
+            if (settings.Cluster is null) return NodeExitCode.BadConfiguration;
+            var incarnation = new NodeIncarnation(options, read, log, signals) { PreviousEnd = end, Guard = guard };
+            // A member whose new address is missing must not wait for it, because its resources are still running.
+            var hasFallback = hasRun && fallbackFile is not null
+                && !HaveSameAddresses(read(fallbackFile, options.ConfigPath), settings);
+            var wait = new AddressWait(startupLog, signals.StopRequested) { HasFallback = hasFallback };
+            try
+            {
+                end = await incarnation.RunAsync(file, settings, agreed, wait).ConfigureAwait(false);
+                hasRun |= incarnation.HasStarted;
+                if (end.Next is not { } next) return end.Code;
+                if (end.AwaitedReserve is { } reserve
+                    && !await AwaitSpaceAsync(reserve, signals.StopRequested, startupLog))
+                    return NodeExitCode.Left;
+                file = next.File;
+                agreed = next.Agreed;
+                fallbackFile = next.Fallback;
+            }
+            catch (ConfigurationFault fault) when (fallbackFile is not null && agreed is not null)
+            {
+                // Go back to the previous file. The resources still run, so a node that exited here would be
+                // fenced, and the same could happen to every node.
+                startupLog.Error(
+                    "config", $"this node cannot run change {agreed.Number} of the configuration, and " +
+                    $"goes on with the last one: {fault.Message}");
+                file = fallbackFile;
+                agreed = agreed with { Text = "" };
+                fallbackFile = null;
+            }
         }
     }
 

@@ -38,31 +38,12 @@ internal static class InviteCommand
             var current = ConfigurationApplier.Read(fileBytes, installation.ConfigPath).Cluster;
             var self = installation.FindLocalNode(current);
 
-            // For a new node, prepare the file that includes it, and the request that adds it once it has joined.
             var admit = default(Func<Task>);
             if (FindNewNode(nodes, parsed.GetValue(zone) ?? "", current) is { } added)
             {
                 var socket = installation.SocketPathOf(current.NameOf(self));
-                var isForced = parsed.GetValue(force);
-                await RunAsync(socket, async cluster =>
-                {
-                    var nodeNumber = parsed.GetValue(number) ?? await NextNumberAsync(cluster, current);
-                    var edit = new AddNode(added, nodeNumber);
-                    fileBytes = EditCommand.ApplyEdit(edit, (await cluster.ReadAsync()).File);
-                    var applier = new ConfigurationApplier(cluster, terminal, new());
-                    var key = ParseAndCheck(fileBytes, added.Name, current, applier).KeyFile;
-                    var goal = new ProcedureGoal(
-                        ProcedureKind.AddNode, NodeContact.FromConfiguration(new NodeId((byte)edit.Number), added),
-                        added.Zone, key);
-
-                    // Do a dry run first, so that the key is not handed out for a change that would be refused.
-                    await new ProcedureClient(cluster, goal, isForced).RunAsync(isDryRun: true);
-                    admit = () => RunAsync(socket, async later =>
-                    {
-                        var decided = await new ProcedureClient(later, goal, isForced).RunAsync();
-                        terminal.Output.WriteLine($"change {decided.Revision} is in force");
-                    });
-                });
+                (fileBytes, admit) = await PrepareNewNodeAsync(
+                    added, parsed.GetValue(number), parsed.GetValue(force), socket, fileBytes, current, terminal);
             }
 
             nodes = SelectNodesToInvite(
@@ -84,6 +65,36 @@ internal static class InviteCommand
                 [.. nodes.Select(node => NodeName.AsIn(file.Cluster.Names, node.Name)).Distinct()],
                 installation.IsService ? " --start --enable" : "", TimeSpan.FromSeconds(parsed.GetValue(timeout)));
         });
+    }
+
+    /// <summary>
+    /// Prepares the cluster file that includes a new node, and the request that adds the node once it has joined.
+    /// </summary>
+    private static async Task<(byte[] File, Func<Task>? Admit)> PrepareNewNodeAsync(
+        NodeConfiguration added, int? number, bool isForced, string socket, byte[] fileBytes,
+        ClusterConfiguration current, Terminal terminal)
+    {
+        var admit = default(Func<Task>);
+        await RunAsync(socket, async cluster =>
+        {
+            var nodeNumber = number ?? await NextNumberAsync(cluster, current);
+            var edit = new AddNode(added, nodeNumber);
+            fileBytes = EditCommand.ApplyEdit(edit, (await cluster.ReadAsync()).File);
+            var applier = new ConfigurationApplier(cluster, terminal, new());
+            var key = ParseAndCheck(fileBytes, added.Name, current, applier).KeyFile;
+            var goal = new ProcedureGoal(
+                ProcedureKind.AddNode, NodeContact.FromConfiguration(new NodeId((byte)edit.Number), added),
+                added.Zone, key);
+
+            // Do a dry run first, so that the key is not handed out for a change that would be refused.
+            await new ProcedureClient(cluster, goal, isForced).RunAsync(isDryRun: true);
+            admit = () => RunAsync(socket, async later =>
+            {
+                var decided = await new ProcedureClient(later, goal, isForced).RunAsync();
+                terminal.Output.WriteLine($"change {decided.Revision} is in force");
+            });
+        });
+        return (fileBytes, admit);
     }
 
     /// <summary>

@@ -261,14 +261,20 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
                 break;
         }
 
-        _rebootLimit.Update(input.Now, effects);
+        FinishStep(input.Now, effects);
+        Invariant.That(!KnownOff.Contains(_self));
+        // The resource manager recovers nothing until it has the fencing state for its own view.
+        Invariant.That(_state.View is null || _attempts.LastReported.View == _state.View.Id);
+    }
+
+    /// <summary>Lets the helpers act on whatever the event has changed.</summary>
+    private void FinishStep(Instant now, Effects effects)
+    {
+        _rebootLimit.Update(now, effects);
         _admission.Update(effects);
         _commands.AnswerCompletedCommands(effects);
         _attempts.ReportBarred(effects);
         _backlog.SubmitNext(_configuration, effects);
-        Invariant.That(!KnownOff.Contains(_self));
-        // The resource manager recovers nothing until it has the fencing state for its own view.
-        Invariant.That(_state.View is null || _attempts.LastReported.View == _state.View.Id);
     }
 
     private void OnRemovedNodesLost(Instant now, RemovedNodesLost lost, Effects effects)
