@@ -5,6 +5,11 @@ namespace Ocf.Groups;
 /// <summary>
 /// Identifies one request of one client ("program" in the API), uniquely for the lifetime of the cluster.
 /// </summary>
+/// <remarks>
+/// This folder has the group services, one in each subfolder. <c>Messaging</c> orders messages within a view, and
+/// <c>State</c> keeps the replicated state. The others, such as barriers, queues and transactions, build on these two,
+/// and share this type to match an agreed result to the request that caused it.
+/// </remarks>
 /// <param name="Node">The node that received the request.</param>
 /// <param name="Life">The incarnation of the node that received it.</param>
 /// <param name="Number">Grows with each request of that incarnation.</param>

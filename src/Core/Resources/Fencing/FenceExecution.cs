@@ -12,9 +12,9 @@ internal sealed record FenceResult(
 
 /// <summary>
 /// The executing member's side of fencing: runs each try with the devices of one level. First the level's heuristics
-/// (<c>Heuristics</c>) must succeed. Then all switches are asked to turn the node off. When all report success, those that
-/// can show a state are queried to verify it. If a reply is missing, the result is unknown. For a watchdog or a poison
-/// pill, this class waits until the target has certainly reset itself.
+/// (<c>Heuristics</c>) must succeed. Then all switches are asked to turn the node off. When all report success, those
+/// that can show a state are queried to verify it. If a reply is missing, the result is unknown. For a watchdog or a
+/// poison pill, this class waits until the target has certainly reset itself.
 /// </summary>
 internal sealed class FenceExecution(
     AbsenceTracker absences, Detachments detachments, RebootLimit rebootLimit, ClusterConfiguration configuration)

@@ -59,7 +59,8 @@ internal readonly struct DynamicScoreBuilder(
     {
         nodes &= situation.Members;
         if (nodes.IsEmpty) return;
-        scores.Add(new DynamicScore(group.Index, member, nodes, Score.MinusInfinity, Role.Unknown, new(reasonKind, subject)));
+        scores.Add(
+            new DynamicScore(group.Index, member, nodes, Score.MinusInfinity, Role.Unknown, new(reasonKind, subject)));
     }
 
     /// <summary>

@@ -102,7 +102,8 @@ internal sealed class ClusterSchedule
     /// a-unit-that-keeps-dying-stays-if-it-has-no-other-node). An avoidance is the score that drives it off that node.
     /// </summary>
     /// <returns>The schedule, and the dynamic scores that it has applied.</returns>
-    private static (ClusterSchedule, List<DynamicScore>) ComputeWithAvoidances(PlanningInput input, List<DynamicScore> dynamicScores)
+    private static (ClusterSchedule, List<DynamicScore>) ComputeWithAvoidances(
+        PlanningInput input, List<DynamicScore> dynamicScores)
     {
         var withAvoidances = Compute(input, dynamicScores);
         if (!dynamicScores.Exists(IsAvoidance)) return (withAvoidances, dynamicScores);

@@ -49,7 +49,8 @@ internal sealed class PlacementOptimizer
     /// Returns a schedule that runs more than the original, or the original if none is found.
     /// <paramref name="computeWithBans"/> computes a schedule with additional bans.
     /// </summary>
-    public static ClusterSchedule Optimize(ClusterSchedule original, Func<List<DynamicScore>, ClusterSchedule> computeWithBans)
+    public static ClusterSchedule Optimize(
+        ClusterSchedule original, Func<List<DynamicScore>, ClusterSchedule> computeWithBans)
     {
         List<ResourceRole>? goals = null;
         // A goal is a role that has too few instances. Each resource has two roles: started and promoted.
@@ -62,7 +63,8 @@ internal sealed class PlacementOptimizer
         return goals is null ? original : new PlacementOptimizer(original).Optimize(goals, computeWithBans);
     }
 
-    private ClusterSchedule Optimize(List<ResourceRole> goals, Func<List<DynamicScore>, ClusterSchedule> computeWithBans)
+    private ClusterSchedule Optimize(
+        List<ResourceRole> goals, Func<List<DynamicScore>, ClusterSchedule> computeWithBans)
     {
         // Goals that run now come first, so that they do not lose their node to a goal that is down.
         goals =
@@ -136,7 +138,8 @@ internal sealed class PlacementOptimizer
                 {
                     var memberIndex = member.Index == firstMember ? -1 : member.Index;
                     var banned = remainingNodes - placedNodes;
-                    bans.Add(new DynamicScore(group.Index, memberIndex, banned, Score.MinusInfinity, Role.Unknown, reason));
+                    bans.Add(
+                        new DynamicScore(group.Index, memberIndex, banned, Score.MinusInfinity, Role.Unknown, reason));
                 }
 
                 remainingNodes &= placedNodes;

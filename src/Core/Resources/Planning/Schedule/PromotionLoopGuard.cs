@@ -41,9 +41,11 @@ internal static class PromotionLoopGuard
             {
                 var startedRole = new ResourceRole(group.Members[0].Index);
                 if (FindUnusedNodes(startedRole, schedule, nextSchedule) is { } unused)
-                    bans.Add(new DynamicScore(group.Index, Member: -1, unused, Score.MinusInfinity, Role.Unknown, reason));
+                    bans.Add(
+                        new DynamicScore(group.Index, Member: -1, unused, Score.MinusInfinity, Role.Unknown, reason));
                 if (FindUnusedNodes(startedRole with { IsPromoted = true }, schedule, nextSchedule) is { } unpromoted)
-                    bans.Add(new DynamicScore(group.Index, Member: -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));
+                    bans.Add(new DynamicScore(
+                        group.Index, Member: -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));
             }
         }
 
