@@ -13,7 +13,7 @@ internal sealed class StepCounter : CSharpSyntaxRewriter
     public override SyntaxNode? VisitMethodDeclaration(MethodDeclarationSyntax node)
     {
         var inner = (MethodDeclarationSyntax?)base.VisitMethodDeclaration(node) ?? node;
-        return node.Identifier.Text == "Step" && inner.Body is { } body
+        return node.Identifier.Text is "Step" or "StepComponent" && inner.Body is { } body
             ? inner.WithBody(body.WithStatements(body.Statements.Insert(0, Count())))
             : inner;
     }

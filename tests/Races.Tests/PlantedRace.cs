@@ -25,8 +25,8 @@ internal sealed record PlantedRace(string Id, string Scene, string Symptom, stri
             + "idleSession)) ? idleSession : null); "
             + "if (ON && idleSession is not null) _idleSessions.TryPop(out _);"),
         new("a-retry-opens-a-new-session", "state: reconnect against retry", "a change was made twice",
-            "Client/Connecting/ChangeSender.cs", "missing = null;\n                    if (await",
-            "missing = null;\nif (ON && retry.IsInDoubt) retry = new ChangeRetry(null); if (await"),
+            "Client/Connecting/ChangeSender.cs", "var result =",
+            "if (ON && retry.IsInDoubt) retry = new ChangeRetry(null); var result ="),
         new("a-call-misses-the-end-of-its-session", "queue: take against leave and loss", "a call hangs",
             "Client/Connecting/ServiceSession.cs", "if (_finalAnswer is not null) answers.Writer.TryComplete();",
             "if (_finalAnswer is not null && !ON) answers.Writer.TryComplete();"),
@@ -46,11 +46,11 @@ internal sealed record PlantedRace(string Id, string Scene, string Symptom, stri
             "Client/Nodes/MembershipCalls.cs", "connection?.Dispose();\n            throw;",
             "if (!ON) connection?.Dispose();\nthrow;"),
         new("a-mailbox-is-closed-under-a-poll", "mailbox: close against dispatch", "used after it was closed",
-            "Native/Interop/Mailbox.cs", "if (--_users == 0)",
-            "if (--_users == 0 || ON && _isDisposed)"),
+            "Native/Interop/Mailbox.cs", "if (_fdReferenceCount == 0)",
+            "if (_fdReferenceCount == 0 || ON && _isDisposed)"),
         new("a-mailbox-is-cleared-outside-its-lock", "mailbox: post against dispatch", "a call hangs",
-            "Native/Interop/Mailbox.cs", "count++) callback();",
-            "count++) callback(); if (ON && _pending.Count == 0) Libc.EventFdRead(Fd, out _);"),
+            "Native/Interop/Mailbox.cs", "callback();",
+            "callback(); if (ON && _pending.Count == 0) Libc.EventFdRead(Fd, out _);"),
     ];
 
     /// <summary>The text of a file with all its races, each behind its switch.</summary>

@@ -35,11 +35,11 @@ internal static class ConstraintFixes
             "A failed primary is stopped under its users.")
         {
             Breaks = ["S17"], Needs = Has("store"),
-            Also = [new(Guard, "state == ResourceState.Failed ?", "state == ResourceState.Failed && !ON ?")],
+            Also = [new(Guard, "(state == ResourceState.Failed", "(state == ResourceState.Failed && !ON")],
         },
         new("replicas-stop-first", "manager", "Resources/Planning/PromotionOrder.cs",
-            "!DemotionsBefore(step).IsEmpty ?",
-            "!DemotionsBefore(step).IsEmpty && !ON ?",
+            "!GetPrecedingDemotions(step).IsEmpty",
+            "!GetPrecedingDemotions(step).IsEmpty && !ON",
             "Replicas stop before the primary is demoted.")
         { Breaks = ["S17"], Needs = Has("store") },
         new("a-start-takes-capacity-in-use", "manager", "Resources/Planning/CapacityTracker.cs",

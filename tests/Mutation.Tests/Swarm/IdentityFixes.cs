@@ -33,7 +33,8 @@ internal static class IdentityFixes
             { Breaks = RunsTwice, Needs = ChangesWatchdog },
         new("a-shortened-timeout-is-believed", "fencing", Armed,
             "GetFact(node).Armed.Timeout.Ticks)",
-            "GetFact(node).Armed.Timeout > WatchdogTerms.FromDevice(device).Timeout && ON ? 0 : GetFact(node).Armed.Timeout.Ticks)",
+            "GetFact(node).Armed.Timeout > WatchdogTerms.FromDevice(device).Timeout && ON "
+            + "? 0 : GetFact(node).Armed.Timeout.Ticks)",
             "The others wait for the timeout in their file, and the lost node has armed a longer one.")
             { Breaks = RunsTwice, Needs = ChangesWatchdog },
         new("any-other-file-voids-a-watchdog", "fencing", Armed,
@@ -47,7 +48,8 @@ internal static class IdentityFixes
         },
         new("a-restarted-daemon-feeds-its-watchdog", "self-fencing", "Resources/Fencing/Watchdog/SelfFencing.cs",
             "if (_isRequestingLeases) StartLeaseRequest(effects);",
-            "if (_isRequestingLeases && ON) _ownWatchdog.Feed(effects); if (_isRequestingLeases) StartLeaseRequest(effects);",
+            "if (_isRequestingLeases && ON) _ownWatchdog.Feed(effects); "
+            + "if (_isRequestingLeases) StartLeaseRequest(effects);",
             "Each start opens the watchdog, so a daemon that keeps restarting outlives its poison pill.")
             { Breaks = RunsTwice, Needs = run => HasPill(run) && run.Steps.Any(step => step.Repeat is not null) },
         new("a-restart-forgets-who-was-seen", "manager", "Resources/Planning/StandingRules.cs",
@@ -91,8 +93,8 @@ internal static class IdentityFixes
             Breaks = Forgets, Needs = run => Has(run, "clock-jump") && LosesDisk(run),
         },
         new("recoveries-are-ordered-by-number", "recovery", Lineage,
-            "if (!HasAncestry || !other.HasAncestry ||",
-            "if (ON || !HasAncestry || !other.HasAncestry ||",
+            "!HasAncestry || !other.HasAncestry ||",
+            "ON || !HasAncestry || !other.HasAncestry ||",
             "Of two recoveries the one with the higher epoch wins, although it may be the earlier one.")
         {
             Also =
@@ -202,8 +204,8 @@ internal static class IdentityFixes
             "During a change of witness, a view that needs the vote of the former one gets none.")
             { Breaks = LosesQuorum, Needs = ChangesWitness },
         new("all-quorum-disks-must-enrol", "quorum disk", "Nodes/Witness/QuorumDiskLink.cs",
-            "Identity => IsReached && !HasDuplicatePaths",
-            "Identity => IsReached && !(IsDegraded && ON) && !HasDuplicatePaths",
+            "IsReached && !HasDuplicatePaths",
+            "IsReached && !(IsDegraded && ON) && !HasDuplicatePaths",
             "One dead quorum disk of three prevents the enrolment of the others.")
             { Breaks = LosesQuorum, Needs = run => CountDisks(run) == 3 && Has(run, "fail-witness") },
     ];

@@ -67,7 +67,8 @@ internal static class NodeMutants
             Also =
             [
                 new(Host, "if (_requiredWriteIfOvertaking[component] > _lastDurableWrite)",
-                    "if (_requiredWriteIfOvertaking[component] > _lastDurableWrite && !(ON && effect.Kind == EffectKind.Send))"),
+                    "if (_requiredWriteIfOvertaking[component] > _lastDurableWrite "
+                    + "&& !(ON && effect.Kind == EffectKind.Send))"),
             ],
         },
         new("a-raised-event-has-no-cause", "host", Host,

@@ -17,8 +17,10 @@ internal static class QuorumMutants
             { Breaks = Safety, Needs = Sets("quorum.auto-tie-breaker") },
         new("a-majority-of-all-nodes-always-wins", "last-man-standing", "Nodes/Membership/ViewQuorum.cs",
             "if (ruling.Outcome != QuorumOutcome.NeedsWitness)",
-            "if (ruling.IsLost && InForce[0].Shrinks && 2 * MembersWithData.Count > _electorates.Configured.Count && ON) "
-            + "return QuorumVerdict.FromResult(true, DecidingRule.Majority); if (ruling.Outcome != QuorumOutcome.NeedsWitness)",
+            "if (ruling.IsLost && InForce[0].Shrinks "
+            + "&& 2 * MembersWithData.Count > _electorates.Configured.Count && ON) "
+            + "return QuorumVerdict.FromResult(true, DecidingRule.Majority); "
+            + "if (ruling.Outcome != QuorumOutcome.NeedsWitness)",
             "Returning nodes make a quorum without the last voters.")
             { Breaks = Safety, Needs = Sets("quorum.last-man-standing") },
         new("half-of-the-members-commit", "commit rule", "Groups/State/Log/CommitRule.cs",
@@ -31,13 +33,14 @@ internal static class QuorumMutants
             "zoneBalance += Weigh(zones, child, members, votesOf) is var weight && weight == 0 && ON ? 1 : weight;",
             "A zone that is split evenly counts for each half.") { Breaks = Safety, Needs = Sets("nodes.n1.zone") },
         new("an-arbiter-forgets-its-votes", "ffsplit", "Nodes/Witness/ArbiterHistory.cs",
-            "if (verdict.Outcome == VoteOutcome.Granted) updated",
-            "if (verdict.Outcome == VoteOutcome.Granted && (poll.Terms.PrefersLarger || !ON)) updated",
+            "if (verdict.Outcome == VoteOutcome.Granted)",
+            "if (verdict.Outcome == VoteOutcome.Granted && (poll.Terms.PrefersLarger || !ON))",
             "The arbiter votes for the best half that it sees, whichever had the vote before.")
             { Breaks = Safety, Needs = Sets("quorum.device.algorithm", "ffsplit") },
         new("the-last-node-needs-no-history", "lms", "Nodes/Witness/VoteContest.cs",
             "var verdict = ledger.CheckClaim(report, identity);",
-            "var verdict = (terms.PrefersLarger && ON ? ledger with { Grants = [] } : ledger).CheckClaim(report, identity);",
+            "var verdict = (terms.PrefersLarger && ON ? ledger with { Grants = [] } : ledger)"
+            + ".CheckClaim(report, identity);",
             "The last node that reaches the arbiter wins, although others have gone on without it.")
             { Breaks = Safety, Needs = Sets("quorum.device.algorithm", "lms") },
         new("a-claimant-reads-only-its-own-ledger", "quorum disk", "Nodes/Witness/QuorumDiskLink.cs",

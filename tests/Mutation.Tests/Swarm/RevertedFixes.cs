@@ -46,13 +46,13 @@ internal static class RevertedFixes
             "A copy of the state that was current once counts as current in each later view.")
             { Breaks = ["S14", "S15", "L5"], Needs = HasTickets },
         new("overdue-state-counts-as-current", "manager", Wait,
-            "StateCurrency.Awaited : _isBehind",
-            "StateCurrency.Awaited : ON ? StateCurrency.Current : _isBehind",
+            "return _isBehind ?",
+            "return ON ? StateFreshness.Current : _isBehind ?",
             "While the log has no leader, the coordinator plans from its own copy.")
             { Breaks = ["S14", "S15", "L5"], Needs = run => run.Cluster.Quorum.TwoNode && ReadsState(run) },
         new("joiners-are-not-awaited", "manager", Wait,
             ".Stale.ReadsAttributes",
-            ".Stale.ReadsAttributes || ON",
+            ".Stale.ReadsAttributes && !ON",
             "The coordinator plans before a joining member has committed what it wrote while away.")
             { Breaks = ["S15"], Needs = HasBanningRules },
         new("a-missed-attribute-is-dampened", "attributes", "Groups/Attributes/NodeAttributes.cs",
@@ -61,8 +61,8 @@ internal static class RevertedFixes
             "A change that the node has missed is held back, and its copy counts as current.")
             { Breaks = ["S15"], Needs = HasBanningRules },
         new("an-outdated-copy-confirms-an-attribute", "attributes", "Groups/Attributes/NodeAttributes.cs",
-            "isCopyReliable && _pendingChanges.Find(request.Name.Key) is null && Find(request.Name) == request.Value",
-            "_pendingChanges.Find(request.Name.Key) is null && Find(request.Name) == request.Value && (isCopyReliable || ON)",
+            "&& isCopyReliable &&",
+            "&& (isCopyReliable || (Find(request.Name) == request.Value && ON)) &&",
             "A write is dropped because an outdated copy of the state has its value.")
             { Breaks = ["L3"], Needs = ReadsState },
     ];
