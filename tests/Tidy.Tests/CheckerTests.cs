@@ -39,7 +39,7 @@ public sealed class CheckerTests
         where !path.EndsWith("Testbed.cs", StringComparison.Ordinal)
             && !path.EndsWith("Facts.cs", StringComparison.Ordinal)
         select ProductCode.At(name.Name),
-        "Use truth.ExactFor, which reports that part as not judged:");
+        "Use truth.GetSimulatorTruthOrSkip, which reports that part as not judged:");
 
     private static bool IsTypeTest(SyntaxNode type) => type.Parent is PatternSyntax
         || type.Parent?.Kind() is SyntaxKind.AsExpression or SyntaxKind.IsExpression;

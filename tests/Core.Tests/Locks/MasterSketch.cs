@@ -12,13 +12,14 @@ internal static class MasterSketch
 {
     public static string Of(LockManager? manager, string key)
     {
-        var term = Peek(manager, "_term");
+        var term = Peek(manager, "_viewState");
         var master = Peek(term, "_master");
         var name = (MasteredName?)((IDictionary?)Peek(master, "_names"))?[key];
-        var shared = ((IDictionary?)Peek(Peek(Peek(master, "_delegations"), "_shared"), "_names"))?[key];
+        var shared = ((IDictionary?)Peek(Peek(Peek(master, "_delegations"), "_sharedNames"), "_names"))?[key];
         var witnesses = (name?.Queue.Granted ?? []).Where(each => each.IsWitness)
             .Select(each => $"{each.Id.Node}{each.Mode}").Order();
-        return $"{((LockViewState?)term)?.IsOpen} {((DelegatedNames?)Peek(manager, "_delegated"))?.Count} {shared is null} "
+        var delegated = (DelegatedNames?)Peek(manager, "_delegated");
+        return $"{((LockViewState?)term)?.IsOpen} {delegated?.Count} {shared is null} "
             + $"{name?.WriterActivity} {name?.WitnessTimerId > 0} {string.Concat(witnesses)}";
     }
 

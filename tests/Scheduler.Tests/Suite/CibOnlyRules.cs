@@ -12,7 +12,8 @@ internal static class CibOnlyRules
     [
         ("fencing and unfencing", "`FencingNeed`", Without(input => Set(input, "stonith-enabled", "false"))),
         ("loss of quorum", "the executor", Without(input => input with { HasQuorum = true })),
-        ("notifications", "`PeerRounds`", each => each.Schedule?.Actions.Any(step => step.Task == "notify") == true),
+        ("notifications", "`CloneNotificationRounds`",
+            each => each.Schedule?.Actions.Any(step => step.Task == "notify") == true),
         ("fail counts, their expiry, `on-fail`", "the executor, `ResourceTable`", Without(FailureRules)),
         ("changed parameters", "the executor", Without(input => input with { Digest = null })),
         ("deleted resources", "the manager", Without(input => Set(input, "stop-orphan-resources", "false"))),

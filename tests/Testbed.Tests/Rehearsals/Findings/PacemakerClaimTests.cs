@@ -52,10 +52,11 @@ public sealed class PacemakerClaimTests
     {
         var checks = Directory.GetFiles(Path.Combine(ProgramRun.Root, "src/Pacemaker/Checks"), "*.cs",
             SearchOption.AllDirectories);
-        var claims = checks.Append(Path.Combine(ProgramRun.Root, "src/Testbed/Rehearsals/Ownership.cs"))
+        var claims = checks.Append(Path.Combine(ProgramRun.Root, "src/Testbed/Rehearsals/FindingAttributor.cs"))
             .SelectMany(path => Regex.Matches(
                 File.ReadAllText(path),
-                @"(?:Check \{ get; \} = new\(|(?:Both|OnlyOcf|Unless)\(\s*\$?|(?:Response|Ignores) = )""([^""]+)"))
+                @"(?:Check \{ get; \} = new\(|(?:Both|OnlyOcf|BothUnlessChanged)\(\s*\$?"
+                + @"|(?:SameResponse|Ignore)Reason = )""([^""]+)"))
             .Select(found => found.Groups[1].Value).ToList();
         var tested = PacemakerClaim.OfDoctor.Concat(PacemakerClaim.OfRehearsal).Select(each => each.Says)
             .Concat(LiveClaim.All.SelectMany(each => each.Says)).ToList();
