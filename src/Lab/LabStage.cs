@@ -17,7 +17,7 @@ internal sealed class LabStage(LabCluster lab, Action<ResolvedVerb> onDecided, A
 
     public IFacts Facts => lab.Truth;
 
-    public IFaultInjector Injector { get; } = new LabActs(lab);
+    public IFaultInjector Injector { get; } = new LabFaultInjector(lab);
 
     public IChoices Choices => lab.Choices;
 

@@ -6,7 +6,7 @@ using Ocf.Scenarios;
 namespace Ocf.Lab;
 
 /// <summary>Carries out the actions of a scenario's steps on the lab's real processes, cables and switches.</summary>
-internal sealed class LabActs(LabCluster lab) : IFaultInjector
+internal sealed class LabFaultInjector(LabCluster lab) : IFaultInjector
 {
     public NetworkLinks Cables => lab.Network.Cables;
 
