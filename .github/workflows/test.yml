@@ -28,7 +28,7 @@ jobs:
       options: --privileged --init --shm-size 1g
     steps:
       - name: Install what the checkout and the SDK need
-        run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git libicu72
+        run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git libicu72
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0 # The tests of upgrades build earlier releases.
@@ -38,7 +38,12 @@ jobs:
       - uses: actions/setup-dotnet@v4
         with:
           global-json-file: global.json
+      - uses: mamba-org/setup-micromamba@v2 # ./test installs ruff and newer servers from conda-forge.
+        with:
+          init-shell: none
       - run: ./test ${{ inputs.release && '--release' || '' }}
+        env:
+          OCF_SKIPS: fail
       - name: Keep the logs and the list of skipped tests
         if: always()
         uses: actions/upload-artifact@v4

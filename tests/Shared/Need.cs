@@ -17,6 +17,8 @@ public enum Need
     Compiler,
     Python,
     Mypy,
+    Ruff,
+    ShellCheck,
     Cryptography,
     Grpc,
     Wheel,

@@ -10,6 +10,8 @@ internal static class TestMachine
 
     public const string OtherPythons = "/opt/ocf-tests/python";
 
+    public const string Ruff = "/opt/ocf-tests/ruff/bin/ruff";
+
     private const string Privileged = "run as root, on a host or in a privileged container";
 
     private const string Prelude = """
@@ -54,6 +56,7 @@ internal static class TestMachine
     {
         Need.Python => ("Python", "apt-get install python3", "has python3"),
         Need.Mypy => ("mypy", "apt-get install mypy", "has mypy"),
+        Need.Ruff => ("conda-forge's ruff", "install micromamba, and run ./test as root", $"has {Ruff}"),
         Need.Cryptography => ("cryptography for Python", "apt-get install python3-cryptography",
             "/usr/bin/python3 -c 'import cryptography'"),
         Need.Grpc => ("gRPC for Python", "apt-get install python3-{grpcio,protobuf} protobuf-compiler{,-grpc} openssl",
@@ -70,6 +73,7 @@ internal static class TestMachine
         Need.Git => ("git", "apt-get install git", "has git"),
         Need.History => ("the history of the releases", "run in a git clone, after git fetch --unshallow",
             "git cat-file -e 5b75f6fe403d1acacfd2104de464dc53bbd16c50"),
+        Need.ShellCheck => ("ShellCheck", "apt-get install shellcheck", "has shellcheck"),
         Need.Compiler => ("a C compiler", "apt-get install gcc libc6-dev", "echo '#include <stdio.h>' | gcc -E -"),
         Need.Procps => ("ps", "apt-get install procps", "has ps"),
         Need.Strace => ("strace, with the right to attach", "apt-get install strace, and run as root",
