@@ -102,7 +102,6 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         if (awaited.IsEmpty) _viewLateSince = now;
         else if (now - (Proposal?.SentAt ?? _viewLateSince) >= state.Timing.Heartbeat)
             effects.Raise(new DeliveryStalled(awaited));
-            effects.Raise(new DeliveryStalled(awaited));
         effects.After(state.Timing.Repetition, timer);
     }
 
