@@ -1,10 +1,10 @@
-using System.Text.Json;
+using System.Text.Json.Serialization;
 using Ocf.Resources;
 
 namespace Ocf.Cli;
 
 /// <summary>Collects the results of a dry run, and writes them as JSON.</summary>
-internal sealed class DryRunReport
+internal sealed partial class DryRunReport
 {
     /// <summary>Whether the command would change anything. Null for a command that always does.</summary>
     public bool? WouldChange { get; set; }
@@ -21,34 +21,28 @@ internal sealed class DryRunReport
     /// <param name="text">The human-readable output of the dry run.</param>
     public void Write(Stream stream, string text)
     {
-        using var json = new Utf8JsonWriter(stream, JsonText.Options);
-        json.WriteStartObject();
-        json.WriteBoolean("changed", WouldChange != false && Refusals.Count == 0);
-        WriteArray("refusals", Refusals, each => json.WriteStringValue(each));
-        WriteArray("steps", Steps, each =>
-        {
-            json.WriteStartObject();
-            json.WriteString("action", each.Action);
-            json.WriteString("resource", each.Resource == "" ? null : each.Resource);
-            json.WriteString("node", each.Node);
-            json.WriteEndObject();
-        });
-        WriteArray("consequences", Consequences, each =>
-        {
-            json.WriteStartObject();
-            json.WriteString("kind", each.Kind);
-            json.WriteBoolean("harmful", each.IsHarmful);
-            json.WriteString("text", each.Text);
-            json.WriteEndObject();
-        });
-        json.WriteString("text", text);
-        json.WriteEndObject();
-
-        void WriteArray<T>(string name, List<T> items, Action<T> write)
-        {
-            json.WriteStartArray(name);
-            items.ForEach(write);
-            json.WriteEndArray();
-        }
+        var document = new Document(
+            Changed: WouldChange != false && Refusals.Count == 0, Refusals,
+            Steps.Select(each => new StepEntry(each.Action, JsonText.NullIfEmpty(each.Resource), each.Node)),
+            Consequences.Select(each => new ConsequenceEntry(each.Kind, each.IsHarmful, each.Text)), text);
+        JsonText.Write(stream, document, DryRunContext.Default.Document);
     }
+
+    /// <summary>The whole report.</summary>
+    private sealed record Document(
+        bool Changed, IEnumerable<string> Refusals, IEnumerable<StepEntry> Steps,
+        IEnumerable<ConsequenceEntry> Consequences, string Text);
+
+    /// <summary>An action that the cluster would take.</summary>
+    private sealed record StepEntry(string Action, string? Resource, string Node);
+
+    /// <summary>An effect that the command would have.</summary>
+    private sealed record ConsequenceEntry(string Kind, bool Harmful, string Text);
+
+    /// <summary>The generated serializer.</summary>
+    [JsonSourceGenerationOptions(
+        GenerationMode = JsonSourceGenerationMode.Serialization,
+        PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
+    [JsonSerializable(typeof(Document))]
+    private sealed partial class DryRunContext : JsonSerializerContext;
 }

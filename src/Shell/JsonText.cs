@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
 
 namespace Ocf.Cli;
 
@@ -13,6 +14,15 @@ internal static class JsonText
 
     public static JsonWriterOptions SingleLineOptions { get; } =
         new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    /// <summary>Writes a document as indented JSON.</summary>
+    public static void Write<T>(Stream stream, T document, JsonTypeInfo<T> type)
+    {
+        using var json = new Utf8JsonWriter(stream, Options);
+        JsonSerializer.Serialize(json, document, type);
+    }
+
+    public static string? NullIfEmpty(string text) => text == "" ? null : text;
 
     /// <summary>Converts a duration to a number of seconds, without losing precision.</summary>
     public static decimal ToSeconds(TimeSpan span) => span.Ticks / (decimal)TimeSpan.TicksPerSecond;

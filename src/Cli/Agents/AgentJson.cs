@@ -1,91 +1,69 @@
-using System.Text.Json;
+using System.Text.Json.Serialization;
 using Ocf.Real;
 
 namespace Ocf.Cli;
 
 /// <summary>Writes the descriptions of resource agents in a versioned JSON format.</summary>
-internal static class AgentJson
+internal static partial class AgentJson
 {
     private const string Format = "ocf-agents-1";
 
     public static void WriteAll(IReadOnlyList<DescribedAgent> agents, Stream stream)
     {
-        using var json = new Utf8JsonWriter(stream, JsonText.Options);
-        json.WriteStartObject();
-        json.WriteString("format", Format);
-        json.WriteStartArray("agents");
-        foreach (var agent in agents)
-        {
-            json.WriteStartObject();
-            json.WriteString("name", agent.Agent.ToString());
-            json.WriteString("description", agent.Description?.ShortText);
-            json.WriteBoolean("promotable", agent.Description?.IsPromotable ?? false);
-            WriteFaults(agent, json);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        json.WriteEndObject();
+        var entries = agents.Select(agent => new AgentEntry(
+            agent.Agent.ToString(), agent.Description?.ShortText, agent.Description?.IsPromotable ?? false,
+            NullIfEmpty(agent.Faults)));
+        JsonText.Write(stream, new ListDocument(Format, entries), AgentContext.Default.ListDocument);
     }
 
     public static void WriteOne(DescribedAgent agent, Stream stream)
     {
-        using var json = new Utf8JsonWriter(stream, JsonText.Options);
-        json.WriteStartObject();
-        json.WriteString("format", Format);
-        json.WriteString("name", agent.Agent.ToString());
-        if (agent.Description is { } description)
-        {
-            json.WriteString("version", description.Version);
-            json.WriteString("description", description.ShortText);
-            json.WriteString("details", description.LongText);
-            json.WriteStartArray("parameters");
-            foreach (var parameter in description.Parameters) WriteParameter(parameter, json);
-            json.WriteEndArray();
-            json.WriteStartArray("actions");
-            foreach (var action in description.Actions) WriteAction(action, json);
-            json.WriteEndArray();
-        }
-
-        WriteFaults(agent, json);
-        json.WriteEndObject();
+        var description = agent.Description;
+        var document = new AgentDocument(
+            Format, agent.Agent.ToString(), description?.Version, description?.ShortText, description?.LongText,
+            description?.Parameters.Select(ToEntry), description?.Actions.Select(ToEntry), NullIfEmpty(agent.Faults));
+        JsonText.Write(stream, document, AgentContext.Default.AgentDocument);
     }
 
-    private static void WriteParameter(AgentParameter parameter, Utf8JsonWriter json)
-    {
-        json.WriteStartObject();
-        json.WriteString("name", parameter.Name);
-        json.WriteString("type", parameter.Type);
-        if (parameter.Default is { } value) json.WriteString("default", value);
-        json.WriteBoolean("required", parameter.IsRequired);
-        if (parameter.UniqueGroup != "") json.WriteString("uniqueGroup", parameter.UniqueGroup);
-        json.WriteBoolean("reloadable", parameter.IsReloadable);
-        json.WriteBoolean("deprecated", parameter.IsDeprecated);
-        WriteArrayIfAny("options", parameter.Choices, json);
-        json.WriteString("description", parameter.ShortText);
-        json.WriteString("details", parameter.LongText);
-        json.WriteEndObject();
-    }
+    private static ParameterEntry ToEntry(AgentParameter parameter) => new(
+        parameter.Name, parameter.Type, parameter.Default, parameter.IsRequired,
+        JsonText.NullIfEmpty(parameter.UniqueGroup), parameter.IsReloadable, parameter.IsDeprecated,
+        Options: NullIfEmpty(parameter.Choices), Description: parameter.ShortText, Details: parameter.LongText);
 
-    private static void WriteAction(AdvertisedAction action, Utf8JsonWriter json)
-    {
-        json.WriteStartObject();
-        json.WriteString("name", action.Name);
-        if (action.Timeout is { } timeout) json.WriteNumber("timeoutSeconds", JsonText.ToSeconds(timeout));
-        if (action.Interval is { } interval) json.WriteNumber("intervalSeconds", JsonText.ToSeconds(interval));
-        if (action.Depth > 0) json.WriteNumber("depth", action.Depth);
-        if (action.Role != "") json.WriteString("role", action.Role);
-        json.WriteEndObject();
-    }
+    private static ActionEntry ToEntry(AdvertisedAction action) => new(
+        action.Name,
+        action.Timeout is { } timeout ? JsonText.ToSeconds(timeout) : null,
+        action.Interval is { } interval ? JsonText.ToSeconds(interval) : null,
+        action.Depth > 0 ? action.Depth : null, JsonText.NullIfEmpty(action.Role));
 
-    private static void WriteFaults(DescribedAgent agent, Utf8JsonWriter json) =>
-        WriteArrayIfAny("faults", agent.Faults, json);
+    private static IReadOnlyList<string>? NullIfEmpty(IReadOnlyList<string> texts) => texts.Count == 0 ? null : texts;
 
-    private static void WriteArrayIfAny(string name, IReadOnlyList<string> texts, Utf8JsonWriter json)
-    {
-        if (texts.Count == 0) return;
-        json.WriteStartArray(name);
-        foreach (var text in texts) json.WriteStringValue(text);
-        json.WriteEndArray();
-    }
+    /// <summary>The list of all agents.</summary>
+    private sealed record ListDocument(string Format, IEnumerable<AgentEntry> Agents);
+
+    /// <summary>An agent in the list. Its description is written even if it is null.</summary>
+    private sealed record AgentEntry(
+        string Name, [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] string? Description,
+        bool Promotable, IEnumerable<string>? Faults);
+
+    /// <summary>The full description of one agent.</summary>
+    private sealed record AgentDocument(
+        string Format, string Name, string? Version, string? Description, string? Details,
+        IEnumerable<ParameterEntry>? Parameters, IEnumerable<ActionEntry>? Actions, IEnumerable<string>? Faults);
+
+    /// <summary>A parameter that an agent accepts.</summary>
+    private sealed record ParameterEntry(
+        string Name, string Type, string? Default, bool Required, string? UniqueGroup, bool Reloadable,
+        bool Deprecated, IEnumerable<string>? Options, string Description, string Details);
+
+    /// <summary>An action that an agent advertises.</summary>
+    private sealed record ActionEntry(
+        string Name, decimal? TimeoutSeconds, decimal? IntervalSeconds, int? Depth, string? Role);
+
+    /// <summary>The generated serializer. It omits properties that are null.</summary>
+    [JsonSourceGenerationOptions(
+        GenerationMode = JsonSourceGenerationMode.Serialization, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonSerializable(typeof(ListDocument)), JsonSerializable(typeof(AgentDocument))]
+    private sealed partial class AgentContext : JsonSerializerContext;
 }

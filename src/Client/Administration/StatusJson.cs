@@ -1,12 +1,13 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.Client;
 
 /// <summary>Writes the cluster status as JSON, in a versioned format.</summary>
-internal static class StatusJson
+internal static partial class StatusJson
 {
     private const string Format = "ocf-status-1";
 
@@ -15,236 +16,186 @@ internal static class StatusJson
 
     public static void Write(ClusterStatus status, DateTimeOffset now, Stream stream)
     {
+        var details = status.Details;
+        var health = status.EvaluateHealth();
+        var document = new Document(
+            Format, details.Version, details.Cluster, Local: details.Node, status.Coordinator, details.IsQuorate,
+            status.ViewName, UpdatedAt: now.UtcDateTime, ToTime(details.ChangedAt), health.Level.ToLowerName(),
+            health.Findings.Select(ToEntry), status.Facts.Notices.Select(ToEntry), status.Nodes.Select(ToEntry),
+            Resources: ResourceRow.ListRows(status).Select(ToEntry),
+            Databases: status.Facts.Databases.Count > 0 ? status.Facts.Databases.Select(ToEntry) : null,
+            Failures: ResourceRow.ListFailures(status).Select(each => ToEntry(each.Resource, each.Instance)),
+            details.Fencing.Select(ToEntry), details.Devices.Select(ToEntry), status.Warnings,
+            details.Waits.Select(ToEntry), status.Survival.Select(ToEntry), details.Bans.Select(ToEntry),
+            details.Moves.Select(ToEntry), status.Attributes?.Select(ToEntry),
+            details.Components.Where(each => each.Values.Count > 0)
+                .ToDictionary(each => each.Component, each => new NamedValues(each.Values)));
         using var json = new Utf8JsonWriter(stream, Options);
-        json.WriteStartObject();
-        json.WriteString("format", Format);
-        json.WriteString("version", status.Details.Version);
-        json.WriteString("cluster", status.Details.Cluster);
-        json.WriteString("local", status.Details.Node);
-        json.WriteString("coordinator", status.Coordinator);
-        json.WriteBoolean("quorate", status.Details.IsQuorate);
-        json.WriteString("view", status.ViewName);
-        json.WriteString("updatedAt", now.UtcDateTime);
-        WriteTime(json, "changedAt", status.Details.ChangedAt);
-        WriteHealth(json, status.EvaluateHealth());
-        WriteObjects(json, "notices", status.Facts.Notices, notice =>
-        {
-            json.WriteString("text", notice.Sentence);
-            WriteFinding(json, notice);
-        });
-        WriteObjects(json, "nodes", status.Nodes, node =>
-        {
-            json.WriteString("name", node.Name);
-            json.WriteNumber("id", node.Number);
-            json.WriteString("state", node.Condition.ToString().ToLowerInvariant());
-        });
-        WriteObjects(json, "resources", ResourceRow.ListRows(status), row => WriteResource(json, row));
-        if (status.Facts.Databases.Count > 0) WriteDatabases(json, status.Facts.Databases);
-        WriteFailuresAndFencing(json, status);
-        WriteWaits(json, status.Details.Waits);
-        WriteSurvival(json, status.Survival);
-        WriteLocations(json, "bans", status.Details.Bans);
-        WriteLocations(json, "moves", status.Details.Moves);
-        if (status.Attributes is { } attributes) WriteAttributes(json, attributes);
-        json.WriteStartObject("components");
-        foreach (var component in status.Details.Components.Where(each => each.Values.Count > 0))
-            WriteComponent(json, component);
-        json.WriteEndObject();
-        json.WriteEndObject();
+        JsonSerializer.Serialize(json, document, StatusContext.Default.Document);
     }
 
-    private static void WriteResource(Utf8JsonWriter json, ResourceRow row)
+    private static FindingEntry ToEntry(HealthFinding finding) => ToEntry(finding.Finding) with
     {
-        var resource = row.Resource;
-        json.WriteString("id", resource.Id);
-        if (row.Group != "") json.WriteString("group", row.Group);
-        json.WriteString("agent", resource.Agent);
-        json.WriteString("state", row.State.ToString());
-        json.WriteString("node", row.Node);
-        json.WriteBoolean("disabled", resource.IsDisabled);
-        json.WriteBoolean("failed", row.IsFailed);
-        json.WriteBoolean("blocked", row.IsBlocked);
-        json.WriteBoolean("managed", row.IsManaged);
+        Level = finding.Level.ToLowerName(), Text = finding.Text, Reason = NullIfEmpty(finding.Reason),
+    };
+
+    private static FindingEntry ToEntry(Finding finding) => new(
+        Level: null, finding.Sentence, Reason: null, finding.Code, NullIfEmpty(finding.Node),
+        NullIfEmpty(finding.Subject),
+        new NamedValues(finding.Arguments.Select(each => new StatusValue(each.Name, Text: each.Value))),
+        finding.Remedy);
+
+    private static NodeEntry ToEntry(NodeSummary node) =>
+        new(node.Name, node.Number, node.Condition.ToString().ToLowerInvariant());
+
+    private static ResourceEntry ToEntry(ResourceRow row) => new(
+        row.Resource.Id, NullIfEmpty(row.Group), row.Resource.Agent, row.State.ToString(), row.Node,
+        row.Resource.IsDisabled, row.IsFailed, row.IsBlocked, row.IsManaged,
         // A node reports an obstacle only if the resource is not in its desired state, so a disabled resource that has
         // stopped gets its text here.
-        if (resource.Obstacle != "") json.WriteString("obstacle", resource.Obstacle);
-        else if (resource.IsDisabled) json.WriteString("obstacle", "it is disabled");
-    }
+        NullIfEmpty(row.Resource.Obstacle) ?? (row.Resource.IsDisabled ? "it is disabled" : null));
 
-    private static void WriteHealth(Utf8JsonWriter json, HealthVerdict verdict)
+    private static DatabaseEntry ToEntry(DatabaseSummary database) => new(
+        database.Id, database.Replication, database.Copies.Select(ToEntry),
+        database.Procedure is { IsCheckOnly: false } procedure ? ToEntry(procedure) : null);
+
+    private static CopyEntry ToEntry(CopySummary copy) => new(
+        copy.Node, copy.Role.ToDisplayName(), copy.State,
+        Timeline: copy.Timeline > 0 ? copy.Timeline : null,
+        Position: copy.Timeline > 0 ? DatabaseCopyFormatter.FormatLsn(copy.Position) : null,
+        copy.Lag, copy.Percent, NullIfEmpty(copy.Fault), RestartPending: copy.Facts is null ? null : copy.NeedsRestart,
+        copy.Facts?.Pending, copy.Facts?.Differing, copy.Facts?.Slots);
+
+    private static ProcedureEntry ToEntry(ProcedureSummary procedure) =>
+        new(procedure.Goal.Word, procedure.StageWord, procedure.Awaited, NullIfEmpty(procedure.Failure));
+
+    private static FailureEntry ToEntry(ResourceSummary resource, InstanceSummary instance) =>
+        new(resource.Id, instance.Node, instance.Reason, instance.FailCount, ToTime(instance.FailedAt));
+
+    private static FencingEntry ToEntry(FenceLine action) => new(
+        action.Target, Origin: action.Coordinator, action.Device, action.Outcome, action.Text,
+        Reason: NullIfEmpty(action.Why), ToTime(action.At / 1000)); // At is in milliseconds.
+
+    private static DeviceEntry ToEntry(DeviceSummary device) =>
+        new(device.Id, device.Agent, device.AnsweredSecondsAgo, device.Problem);
+
+    private static WaitEntry ToEntry(WaitSummary wait) =>
+        new(wait.Subject, wait.Reason, wait.Remedies.Select(each => new RemedyEntry(each.Condition, each.Command)));
+
+    private static SurvivalEntry ToEntry(NodeSurvival node) => new(
+        node.Node, node.Verdict.ToString().ToLowerInvariant(), Reason: NullIfEmpty(node.WhyUnknown),
+        node.Outages.Select(each =>
+            new OutageEntry(each.CauseName, each.Reason, each.Remedy, each.Services, each.Down, each.WithoutPrimary)));
+
+    private static LocationEntry ToEntry(LocationSummary location) => new(
+        location.Id, location.Resource, location.Node, location.Score, location.IsPromotedOnly ? true : null,
+        ToTime(location.Until));
+
+    private static AttributeEntry ToEntry(Groups.ListedAttribute attribute) => new(
+        Node: attribute.Name.Owner, attribute.Name.Name, attribute.Value,
+        UntilBoot: attribute.Name.Scope == Groups.AttributeName.Transient);
+
+    private static string? NullIfEmpty(string text) => text == "" ? null : text;
+
+    /// <summary>Converts a Unix time in seconds. Zero means that there is none.</summary>
+    private static DateTime? ToTime(long seconds) =>
+        seconds == 0 ? null : DateTimeOffset.FromUnixTimeSeconds(seconds).UtcDateTime;
+
+    /// <summary>The whole status.</summary>
+    private sealed record Document(
+        string Format, string Version, string Cluster, string Local, string Coordinator, bool Quorate, string View,
+        DateTime UpdatedAt, DateTime? ChangedAt, string Health, IEnumerable<FindingEntry> Findings,
+        IEnumerable<FindingEntry> Notices, IEnumerable<NodeEntry> Nodes, IEnumerable<ResourceEntry> Resources,
+        IEnumerable<DatabaseEntry>? Databases, IEnumerable<FailureEntry> Failures, IEnumerable<FencingEntry> Fencing,
+        IEnumerable<DeviceEntry> FenceDevices, IEnumerable<string> Warnings, IEnumerable<WaitEntry> Waits,
+        IEnumerable<SurvivalEntry> Survival, IEnumerable<LocationEntry> Bans, IEnumerable<LocationEntry> Moves,
+        IEnumerable<AttributeEntry>? Attributes, Dictionary<string, NamedValues> Components);
+
+    /// <summary>A finding about the cluster's health, or a notice, which has no level and no reason.</summary>
+    private sealed record FindingEntry(
+        string? Level, string Text, string? Reason, string Code, string? Node, string? Subject, NamedValues Arguments,
+        string Remedy);
+
+    /// <summary>A node and its state.</summary>
+    private sealed record NodeEntry(string Name, int Id, string State);
+
+    /// <summary>An instance of a resource.</summary>
+    private sealed record ResourceEntry(
+        string Id, string? Group, string Agent, string State, string Node, bool Disabled, bool Failed, bool Blocked,
+        bool Managed, string? Obstacle);
+
+    /// <summary>A replicated database.</summary>
+    private sealed record DatabaseEntry(
+        string Id, string Replication, IEnumerable<CopyEntry> Copies, ProcedureEntry? Procedure);
+
+    /// <summary>One node's copy of a database.</summary>
+    private sealed record CopyEntry(
+        string Node, string Role, string State, long? Timeline, string? Position, ulong? LagBytes, int? Percent,
+        string? Fault, bool? RestartPending, IEnumerable<string>? PendingSettings,
+        IEnumerable<string>? DifferingSettings, IEnumerable<string>? MissingSlots);
+
+    /// <summary>The progress of a procedure on a database.</summary>
+    private sealed record ProcedureEntry(string Task, string Stage, IEnumerable<string> Awaited, string? Failure);
+
+    /// <summary>The failures of a resource on one node.</summary>
+    private sealed record FailureEntry(string Resource, string Node, string Reason, int Count, DateTime? At);
+
+    /// <summary>An action in the fencing history.</summary>
+    private sealed record FencingEntry(
+        string Target, string Origin, string Device, string Outcome, string Text, string? Reason, DateTime? At);
+
+    /// <summary>A fence device and its health.</summary>
+    private sealed record DeviceEntry(string Id, string Agent, long? AnsweredSecondsAgo, string Problem);
+
+    /// <summary>Something that the cluster is waiting for.</summary>
+    private sealed record WaitEntry(string Subject, string Reason, IEnumerable<RemedyEntry> Remedies);
+
+    /// <summary>A command that ends a wait, and when to use it.</summary>
+    private sealed record RemedyEntry(string Condition, string Command);
+
+    /// <summary>Whether the services would survive the loss of a node.</summary>
+    private sealed record SurvivalEntry(string Node, string Verdict, string? Reason, IEnumerable<OutageEntry> Outages);
+
+    /// <summary>An outage that the loss of a node would cause.</summary>
+    private sealed record OutageEntry(
+        string Cause, string Reason, string Remedy, int Services, IEnumerable<string> Down,
+        IEnumerable<string> WithoutPrimary);
+
+    /// <summary>A ban or a move.</summary>
+    private sealed record LocationEntry(
+        string Id, string Resource, string Node, int Score, bool? PromotedOnly, DateTime? Until);
+
+    /// <summary>An attribute of a node.</summary>
+    private sealed record AttributeEntry(string Node, string Name, string Value, bool UntilBoot);
+
+    /// <summary>An object with one property for each value. A plugin may repeat a name.</summary>
+    [JsonConverter(typeof(NamedValuesConverter))]
+    private sealed record NamedValues(IEnumerable<StatusValue> Values);
+
+    /// <summary>Writes each value as a number, a flag or a text.</summary>
+    private sealed class NamedValuesConverter : JsonConverter<NamedValues>
     {
-        json.WriteString("health", verdict.Level.ToLowerName());
-        WriteObjects(json, "findings", verdict.Findings, finding =>
-        {
-            json.WriteString("level", finding.Level.ToLowerName());
-            json.WriteString("text", finding.Text);
-            if (finding.Reason != "") json.WriteString("reason", finding.Reason);
-            WriteFinding(json, finding.Finding);
-        });
-    }
+        public override NamedValues Read(ref Utf8JsonReader reader, Type type, JsonSerializerOptions options) =>
+            throw new NotSupportedException();
 
-    private static void WriteFinding(Utf8JsonWriter json, Finding finding)
-    {
-        json.WriteString("code", finding.Code);
-        if (finding.Node != "") json.WriteString("node", finding.Node);
-        if (finding.Subject != "") json.WriteString("subject", finding.Subject);
-        json.WriteStartObject("arguments");
-        foreach (var (name, value) in finding.Arguments) json.WriteString(name, value);
-        json.WriteEndObject();
-        json.WriteString("remedy", finding.Remedy);
-    }
-
-    private static void WriteDatabases(Utf8JsonWriter json, IReadOnlyList<DatabaseSummary> items) =>
-        WriteObjects(json, "databases", items, database =>
-        {
-            json.WriteString("id", database.Id);
-            json.WriteString("replication", database.Replication);
-            WriteObjects(json, "copies", database.Copies, copy =>
-            {
-                json.WriteString("node", copy.Node);
-                json.WriteString("role", copy.Role.ToDisplayName());
-                json.WriteString("state", copy.State);
-                if (copy.Timeline > 0)
-                {
-                    json.WriteNumber("timeline", copy.Timeline);
-                    json.WriteString("position", DatabaseCopyFormatter.FormatLsn(copy.Position));
-                }
-
-                if (copy.Lag is { } lag) json.WriteNumber("lagBytes", lag);
-                if (copy.Percent is { } percent) json.WriteNumber("percent", percent);
-                if (copy.Fault != "") json.WriteString("fault", copy.Fault);
-                if (copy.Facts is not { } facts) return;
-                json.WriteBoolean("restartPending", copy.NeedsRestart);
-                WriteStrings(json, "pendingSettings", facts.Pending);
-                WriteStrings(json, "differingSettings", facts.Differing);
-                WriteStrings(json, "missingSlots", facts.Slots);
-            });
-            if (database.Procedure is not { IsCheckOnly: false } procedure) return;
-            json.WriteStartObject("procedure");
-            json.WriteString("task", procedure.Goal.Word);
-            json.WriteString("stage", procedure.StageWord);
-            WriteStrings(json, "awaited", procedure.Awaited);
-            if (procedure.Failure != "") json.WriteString("failure", procedure.Failure);
-            json.WriteEndObject();
-        });
-
-    private static void WriteAttributes(Utf8JsonWriter json, IReadOnlyList<Groups.ListedAttribute> items) =>
-        WriteObjects(json, "attributes", items, attribute =>
-        {
-            json.WriteString("node", attribute.Name.Owner);
-            json.WriteString("name", attribute.Name.Name);
-            json.WriteString("value", attribute.Value);
-            json.WriteBoolean("untilBoot", attribute.Name.Scope == Groups.AttributeName.Transient);
-        });
-
-    private static void WriteLocations(Utf8JsonWriter json, string name, IReadOnlyList<LocationSummary> items) =>
-        WriteObjects(json, name, items, location =>
-        {
-            json.WriteString("id", location.Id);
-            json.WriteString("resource", location.Resource);
-            json.WriteString("node", location.Node);
-            json.WriteNumber("score", location.Score);
-            if (location.IsPromotedOnly) json.WriteBoolean("promotedOnly", true);
-            WriteTime(json, "until", location.Until);
-        });
-
-    private static void WriteWaits(Utf8JsonWriter json, IReadOnlyList<WaitSummary> items) =>
-        WriteObjects(json, "waits", items, wait =>
-        {
-            json.WriteString("subject", wait.Subject);
-            json.WriteString("reason", wait.Reason);
-            WriteObjects(json, "remedies", wait.Remedies, remedy =>
-            {
-                json.WriteString("condition", remedy.Condition);
-                json.WriteString("command", remedy.Command);
-            });
-        });
-
-    private static void WriteSurvival(Utf8JsonWriter json, IReadOnlyList<NodeSurvival> items) =>
-        WriteObjects(json, "survival", items, node =>
-        {
-            json.WriteString("node", node.Node);
-            json.WriteString("verdict", node.Verdict.ToString().ToLowerInvariant());
-            if (node.WhyUnknown != "") json.WriteString("reason", node.WhyUnknown);
-            WriteObjects(json, "outages", node.Outages, outage =>
-            {
-                json.WriteString("cause", outage.CauseName);
-                json.WriteString("reason", outage.Reason);
-                json.WriteString("remedy", outage.Remedy);
-                json.WriteNumber("services", outage.Services);
-                WriteStrings(json, "down", outage.Down);
-                WriteStrings(json, "withoutPrimary", outage.WithoutPrimary);
-            });
-        });
-
-    private static void WriteStrings(Utf8JsonWriter json, string name, IEnumerable<string> items)
-    {
-        json.WriteStartArray(name);
-        foreach (var each in items) json.WriteStringValue(each);
-        json.WriteEndArray();
-    }
-
-    /// <summary>Writes a Unix time in seconds. Zero means that there is none, and writes nothing.</summary>
-    private static void WriteTime(Utf8JsonWriter json, string name, long seconds)
-    {
-        if (seconds != 0) json.WriteString(name, DateTimeOffset.FromUnixTimeSeconds(seconds).UtcDateTime);
-    }
-
-    private static void WriteComponent(Utf8JsonWriter json, StatusSection component)
-    {
-        json.WriteStartObject(component.Component);
-        foreach (var (name, number, flag, text) in component.Values)
-        {
-            if (number is { } count) json.WriteNumber(name, count);
-            else if (flag is { } isTrue) json.WriteBoolean(name, isTrue);
-            else json.WriteString(name, text);
-        }
-
-        json.WriteEndObject();
-    }
-
-    private static void WriteFailuresAndFencing(Utf8JsonWriter json, ClusterStatus status)
-    {
-        WriteObjects(json, "failures", ResourceRow.ListFailures(status), failure =>
-        {
-            json.WriteString("resource", failure.Resource.Id);
-            json.WriteString("node", failure.Instance.Node);
-            json.WriteString("reason", failure.Instance.Reason);
-            json.WriteNumber("count", failure.Instance.FailCount);
-            WriteTime(json, "at", failure.Instance.FailedAt);
-        });
-        WriteObjects(json, "fencing", status.Details.Fencing, action =>
-        {
-            json.WriteString("target", action.Target);
-            json.WriteString("origin", action.Coordinator);
-            json.WriteString("device", action.Device);
-            json.WriteString("outcome", action.Outcome);
-            json.WriteString("text", action.Text);
-            if (action.Why != "") json.WriteString("reason", action.Why);
-            WriteTime(json, "at", action.At / 1000); // At is in milliseconds.
-        });
-        WriteObjects(json, "fenceDevices", status.Details.Devices, device =>
-        {
-            json.WriteString("id", device.Id);
-            json.WriteString("agent", device.Agent);
-            if (device.AnsweredSecondsAgo is { } ago) json.WriteNumber("answeredSecondsAgo", ago);
-            json.WriteString("problem", device.Problem);
-        });
-        WriteStrings(json, "warnings", status.Warnings);
-    }
-
-    /// <summary>Writes an array with one object for each item. The callback writes the object's properties.</summary>
-    private static void WriteObjects<T>(
-        Utf8JsonWriter json, string name, IEnumerable<T> items, Action<T> writeProperties)
-    {
-        json.WriteStartArray(name);
-        foreach (var item in items)
+        public override void Write(Utf8JsonWriter json, NamedValues values, JsonSerializerOptions options)
         {
             json.WriteStartObject();
-            writeProperties(item);
+            foreach (var (name, number, flag, text) in values.Values)
+            {
+                if (number is { } count) json.WriteNumber(name, count);
+                else if (flag is { } isTrue) json.WriteBoolean(name, isTrue);
+                else json.WriteString(name, text);
+            }
+
             json.WriteEndObject();
         }
-
-        json.WriteEndArray();
     }
+
+    /// <summary>The generated serializer. It omits properties that are null.</summary>
+    [JsonSourceGenerationOptions(
+        GenerationMode = JsonSourceGenerationMode.Serialization, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonSerializable(typeof(Document))]
+    private sealed partial class StatusContext : JsonSerializerContext;
 }
