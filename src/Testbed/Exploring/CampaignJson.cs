@@ -1,4 +1,4 @@
-using System.Text.Json;
+using System.Text.Json.Serialization;
 using Ocf.Cli;
 using Ocf.Scenarios;
 
@@ -7,24 +7,16 @@ namespace Ocf.TestbedCli;
 /// <summary>
 /// Writes the result of a search in a versioned JSON format, for other programs and for <c>ocf sim merge</c>.
 /// </summary>
-internal static class CampaignJson
+internal static partial class CampaignJson
 {
     public const string Format = "ocf-explore-1";
 
     public static void Write(CampaignReport report, Stream stream)
     {
-        using var json = new Utf8JsonWriter(stream, JsonText.Options);
-        json.WriteStartObject();
-        json.WriteString("format", Format);
-        json.WriteString("version", VersionAction.Version);
-        json.WriteString("seeds", report.Seeds);
-        if (report.Shard != Shard.Whole) json.WriteString("shard", report.Shard.ToString());
-        json.WriteString("search", report.Search);
-        json.WriteNumber("wallSeconds", JsonText.ToSeconds(report.WallTime));
-        json.WriteStartArray("scenarios");
-        foreach (var tally in report.Scenarios) Write(json, tally);
-        json.WriteEndArray();
-        json.WriteEndObject();
+        var document = new Document(
+            Format, VersionAction.Version, report.Seeds, report.Shard == Shard.Whole ? null : report.Shard.ToString(),
+            report.Search, JsonText.ToSeconds(report.WallTime), report.Scenarios.Select(ToEntry));
+        JsonText.Write(stream, document, CampaignContext.Default.Document);
     }
 
     public static string VerdictOf(LimitTally limit)
@@ -33,83 +25,66 @@ internal static class CampaignJson
         return limit.IsBroken ? "failed" : "held";
     }
 
-    private static void Write(Utf8JsonWriter json, Tally tally)
+    private static ScenarioEntry ToEntry(Tally tally) => new(
+        tally.Name, tally.File, tally.Digest, tally.Outcome.ToString().ToLowerInvariant(), tally.Seeds,
+        tally.ExhaustedSeeds, tally.SeedsWithoutChoice, tally.MaxChoicePoints, tally.Runs, tally.Failed,
+        tally.Undecided, tally.Bugs, tally.Events, JsonText.ToSeconds(tally.VirtualTime),
+        SimulatedRun.FormatHash(tally.Hash), tally.Excused.ToEntry(), tally.Claims.Select(ToEntry),
+        tally.Limits.Select(ToEntry), RemarkTally.ToEntries(tally.ReportedRemarks), tally.Groups.ToEntries());
+
+    private static LimitEntry ToEntry((LimitTally, string) limitAndCommand)
     {
-        json.WriteStartObject();
-        json.WriteString("name", tally.Name);
-        json.WriteString("file", tally.File);
-        json.WriteString("digest", tally.Digest);
-        json.WriteString("outcome", tally.Outcome.ToString().ToLowerInvariant());
-        json.WriteNumber("seeds", tally.Seeds);
-        json.WriteNumber("exhausted", tally.ExhaustedSeeds);
-        json.WriteNumber("withoutChoice", tally.SeedsWithoutChoice);
-        json.WriteNumber("choicePoints", tally.MaxChoicePoints);
-        json.WriteNumber("runs", tally.Runs);
-        json.WriteNumber("failed", tally.Failed);
-        json.WriteNumber("undecided", tally.Undecided);
-        json.WriteNumber("bugs", tally.Bugs);
-        json.WriteNumber("events", tally.Events);
-        json.WriteNumber("virtualSeconds", JsonText.ToSeconds(tally.VirtualTime));
-        json.WriteString("traceHash", SimulatedRun.FormatHash(tally.Hash));
-        tally.Excused.Write(json);
-        json.WriteStartArray("claims");
-        foreach (var claim in tally.Claims) Write(json, claim);
-        json.WriteEndArray();
-        json.WriteStartArray("limits");
-        foreach (var (limit, reproduceCommand) in tally.Limits) Write(json, limit, reproduceCommand);
-        json.WriteEndArray();
-        RemarkTally.Write(tally.ReportedRemarks, json);
-        tally.Groups.Write(json);
-        json.WriteEndObject();
+        var (limit, reproduceCommand) = limitAndCommand;
+        return new LimitEntry(
+            limit.Metric, That: limit.Bound.Text, VerdictOf(limit), limit.Bound.Statistic.ToString().ToLowerInvariant(),
+            limit.Bound.Percentile, limit.Bound.Comparison.ToString().ToLowerInvariant(), Bound: limit.Bound.Value,
+            Values: limit.Count, limit.Below, limit.Above, limit.Sum, limit.Worst, limit.WorstSeed, reproduceCommand);
     }
 
-    private static void Write(Utf8JsonWriter json, LimitTally limit, string reproduceCommand)
+    private static ClaimEntry ToEntry(ClaimTally claim)
     {
-        json.WriteStartObject();
-        json.WriteString("metric", limit.Metric);
-        json.WriteString("that", limit.Bound.Text);
-        json.WriteString("verdict", VerdictOf(limit));
-        json.WriteString("statistic", limit.Bound.Statistic.ToString().ToLowerInvariant());
-        json.WriteNumber("percentile", limit.Bound.Percentile);
-        json.WriteString("comparison", limit.Bound.Comparison.ToString().ToLowerInvariant());
-        json.WriteNumber("bound", limit.Bound.Value);
-        json.WriteNumber("values", limit.Count);
-        json.WriteNumber("below", limit.Below);
-        json.WriteNumber("above", limit.Above);
-        json.WriteNumber("sum", limit.Sum);
-        json.WriteNumber("worst", limit.Worst);
-        json.WriteNumber("worstSeed", limit.WorstSeed);
-        json.WriteString("repeat", reproduceCommand);
-        json.WriteEndObject();
+        var counts = claim.Judgements.ToEntry();
+        return new ClaimEntry(
+            claim.Id, claim.Kind, That: claim.Text, claim.Line, claim.Failed, claim.Undecided, claim.Seen,
+            counts?.Judgement, counts?.Runs, counts?.Exemptions, counts?.UnjudgedParts, claim.Failures.Select(ToEntry));
     }
 
-    private static void Write(Utf8JsonWriter json, ClaimTally claim)
-    {
-        json.WriteStartObject();
-        json.WriteString("id", claim.Id);
-        json.WriteString("kind", claim.Kind);
-        json.WriteString("that", claim.Text);
-        json.WriteNumber("line", claim.Line);
-        json.WriteNumber("failed", claim.Failed);
-        json.WriteNumber("undecided", claim.Undecided);
-        json.WriteNumber("seen", claim.Seen);
-        claim.Judgements.Write(json);
-        json.WriteStartArray("failures");
-        foreach (var failure in claim.Failures)
-        {
-            json.WriteStartObject();
-            json.WriteNumber("seed", failure.Seed);
-            json.WriteNumber("run", failure.Run);
-            json.WriteNumber("atSeconds", failure.AtSeconds);
-            json.WriteString("failure", failure.Kind);
-            json.WriteString("explanation", failure.Explanation);
-            json.WriteString("repeat", failure.ReproduceCommand);
-            if (failure.TraceFile != "") json.WriteString("trace", failure.TraceFile);
-            StandstillJson.Write(json, failure.Status);
-            json.WriteEndObject();
-        }
+    private static FailureEntry ToEntry(FoundFailure failure) => new(
+        failure.Seed, failure.Run, failure.AtSeconds, Failure: failure.Kind, failure.Explanation,
+        failure.ReproduceCommand, JsonText.NullIfEmpty(failure.TraceFile), StandstillJson.From(failure.Status));
 
-        json.WriteEndArray();
-        json.WriteEndObject();
-    }
+    /// <summary>The whole result.</summary>
+    private sealed record Document(
+        string Format, string Version, string Seeds, string? Shard, string Search, decimal WallSeconds,
+        IEnumerable<ScenarioEntry> Scenarios);
+
+    /// <summary>The counts of all runs of a scenario.</summary>
+    private sealed record ScenarioEntry(
+        string Name, string File, string Digest, string Outcome, long Seeds, long Exhausted, long WithoutChoice,
+        long ChoicePoints, long Runs, long Failed, long Undecided, long Bugs, long Events, decimal VirtualSeconds,
+        string TraceHash, ExcusedRuns.Entry ExcusedRuns, IEnumerable<ClaimEntry> Claims, IEnumerable<LimitEntry> Limits,
+        IEnumerable<RemarkTally.RemarkEntry>? Remarks, IEnumerable<FailureGroups.Group>? FailureKinds);
+
+    /// <summary>A bound on a metric, and the values that were measured.</summary>
+    private sealed record LimitEntry(
+        string Metric, string That, string Verdict, string Statistic, int Percentile, string Comparison, long Bound,
+        long Values, long Below, long Above, decimal Sum, long Worst, ulong WorstSeed, string Repeat);
+
+    /// <summary>The counts of a claim.</summary>
+    private sealed record ClaimEntry(
+        string Id, string Kind, string That, int Line, long Failed, long Undecided, long Seen, string? Judgement,
+        Dictionary<string, long>? Runs, IEnumerable<JudgementCounts.ExemptionEntry>? Exemptions,
+        IEnumerable<string>? UnjudgedParts, IEnumerable<FailureEntry> Failures);
+
+    /// <summary>A run in which a claim failed.</summary>
+    private sealed record FailureEntry(
+        ulong Seed, long Run, decimal AtSeconds, string Failure, string Explanation, string Repeat, string? Trace,
+        StandstillJson? Status);
+
+    /// <summary>The generated serializer. It omits properties that are null.</summary>
+    [JsonSourceGenerationOptions(
+        GenerationMode = JsonSourceGenerationMode.Serialization, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonSerializable(typeof(Document))]
+    private sealed partial class CampaignContext : JsonSerializerContext;
 }

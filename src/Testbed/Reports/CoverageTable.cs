@@ -45,9 +45,12 @@ internal static class CoverageTable
         page.AppendLine().AppendLine("</details>");
     }
 
-    public static void Write(Coverage coverage, Utf8JsonWriter json)
+    /// <summary>Returns the coverage as JSON. Its keys are names, which a plugin may repeat.</summary>
+    public static JsonElement ToJson(Coverage coverage)
     {
-        json.WriteStartObject("coverage");
+        using var bytes = new MemoryStream();
+        using var json = new Utf8JsonWriter(bytes);
+        json.WriteStartObject();
         foreach (var group in coverage.Rows.GroupBy(row => row.Group))
         {
             json.WriteStartObject(group.Key);
@@ -69,6 +72,8 @@ internal static class CoverageTable
         }
 
         json.WriteEndObject();
+        json.Flush();
+        return JsonElement.Parse(bytes.ToArray());
     }
 
     /// <summary>Lists each generated feature with the features that it never occurred together with.</summary>

@@ -10,8 +10,6 @@ namespace Ocf.TestbedCli;
 /// </summary>
 internal sealed class ExcusedRuns(long runs = 0, long excused = 0)
 {
-    private const string Key = "excusedRuns";
-
     public long Runs { get; private set; } = runs;
 
     public long Excused { get; private set; } = excused;
@@ -42,20 +40,17 @@ internal sealed class ExcusedRuns(long runs = 0, long excused = 0)
     }
 
     /// <summary>
-    /// Adds the counts that <see cref="Write"/> stored in a JSON object. Files of earlier releases lack them.
+    /// Adds the counts that a scenario's JSON object holds. Files of earlier releases lack them.
     /// </summary>
     public void Add(JsonElement parent)
     {
-        if (!parent.TryGetProperty(Key, out var counts)) return;
+        if (!parent.TryGetProperty("excusedRuns", out var counts)) return;
         Runs += counts.GetProperty("of").GetInt64();
         Excused += counts.GetProperty("runs").GetInt64();
     }
 
-    public void Write(Utf8JsonWriter json)
-    {
-        json.WriteStartObject(Key);
-        json.WriteNumber("runs", Excused);
-        json.WriteNumber("of", Runs);
-        json.WriteEndObject();
-    }
+    public Entry ToEntry() => new(Runs: Excused, Of: Runs);
+
+    /// <summary>The counts as they appear in JSON.</summary>
+    internal sealed record Entry(long Runs, long Of);
 }

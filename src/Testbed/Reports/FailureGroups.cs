@@ -10,7 +10,6 @@ namespace Ocf.TestbedCli;
 /// </summary>
 internal sealed class FailureGroups
 {
-    private const string Key = "failureKinds";
     private const int MaxSeedsKept = 1000;
     private const int MaxSeedsShown = 100;
 
@@ -34,10 +33,10 @@ internal sealed class FailureGroups
         foreach (var group in other._groups.Values) Add(group);
     }
 
-    /// <summary>Adds the groups that <see cref="Write"/> stored in a JSON object.</summary>
+    /// <summary>Adds the groups that a scenario's JSON object holds.</summary>
     public void Add(JsonElement parent)
     {
-        if (!parent.TryGetProperty(Key, out var groups)) return;
+        if (!parent.TryGetProperty("failureKinds", out var groups)) return;
         foreach (var json in groups.EnumerateArray())
         {
             SortedSet<ulong> seeds = [.. json.GetProperty("seeds").EnumerateArray().Select(each => each.GetUInt64())];
@@ -64,25 +63,8 @@ internal sealed class FailureGroups
         }
     }
 
-    public void Write(Utf8JsonWriter json)
-    {
-        if (_groups.Count == 0) return;
-        json.WriteStartArray(Key);
-        foreach (var group in Ordered)
-        {
-            json.WriteStartObject();
-            json.WriteString("id", group.Id);
-            json.WriteString("symptom", group.Symptom);
-            json.WriteString("example", group.Example);
-            json.WriteNumber("runs", group.Runs);
-            json.WriteStartArray("seeds");
-            foreach (var seed in group.Seeds) json.WriteNumberValue(seed);
-            json.WriteEndArray();
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-    }
+    /// <summary>Returns the groups for a JSON report, or null if there are none.</summary>
+    public IEnumerable<Group>? ToEntries() => _groups.Count == 0 ? null : Ordered;
 
     /// <summary>
     /// Returns a group for each failure of the run, or for each open claim of an undecided run. The open claims of a
@@ -107,6 +89,7 @@ internal sealed class FailureGroups
         _groups[key] = known with { Example = example, Runs = known.Runs + added.Runs };
     }
 
+    /// <summary>The runs that failed in the same way. Its properties are keys in the JSON reports.</summary>
     /// <param name="Example">The failure with the lowest seed.</param>
-    private sealed record Group(string Id, string Symptom, string Example, long Runs, SortedSet<ulong> Seeds);
+    internal sealed record Group(string Id, string Symptom, string Example, long Runs, SortedSet<ulong> Seeds);
 }

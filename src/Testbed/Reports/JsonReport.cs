@@ -1,126 +1,96 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Ocf.Cli;
 
 namespace Ocf.TestbedCli;
 
 /// <summary>Writes the machine-readable JSON report. Times are in seconds, and the format is versioned.</summary>
-internal static class JsonReport
+internal static partial class JsonReport
 {
     private const string Format = "ocf-results-1";
 
     public static void Write(RunReport report, Stream stream)
     {
-        using var json = new Utf8JsonWriter(stream, JsonText.Options);
-        json.WriteStartObject();
-        json.WriteString("format", Format);
-        json.WriteString("version", VersionAction.Version);
-        json.WriteString("startedAt", report.StartedAt.UtcDateTime);
-        json.WriteNumber("wallSeconds", JsonText.ToSeconds(report.WallTime));
-        json.WriteNumber("passed", report.PassedCount);
-        json.WriteNumber("failed", report.Scenarios.Count - report.PassedCount);
-        json.WriteStartArray("scenarios");
-        foreach (var scenario in report.Scenarios) WriteScenario(json, scenario);
-        json.WriteEndArray();
-        json.WriteEndObject();
+        var document = new Document(
+            Format, VersionAction.Version, report.StartedAt.UtcDateTime, JsonText.ToSeconds(report.WallTime),
+            report.PassedCount, Failed: report.Scenarios.Count - report.PassedCount, report.Scenarios.Select(ToEntry));
+        JsonText.Write(stream, document, ResultsContext.Default.Document);
     }
 
-    private static void WriteScenario(Utf8JsonWriter json, ScenarioReport scenario)
+    private static ScenarioEntry ToEntry(ScenarioReport scenario) => new(
+        scenario.Name, scenario.FileName, scenario.World, Result: ToLowerName(scenario.Verdict),
+        scenario.Seeds.ToString(), scenario.Seeds.Count, scenario.TraceHash, JsonText.ToSeconds(scenario.VirtualTime),
+        JsonText.ToSeconds(scenario.WallTime), scenario.Events,
+        scenario.Excused.Runs > 0 ? scenario.Excused.ToEntry() : null, JsonText.NullIfEmpty(scenario.Note),
+        scenario.Repeat, scenario.Claims.Select(ToEntry),
+        scenario.Limits.Select(limit =>
+            new LimitEntry(limit.Limit.Metric, ToLowerName(limit.Verdict), limit.Actual, limit.Explanation)),
+        RemarkTally.ToEntries(scenario.Remarks), scenario.Groups.ToEntries(),
+        scenario.Coverage is { } coverage ? CoverageTable.ToJson(coverage) : null);
+
+    private static ClaimEntry ToEntry(ClaimReport claim)
     {
-        json.WriteStartObject();
-        json.WriteString("name", scenario.Name);
-        json.WriteString("file", scenario.FileName);
-        json.WriteString("world", scenario.World);
-        json.WriteString("result", ToLowerName(scenario.Verdict));
-        json.WriteString("seeds", scenario.Seeds.ToString());
-        json.WriteNumber("seedCount", scenario.Seeds.Count);
-        json.WriteString("traceHash", scenario.TraceHash);
-        json.WriteNumber("virtualSeconds", JsonText.ToSeconds(scenario.VirtualTime));
-        json.WriteNumber("wallSeconds", JsonText.ToSeconds(scenario.WallTime));
-        json.WriteNumber("events", scenario.Events);
-        if (scenario.Excused.Runs > 0) scenario.Excused.Write(json);
-        if (scenario.Note != "") json.WriteString("note", scenario.Note);
-        json.WriteString("repeat", scenario.Repeat);
-        json.WriteStartArray("claims");
-        foreach (var claim in scenario.Claims) WriteClaim(json, claim);
-        json.WriteEndArray();
-        json.WriteStartArray("limits");
-        foreach (var limit in scenario.Limits)
-        {
-            json.WriteStartObject();
-            json.WriteString("metric", limit.Limit.Metric);
-            json.WriteString("verdict", ToLowerName(limit.Verdict));
-            if (limit.Actual is { } actual) json.WriteNumber("actual", actual);
-            json.WriteString("explanation", limit.Explanation);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        RemarkTally.Write(scenario.Remarks, json);
-        scenario.Groups.Write(json);
-        if (scenario.Coverage is { } coverage) CoverageTable.Write(coverage, json);
-        json.WriteEndObject();
+        var counts = claim.Judgements.ToEntry();
+        return new ClaimEntry(
+            claim.Id, claim.Kind, That: claim.Text, claim.Line > 0 ? claim.Line : null, ToLowerName(claim.Verdict),
+            counts?.Judgement, counts?.Runs, counts?.Exemptions, counts?.UnjudgedParts, claim.FailureCount,
+            claim.Failures.Select(ToEntry));
     }
 
-    private static void WriteClaim(Utf8JsonWriter json, ClaimReport claim)
-    {
-        json.WriteStartObject();
-        json.WriteString("id", claim.Id);
-        json.WriteString("kind", claim.Kind);
-        json.WriteString("that", claim.Text);
-        if (claim.Line > 0) json.WriteNumber("line", claim.Line);
-        json.WriteString("verdict", ToLowerName(claim.Verdict));
-        claim.Judgements.Write(json);
-        json.WriteNumber("failureCount", claim.FailureCount);
-        json.WriteStartArray("failures");
-        foreach (var run in claim.Failures)
-        {
-            json.WriteStartObject();
-            json.WriteNumber("seed", run.Seed);
-            json.WriteNumber("atSeconds", JsonText.ToSeconds(run.At));
-            if (run.Kind is { } kind) json.WriteString("failure", ToLowerName(kind));
-            json.WriteString("explanation", run.Explanation);
-            json.WriteString("repeat", run.Repeat);
-            if (run.Why is { } why) WriteExplanation(json, why);
-            StandstillJson.Write(json, run.Status);
-            json.WriteEndObject();
-        }
+    private static FailureEntry ToEntry(FailedRun run) => new(
+        run.Seed, JsonText.ToSeconds(run.At), Failure: run.Kind is { } kind ? ToLowerName(kind) : null,
+        run.Explanation, run.Repeat, run.Why is { } why ? ToEntry(why) : null, StandstillJson.From(run.Status));
 
-        json.WriteEndArray();
-        json.WriteEndObject();
-    }
-
-    private static void WriteExplanation(Utf8JsonWriter json, Why why)
-    {
-        json.WriteStartObject("why");
-        json.WriteStartArray("nodes");
-        foreach (var node in why.Nodes) json.WriteStringValue(node);
-        json.WriteEndArray();
-        json.WriteStartArray("because");
-        foreach (var line in why.CausalChain)
-        {
-            json.WriteStartObject();
-            json.WriteNumber("atSeconds", JsonText.ToSeconds(line.At));
-            if (line.Node != "") json.WriteString("node", line.Node);
-            json.WriteString("text", line.Text);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        json.WriteStartArray("faults");
-        foreach (var fault in why.Faults)
-        {
-            json.WriteStartObject();
-            json.WriteNumber("sinceSeconds", JsonText.ToSeconds(fault.Since));
-            json.WriteNumber("line", fault.Line);
-            json.WriteString("text", fault.Text);
-            json.WriteBoolean("isCause", fault.IsCause);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        json.WriteEndObject();
-    }
+    private static WhyEntry ToEntry(Why why) => new(
+        why.Nodes,
+        why.CausalChain.Select(line =>
+            new CauseEntry(JsonText.ToSeconds(line.At), JsonText.NullIfEmpty(line.Node), line.Text)),
+        why.Faults.Select(each => new FaultEntry(JsonText.ToSeconds(each.Since), each.Line, each.Text, each.IsCause)));
 
     private static string ToLowerName<T>(T value)
         where T : struct, Enum => value.ToString().ToLowerInvariant();
+
+    /// <summary>The whole report.</summary>
+    private sealed record Document(
+        string Format, string Version, DateTime StartedAt, decimal WallSeconds, int Passed, int Failed,
+        IEnumerable<ScenarioEntry> Scenarios);
+
+    /// <summary>The result of all runs of a scenario.</summary>
+    private sealed record ScenarioEntry(
+        string Name, string File, string World, string Result, string Seeds, ulong SeedCount, string TraceHash,
+        decimal VirtualSeconds, decimal WallSeconds, long Events, ExcusedRuns.Entry? ExcusedRuns, string? Note,
+        string Repeat, IEnumerable<ClaimEntry> Claims, IEnumerable<LimitEntry> Limits,
+        IEnumerable<RemarkTally.RemarkEntry>? Remarks, IEnumerable<FailureGroups.Group>? FailureKinds,
+        JsonElement? Coverage);
+
+    /// <summary>The verdict on a limit.</summary>
+    private sealed record LimitEntry(string Metric, string Verdict, long? Actual, string Explanation);
+
+    /// <summary>The verdict on a claim.</summary>
+    private sealed record ClaimEntry(
+        string Id, string Kind, string That, int? Line, string Verdict, string? Judgement,
+        Dictionary<string, long>? Runs, IEnumerable<JudgementCounts.ExemptionEntry>? Exemptions,
+        IEnumerable<string>? UnjudgedParts, long FailureCount, IEnumerable<FailureEntry> Failures);
+
+    /// <summary>A run in which a claim failed.</summary>
+    private sealed record FailureEntry(
+        ulong Seed, decimal AtSeconds, string? Failure, string Explanation, string Repeat, WhyEntry? Why,
+        StandstillJson? Status);
+
+    /// <summary>The explanation of a failure.</summary>
+    private sealed record WhyEntry(
+        IEnumerable<string> Nodes, IEnumerable<CauseEntry> Because, IEnumerable<FaultEntry> Faults);
+
+    /// <summary>An event in the causal chain of a failure.</summary>
+    private sealed record CauseEntry(decimal AtSeconds, string? Node, string Text);
+
+    /// <summary>A fault that was injected before a failure.</summary>
+    private sealed record FaultEntry(decimal SinceSeconds, int Line, string Text, bool IsCause);
+
+    /// <summary>The generated serializer. It omits properties that are null.</summary>
+    [JsonSourceGenerationOptions(
+        GenerationMode = JsonSourceGenerationMode.Serialization, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonSerializable(typeof(Document))]
+    private sealed partial class ResultsContext : JsonSerializerContext;
 }

@@ -58,7 +58,7 @@ internal sealed class JudgementCounts
     }
 
     /// <summary>
-    /// Adds the counts that <see cref="Write"/> stored in a claim's JSON object. Files of earlier releases lack them.
+    /// Adds the counts that a claim's JSON object holds. Files of earlier releases lack them.
     /// </summary>
     public void Add(JsonElement claim)
     {
@@ -71,28 +71,14 @@ internal sealed class JudgementCounts
             _unjudgedParts.UnionWith(parts.EnumerateArray().Select(each => each.ToString()));
     }
 
-    public void Write(Utf8JsonWriter json)
+    /// <summary>Returns the counts for a JSON report, or null for a claim that is not an invariant.</summary>
+    public Entry? ToEntry()
     {
-        if (Overall is not { } overall) return;
-        json.WriteString("judgement", VerdictNames[(int)overall]);
-        json.WriteStartObject("runs");
-        for (var i = 0; i < _runsByVerdict.Length; i++) json.WriteNumber(CountKeys[i], _runsByVerdict[i]);
-        json.WriteEndObject();
-        json.WriteStartArray("exemptions");
-        foreach (var (name, (runs, seed)) in _exemptions)
-        {
-            json.WriteStartObject();
-            json.WriteString("name", name);
-            json.WriteNumber("runs", runs);
-            json.WriteNumber("firstSeed", seed);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        if (_unjudgedParts.Count == 0) return;
-        json.WriteStartArray("unjudgedParts");
-        foreach (var part in _unjudgedParts) json.WriteStringValue(part);
-        json.WriteEndArray();
+        if (Overall is not { } overall) return null;
+        return new Entry(
+            VerdictNames[(int)overall], CountKeys.Zip(_runsByVerdict).ToDictionary(),
+            _exemptions.Select(each => new ExemptionEntry(each.Key, each.Value.Runs, each.Value.FirstSeed)),
+            _unjudgedParts.Count == 0 ? null : _unjudgedParts);
     }
 
     private void Add(string name, long runs, ulong seed)
@@ -100,4 +86,12 @@ internal sealed class JudgementCounts
         var previous = _exemptions.GetValueOrDefault(name, (0, seed));
         _exemptions[name] = (previous.Runs + runs, Math.Min(previous.FirstSeed, seed));
     }
+
+    /// <summary>The properties that the counts add to a claim's JSON object.</summary>
+    internal sealed record Entry(
+        string Judgement, Dictionary<string, long> Runs, IEnumerable<ExemptionEntry> Exemptions,
+        IEnumerable<string>? UnjudgedParts);
+
+    /// <summary>An exemption as it appears in JSON.</summary>
+    internal sealed record ExemptionEntry(string Name, long Runs, ulong FirstSeed);
 }

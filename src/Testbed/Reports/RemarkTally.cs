@@ -20,19 +20,7 @@ internal sealed record ReportedRemark(Remark Remark, long Runs, ulong FirstSeed)
 
     public static string NameOf(RemarkKind kind) => JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString());
 
-    public void Write(Utf8JsonWriter json)
-    {
-        json.WriteStartObject();
-        json.WriteString("kind", KindName);
-        json.WriteString("subject", Remark.Subject);
-        json.WriteNumber("line", Remark.Line);
-        json.WriteString("text", Remark.Text);
-        json.WriteNumber("runs", Runs);
-        json.WriteNumber("firstSeed", FirstSeed);
-        json.WriteEndObject();
-    }
-
-    /// <summary>Reads a remark that <see cref="Write"/> stored.</summary>
+    /// <summary>Reads a remark that was stored as a <see cref="RemarkTally.RemarkEntry"/>.</summary>
     /// <exception cref="InvalidOperationException">The kind is unknown, or a value has the wrong JSON type.</exception>
     public static ReportedRemark Read(JsonElement json)
     {
@@ -48,8 +36,6 @@ internal sealed record ReportedRemark(Remark Remark, long Runs, ulong FirstSeed)
 /// <summary>Adds up the remarks of the runs of one scenario, in any order.</summary>
 internal sealed class RemarkTally
 {
-    private const string JsonKey = "remarks";
-
     private readonly Dictionary<(RemarkKind Kind, string Subject), ReportedRemark> _remarks = [];
 
     /// <summary>
@@ -67,10 +53,10 @@ internal sealed class RemarkTally
         foreach (var remark in other._remarks.Values) Add(remark);
     }
 
-    /// <summary>Adds the remarks that <see cref="Write"/> stored in a scenario's JSON object.</summary>
+    /// <summary>Adds the remarks that a scenario's JSON object holds.</summary>
     public void Add(JsonElement scenario)
     {
-        if (!scenario.TryGetProperty(JsonKey, out var remarks)) return;
+        if (!scenario.TryGetProperty("remarks", out var remarks)) return;
         foreach (var remark in remarks.EnumerateArray()) Add(ReportedRemark.Read(remark));
     }
 
@@ -88,14 +74,11 @@ internal sealed class RemarkTally
            select each,
     ];
 
-    /// <summary>Writes the remarks as a JSON array property. Writes nothing if there are none.</summary>
-    public static void Write(IReadOnlyList<ReportedRemark> remarks, Utf8JsonWriter json)
-    {
-        if (remarks.Count == 0) return;
-        json.WriteStartArray(JsonKey);
-        foreach (var remark in remarks) remark.Write(json);
-        json.WriteEndArray();
-    }
+    /// <summary>Returns the remarks for a JSON report, or null if there are none.</summary>
+    public static IEnumerable<RemarkEntry>? ToEntries(IReadOnlyList<ReportedRemark> remarks) => remarks.Count == 0
+        ? null
+        : remarks.Select(each => new RemarkEntry(
+            each.KindName, each.Remark.Subject, each.Remark.Line, each.Remark.Text, each.Runs, each.FirstSeed));
 
     private void Add(ReportedRemark added)
     {
@@ -108,4 +91,7 @@ internal sealed class RemarkTally
 
         _remarks[key] = added;
     }
+
+    /// <summary>A remark as it appears in JSON.</summary>
+    internal sealed record RemarkEntry(string Kind, string Subject, int Line, string Text, long Runs, ulong FirstSeed);
 }

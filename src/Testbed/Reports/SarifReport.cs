@@ -1,6 +1,6 @@
 using System.IO.Hashing;
 using System.Text;
-using System.Text.Json;
+using System.Text.Json.Serialization;
 using Ocf.Cli;
 using Ocf.Scenarios;
 
@@ -11,153 +11,62 @@ namespace Ocf.TestbedCli;
 /// claim's line, with the step that probably caused it as a related location and the causal chain as a code flow. A
 /// scenario that is expected to fail, and does, has no results.
 /// </summary>
-internal static class SarifReport
+internal static partial class SarifReport
 {
     private const string Schema = "https://json.schemastore.org/sarif-2.1.0.json";
 
     public static void Write(RunReport report, Stream stream)
     {
-        using var json = new Utf8JsonWriter(stream, JsonText.Options);
-        json.WriteStartObject();
-        json.WriteString("$schema", Schema);
-        json.WriteString("version", "2.1.0");
-        json.WriteStartArray("runs");
-        foreach (var scenario in report.Scenarios) WriteRun(json, report, scenario);
-        json.WriteEndArray();
-        json.WriteEndObject();
+        var log = new Log(Schema, "2.1.0", report.Scenarios.Select(scenario => ToRun(report, scenario)));
+        JsonText.Write(stream, log, SarifContext.Default.Log);
     }
 
-    private static void WriteRun(Utf8JsonWriter json, RunReport report, ScenarioReport scenario)
+    private static Run ToRun(RunReport report, ScenarioReport scenario)
     {
         var findings = SarifFinding.ListFor(scenario).ToArray();
-        json.WriteStartObject();
-        json.WriteStartObject("tool");
-        json.WriteStartObject("driver");
-        json.WriteString("name", "ocf");
-        json.WriteString("semanticVersion", VersionAction.Version);
-        json.WriteStartArray("rules");
-        foreach (var finding in findings) WriteRule(json, finding);
-        json.WriteEndArray();
-        json.WriteEndObject();
-        json.WriteEndObject();
-        json.WriteStartObject("automationDetails");
-        json.WriteString("id", $"ocf/{scenario.Name}/");
-        json.WriteEndObject();
-        json.WriteStartArray("invocations");
-        json.WriteStartObject();
-        json.WriteString("commandLine", scenario.Repeat);
-        json.WriteString("startTimeUtc", report.StartedAt.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.fff'Z'"));
-        json.WriteBoolean("executionSuccessful", scenario.Verdict != RunVerdict.Bug);
-        json.WriteEndObject();
-        json.WriteEndArray();
-        json.WriteString("columnKind", "utf16CodeUnits");
-        json.WriteStartArray("results");
-        if (scenario.Verdict != RunVerdict.Passed)
-            foreach (var (index, finding) in findings.Index())
-                if (finding.Verdict != Verdict.Held)
-                    WriteResult(json, scenario, finding, index);
-        json.WriteEndArray();
-        json.WriteEndObject();
+        var rules = findings.Select(finding => new Rule(
+            finding.Rule, new Message(finding.Title), new Message(finding.Help), new Message(finding.Help),
+            new RuleConfiguration("error")));
+        var invocation = new Invocation(
+            scenario.Repeat, report.StartedAt.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.fff'Z'"),
+            ExecutionSuccessful: scenario.Verdict != RunVerdict.Bug);
+        var results =
+            from each in findings.Index()
+            where scenario.Verdict != RunVerdict.Passed && each.Item.Verdict != Verdict.Held
+            select ToResult(scenario, each.Item, each.Index);
+        return new Run(
+            new Tool(new Driver("ocf", VersionAction.Version, rules)), new AutomationDetails($"ocf/{scenario.Name}/"),
+            [invocation], "utf16CodeUnits", results);
     }
 
-    private static void WriteRule(Utf8JsonWriter json, SarifFinding finding)
-    {
-        json.WriteStartObject();
-        json.WriteString("id", finding.Rule);
-        WriteText(json, "shortDescription", finding.Title);
-        WriteText(json, "fullDescription", finding.Help);
-        WriteText(json, "help", finding.Help);
-        json.WriteStartObject("defaultConfiguration");
-        json.WriteString("level", "error");
-        json.WriteEndObject();
-        json.WriteEndObject();
-    }
-
-    private static void WriteResult(Utf8JsonWriter json, ScenarioReport scenario, SarifFinding finding, int index)
-    {
-        json.WriteStartObject();
-        json.WriteString("ruleId", finding.Rule);
-        json.WriteNumber("ruleIndex", index);
+    private static Result ToResult(ScenarioReport scenario, SarifFinding finding, int index) => new(
+        finding.Rule, index,
         // An undecided claim is not a failure, so it has no level.
-        json.WriteString("kind", finding.Verdict == Verdict.Failed ? "fail" : "open");
-        json.WriteString("level", finding.Verdict == Verdict.Failed ? "error" : "none");
-        WriteText(json, "message", finding.Message);
-        json.WriteStartArray("locations");
-        WriteLocation(json, scenario.FileName, finding.Line, message: "");
-        json.WriteEndArray();
-        if (finding.Why is { } why)
-        {
-            WriteRelatedLocation(json, scenario, why);
-            WriteCodeFlow(json, scenario, finding, why);
-        }
+        Kind: finding.Verdict == Verdict.Failed ? "fail" : "open",
+        Level: finding.Verdict == Verdict.Failed ? "error" : "none",
+        new Message(finding.Message), [ToLocation(scenario, finding.Line, message: null)],
+        RelatedLocations: finding.Why?.LikelyCause is { } cause
+            ? [ToLocation(scenario, cause.Line, new Message($"at {HumanFormat.RunTime(cause.Since)}: {cause.Text}"))]
+            : null,
+        CodeFlows: finding.Why is { } why ? [ToCodeFlow(scenario, finding, why)] : null,
+        PartialFingerprints: new() { ["ocfFailure/v1"] = Fingerprint(scenario, finding) },
+        Properties: new() { ["repeat"] = finding.Repeat });
 
-        json.WriteStartObject("partialFingerprints");
-        json.WriteString("ocfFailure/v1", Fingerprint(scenario, finding));
-        json.WriteEndObject();
-        json.WriteStartObject("properties");
-        json.WriteString("repeat", finding.Repeat);
-        json.WriteEndObject();
-        json.WriteEndObject();
-    }
-
-    private static void WriteRelatedLocation(Utf8JsonWriter json, ScenarioReport scenario, Why why)
+    /// <summary>Lists the causal chain in chronological order, as SARIF requires, so the failure comes last.</summary>
+    private static CodeFlow ToCodeFlow(ScenarioReport scenario, SarifFinding finding, Why why)
     {
-        if (why.LikelyCause is not { } culprit) return;
-        json.WriteStartArray("relatedLocations");
-        WriteLocation(
-            json, scenario.FileName, culprit.Line, $"at {HumanFormat.RunTime(culprit.Since)}: {culprit.Text}");
-        json.WriteEndArray();
-    }
-
-    /// <summary>Writes the causal chain in chronological order, as SARIF requires, so the failure comes last.</summary>
-    private static void WriteCodeFlow(Utf8JsonWriter json, ScenarioReport scenario, SarifFinding finding, Why why)
-    {
-        json.WriteStartArray("codeFlows");
-        json.WriteStartObject();
-        json.WriteStartArray("threadFlows");
-        json.WriteStartObject();
-        json.WriteStartArray("locations");
-        foreach (var (index, line) in why.CausalChain.Reverse().Index())
+        var locations = why.CausalChain.Reverse().Select((line, index) =>
         {
             var step = why.Faults.FirstOrDefault(fault => fault.Since == line.At);
             var node = line.Node == "" ? "" : line.Node + " ";
-            json.WriteStartObject();
-            json.WriteNumber("executionOrder", index + 1);
-            json.WritePropertyName("location");
-            WriteLocation(
-                json, scenario.FileName, step?.Line ?? finding.Line,
-                $"{HumanFormat.RunTime(line.At)}: {node}{line.Text}");
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        json.WriteEndObject();
-        json.WriteEndArray();
-        json.WriteEndObject();
-        json.WriteEndArray();
+            var message = new Message($"{HumanFormat.RunTime(line.At)}: {node}{line.Text}");
+            return new ThreadFlowLocation(index + 1, ToLocation(scenario, step?.Line ?? finding.Line, message));
+        });
+        return new CodeFlow([new ThreadFlow(locations)]);
     }
 
-    private static void WriteLocation(Utf8JsonWriter json, string file, int line, string message)
-    {
-        json.WriteStartObject();
-        json.WriteStartObject("physicalLocation");
-        json.WriteStartObject("artifactLocation");
-        json.WriteString("uri", ToUri(file));
-        json.WriteEndObject();
-        json.WriteStartObject("region");
-        json.WriteNumber("startLine", line);
-        json.WriteEndObject();
-        json.WriteEndObject();
-        if (message != "") WriteText(json, "message", message);
-        json.WriteEndObject();
-    }
-
-    private static void WriteText(Utf8JsonWriter json, string name, string text)
-    {
-        json.WriteStartObject(name);
-        json.WriteString("text", text);
-        json.WriteEndObject();
-    }
+    private static Location ToLocation(ScenarioReport scenario, int line, Message? message) =>
+        new(new PhysicalLocation(new ArtifactLocation(ToUri(scenario.FileName)), new Region(line)), message);
 
     private static string ToUri(string file) => Path.IsPathRooted(file)
         ? new Uri(file).AbsoluteUri
@@ -173,4 +82,70 @@ internal static class SarifReport
         var identity = $"{scenario.Name}\n{finding.Rule}\n{string.Join(' ', causes)}";
         return XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(identity)).ToString("x16");
     }
+
+    /// <summary>The whole SARIF file.</summary>
+    private sealed record Log(
+        [property: JsonPropertyName("$schema")] string Schema, string Version, IEnumerable<Run> Runs);
+
+    /// <summary>The rules and results of one scenario.</summary>
+    private sealed record Run(
+        Tool Tool, AutomationDetails AutomationDetails, Invocation[] Invocations, string ColumnKind,
+        IEnumerable<Result> Results);
+
+    /// <summary>The program that produced a run.</summary>
+    private sealed record Tool(Driver Driver);
+
+    /// <summary>The program's name, version and rules.</summary>
+    private sealed record Driver(string Name, string SemanticVersion, IEnumerable<Rule> Rules);
+
+    /// <summary>A check that a scenario must pass.</summary>
+    private sealed record Rule(
+        string Id, Message ShortDescription, Message FullDescription, Message Help,
+        RuleConfiguration DefaultConfiguration);
+
+    /// <summary>The severity of a rule.</summary>
+    private sealed record RuleConfiguration(string Level);
+
+    /// <summary>Tells the runs of different scenarios apart.</summary>
+    private sealed record AutomationDetails(string Id);
+
+    /// <summary>The command that repeats a run.</summary>
+    private sealed record Invocation(string CommandLine, string StartTimeUtc, bool ExecutionSuccessful);
+
+    /// <summary>A check that failed or was not decided.</summary>
+    private sealed record Result(
+        string RuleId, int RuleIndex, string Kind, string Level, Message Message, Location[] Locations,
+        Location[]? RelatedLocations, CodeFlow[]? CodeFlows, Dictionary<string, string> PartialFingerprints,
+        Dictionary<string, string> Properties);
+
+    /// <summary>The causal chain of a failure, as a single thread.</summary>
+    private sealed record CodeFlow(ThreadFlow[] ThreadFlows);
+
+    /// <summary>The events of a causal chain.</summary>
+    private sealed record ThreadFlow(IEnumerable<ThreadFlowLocation> Locations);
+
+    /// <summary>One event of a causal chain.</summary>
+    private sealed record ThreadFlowLocation(int ExecutionOrder, Location Location);
+
+    /// <summary>A place in the scenario, with an optional comment.</summary>
+    private sealed record Location(PhysicalLocation PhysicalLocation, Message? Message);
+
+    /// <summary>A file and a line in it.</summary>
+    private sealed record PhysicalLocation(ArtifactLocation ArtifactLocation, Region Region);
+
+    /// <summary>A file.</summary>
+    private sealed record ArtifactLocation(string Uri);
+
+    /// <summary>A line.</summary>
+    private sealed record Region(int StartLine);
+
+    /// <summary>A text for people.</summary>
+    private sealed record Message(string Text);
+
+    /// <summary>The generated serializer. It omits properties that are null.</summary>
+    [JsonSourceGenerationOptions(
+        GenerationMode = JsonSourceGenerationMode.Serialization, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonSerializable(typeof(Log))]
+    private sealed partial class SarifContext : JsonSerializerContext;
 }

@@ -4,37 +4,20 @@ using Ocf.Sim;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>
-/// Writes and reads the JSON key <c>status</c> of a liveness failure, which shows what each node was waiting for.
-/// </summary>
-internal static class StandstillJson
+/// <summary>The JSON key <c>status</c> of a liveness failure, which shows what each node was waiting for.</summary>
+internal sealed record StandstillJson(decimal AtSeconds, IEnumerable<StandstillJson.NodeEntry> Nodes)
 {
-    private const string Key = "status";
-
-    public static void Write(Utf8JsonWriter json, Standstill? status)
+    public static StandstillJson? From(Standstill? status)
     {
-        if (status is null) return;
-        json.WriteStartObject(Key);
-        json.WriteNumber("atSeconds", JsonText.ToSeconds(status.At));
-        json.WriteStartArray("nodes");
-        foreach (var node in status.Nodes)
-        {
-            json.WriteStartObject();
-            json.WriteString("node", node.Node);
-            json.WriteString("state", node.State);
-            WriteStringArray(json, "waits", node.Waits);
-            WriteStringArray(json, "warnings", node.Warnings);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        json.WriteEndObject();
+        if (status is null) return null;
+        var nodes = status.Nodes.Select(node => new NodeEntry(node.Node, node.State, node.Waits, node.Warnings));
+        return new StandstillJson(JsonText.ToSeconds(status.At), nodes);
     }
 
     /// <summary>Reads the status from a failure's JSON object. Returns null if it has none.</summary>
     public static Standstill? Read(JsonElement failure)
     {
-        if (!failure.TryGetProperty(Key, out var json)) return null;
+        if (!failure.TryGetProperty("status", out var json)) return null;
         var at = new TimeSpan((long)(json.GetProperty("atSeconds").GetDecimal() * TimeSpan.TicksPerSecond));
         return new Standstill(at, [.. json.GetProperty("nodes").EnumerateArray().Select(ReadNode)]);
     }
@@ -47,10 +30,7 @@ internal static class StandstillJson
     private static string ReadString(JsonElement json) =>
         json.GetString() ?? throw new FormatException("a text is null");
 
-    private static void WriteStringArray(Utf8JsonWriter json, string name, IEnumerable<string> texts)
-    {
-        json.WriteStartArray(name);
-        foreach (var text in texts) json.WriteStringValue(text);
-        json.WriteEndArray();
-    }
+    /// <summary>The state of one node.</summary>
+    internal sealed record NodeEntry(
+        string Node, string State, IEnumerable<string> Waits, IEnumerable<string> Warnings);
 }
