@@ -48,6 +48,7 @@ internal static class TestMachine
         Need.Systemd => ("systemd", "apt-get install systemd", "[ -x /lib/systemd/systemd ]"),
         Need.Fuse => ("FUSE", "modprobe fuse, or pass /dev/fuse to the container", "[ -w /dev/fuse ]"),
         Need.LoopDevices => ("loop devices", Privileged, "device=$(losetup --find) && [ -w $device ]"),
+        Need.ShellCheck => ("ShellCheck", "apt-get install shellcheck", "has shellcheck"),
         Need.Ipv6 => ("IPv6", "sysctl net.ipv6.conf.lo.disable_ipv6=0", "grep -w lo /proc/net/if_inet6"),
         _ => DescribePython(need),
     };
@@ -73,7 +74,6 @@ internal static class TestMachine
         Need.Git => ("git", "apt-get install git", "has git"),
         Need.History => ("the history of the releases", "run in a git clone, after git fetch --unshallow",
             "git cat-file -e 5b75f6fe403d1acacfd2104de464dc53bbd16c50"),
-        Need.ShellCheck => ("ShellCheck", "apt-get install shellcheck", "has shellcheck"),
         Need.Compiler => ("a C compiler", "apt-get install gcc libc6-dev", "echo '#include <stdio.h>' | gcc -E -"),
         Need.Procps => ("ps", "apt-get install procps", "has ps"),
         Need.Strace => ("strace, with the right to attach", "apt-get install strace, and run as root",
