@@ -16,6 +16,12 @@ namespace Ocf.Hosting;
 /// that write and for its own. A component marked <see cref="ComponentKind.HearsLate"/>, such as liveness, receives an
 /// event only once its cause is durable, so a heartbeat never waits for a disk.
 /// <para>
+/// There are three exceptions to the wait. An answer that only reports an observation never waits. Neither does an
+/// answer that revokes something, such as a lock. And a message or answer marked <c>MayOvertake</c> does not wait for
+/// its component's own records that are marked <c>MayBeOvertaken</c>: for example, the log's leader sends a client's
+/// change to the followers while it is still writing that change itself.
+/// </para>
+/// <para>
 /// This folder runs the components of a node, in production and in the simulator alike. <c>Stack</c> makes each from
 /// its <c>ComponentKind</c>, and <c>NodeHost</c> steps them and delivers their events by <c>Routes</c>.
 /// <c>HeldEffectQueue</c> delays effects until their writes are durable, <c>Codec</c> encodes messages and records, and
@@ -56,7 +62,11 @@ public sealed class NodeHost
 
     // By component: the last write that any of its answers to clients has had to wait for.
     private readonly long[] _lastWriteAwaitedByAnswers;
+
+    // By component: whether it has received its Started event.
     private readonly bool[] _hasStarted;
+
+    // The record that identifies this incarnation and the store's owner; null before the start.
     private BootRecord? _bootRecord;
 
     // The sequence number of the last write that was started.
@@ -69,7 +79,8 @@ public sealed class NodeHost
     // When the disk last confirmed a write, or was given one after being idle.
     private Instant _diskSilentSince;
 
-    // The component that has written a GenerationRecord, after which no other is stepped; -1 while all are active.
+    // The component that has written a GenerationRecord; -1 if none has. From then on no other component is stepped, so
+    // that nothing acts for the previous generation.
     private int _onlyActiveComponent = -1;
 
     public NodeHost(NodeId self, Stack stack, Ports ports, IHostObserver? observer = null)
@@ -137,21 +148,24 @@ public sealed class NodeHost
     {
         var lastBoot = records.OfType<BootRecord>().SingleOrDefault();
         var configuration = _stack.Context.Configuration;
+
+        // Resume at the highest protocol level that any record has, or at the oldest supported one on an empty disk.
         var level = records.OfType<ILevelRecord>().Max(record => (int?)record.Level) ?? Speaks.Oldest;
-        if (StoreOwnership.FindRefusalReason(lastBoot, level, Speaks, Self, configuration)
-            is { Length: > 0 } refusalReason)
+        var refusalReason = StoreOwnership.FindRefusalReason(lastBoot, level, Speaks, Self, configuration);
+        if (refusalReason is { Length: > 0 })
         {
             Halt(refusalReason);
             return;
         }
 
         SetLevel(level);
+        var lastIncarnation = Math.Max(lastBoot?.Incarnation ?? 0, IncarnationKnownToPeers);
         var incarnation = Incarnations.ChooseNext(
-            Math.Max(lastBoot?.Incarnation ?? 0, IncarnationKnownToPeers), leastIncarnation,
-            Speaks.Contains(FeatureLevel.Identity) ? Entropy : 0);
+            lastIncarnation, leastIncarnation, Speaks.Contains(FeatureLevel.Identity) ? Entropy : 0);
         _bootRecord = StoreOwnership.CreateBootRecord(lastBoot, incarnation, level, Self, configuration);
 
-        // A refusal by the peers shows that the node has run on another store since this store was created.
+        // A refusal by the peers shows that the node has run on another store since this store was created. So this
+        // incarnation counts as the first one on this store.
         if (IncarnationKnownToPeers > 0) _bootRecord = _bootRecord with { FirstLife = incarnation };
         Write(_bootRecord);
         var generation = records.OfType<GenerationRecord>().SingleOrDefault()?.Generation;
@@ -168,13 +182,16 @@ public sealed class NodeHost
             IsRemoved = records.OfType<StageRecord>()
                 .Any(record => record.Stage == NodeStage.Removed && record.Generation == generationNumber),
         };
+
+        // Each component gets only the records that it owns.
         foreach (var (component, ownRecords) in _routes.ByOwner(records).Index())
             EnqueueEvent(
                 component, ownRecords is null ? started : started with { Records = ownRecords }, _lastStartedWrite);
         DrainInbox();
         if (!started.HasStoodDown) return;
 
-        // Stop this node's resources, because other nodes run them and consider this node off.
+        // This node has stood down for another history. Stop its resources, because the nodes of that history run them
+        // and consider this node off.
         var stoppingProperties = configuration.Properties with { NoQuorumPolicy = NoQuorumPolicy.Stop };
         OnCommand(new Reconfigured(configuration with { Properties = stoppingProperties }, date));
     }
@@ -215,13 +232,9 @@ public sealed class NodeHost
     {
         if (command is ClientRequest request)
         {
+            // A hosted request asks for facts that only the host knows.
             if (request is HostedRequest hosted) request = hosted with { Host = Facts };
-            if (!IsHalted && FindReceiver(request.Tag) is >= 0 and var owner
-                && _auditor.OnRequest(request) is { } auditEvent)
-            {
-                RaiseAuditEvent(owner, auditEvent);
-                DrainInbox();
-            }
+            AuditRequest(request);
 
             var receiver = FindReceiver(request.Tag);
             if (receiver >= 0) ProcessInput(receiver, Self, request);
@@ -230,6 +243,8 @@ public sealed class NodeHost
         }
 
         if (command is Reconfigured changed) _stack.Context.Configuration = changed.Next;
+
+        // The boot record must be updated if a reconfiguration changes the cluster's nodes.
         if (!IsHalted && StoreOwnership.UpdateBootRecord(_bootRecord, (command as Reconfigured)?.Next) is { } boot)
         {
             _bootRecord = boot;
@@ -262,6 +277,16 @@ public sealed class NodeHost
         HaltReason = reason;
     }
 
+    /// <summary>Raises the audit event for a client's request, if the request has a receiver and is audited.</summary>
+    private void AuditRequest(ClientRequest request)
+    {
+        if (IsHalted) return;
+        var owner = FindReceiver(request.Tag);
+        if (owner < 0 || _auditor.OnRequest(request) is not { } auditEvent) return;
+        RaiseAuditEvent(owner, auditEvent);
+        DrainInbox();
+    }
+
     /// <summary>
     /// Steps a component for an external event, and then the subscribers of the events that it raises. The inbox is
     /// empty at this point, so the first event bypasses it.
@@ -285,6 +310,7 @@ public sealed class NodeHost
     /// </summary>
     private int FindReceiver(Message message) => message.Channel == Channel.Local ? -1 : FindReceiver(message.Tag);
 
+    /// <summary>Returns the component that owns a message type; -1 if there is none, or it has not started.</summary>
     private int FindReceiver(int tag) => _routes.OwnerOf(tag) is >= 0 and var owner && _hasStarted[owner] ? owner : -1;
 
     /// <summary>
@@ -367,8 +393,8 @@ public sealed class NodeHost
                 RaiseEvent(component, effect.Event);
                 break;
             case EffectKind.Answer when effect.Event is Answered { Answer.IsRevocation: true, Call: var call }:
-                // A revocation could overtake a held grant to the same call. Losing the call ensures that the grant
-                // never arrives.
+                // A revocation never waits, so it could overtake a held grant to the same call. If any answer is still
+                // held, end the call as lost instead, which ensures that the grant never arrives.
                 if (_lastWriteAwaitedByAnswers[component] > _lastDurableWrite) _ports.Clients.Lose(call);
                 else EmitEffect(component, effect);
                 break;
@@ -425,8 +451,9 @@ public sealed class NodeHost
     }
 
     /// <summary>
-    /// Holds an effect until a write is durable. Its age counts from when the disk went silent, because since then this
-    /// node has not sent what it wrote, and so has had no answers to it from the others.
+    /// Holds an effect until a write is durable. Its age counts from when the disk went silent, not from now: since
+    /// then this node's messages have been held too, so it has had no replies, and its knowledge may be that old. If
+    /// the queue is full, a client's call is ended as lost, and any other effect halts the node.
     /// </summary>
     private void HoldEffect(int component, long awaitedWrite, in Effect effect)
     {
@@ -444,15 +471,21 @@ public sealed class NodeHost
     private void ReleaseEffect(in HeldEffect held)
     {
         var effect = held.Effect;
+
+        // For a held effect, Delay is the longest time for which it may be held. Zero means no limit.
+        var maxHoldTime = effect.Delay;
         if (effect.Kind == EffectKind.Raise)
             _inbox.Enqueue(new Pending(held.Component, Self, effect.Event, held.AwaitedWrite));
-        else if (effect.Delay > TimeSpan.Zero && _ports.Clock.Now - held.DiskSilentSince > effect.Delay)
+        else if (maxHoldTime > TimeSpan.Zero && _ports.Clock.Now - held.DiskSilentSince > maxHoldTime)
             _inbox.Enqueue(new Pending(held.Component, Self, new HeldTooLong(effect.Event, effect.To), Cause: 0));
         else
             EmitEffect(held.Component, effect);
     }
 
-    /// <summary>Stops holding an agent call; see <see cref="ExpediteCall"/>.</summary>
+    /// <summary>
+    /// Stops holding an agent call, because a resource must stop by a deadline. A call that may activate its resource
+    /// goes back to the component as <see cref="HeldTooLong"/>, and any other runs at once.
+    /// </summary>
     private void ExpediteAgentCall(int component, long id)
     {
         if (_heldEffects.RemoveAgentCall(component, id) is not { } call) return;
@@ -492,6 +525,8 @@ public sealed class NodeHost
         Invariant.That(raised is not PeerMisbehaved { IsSenderAtFault: true } report || report.Node != Self);
         _observer?.OnRaised(Self, component, raised);
         var cause = _requiredWrite[component];
+
+        // The link component raises Arrived for each reliable message that it receives.
         if (raised is Arrived arrived) EnqueueMessage(arrived.From, arrived.Message, cause);
         foreach (var subscriber in _routes.HearersOf(component, raised)) EnqueueEvent(subscriber, raised, cause);
     }

@@ -8,6 +8,12 @@ namespace Ocf.Hosting;
 /// waits for a client: if the client reads too slowly, the call is lost and the client is notified. Each queued answer
 /// counts against a quota, which public names call a "room".
 /// </summary>
+/// <remarks>
+/// A call is one request with all its answers, under a number that the client chooses. It stays open until its last
+/// answer, or until it is abandoned: cancelled by the client, or lost. A lost call ends without further answers, and
+/// the components treat it as if its client had died. A group membership is a long-lived call that receives the
+/// messages of a process group.
+/// </remarks>
 /// <param name="session">Identifies the connection within one incarnation of the node.</param>
 /// <param name="access">The access level of the client's user; null if the user may do nothing.</param>
 /// <param name="isRemote">The client runs on a remote node.</param>
@@ -21,9 +27,10 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     public const int MaxWaiting = 1024;
 
     /// <summary>
-    /// The combined quota of a client's group memberships, as a multiple of <see cref="MaxWaiting"/>. Each membership
-    /// has its own quota of <see cref="MaxWaiting"/> answers, so that a busy group does not cost the client its quiet
-    /// groups. All answers share one queue, so a second busy group can still overflow behind the first.
+    /// The most answers that may wait for all of a client's group memberships together, as a multiple of
+    /// <see cref="MaxWaiting"/>. Each membership also has its own quota of <see cref="MaxWaiting"/> answers, so that a
+    /// busy group does not cost the client its quiet groups. But all answers share one queue, so the answers of a
+    /// second busy group can pile up behind those of the first until they exceed their quota too.
     /// </summary>
     public const int OwnRooms = 32;
 
@@ -35,8 +42,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     private const int ExtraQuotaPerCall = 8;
 
     /// <summary>
-    /// The group memberships of a read-only user share <see cref="MaxWaiting"/> answers. Each has this many in
-    /// addition.
+    /// The group memberships of a read-only user share <see cref="MaxWaiting"/> answers. When these are used up, a
+    /// membership may still queue this many, until the total is twice as large.
     /// </summary>
     private const int ReadOnlyReserve = MaxWaiting / OwnRooms;
 
@@ -113,9 +120,12 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     {
         if (ask is null) return Refuse(call: 0, ClientStatus.Invalid, UnreadableRequestMessage);
         var call = ask.Call;
-        if (ask.Request is null) return _openCalls.Contains(call) ? AbandonCall(call, ask.HasFailed) : null;
+        var isCancellation = ask.Request is null;
+        if (isCancellation) return _openCalls.Contains(call) ? AbandonCall(call, ask.HasFailed) : null;
         if (ask.Request is not ClientRequest request)
             return Refuse(call, ClientStatus.Invalid, "that is no request of a client");
+
+        // Each access level includes the lower ones. A null level allows nothing.
         var isAllowed = access >= request.Needs;
         if (!isAllowed)
             return Refuse(call, ClientStatus.Forbidden, $"{NotAllowed} {request.Needs.ToString().ToLowerInvariant()}");
@@ -134,7 +144,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         _openCalls.Add(call);
         if (request.HasOwnQuota) _membershipQuotas[call] = new Room();
         _hasNeededUseAccess |= request.Needs >= ClientAccess.Use;
-        var isRestricted = access < ClientAccess.Administer && !(IsMonitor && request.IsUnrestrictedForMonitor);
+        var isPrivilegedMonitorRequest = IsMonitor && request.IsUnrestrictedForMonitor;
+        var isRestricted = access < ClientAccess.Administer && !isPrivilegedMonitorRequest;
         return request with { Call = new(session, call), IsRestricted = isRestricted, Caller = Caller + LoginSuffix };
     }
 
@@ -152,7 +163,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <returns>The event that reports the lost call to the components; otherwise null.</returns>
     public Event? Keep(ClientTold told)
     {
-        _peakOpenCalls = Math.Max(_openCalls.Count, _queuedFrames.Count == 0 ? 0 : _peakOpenCalls);
+        if (_queuedFrames.Count == 0) _peakOpenCalls = 0;
+        _peakOpenCalls = Math.Max(_openCalls.Count, _peakOpenCalls);
         var quota = _membershipQuotas.GetValueOrDefault(told.Call, _commonQuota);
         // A frame with call number zero belongs to no call, so it is just dropped.
         if (IsQuotaExhausted(quota)) return told.Call == 0 ? null : EndAsLost(told.Call);
@@ -198,11 +210,15 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         if (quota == _commonQuota)
             return quota.QueuedCount >= MaxWaiting + ExtraQuotaPerCall * Math.Max(0, _peakOpenCalls - MaxOpen);
 
-        // The other quotas belong to group memberships, each of which is limited both by itself and with the rest.
-        var readOnlyMultiple = quota.QueuedCount < ReadOnlyReserve ? 2 : 1;
-        var multiple = access >= ClientAccess.Use ? OwnRooms : readOnlyMultiple;
-        var waitingForMemberships = _queuedFrames.Count - _commonQuota.QueuedCount - _lossNoticeQuota.QueuedCount;
-        return quota.QueuedCount >= MaxWaiting || waitingForMemberships >= multiple * MaxWaiting;
+        // The other quotas belong to group memberships, which have a limit each and a combined limit.
+        if (quota.QueuedCount >= MaxWaiting) return true;
+        var queuedForAllMemberships = _queuedFrames.Count - _commonQuota.QueuedCount - _lossNoticeQuota.QueuedCount;
+        if (access >= ClientAccess.Use) return queuedForAllMemberships >= OwnRooms * MaxWaiting;
+
+        // A read-only user has a much lower combined limit, which is doubled for a membership with few queued answers.
+        var isWithinReserve = quota.QueuedCount < ReadOnlyReserve;
+        var readOnlyLimit = isWithinReserve ? 2 * MaxWaiting : MaxWaiting;
+        return queuedForAllMemberships >= readOnlyLimit;
     }
 
     private void Enqueue(ClientTold response, Room quota)
@@ -214,7 +230,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     private Event? EndAsLost(ulong call)
     {
         Losses++;
-        // Queue this notice in order, because the client's other groups may keep the queue from ever emptying.
+        // Most losses are reported only once the queue is empty. The loss of a group membership is queued like an
+        // answer, because the client's other groups may keep the queue from ever emptying.
         if (_membershipQuotas.ContainsKey(call) && _lossNoticeQuota.QueuedCount < MaxOpen)
             Enqueue(CreateLossNotice(call), _lossNoticeQuota);
         else _unreportedLosses.Enqueue(call);

@@ -13,8 +13,12 @@ public enum EffectKind : byte
 }
 
 /// <summary>One action that a component has asked its host to carry out.</summary>
+/// <param name="Kind">Which action is meant.</param>
+/// <param name="Event">The subject of the action: the message, timer, record, request, event or answer.</param>
+/// <param name="To">The receivers of a message; empty for any other effect.</param>
 /// <param name="Delay">
-/// For a timer, the time until it fires. For an effect that leaves the node, how long it may be held.
+/// For a timer, the time until it fires. For a message or request, how long the host may hold it back while it waits
+/// for the disk; zero means no limit.
 /// </param>
 public readonly record struct Effect(EffectKind Kind, Event Event, NodeSet To, TimeSpan Delay);
 

@@ -17,12 +17,15 @@ internal static class Secrets
     /// <summary>A parameter whose name has this suffix gives the file that contains its value.</summary>
     public const string FileSuffix = "@file";
 
+    // A name that contains one of these anywhere may denote a secret.
     private static readonly string[] SuspectWords =
         ["pass", "pwd", "secret", "key", "token", "community", "credential"];
 
+    // A name that ends with one of these denotes a password.
     private static readonly string[] PasswordSuffixes =
         ["password", "passwd", "passphrase", "_pass", "secret", "secret_key", "api_key", "token", "community"];
 
+    // Further endings, which count only for a name inside a text, such as an option on a command line.
     private static readonly string[] AbbreviatedPasswordSuffixes = ["pass", "pwd", "apikey"];
 
     /// <summary>Whether the name may denote a secret. This is a broad guess, used to hide a value.</summary>
@@ -42,14 +45,19 @@ internal static class Secrets
     /// Whether anybody may see the value: it is a flag, an absolute path, an IPv4 address (with or without a prefix
     /// length) or a short number or duration, and the parameter's name does not suggest a secret.
     /// </summary>
-    public static bool IsHarmless(string name, string value) => !IsSuspectName(name) && value.Split('/') switch
+    public static bool IsHarmless(string name, string value)
     {
-        ["true" or "false" or "yes" or "no" or "on" or "off"] => true,
-        ["", var first, .. var rest] => first != "" && rest.Prepend(first).All(IsFileName),
-        [var address, var length] => IsIPv4Address(address) && IsNumber(length),
-        [var word] => IsIPv4Address(word) || IsShortQuantity(word),
-        _ => false,
-    };
+        if (IsSuspectName(name)) return false;
+        return value.Split('/') switch
+        {
+            ["true" or "false" or "yes" or "no" or "on" or "off"] => true,
+            // An absolute path has an empty part before its first slash.
+            ["", var first, .. var rest] => first != "" && rest.Prepend(first).All(IsFileName),
+            [var address, var prefixLength] => IsIPv4Address(address) && IsNumber(prefixLength),
+            [var word] => IsIPv4Address(word) || IsShortQuantity(word),
+            _ => false,
+        };
+    }
 
     /// <summary>The passwords in a connection string, a command line or a URL, without their quotes.</summary>
     public static IEnumerable<string> ExtractPasswords(string text) =>
@@ -83,6 +91,8 @@ internal static class Secrets
             var found = FindUrlPassword(text, position) ?? FindNamedPassword(text, text[start..position], position);
             if (found is not { } secret) continue;
             yield return secret;
+
+            // Continue right after the password; the loop adds one.
             position = secret.End.Value - 1;
         }
     }
@@ -95,6 +105,9 @@ internal static class Secrets
         if (!text.AsSpan(position).StartsWith("://")) return null;
         var start = position + "://".Length;
         var authority = text.AsSpan(start..FindEnd(text, start, " \t\n\""));
+
+        // The password runs from the colon after the user's name to the last '@', and may itself contain either. If a
+        // slash comes before any colon, the URL has no password.
         var colon = authority.IndexOfAny(':', '/');
         var atSign = authority.LastIndexOf('@');
         var hasPassword = colon >= 0 && authority[colon] == ':' && colon + 1 < atSign;
@@ -126,6 +139,9 @@ internal static class Secrets
 
         // The offset of the opening quote in the value: 1 if a backslash escapes it, and -1 if there is none.
         var quoteOffset = value switch { ['\\', '"', ..] => 1, ['\'' or '"', ..] => 0, _ => -1 };
+
+        // A quoted value ends with its closing quote. Without one, it ends before white space, a double quote or a
+        // backslash.
         var closingQuote = quoteOffset < 0 ? -1 : text.IndexOf(value[quoteOffset], start + quoteOffset + 1);
         var end = closingQuote >= 0 ? closingQuote + 1 : FindEnd(text, start + quoteOffset + 1, " \t\r\n\"\\");
         return end > start ? start..end : null;

@@ -10,6 +10,10 @@ namespace Ocf.Kernel;
 /// Reads what <see cref="WireWriter"/> wrote. The bytes are untrusted, so nothing here throws: after the first error
 /// every value is zero and <see cref="Failed"/> stays set. The caller checks once, at the end.
 /// </summary>
+/// <remarks>
+/// The format is that of Protocol Buffers. A "part" is an embedded record, stored as a length-delimited field. The
+/// methods that read a value are named after its type.
+/// </remarks>
 /// <param name="messages">Reads a nested message; null where nested messages are not allowed.</param>
 public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages = null)
 {
@@ -27,6 +31,8 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     private const int MaxVarintBytes = 10;
 
     private ReadOnlySpan<byte> _remaining = bytes;
+
+    // Null where no nested message is allowed, which includes the inside of a nested message.
     private IMessageReader? _messageReader = messages;
 
     /// <summary>True once the input has proved invalid. The values read since then are meaningless.</summary>
@@ -82,7 +88,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ulong UInt()
     {
-        // Most numbers are small.
+        // Fast path: most numbers fit in one byte, whose high bit is then clear.
         if (_remaining is not [< 0x80 and var small, ..]) return ReadMultiByteVarint();
         _remaining = _remaining[1..];
         return small;
@@ -95,9 +101,11 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
         for (var i = 0; i < rest.Length && i < MaxVarintBytes; i++)
         {
             var nextByte = rest[i];
-            if (i == MaxVarintBytes - 1 && nextByte > 1) break;
+            var overflows = i == MaxVarintBytes - 1 && nextByte > 1;
+            if (overflows) break;
             value |= (ulong)(nextByte & 0x7f) << (7 * i);
-            if (nextByte >= 0x80) continue;
+            var hasMoreBytes = nextByte >= 0x80;
+            if (hasMoreBytes) continue;
             _remaining = rest[(i + 1)..];
             return value;
         }
@@ -138,6 +146,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
         return span.IsEmpty ? 0 : BinaryPrimitives.ReadUInt64LittleEndian(span);
     }
 
+    /// <summary>Reads a value that is encoded as a single varint, and fails if its type rejects the number.</summary>
     public T Packed<T>()
         where T : struct, IPacked<T>
     {
@@ -155,6 +164,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
         return "";
     }
 
+    /// <summary>Reads a copy of a byte string, and fails if it has more than <paramref name="max"/> bytes.</summary>
     public Payload Payload(int max)
     {
         var span = ReadLengthDelimited();
@@ -202,9 +212,9 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     }
 
     /// <summary>
-    /// Allocates a list when its first element is reached, by counting the elements ahead. It is thus allocated once,
-    /// and only for what the bytes hold. Returns false if there are more than <paramref name="max"/>, or the bytes are
-    /// invalid.
+    /// Allocates the array for a repeated field, unless it exists already. The decoder calls this at each element. At
+    /// the first, the elements ahead are counted, so the array is allocated once, and is no larger than the input
+    /// justifies. Returns false if there are more than <paramref name="max"/>, or the bytes are invalid.
     /// </summary>
     /// <param name="numbers">The elements are numbers, many of which may be packed in one field.</param>
     public bool MakeRoom<T>([NotNullWhen(true)] ref T[]? list, uint key, int max, bool numbers)
@@ -250,7 +260,10 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     /// </summary>
     private int CountElements(uint firstKey, bool hasNumericElements)
     {
+        // The reader is a struct, so reading from this copy leaves the position of the original unchanged.
         var lookahead = this;
+
+        // Numbers come either one in each field, or many packed in a length-delimited field with the same number.
         var packedKey = (firstKey & ~WireTypeMask) | LengthDelimitedType;
         var elementType = hasNumericElements ? VarintType : LengthDelimitedType;
         var count = 0;
@@ -275,6 +288,8 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     private int CountPackedNumbers()
     {
         var bytes = ReadLengthDelimited();
+
+        // The last number must be complete.
         if (bytes is [.., >= 0x80]) Fail();
         var count = 0;
         foreach (var value in bytes)

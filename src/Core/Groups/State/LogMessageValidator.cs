@@ -46,7 +46,7 @@ internal sealed class LogMessageValidator(
     private bool IsWellFormed(NodeId from, Message message, View view) => message switch
     {
         EntriesGiven given => given.Entries.All(entry => IsWellFormed(entry, view)),
-        EntriesKept kept => member.LocalLeader?.IsPlausibleAcknowledgement(kept) != false,
+        EntriesKept kept => member.LocalLeader is not { } leader || leader.IsPlausibleAcknowledgement(kept),
         CommandGiven given => CommandValidator.IsValid(given.Command, hasCaller: true, machine),
         LogLed led => from == view.Coordinator && view.Contains(led.Leader),
         _ => true,
@@ -58,7 +58,8 @@ internal sealed class LogMessageValidator(
         if (entry.At.Term != view.Id.Packed || entry.Caller is not { } caller) return true;
 
         // A request of this view must come from the incarnation of its node that is in the view.
-        return caller.Life == view.IncarnationOf(caller.Node);
+        var callerIncarnation = caller.Life;
+        return callerIncarnation == view.IncarnationOf(caller.Node);
     }
 
     /// <summary>
@@ -70,7 +71,9 @@ internal sealed class LogMessageValidator(
         EntriesGiven batch =>
             CanBeLeader(from) && CanAppend(batch) && batch.Entries.All(entry => IsPlausibleCaller(entry.Caller)),
         SnapshotOffered { Head: var head } => CanBeLeader(from) && head.Callers.All(caller => IsPlausibleCaller(caller))
-            && (head.At.Position <= machine.LastApplied.Position || head.At.Term >= machine.LastApplied.Term),
+            && !IsLaterPositionInOlderTerm(head.At),
+
+        // A newly committed point must be in this node's log.
         CommitAdvanced { At: var at } =>
             from == member.Leader && (at.Position <= member.CommitIndex || log.Contains(at)),
         PieceGiven => from == member.Leader,
@@ -78,23 +81,37 @@ internal sealed class LogMessageValidator(
         _ => true,
     };
 
+    /// <summary>
+    /// Whether the point lies after the last applied entry, yet has an older term. No log that includes the applied
+    /// entry can have such a point, because terms never decrease along a log.
+    /// </summary>
+    private bool IsLaterPositionInOlderTerm(LogPoint point) =>
+        point.Position > machine.LastApplied.Position && point.Term < machine.LastApplied.Term;
+
     /// <summary>Whether the sender is the known leader, or no leader is known yet.</summary>
-    private bool CanBeLeader(NodeId from) => from == (member.Leader ?? from);
+    private bool CanBeLeader(NodeId from) => member.Leader is null || from == member.Leader;
 
     /// <summary>Returns false if the entry claims a request of this incarnation that this node has not sent.</summary>
-    private bool IsPlausibleCaller(ProgramCall? caller) =>
-        caller is not { } call || call.Node != self || call.Life != requests.Incarnation
-            || requests.HasSent(call.Number);
+    private bool IsPlausibleCaller(ProgramCall? caller)
+    {
+        if (caller is not { } call) return true;
+        var isOfThisIncarnation = call.Node == self && call.Life == requests.Incarnation;
+        return !isOfThisIncarnation || requests.HasSent(call.Number);
+    }
 
     /// <summary>Whether the entries start within this log and replace no committed entry.</summary>
     private bool CanAppend(EntriesGiven batch)
     {
+        // Points before the snapshot cannot be compared, because the log no longer has them.
         var snapshotPosition = log.Snapshot.At.Position;
         if (batch.Previous.Position >= snapshotPosition && !log.Contains(batch.Previous)) return false;
         foreach (var entry in batch.Entries)
-            if (entry.At.Position >= snapshotPosition && entry.At.Position <= member.CommitIndex
-                && !log.Contains(entry.At))
-                return false;
+        {
+            var isAtCommittedPosition =
+                entry.At.Position >= snapshotPosition && entry.At.Position <= member.CommitIndex;
+            if (isAtCommittedPosition && !log.Contains(entry.At)) return false;
+        }
+
         return true;
     }
 }

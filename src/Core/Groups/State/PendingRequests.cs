@@ -7,6 +7,11 @@ namespace Ocf.Groups;
 /// This node's pending requests to the leader of the log: commands, and reads that need the newest state. They are all
 /// sent again to each new leader, which detects duplicate commands by their numbers.
 /// </summary>
+/// <remarks>
+/// A command gets a number, is sent once it is among the <see cref="SendWindow"/> oldest, and stays pending until this
+/// node has applied it. A read uses Raft's read index: this node asks the leader for its committed position
+/// (<c>NewestWanted</c>), gets it (<c>NewestIs</c>), and answers the read once it has applied the log up to there.
+/// </remarks>
 internal sealed class PendingRequests(NodeId self, StateMachine machine)
 {
     /// <summary>
@@ -23,10 +28,14 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
     // The pending commands and reads, by their numbers, which come from one counter.
     private readonly SortedDictionary<ulong, Command> _commands = [];
     private readonly SortedDictionary<ulong, PendingRead> _reads = [];
+
+    // The last number given to a command or read.
     private ulong _lastNumber;
+
+    // The highest number of a command that has been sent to any leader.
     private ulong _lastSentNumber;
 
-    // Only one request for the read position is outstanding at a time. Its answer covers all earlier reads.
+    // Only one request for the read index is outstanding at a time. Its answer covers all earlier reads.
     private bool _isAwaitingReadIndex;
 
     /// <summary>The current incarnation of this node.</summary>
@@ -40,7 +49,7 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
     public int Count => _commands.Count + _reads.Count;
 
     /// <summary>
-    /// Whether the commands that cannot be refused have piled up so far that clients must pause before they add more.
+    /// Whether clients must pause, because the commands that bypass <see cref="MaxCommands"/> have piled up.
     /// </summary>
     public bool IsCongested => _commands.Count > 4 * MaxCommands;
 
@@ -71,8 +80,9 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
 
         if (timeout < TimeSpan.Zero || timeout > ChangeState.MaxPatience) refusal = StateOutcome.Invalid;
 
-        // Idempotency keys with the cluster's prefix are reserved for components.
-        if (call is not null && ClusterEntry.IsMeant(command.Once)) refusal = StateOutcome.Invalid;
+        // A client may not use an idempotency key (Once) with the cluster's prefix, which is reserved for components.
+        var usesReservedKey = call is not null && ClusterEntry.IsMeant(command.Once);
+        if (usesReservedKey) refusal = StateOutcome.Invalid;
         if (refusal is { } refused)
         {
             if (call is not null) effects.Answer(call.Value, new StateChanged(new StateResult(refused, Revision: 0)));
@@ -92,6 +102,8 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
     {
         Invariant.That(read.IsNewest || read.After > 0, read.After);
         _lastNumber++;
+
+        // A read of the newest state gets its position from the leader. Any other names the revision that it needs.
         _reads.Add(_lastNumber, new PendingRead(read) { RequiredPosition = read.IsNewest ? null : read.After });
         RequestReadIndex(effects);
     }
@@ -115,7 +127,7 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
         if (_reads.Count == 0) return [];
         var ready = new List<(ulong Number, ReadState Read)>();
         foreach (var (number, pendingRead) in _reads)
-            if (pendingRead.RequiredPosition <= position)
+            if (pendingRead.RequiredPosition is { } requiredPosition && requiredPosition <= position)
                 ready.Add((number, pendingRead.Request));
         foreach (var (number, _) in ready) _reads.Remove(number);
         return [.. ready.Select(each => each.Read)];
@@ -132,6 +144,9 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
                 _reads.Remove(number);
     }
 
+    /// <summary>
+    /// Answers a client whose command has timed out. The outcome is unknown if a leader may still commit the command.
+    /// </summary>
     public void OnTimeout(ulong number, Effects effects)
     {
         Invariant.That(number <= _lastNumber, number, _lastNumber);
@@ -152,9 +167,11 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
     {
         Invariant.That(number <= _lastNumber, number, _lastNumber);
         if (!_commands.Remove(number, out var command)) return;
-        // Otherwise a client may have been told that the command will never take effect.
+        // An applied command must have been sent, because OnTimeout reports an unsent one as having no effect.
         Invariant.That(command.IsSent, number, _lastSentNumber);
         if (command.Call is { } call) effects.Answer(call, new StateChanged(result));
+
+        // Removing this command has moved the first queued one, if any, into the last place of the window.
         if (_commands.Count < SendWindow) return;
         var next = _commands.ElementAt(SendWindow - 1);
         Submit(next.Key, next.Value, effects);
@@ -225,25 +242,33 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
             _lastSentNumber = number;
         }
         Invariant.That(command.PreviousNumber < number, command.PreviousNumber, number);
-        // The next command refers to this number, so a command bound to another view is still sent, but empty.
-        var content = command.OnlyIn == ViewId.None || command.OnlyIn == view ? command.Content : StateCommand.Nothing;
+
+        // A command that is bound to another view must have no effect. It cannot be skipped, because the next command
+        // names it as its predecessor, so an empty command is sent under its number.
+        var isValidInView = command.OnlyIn == ViewId.None || command.OnlyIn == view;
+        var content = isValidInView ? command.Content : StateCommand.Nothing;
         if (localLeader is null) effects.Send(node, new CommandGiven(view, number, content, command.PreviousNumber));
         else localLeader.Propose(new ProgramCall(self, Incarnation, number), command.PreviousNumber, content, effects);
     }
 
+    /// <summary>Asks the leader for the read index, if a read needs one and no such request is outstanding.</summary>
     private void RequestReadIndex(Effects effects)
     {
-        if (_isAwaitingReadIndex || _reads.Count == 0 || Leader is not var (view, node, localLeader)) return;
-        _isAwaitingReadIndex = _reads.Values.Any(read => read.RequiredPosition is null);
-        if (!_isAwaitingReadIndex) return;
+        if (_isAwaitingReadIndex || _reads.Count == 0) return;
+        if (Leader is not var (view, node, localLeader)) return;
+        var needsReadIndex = _reads.Values.Any(read => read.RequiredPosition is null);
+        if (!needsReadIndex) return;
+        _isAwaitingReadIndex = true;
         if (localLeader is not null) localLeader.OnReadIndexRequested(self, _lastNumber, effects);
         else effects.Send(node, new NewestWanted(view, _lastNumber));
     }
 
+    /// <summary>A command of this node that has not been applied yet.</summary>
     private sealed class Command(StateCommand content)
     {
         public StateCommand Content => content;
 
+        /// <summary>The only view in which the command may take effect; <c>ViewId.None</c> for any view.</summary>
         public ViewId OnlyIn { get; init; }
 
         /// <summary>The client that waits for the result; null if none does.</summary>

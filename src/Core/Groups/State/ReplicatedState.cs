@@ -36,9 +36,14 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     private readonly ReplicatedLog _log = new();
     private readonly ClusterIdentityAssigner _identity = new();
     private readonly StateMachine _machine;
+
+    // Decides whether this partition may commit. Half of a two-node cluster may do so only once its peer is known off.
     private readonly Authority _authority;
     private readonly LogMember _logMember;
     private readonly PendingRequests _requests;
+
+    // Decides from leases and fencing whether the clients of this node, or of a lost one, may hold something
+    // exclusively.
     private readonly Tenure _tenure;
     private readonly StateHolds _holds;
     private readonly StateReaders _readers;
@@ -63,6 +68,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
 
     // Quorum is not decided yet, because a witness has still to answer.
     private bool _awaitsWitness;
+
+    // Whether a SnapshotDue timer is running.
     private bool _isSnapshotScheduled;
 
     public ReplicatedState(NodeId self, ClusterConfiguration configuration, IReadOnlyList<StateProcedure> procedures)
@@ -158,6 +165,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     /// <summary>The most client sessions that the state keeps; zero if the protocol level has none.</summary>
     private int MaxSessions => _level < FeatureLevel.ClientSessions ? 0 : _node.Configuration.Properties.ClientSessions;
 
+    /// <summary>Whether a timer is obsolete, because what it waits for has ended.</summary>
     public bool IsStale(Alarm alarm) => alarm switch
     {
         PatienceOver(var number) => !_requests.IsPending(number),
@@ -166,6 +174,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         _ => false,
     };
 
+    /// <summary>Whether clients may have sessions here: this node has quorum, or a witness may yet grant it.</summary>
     private bool AcceptsSessions => _logMember.View is not null || _awaitsWitness;
 
     public void Step(in Input input, Effects effects)
@@ -240,6 +249,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         state.Add("programs that watch or hold", Programs);
     }
 
+    /// <summary>Appends another member's command to the log, if this node leads.</summary>
     private void OnForwardedCommand(NodeId from, CommandGiven forwarded, View view, Effects effects)
     {
         var caller = new ProgramCall(from, view.IncarnationOf(from), forwarded.Number);
@@ -252,6 +262,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         if (isStateReplaced) OnStateReplaced(effects);
     }
 
+    /// <summary>Handles the events of this node's other components, and the timers for watches and snapshots.</summary>
     private void HandleNodeEvent(Event @event, Effects effects)
     {
         _authority.Handle(@event);
@@ -317,18 +328,21 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         }
     }
 
+    /// <summary>Handles the requests of local clients, their timeouts, and the end of their calls.</summary>
     private void HandleClientEvent(Event @event, Effects effects)
     {
         Invariant.That(_requests.Incarnation > 0, _requests.Incarnation);
         switch (@event)
         {
             case OpenClientSession open:
+                // A session begins at the current revision. Null means that the protocol level has no sessions.
                 effects.Answer(
                     open.Call, new ClientSessionOpened(MaxSessions > 0 ? _machine.LastApplied.Position : null));
                 break;
             case ChangeState change:
                 _requests.SubmitChange(new(change.ToCommand(), change.Call, change.Patience), MaxSessions, effects);
                 break;
+            // ChangeStateFor is a change with a time to live. Its Objection is the reason why it is invalid, or null.
             case ChangeStateFor { Objection: { } reason } change:
                 effects.Answer(change.Call, new ProgramRefused(RefusalReason.Invalid, reason));
                 break;
@@ -409,13 +423,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         var isStateReplaced = _logMember.TrySkipRevisions(_editor, effects);
         if (isStateReplaced) OnStateReplaced(effects);
         var view = _logMember.View?.Id ?? ViewId.None;
-        var hasLeader = _logMember.ActiveLeader is not null;
-        var hadLeader = _requests.Leader is not null;
-        if (hasLeader != hadLeader || view != _leaderViewId)
-        {
-            _leaderViewId = view;
-            _requests.SetLeader(view, _logMember.ActiveLeader, _logMember.LocalLeader, effects);
-        }
+        RedirectRequestsToLeader(view, effects);
 
         while (_machine.LastApplied.Position < _logMember.CommitIndex)
             Apply(_log[_machine.LastApplied.Position + 1], effects);
@@ -425,23 +433,46 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         _identity.AdoptCommitted(_machine.Cluster, effects);
         if (!_logMember.HasBacklog) _catchUp.ReportIfCurrent(view, effects);
 
-        // Report lost nodes to the sessions only once an entry of the current view has been applied.
+        // Report lost nodes to the sessions only once an entry of the current view has been applied, because only then
+        // does the state include everything that earlier views committed.
         if (_logMember.View is { } currentView && _machine.LastApplied.Term == currentView.Id.Packed)
             _sessions.ReportLostNodes(currentView, effects);
 
         foreach (var read in _requests.DequeueReadyReads(_machine.LastApplied.Position))
             _readers.HandleRead(read, effects);
-        if (_mustCheckLostHolders
-            && _logMember is { LocalLeader: { HasCommittedInView: true } localLeader, View: { } ledView })
-        {
-            _mustCheckLostHolders = false;
-            _holds.ReleaseLostHolders(localLeader, ledView, effects);
-        }
-
+        ReleaseLostHoldersIfLeading(effects);
         _operatorCommands.Report(view, effects);
         _expiringEntries.Advance(_logMember.Now, effects);
+        SnapshotIfDue(effects);
+    }
+
+    /// <summary>Updates the target of pending requests if the view has changed, or a leader has come or gone.</summary>
+    private void RedirectRequestsToLeader(ViewId view, Effects effects)
+    {
+        var hasLeader = _logMember.ActiveLeader is not null;
+        var hadLeader = _requests.Leader is not null;
+        if (hasLeader == hadLeader && view == _leaderViewId) return;
+        _leaderViewId = view;
+        _requests.SetLeader(view, _logMember.ActiveLeader, _logMember.LocalLeader, effects);
+    }
+
+    /// <summary>
+    /// Releases the entries that the clients of lost nodes hold, once this node has committed an entry as the leader.
+    /// </summary>
+    private void ReleaseLostHoldersIfLeading(Effects effects)
+    {
+        if (!_mustCheckLostHolders) return;
+        if (_logMember is not { LocalLeader: { HasCommittedInView: true } localLeader, View: { } view }) return;
+        _mustCheckLostHolders = false;
+        _holds.ReleaseLostHolders(localLeader, view, effects);
+    }
+
+    /// <summary>Writes a snapshot now if the log is too large, and schedules one if it is slow to replay.</summary>
+    private void SnapshotIfDue(Effects effects)
+    {
         if (_log.NeedsSnapshotNow) TakeSnapshot(effects);
-        if (_isSnapshotScheduled || !_log.IsSlowToReplay || _machine.LastApplied == _log.Snapshot.At) return;
+        var isSnapshotCurrent = _machine.LastApplied == _log.Snapshot.At;
+        if (_isSnapshotScheduled || !_log.IsSlowToReplay || isSnapshotCurrent) return;
         _isSnapshotScheduled = true;
         effects.After(ReplicatedLog.SnapshotDelay, new SnapshotDue());
     }
@@ -449,6 +480,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     private void TakeSnapshot(Effects effects)
     {
         if (_machine.LastApplied.Position <= _log.Snapshot.At.Position) return;
+
+        // The snapshot records where entries were removed, so that watches can resume from it.
         var removals = _readers.BeforeSnapshot(keepsRemovals: _level >= FeatureLevel.RemovalMarks, effects);
         var (head, chunks) = _machine.CreateSnapshot();
         _log.Compact(new StateSnapshot(head with { Removals = removals }, chunks), effects);
@@ -457,13 +490,16 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     /// <summary>Applies one committed entry to the state machine, and lets every part react to the result.</summary>
     private void Apply(LogEntry entry, Effects effects)
     {
-        // A faulty leader has accepted a request twice. The duplicate is committed, so every member applies it twice.
+        // The same request twice in a row shows that a faulty leader has accepted it twice. Report that, but apply the
+        // duplicate: it is committed, so every other member applies it too.
         if (entry.Caller is { } entryCaller && entryCaller == _machine.GetLastRequest(entryCaller.Node))
             effects.ReportInconsistent(
                 _logMember.Leader ?? _self,
                 new CommandGiven(_leaderViewId, entryCaller.Number, entry.Command, Previous: 0));
         var result = _machine.Apply(entry, _editor);
         _notifier.ReportChanges(effects);
+
+        // Complete the request if this incarnation (Life) of this node has submitted it.
         if (entry.Caller is { } caller && caller.Node == _self && caller.Life == _requests.Incarnation)
         {
             _requests.OnApplied(caller.Number, result, effects);
@@ -482,6 +518,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     private void OnStateReplaced(Effects effects)
     {
         Invariant.That(_machine.LastApplied == _log.Snapshot.At, _machine.LastApplied, _log.Snapshot.At);
+
+        // The snapshot may include commands of this incarnation that are still pending here.
         var lastRequest = _machine.GetLastRequest(_self);
         if (lastRequest.Life == _requests.Incarnation)
         {

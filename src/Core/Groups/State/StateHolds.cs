@@ -7,6 +7,12 @@ namespace Ocf.Groups;
 /// Tracks the entries that clients on this node hold or wait for, and reports to each client when that changes. Each
 /// report is derived from the replicated state alone: whether the request is the entry's holder or one of its waiters.
 /// </summary>
+/// <remarks>
+/// A "hold" is a client's request that keeps an entry in existence for as long as the request lasts. An exclusive hold
+/// has one holder and a queue of waiters, and needs this node's lease, which <c>Tenure</c> tracks. A semaphore is built
+/// from holds: each client holds an exclusive entry of its own, its "place" in the semaphore's queue, and has a permit
+/// while fewer places than the limit are older than its own.
+/// </remarks>
 internal sealed class StateHolds(
     NodeId self, StateMachine machine, PendingRequests requests, Tenure tenure, Authority authority)
 {
@@ -16,7 +22,8 @@ internal sealed class StateHolds(
     // Exclusive requests that wait until this node has a lease.
     private readonly List<HoldEntry> _deferredRequests = [];
 
-    // Caches the queue of the last semaphore checked, because all its waiters on this node are checked in a row.
+    // Caches the queue of the last semaphore checked, because all its waiters on this node are checked in a row. Place
+    // is the key that was looked up, At the point of the log at that time, and Line the result of GetQueueRevisions.
     private (string Place, LogPoint At, ulong[] Line)? _cachedQueue;
 
     public int Count => _holds.Count + _deferredRequests.Count;
@@ -66,9 +73,9 @@ internal sealed class StateHolds(
     }
 
     /// <summary>
-    /// Handles a change of this node's lease. When the lease ends, exclusive holders lose their entries. Waiting
-    /// requests start again, because the log may have granted and then revoked the entry, and this node would apply the
-    /// grant first.
+    /// Handles a change of this node's lease. When the lease ends, exclusive holders lose their entries. A waiting
+    /// request is withdrawn, and submitted again with the next lease. If it stayed, the log might meanwhile grant it
+    /// the entry and revoke it again, and this node would apply the grant first and report it to the client.
     /// </summary>
     public void OnTenureChanged(ClientLeaseChange change, Effects effects)
     {
@@ -85,6 +92,7 @@ internal sealed class StateHolds(
     /// <summary>Ends all holds and pending requests, because this node is about to leave.</summary>
     public void EndAll(Effects effects)
     {
+        // This refuses the deferred requests, because Begin accepts none while the node is leaving.
         BeginDeferred(effects);
         foreach (var (number, hold) in _holds.ToArray())
         {
@@ -139,9 +147,10 @@ internal sealed class StateHolds(
     }
 
     /// <summary>
-    /// On the leader, proposes to release what the clients of lost nodes hold: exclusive entries once that node's lease
-    /// (tenure) is over, and all others at once. Watchers see the reason, so a node that has not been fenced is first
-    /// reported as having left.
+    /// On the leader, proposes to release what the clients of lost nodes hold. <c>NodeLeft</c> releases non-exclusive
+    /// entries as soon as the node is out of the view. <c>NodeOver</c> releases everything, once the node's clients
+    /// have ended or know of their loss. Watchers see which of the two removed an entry, so a node that has not been
+    /// fenced gets <c>NodeLeft</c> first, and <c>NodeOver</c> in a second command.
     /// </summary>
     public void ReleaseLostHolders(LogLeader leader, View view, Effects effects)
     {
@@ -175,10 +184,15 @@ internal sealed class StateHolds(
     private static bool FreesPermit(StateChange change) =>
         change.Before is { IsExclusive: true } && change.Key.StartsWith(HoldPermit.Prefix, StringComparison.Ordinal);
 
+    /// <summary>Returns the creation revisions of all places in the queue to which this place belongs.</summary>
     private ulong[] GetQueueRevisions(string placeKey)
     {
-        if (_cachedQueue is var (cachedPlace, cachedAt, queue) && cachedAt == machine.LastApplied
-            && HoldPermit.IsInSameQueue(placeKey, cachedPlace)) return queue;
+        if (_cachedQueue is var (cachedPlace, cachedAt, queue))
+        {
+            var isCacheCurrent = cachedAt == machine.LastApplied;
+            if (isCacheCurrent && HoldPermit.IsInSameQueue(placeKey, cachedPlace)) return queue;
+        }
+
         _cachedQueue = (placeKey, machine.LastApplied, HoldPermit.GetQueueRevisions(placeKey, machine));
         return _cachedQueue.Value.Line;
     }
@@ -190,6 +204,7 @@ internal sealed class StateHolds(
         foreach (var hold in deferred) Begin(hold, effects);
     }
 
+    /// <summary>Updates the local holds among the entry's holder and waiters.</summary>
     private void UpdateHolds(StateEntry? entry, Effects effects)
     {
         if (entry?.Holder is not { } holder) return;
@@ -198,11 +213,12 @@ internal sealed class StateHolds(
         foreach (var (caller, _) in entry.Waiting) UpdateHolds(caller, StateOutcome.Done, effects);
     }
 
+    /// <summary>Updates the hold that this request has asked for, if it belongs to a local client.</summary>
     private void UpdateHolds(ProgramCall caller, StateOutcome outcome, Effects effects)
     {
         Invariant.That(caller.Number > 0, caller.Number);
-        if (caller.Node == self && caller.Life == requests.Incarnation
-            && _holds.TryGetValue(caller.Number, out var hold))
+        var isOfThisIncarnation = caller.Node == self && caller.Life == requests.Incarnation;
+        if (isOfThisIncarnation && _holds.TryGetValue(caller.Number, out var hold))
             UpdateHolds(caller.Number, hold, outcome, effects);
     }
 
@@ -212,8 +228,9 @@ internal sealed class StateHolds(
     {
         var caller = new ProgramCall(self, requests.Incarnation, number);
         var entry = machine.Find(hold.Key);
-        var isWaiting = entry?.Waiting.Any(each => each.Caller == caller) == true;
-        if (entry?.Holder != caller && !isWaiting)
+        var isHolder = entry?.Holder == caller;
+        var isWaiting = entry is not null && entry.Waiting.Any(each => each.Caller == caller);
+        if (!isHolder && !isWaiting)
         {
             End(number, hold, outcome, effects);
             return;
@@ -227,6 +244,8 @@ internal sealed class StateHolds(
             entry is not null && (hold.ReportedState != HoldState.Held || !isWaiting), hold.ReportedState, isWaiting);
         if (hold.ReportedState == state) return;
         _holds[number] = hold with { ReportedState = state };
+
+        // The holder's fencing token is the revision at which it got the entry.
         var token = isWaiting ? 0 : entry.Created;
         effects.Answer(hold.Call, new HoldTold(state, token, StateOutcome.Done), isLast: false);
     }

@@ -7,6 +7,11 @@ namespace Ocf.Groups;
 /// Serves reads and watches of the replicated state for clients on this node. It keeps the recent changes, so that a
 /// watch can resume from an earlier revision without receiving the whole state.
 /// </summary>
+/// <remarks>
+/// A watch names the revision that its client already knows (<c>After</c>). It resumes if all later changes that
+/// concern it are among the recent changes, and otherwise gets all its entries again. A removed entry leaves no trace
+/// in the state, so <c>RemovalMarks</c> summarize under which prefixes entries were removed, and at which revision.
+/// </remarks>
 internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 {
     /// <summary>The number of commands whose changes are kept for watches that resume.</summary>
@@ -34,6 +39,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     // All removals so far.
     private RemovalMarks _allRemovals = new(0);
 
+    // The last revision that this class has processed. It lags behind the state machine when a snapshot has just
+    // replaced the state.
     private ulong _appliedRevision;
 
     /// <summary>The number of open watches.</summary>
@@ -62,9 +69,10 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     }
 
     /// <summary>
-    /// Sends the current revision to each prefix watch that could not resume from the coming snapshot, which is all the
-    /// history that this node has after a restart. Watches of a single key are skipped, because a released client would
-    /// conclude from the empty answer that the key was removed.
+    /// Prepares the watches for a snapshot. After a restart, the snapshot is all the history that this node has, so a
+    /// client that last heard of an old revision might be unable to resume. Each such prefix watch gets an empty answer
+    /// now, which advances its client to the current revision. Watches of a single key are skipped, because the client
+    /// library of an earlier release would conclude from the empty answer that the key was removed.
     /// </summary>
     /// <returns>The removals that the snapshot is to keep.</returns>
     public Payload BeforeSnapshot(bool keepsRemovals, Effects effects)
@@ -117,8 +125,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// <summary>Brings the watches up to date after a snapshot from another member has replaced the state.</summary>
     public void OnStateReplaced(SnapshotHead head, Effects effects)
     {
-        // A prefix watch tries to resume from the last applied revision. Zero gives a single key's watch the whole
-        // state.
+        // A prefix watch tries to resume from the last revision before the snapshot. A watch of a single key never
+        // resumes: with After set to zero, it gets its entry again.
         foreach (var (call, watch) in _watches)
             _watchesToResync.Add(call, watch.Read with { After = watch.Read.IsPrefix ? _appliedRevision : 0 });
         _watches.Clear();
@@ -143,17 +151,24 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// <summary>Whether every change that the watch has missed is among the recent changes.</summary>
     private bool CanResume(ReadState watch)
     {
-        if (watch.After == 0 || watch.After > machine.LastApplied.Position) return false;
-        if (watch.After >= _historyStartRevision) return true;
-        // Audit records leave no marks of their removal.
+        var knownRevision = watch.After;
+        if (knownRevision == 0 || knownRevision > machine.LastApplied.Position) return false;
+        if (knownRevision >= _historyStartRevision) return true;
+
+        // There is a gap between the client's revision and the recent changes. The watch can still resume if none of
+        // its entries was removed or written in the gap. For audit records that cannot be proved, because they leave
+        // no marks of their removal.
         if (CoversAuditTrail(watch)) return false;
-        // Each entry's version from before the recent changes is either still current, or was replaced by one of them.
-        var replaced = _recentChanges.SelectMany(change => change.EntryChanges)
+        if (_olderRemovals.GetLastRemovalRevision(watch.Key) > knownRevision) return false;
+
+        // A version that was written in the gap is either still current, or was replaced by a recent change.
+        var replacedVersions = _recentChanges.SelectMany(change => change.EntryChanges)
             .Select(entryChange => entryChange.Before).OfType<StateEntry>();
-        if (_olderRemovals.GetLastRemovalRevision(watch.Key) > watch.After) return false;
-        var hasMissedOlderWrite = machine.FindEntries(watch.Key, watch.IsPrefix).Concat(replaced).Any(entry =>
-            entry.Changed > watch.After && entry.Changed <= _historyStartRevision && CoversKey(watch, entry.Key));
-        return !hasMissedOlderWrite;
+        var versions = machine.FindEntries(watch.Key, watch.IsPrefix).Concat(replacedVersions);
+        return !versions.Any(entry => WasWrittenInGap(entry) && CoversKey(watch, entry.Key));
+
+        bool WasWrittenInGap(StateEntry entry) =>
+            entry.Changed > knownRevision && entry.Changed <= _historyStartRevision;
     }
 
     private void SendAllEntries(ReadState read, Effects effects)
@@ -193,15 +208,17 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         // If the command changed an entry twice, send only the final version.
         if (entryChanges.Length > 1)
             entryChanges = [.. Enumerable.Reverse(entryChanges).DistinctBy(entryChange => entryChange.Key).Reverse()];
-        Send(
-            watch, change.Revision, isWhole: false,
-            entryChanges.Select(entryChange => entryChange.After).OfType<StateEntry>(),
-            entryChanges.Where(entryChange => entryChange.After is null)
-                .Select(entryChange => new EntryGone(entryChange.Key, entryChange.Reason)), effects);
+        var writtenEntries = entryChanges.Select(entryChange => entryChange.After).OfType<StateEntry>();
+        var removals = entryChanges.Where(entryChange => entryChange.After is null)
+            .Select(entryChange => new EntryGone(entryChange.Key, entryChange.Reason));
+        Send(watch, change.Revision, isWhole: false, writtenEntries, removals, effects);
         return true;
     }
 
-    /// <summary>Sends the entries, split into as many answers as needed.</summary>
+    /// <summary>
+    /// Sends entries and removals, split into as many answers as needed. With <paramref name="isWhole"/>, the first
+    /// answer makes the client discard what it knew before, and the later ones add to it.
+    /// </summary>
     private void Send(
         ReadState read, ulong revision, bool isWhole, IEnumerable<StateEntry> entries, IEnumerable<EntryGone> removals,
         Effects effects)
@@ -212,9 +229,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         foreach (var entry in entries)
         {
             ReserveBatchSpace(entry.CountBytes());
-            batchEntries.Add(
-                StateValue.ToClientEntry(
-                    entry, entry.Holder is { } holder ? node.Configuration.NameOf(holder.Node) : ""));
+            var holderName = entry.Holder is { } holder ? node.Configuration.NameOf(holder.Node) : "";
+            batchEntries.Add(StateValue.ToClientEntry(entry, holderName));
         }
 
         foreach (var removal in removals)
@@ -225,9 +241,10 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 
         Invariant.That(
             batchEntries.Count + batchRemovals.Count <= StatePiece.MaxParts, batchEntries.Count, batchRemovals.Count);
-        effects.Answer(
-            read.Call, new StateTold(revision, isWhole, IsMore: false, batchEntries, batchRemovals), !read.IsWatch);
+        var finalBatch = new StateTold(revision, isWhole, IsMore: false, batchEntries, batchRemovals);
+        effects.Answer(read.Call, finalBatch, isLast: !read.IsWatch);
 
+        // Sends the batch if it is full, and counts the next item's bytes.
         void ReserveBatchSpace(int neededBytes)
         {
             if (batchBytes >= StatePiece.Length || batchEntries.Count + batchRemovals.Count == StatePiece.MaxParts)
@@ -255,10 +272,14 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// <summary>
     /// Whether the read covers the key. A prefix covers internal entries only if it is internal itself.
     /// </summary>
-    private static bool CoversKey(ReadState read, string key) => read.IsPrefix
-        ? key.StartsWith(read.Key, StringComparison.Ordinal)
-            && (ClusterEntry.IsMeant(read.Key) || !ClusterEntry.IsMeant(key))
-        : key == read.Key;
+    private static bool CoversKey(ReadState read, string key)
+    {
+        if (!read.IsPrefix) return key == read.Key;
+        if (!key.StartsWith(read.Key, StringComparison.Ordinal)) return false;
+        var isPrefixInternal = ClusterEntry.IsMeant(read.Key);
+        var isKeyInternal = ClusterEntry.IsMeant(key);
+        return isPrefixInternal || !isKeyInternal;
+    }
 
     private sealed class Watch(ReadState read)
     {

@@ -8,9 +8,14 @@ namespace Ocf.Groups;
 /// then until it ends, no other branch may write what it has read, or read or write what it writes.
 /// </summary>
 /// <remarks>
+/// A branch is the part of a transaction that runs in one store. On disk, each entry and each branch is one record,
+/// whose numeric key is called its slot. A branch's record has version zero while it is prepared. Writing it with a
+/// version commits the branch; then its writes are applied to the entries, and the record is deleted.
+/// <para>
 /// At some moment all branches of a transaction are prepared together, and all its reads are then valid in all stores.
 /// So transactions across several stores are serialisable too, in the order of these moments. For this reason a
 /// read-only branch is prepared like any other: ending it before the others are prepared would allow write skew.
+/// </para>
 /// </remarks>
 internal sealed class StoreTable
 {
@@ -27,9 +32,15 @@ internal sealed class StoreTable
     private readonly SortedDictionary<string, int> _readLockCounts = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _writeLockedKeys = new(StringComparer.Ordinal);
     private readonly CommitKeys _idempotencyKeys = new();
+
+    // The highest slots so far. A new record gets the next one.
     private ulong _lastEntrySlot;
     private ulong _lastBranchSlot;
+
+    // The version of the last committed branch; see CommitCounterBits.
     private ulong _lastVersion;
+
+    // The size of all entries and prepared branches.
     private long _usedBytes;
 
     public IReadOnlyCollection<string> PreparedBranchNames => _preparedBranches.Keys;
@@ -51,6 +62,7 @@ internal sealed class StoreTable
         Invariant.That(_preparedBranches.Values.All(branch => branch.Version == 0));
     }
 
+    /// <summary>Returns an entry's value and version; the default, with version zero, if there is no entry.</summary>
     public StoreValue Read(string key) =>
         _entries.TryGetValue(key, out var entry) ? new StoreValue(entry.Value, entry.Version) : default;
 
@@ -58,22 +70,27 @@ internal sealed class StoreTable
     public BranchTold Prepare(PrepareBranch request, Effects effects)
     {
         if (_preparedBranches.ContainsKey(request.Branch)) return new BranchTold(BranchState.Prepared, Why: "");
-        var idempotencyKey = request.IsAlone ? request.Once : "";
+        var isOnePhase = request.IsAlone;
+
+        // Only a one-phase commit has an idempotency key. An empty one stands for none.
+        var idempotencyKey = isOnePhase ? request.Once : "";
         if (_idempotencyKeys.Contains(idempotencyKey)) return new BranchTold(BranchState.Done, Why: "");
+
+        // The first attempt of a retry may have been committed under a key that has since been evicted.
         if (request.IsRetry && _idempotencyKeys.HasEvictedKeys)
             return new BranchTold(BranchState.Unreachable, "the store cannot tell whether it has committed the branch");
         if (FindRefusalReason(request) is { } reason) return new BranchTold(BranchState.Refused, reason);
         if (request.Reads.Count + request.Writes.Count == 0) return new BranchTold(BranchState.ReadOnly, Why: "");
 
         // A version marks the branch as committed, so only a one-phase commit gets one now.
-        if (request.IsAlone) _lastVersion++;
-        var version = request.IsAlone ? _lastVersion : 0;
+        if (isOnePhase) _lastVersion++;
+        var version = isOnePhase ? _lastVersion : 0;
         string[] reads = [.. request.Reads.Select(read => read.Key)];
         var branch =
             new BranchRecord(_lastBranchSlot + 1, request.Branch, reads, request.Writes, version, idempotencyKey);
         effects.Write(branch);
         AddBranch(branch);
-        if (!request.IsAlone) return new BranchTold(BranchState.Prepared, Why: "");
+        if (!isOnePhase) return new BranchTold(BranchState.Prepared, Why: "");
         ApplyCommittedBranch(branch, effects);
         return new BranchTold(BranchState.Done, Why: "");
     }
@@ -111,9 +128,8 @@ internal sealed class StoreTable
             return $"{StoreLimits.Branches} branches are prepared already";
 
         // Each write takes room twice: in the branch's record and in its entry.
-        if (_usedBytes
-            + 2 * request.Writes.Sum(write => EntryRecord.CountBytes(write.Key, write.Value)) > StoreLimits.Total)
-            return "the store is full";
+        var neededBytes = 2 * request.Writes.Sum(write => EntryRecord.CountBytes(write.Key, write.Value));
+        if (_usedBytes + neededBytes > StoreLimits.Total) return "the store is full";
         foreach (var (key, version) in request.Reads)
             if (Read(key).Version != version) return $"'{key}' was changed since it was read";
             else if (_writeLockedKeys.Contains(key)) return $"another branch that is prepared writes '{key}'";
@@ -129,6 +145,7 @@ internal sealed class StoreTable
         Invariant.That(branch.Version > 0);
         foreach (var (key, value) in branch.Writes)
         {
+            // A new key gets a new slot, and an existing one keeps its slot. A null value removes the entry.
             var slot = _lastEntrySlot + 1;
             if (_entries.Remove(key, out var previous))
             {

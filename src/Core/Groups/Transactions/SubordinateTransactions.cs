@@ -8,6 +8,11 @@ namespace Ocf.Groups;
 /// suspends this decision. The superior's commit removes that entry. The superior's rollback removes the decision too,
 /// so the branches are rolled back by presumed abort.
 /// </summary>
+/// <remarks>
+/// That entry is a <c>SubordinateEntry</c>, and begins in the state <c>Prepared</c>. If the superior does not decide,
+/// an administrator may, which is a "heuristic" decision and sets the state to <c>Committed</c> or <c>RolledBack</c>.
+/// When the superior decides later, the entry is removed if the two agree, and otherwise becomes <c>Contradicted</c>.
+/// </remarks>
 internal static class SubordinateTransactions
 {
     /// <summary>
@@ -38,9 +43,10 @@ internal static class SubordinateTransactions
     }
 
     /// <summary>
-    /// Applies a decision of the superior or an administrator. Answers the client if the state already reflects an
-    /// outcome. Otherwise submits a change and is called again with the result, at most three times, because an entry
-    /// changes no more often.
+    /// Applies a decision of the superior or an administrator, given the transaction entries that the previous command
+    /// has read (<c>done.Seen</c>). Answers the client if the state already reflects an outcome. Otherwise submits a
+    /// change that is conditional on the entry's revision, and is called again with the result. That repeats at most
+    /// three times, because an entry changes no more often.
     /// </summary>
     public static void ApplyDecision(DecideSubordinate request, ComponentCommandDone done, Effects effects)
     {
@@ -50,11 +56,13 @@ internal static class SubordinateTransactions
         var requestedState = request.IsCommit ? SubordinateState.Committed : SubordinateState.RolledBack;
         var requestedOutcome = request.IsCommit ? TransactionOutcome.Committed : TransactionOutcome.RolledBack;
 
+        // After a conflict or an unknown result, the entries that were read still show how to go on.
+        var canContinue = done.Result.Outcome is StateOutcome.Done or StateOutcome.Conflict or StateOutcome.Unknown;
+
         // The outcome is null if the entry must be changed first.
         TransactionOutcome? outcome = subordinate?.State switch
         {
-            _ when done.Result.Outcome is not (StateOutcome.Done or StateOutcome.Conflict or StateOutcome.Unknown) =>
-                TransactionOutcome.Unavailable,
+            _ when !canContinue => TransactionOutcome.Unavailable,
             SubordinateState.Prepared => null,
             // An administrator's request succeeds only if the entry already records that same decision.
             var state when request.IsHeuristic =>
@@ -82,13 +90,15 @@ internal static class SubordinateTransactions
             : new StateAction(StateActionKind.Remove, key);
         var rollsBack = isPrepared && !request.IsCommit;
         StateAction[] actions = [entryAction, .. rollsBack ? RevokeCommitDecision(subordinate.Name, done.Seen) : []];
-        effects.Raise(
-            CreateReadCommand(request) with { Command = new([new StateCondition(key, entry.Changed)], actions) });
+        var entryIsUnchanged = new StateCondition(key, entry.Changed);
+        effects.Raise(CreateReadCommand(request) with { Command = new([entryIsUnchanged], actions) });
     }
 
     /// <summary>Returns the actions that remove a transaction's decision to commit from all its branches.</summary>
     private static IEnumerable<StateAction> RevokeCommitDecision(string name, IReadOnlyList<StateEntry> entries)
     {
+        // The decision is one entry for each branch, whose key is the prefix, the participant and the branch's name.
+        // That name includes the domain, which tells this cluster's branches from others, and the transaction's name.
         var domain = entries.FirstOrDefault(entry => entry.Key == TransactionEntries.Domain)?.Value ?? "";
         return
             from entry in entries

@@ -7,6 +7,19 @@ namespace Ocf.Groups;
 /// then commit them. The decision is a command of the replicated state, which fails once the open transaction's entry
 /// is gone. So a client that finds a prepared branch never has to wait for this node.
 /// </summary>
+/// <remarks>
+/// A branch is the transaction's work in one store. Only the client reaches the stores: it reports the states of its
+/// branches, and each answer orders the next action on them.
+/// <list type="number">
+/// <item><c>Beginning</c>: the "open entry" is created in the replicated state. It is lost with this node.</item>
+/// <item><c>Working</c>: the client works, and reports its branches when it wants to commit.</item>
+/// <item><c>Preparing</c>: the client prepares them. Or <c>Single</c>: it commits the only branch at once.</item>
+/// <item><c>Deciding</c>: the decision to commit is on its way into the replicated state.</item>
+/// <item><c>Over</c>: the client commits or rolls back the branches, and reports that.</item>
+/// </list>
+/// If a store has ended a branch against the order (<c>Contradicted</c>), the outcome is <c>Mixed</c>, which X/Open
+/// calls a heuristic outcome.
+/// </remarks>
 /// <param name="number">Identifies the transaction within this incarnation of the node.</param>
 /// <param name="name">The transaction's name in the replicated state.</param>
 internal sealed class Transaction(ulong number, BeginTransaction beginRequest, string name)
@@ -16,11 +29,18 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
 
     // The revision of the open transaction's entry, on which the decision to commit is conditional.
     private ulong _openEntryRevision;
+
+    // The outcome so far; Open until the transaction is decided.
     private TransactionOutcome _outcome;
+
+    // The branches that still need orders, in the states that the client last reported.
     private IReadOnlyList<BranchReport> _branches = [];
 
     // The client's report that is not answered yet; null if there is none.
     private ClientCall? _pendingReport;
+
+    // The branch of an outer transaction that this one carries out, whose coordinator then has the final decision; null
+    // for an ordinary transaction.
     private SuperiorBranch? _superior;
 
     public TransactionPhase Phase { get; private set; }
@@ -71,12 +91,13 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
 
         _branches = report.Branches;
         if (Phase == TransactionPhase.Working) _superior = report.Superior;
-        var hasNoFailedBranch =
-            _branches.All(branch => branch.State is not (BranchState.Refused or BranchState.Unreachable));
+        var hasFailedBranch = _branches.Any(branch => branch.State is BranchState.Refused or BranchState.Unreachable);
         if (Phase == TransactionPhase.Single) EndOnePhaseCommit(_branches[0].State, effects);
-        else if (!hasNoFailedBranch) RollBack(TransactionOutcome.RolledBack, effects);
+        else if (hasFailedBranch) RollBack(TransactionOutcome.RolledBack, effects);
         else if (Phase == TransactionPhase.Working) BeginCommit(effects);
         else SubmitCommitDecision(effects);
+
+        // The report has been answered, unless the answer waits for a command of the replicated state.
         Invariant.That(
             _pendingReport is null || Phase == TransactionPhase.Deciding || _outcome == TransactionOutcome.Mixed);
     }
@@ -96,6 +117,7 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
         switch (outcome)
         {
             case StateOutcome.Done when _superior is not null:
+                // The decision is stored but suspended, so the branches stay prepared until the superior decides.
                 Phase = TransactionPhase.Over;
                 _outcome = TransactionOutcome.Prepared;
                 AnswerReport(action: null, effects);
@@ -127,11 +149,13 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
         }
         else if (Phase == TransactionPhase.Deciding)
         {
+            // The submitted decision may still succeed, so the transaction cannot be rolled back.
             _outcome = TransactionOutcome.Unknown;
             AnswerReport(action: null, effects);
         }
         else if (_outcome == TransactionOutcome.Mixed)
         {
+            // The heuristic outcome was not stored in time; see StoreHeuristicOutcome.
             AnswerReport(action: null, effects);
         }
     }
@@ -166,17 +190,24 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
         return Phase switch
         {
             TransactionPhase.Working =>
-                reportedNames.Distinct().Count() == reportedNames.Length && branches.All(branch =>
-                    branch.State is BranchState.Worked or BranchState.Refused && IsOwnBranch(branch)),
+                reportedNames.Distinct().Count() == reportedNames.Length
+                && branches.All(branch => IsResultOfWork(branch.State) && IsOwnBranch(branch)),
             TransactionPhase.Preparing =>
-                reportedNames.SequenceEqual(expectedNames) && branches.All(branch => branch.State
-                    is BranchState.Prepared or BranchState.ReadOnly or BranchState.Refused or BranchState.Unreachable),
-            TransactionPhase.Single => reportedNames.SequenceEqual(expectedNames) && branches[0].State
-                is BranchState.Done or BranchState.Refused or BranchState.Contradicted or BranchState.Unreachable,
+                reportedNames.SequenceEqual(expectedNames) && branches.All(branch => IsResultOfPrepare(branch.State)),
+            TransactionPhase.Single =>
+                reportedNames.SequenceEqual(expectedNames) && IsResultOfOnePhaseCommit(branches[0].State),
             TransactionPhase.Over => branches.All(IsOwnBranch),
             _ => false,
         };
     }
+
+    private static bool IsResultOfWork(BranchState state) => state is BranchState.Worked or BranchState.Refused;
+
+    private static bool IsResultOfPrepare(BranchState state) =>
+        state is BranchState.Prepared or BranchState.ReadOnly or BranchState.Refused or BranchState.Unreachable;
+
+    private static bool IsResultOfOnePhaseCommit(BranchState state) =>
+        state is BranchState.Done or BranchState.Refused or BranchState.Contradicted or BranchState.Unreachable;
 
     private bool IsOwnBranch(BranchReport branch) =>
         TransactionEntries.IsParticipant(branch.Participant)
@@ -193,9 +224,10 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
             return;
         }
 
-        // A group's quorum rules out a one-phase commit: only a decision in the log is ordered with the group's
-        // changes.
-        var isOnePhase = _branches.Count == 1 && _superior is null && beginRequest.QuorumOf == "";
+        // The client may name a voting group that must have quorum at the commit. That rules out a one-phase commit,
+        // because only a decision in the log is ordered with the changes of that group.
+        var needsGroupQuorum = beginRequest.QuorumOf != "";
+        var isOnePhase = _branches.Count == 1 && _superior is null && !needsGroupQuorum;
         Phase = isOnePhase ? TransactionPhase.Single : TransactionPhase.Preparing;
         AnswerReport(isOnePhase ? BranchAction.CommitAtOnce : BranchAction.Prepare, effects);
     }
@@ -242,6 +274,8 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
         Invariant.That(!IsCommitted && Phase != TransactionPhase.Single);
         CloseOpenEntry(effects);
         _outcome = outcome;
+
+        // Read-only and refused branches have ended already.
         _branches = [.. _branches.Where(branch => branch.State is not (BranchState.ReadOnly or BranchState.Refused))];
         AnswerReport(BranchAction.Rollback, effects);
     }
@@ -275,7 +309,8 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
 
         var command = TransactionCommands.CreateBranchCleanup(branches, beginRequest.Text);
         if (command.Actions.Count > 0) effects.Raise(new ComponentCommand(command));
-        // A client that reports late may not know yet that all branches must be rolled back.
+        // If the transaction was rolled back while no report was pending, as after a timeout, the client has not had
+        // the order yet. So order a rollback of the branches that are still active.
         var isRolledBack = _outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
             or TransactionOutcome.NoGroupQuorum;
         _branches = [.. branches.Where(branch => branch.State is BranchState.Worked or BranchState.Prepared)];
@@ -300,6 +335,8 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
     private void AnswerReport(BranchAction? action, Effects effects)
     {
         Invariant.That(action != BranchAction.Commit || _superior is null); // The superior decides.
+
+        // A committed transaction never orders a rollback, and no other orders a commit.
         Invariant.That(action != (IsCommitted ? BranchAction.Rollback : BranchAction.Commit));
         if (_pendingReport is not { } call) return;
         _pendingReport = null;

@@ -13,6 +13,10 @@ namespace Ocf.Groups;
 /// Decisions are stored in the replicated state, and this node persists nothing of its own. So the loss of a client,
 /// its node or a store does no harm: any client that can reach the store asks its own node how to finish the branches.
 /// <para>
+/// A branch is a transaction's work in one store, and a participant is the name of a store or of a superior
+/// coordinator. The domain is a name that tells this cluster's branches from others in the same store.
+/// </para>
+/// <para>
 /// This folder implements two-phase commit. <c>TransactionMonitor</c> runs a <c>Transaction</c> for each one that a
 /// local client begins, and <c>SubordinateTransactions</c> handles those with a superior coordinator.
 /// <c>BranchRecovery</c> settles the branches that a failure leaves behind. <c>TransactionalStore</c> is a local store
@@ -28,11 +32,14 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     internal static readonly Gauge OpenGauge = new("transactions", "transactions of programs here");
     internal static readonly Gauge CommitsGauge = new("transactions", "committed for programs here");
 
+    // The transactions of local clients, by their numbers.
     private readonly SortedDictionary<ulong, Transaction> _transactions = [];
     private readonly InDoubtTransactions _inDoubt = new();
     private ulong _incarnation;
     private ulong _lastTransactionNumber;
     private long _committedCount;
+
+    // Whether this node has not lost quorum, and the cluster's protocol level has transactions.
     private bool _isQuorate;
 
     public static ComponentKind Kind { get; } = new("transactions", "replicated", Family: 14)
@@ -120,6 +127,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
 
     private void OnReport(ReportBranches report, Effects effects)
     {
+        // A report names its transaction by the number of the same client's call that began it.
         var transaction = FindByBeginCall(report.Call with { Number = report.Transaction });
         if (transaction is not null) transaction.OnReport(report, effects);
         else Refuse(report, TransactionOutcome.Invalid, effects);
@@ -178,8 +186,9 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     private void Begin(BeginTransaction begin, Effects effects)
     {
         Invariant.That(_incarnation > 0);
-        var isValid = begin.Patience > TimeSpan.Zero && begin.Patience <= BeginTransaction.MaxPatience
-            && !begin.QuorumOf.Contains(StateTopic.Separator);
+        var isTimeoutValid = begin.Patience > TimeSpan.Zero && begin.Patience <= BeginTransaction.MaxPatience;
+        var isGroupNameValid = !begin.QuorumOf.Contains(StateTopic.Separator);
+        var isValid = isTimeoutValid && isGroupNameValid;
         if (!isValid || !_isQuorate || _transactions.Count >= MaxTransactions)
         {
             Refuse(begin, isValid ? TransactionOutcome.Unavailable : TransactionOutcome.Invalid, effects);
@@ -193,7 +202,11 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
         effects.After(begin.Patience, new TransactionDue(number));
     }
 
-    /// <summary>Continues the work for which a command was submitted, as identified by the command's tag.</summary>
+    /// <summary>
+    /// Continues the work for which a command was submitted. <c>Purpose</c> is the tag or client request that was
+    /// attached to the command, and <c>Seen</c> has the entries that the command asked to read. A command that begins a
+    /// transaction or names the domain reads the domain's entry.
+    /// </summary>
     private void OnCommandDone(ComponentCommandDone done, Effects effects)
     {
         var (outcome, revision, _) = done.Result;
@@ -203,7 +216,8 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 OnOpened(beginTag.Number, revision, domain.Value, effects);
                 break;
             case BeginTag beginTag when outcome == StateOutcome.Done:
-                // The domain has no name yet, so this is the cluster's first transaction.
+                // The domain has no name yet, so this is the cluster's first transaction. Propose a name. If another
+                // node is faster, the result has that node's name.
                 var name = string.Create(CultureInfo.InvariantCulture, $"{_incarnation:x}");
                 effects.Raise(TransactionCommands.CreateNameDomain(beginTag.Number, revision, name));
                 break;

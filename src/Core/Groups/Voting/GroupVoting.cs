@@ -13,10 +13,16 @@ namespace Ocf.Groups;
 /// This folder implements voting among clients. <c>GroupVoting</c> is the component, and <c>VotingProtocol</c> runs
 /// inside the replicated state, with <c>VotingQuorum</c> and <c>Admission</c> as the rules of a group.
 /// <c>LeaseTerms</c> has the client's rules for an election with a lease.
+/// <para>
+/// A client joins with a weight, which counts when proposals are tallied. Apart from that, a group may have a quorum
+/// rule over nodes, which counts the votes that the cluster file gives each node. The replicated state must not read
+/// the configuration, so each join and proposal carries the current nodes and their votes.
+/// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
 {
+    /// <summary>The prefix of the voting groups' keys in the replicated state.</summary>
     internal const string Prefix = "votes/";
 
     private const string InvalidTimeLimitMessage = "the limit of a phase is above zero, and at most one day";
@@ -90,10 +96,13 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
             return;
         }
 
+        // The quorum rule is null if the cluster's quorum is enough.
         var quorum = VotingQuorum.FromRules(rules, configuration)?.WithClusterVotes(
             configuration.MemberNodes, GetVotesIfUnequal());
-        var voter = new VoterEntry(
-            join.Text, join.Weight, Quorum: quorum, Admission: join.Weight > 0 ? join.Admission : null).Pack();
+
+        // A client without weight is a subscriber, to which no admission rule applies.
+        var admission = join.Weight > 0 ? join.Admission : null;
+        var voter = new VoterEntry(join.Text, join.Weight, Quorum: quorum, Admission: admission).Pack();
         Invariant.That(voter.Bytes.Length < StateLimits.Data);
         effects.Raise(new SessionRequest(join.Call, Prefix + join.Group, Session: null, voter));
     }
@@ -133,11 +142,18 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
 
     private static bool IsValidJoin(VoterEntry voter)
     {
+        // A joining client has no part in a vote yet.
         if (voter is not { Vote: null, Message: "", IsTardy: false }) return false;
+
+        // Rebuild the client's request in order to validate it. The prefix merely stands in for the group's name.
         var request = new JoinVoting(Prefix, Text: "", voter.Weight, Admission: voter.Admission);
         if (FindValidationError(request) is not null) return false;
         if (voter.Quorum is not { } quorum) return true;
+
+        // Only the group itself records the nodes that last had quorum.
         if (!quorum.Last.IsEmpty || !AreValidVotes(quorum.Voters, quorum.Votes)) return false;
+
+        // Only the majority rule uses unequal votes.
         return quorum.Votes.Count == 0 || quorum.Rule == GroupQuorumRule.Majority;
     }
 

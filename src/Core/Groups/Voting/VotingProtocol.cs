@@ -9,11 +9,23 @@ namespace Ocf.Groups;
 /// are fixed when it is made, and a phase ends when each of them has voted, has missed the time limit (is tardy) or is
 /// lost. Clients that apply to become voters wait in order of arrival, and come before any other proposal.
 /// </summary>
+/// <remarks>
+/// The base class provides <c>Members</c>, one session for each client, and <c>Head</c>, the group-wide state. A
+/// session's <c>Id</c> is the revision at which its client joined, and the session <c>IsOpen</c> until the client is
+/// gone. <c>Head.Number</c> is the revision at which the current proposal was made, and <c>Head.Last</c> is the number
+/// of the last one decided. A proposal's <c>Admit</c> and <c>Expel</c> are session ids, or zero for none.
+/// <para>
+/// A vote begins in <see cref="OnProposal"/> or <see cref="ProposeAdmission"/>. <see cref="BeginPhase"/> asks the
+/// voters, and <see cref="OnBallot"/> records their answers. <see cref="TallyPhase"/> then begins another phase if a
+/// voter wants one, or ends the vote through <see cref="ConcludeProposal"/>.
+/// </para>
+/// </remarks>
 internal sealed class VotingProtocol(StateEditor state, string key)
     : SessionStateMachine<VotingHead, VoterEntry>(state, key)
 {
-    // The key of the quorum rule, which has its own entry because the head has no room for it. The key cannot collide
-    // with a group's, because no name begins with the separator.
+    // The key of the quorum rule, which has its own entry because the head has no room for it. It is the group's key
+    // with a separator before the group's name. It cannot collide with another group's key, because no name begins with
+    // the separator.
     private readonly string _quorumRuleKey = key.Insert(key.IndexOf('/') + 1, $"{StateTopic.Separator}");
 
     public override bool HasQuorum
@@ -21,7 +33,7 @@ internal sealed class VotingProtocol(StateEditor state, string key)
         get
         {
             var nodes = GetNodes(Voters.Where(voter => voter.IsOpen));
-            return !nodes.IsEmpty && Quorum?.IsMetBy(nodes) != false;
+            return !nodes.IsEmpty && !FailsQuorumRule(nodes);
         }
     }
 
@@ -51,15 +63,18 @@ internal sealed class VotingProtocol(StateEditor state, string key)
     {
         Invariant.That(Members.Count > 0 || Quorum is null);
         var voter = data.Unpack<VoterEntry>();
+
+        // The first client sets the quorum rule. A later one must name the same rule, or none.
         if (voter.Quorum is { } requestedRule && Members.Count == 0)
             State.Put(_quorumRuleKey, "", requestedRule.Pack());
-        if (voter.Quorum is not null && Quorum?.IsSameRuleAs(voter.Quorum) != true)
+        if (voter.Quorum is not null && !HasSameQuorumRule(voter.Quorum))
         {
             Refuse(RefusalReason.OtherRules, "the group has another quorum rule");
             return;
         }
 
-        // The first voter sets the admission rule, and every later voter inherits it.
+        // The first voter sets the admission rule, and every later voter inherits it. For a subscriber the rule does
+        // not apply, so firstVoter is null for a subscriber as well as in a group without voters.
         var firstVoter = voter.Weight > 0 ? Voters.FirstOrDefault()?.Data : null;
         if (voter.Admission is not null && firstVoter is not null && voter.Admission != firstVoter.Admission)
         {
@@ -98,10 +113,7 @@ internal sealed class VotingProtocol(StateEditor state, string key)
     protected override void ApplyRules()
     {
         while (Head.Proposal is { } proposal && !ProposalVoters.Any(IsVotePending)) TallyPhase(proposal);
-        var departedMembers = Members.FindAll(member => !member.IsOpen && !ProposalVoters.Contains(member));
-        foreach (var member in departedMembers) RemoveSession(member);
-        if (departedMembers.Exists(member => member.Data is { Weight: > 0, IsApplicant: false }))
-            SendVoterList(AdmittedMembers);
+        RemoveDepartedMembers();
         while (Head.Proposal is null && Members.Find(member => member.Data.IsApplicant) is { } nextApplicant)
             ProposeAdmission(nextApplicant);
         Invariant.That((Head.Proposal is null) == (Head.Phase == 0));
@@ -110,7 +122,24 @@ internal sealed class VotingProtocol(StateEditor state, string key)
         else if (Head.Proposal is null) UpdateDynamicQuorum();
     }
 
-    /// <summary>Stores the nodes that have voters as the basis of dynamic voting, if that changes the rule.</summary>
+    /// <summary>Removes the clients that are gone, except those whose weight counts in the vote under way.</summary>
+    private void RemoveDepartedMembers()
+    {
+        var departedMembers = Members.FindAll(member => !member.IsOpen && !ProposalVoters.Contains(member));
+        foreach (var member in departedMembers) RemoveSession(member);
+        var hasVoterDeparted = departedMembers.Exists(member => member.Data is { Weight: > 0, IsApplicant: false });
+        if (hasVoterDeparted) SendVoterList(AdmittedMembers);
+    }
+
+    /// <summary>Whether the group has a quorum rule of its own, and these nodes do not meet it.</summary>
+    private bool FailsQuorumRule(NodeSet nodes) => Quorum is { } rule && !rule.IsMetBy(nodes);
+
+    private bool HasSameQuorumRule(VotingQuorum requested) => Quorum is { } rule && rule.IsSameRuleAs(requested);
+
+    /// <summary>
+    /// Under dynamic voting, where a quorum is a majority of the nodes that last had one, stores the nodes that have
+    /// voters now as that basis.
+    /// </summary>
     private void UpdateDynamicQuorum()
     {
         if (Quorum is not { } rule) return;
@@ -152,16 +181,20 @@ internal sealed class VotingProtocol(StateEditor state, string key)
     private VoterSession? FindApplicant(Proposal proposal) =>
         Members.Find(member => member.Id == proposal.Admit && member.IsOpen);
 
+    /// <summary>Starts the vote on a client's proposal, or refuses the proposal.</summary>
     private void OnProposal(Proposal proposal, VoterAct action)
     {
         // A proposal brings the cluster's current members and votes, which the quorum rule adopts between votes.
         if (Head.Proposal is null && Quorum?.WithClusterVotes(action.Nodes, action.Votes) is { } updatedRule
             && updatedRule != Quorum)
             State.Put(_quorumRuleKey, "", updatedRule.Pack());
-        var availableWeight = Voters.Where(voter => voter.Id != proposal.Expel).Sum(voter => voter.Data.Weight);
+        var eligibleVoters = Voters.Where(voter => voter.Id != proposal.Expel).ToArray();
+        var availableWeight = eligibleVoters.Sum(voter => voter.Data.Weight);
 
-        // A proposal that is put to the vote needs at least one voter.
-        var requiredWeight = Math.Max(Math.Max(proposal.Quorum, proposal.Needed), proposal.Limit is null ? 0 : 1);
+        // The voters must have the total weight that the proposal demands (Quorum), and enough to approve it (Needed).
+        // A proposal with a time limit is put to the vote, so it needs at least one voter.
+        var minWeight = proposal.Limit is null ? 0 : 1;
+        var requiredWeight = Math.Max(Math.Max(proposal.Quorum, proposal.Needed), minWeight);
         if (Head.Proposal is not null)
         {
             Refuse(RefusalReason.Busy, $"the group votes on proposal {Head.Number}; try again after its result");
@@ -175,7 +208,7 @@ internal sealed class VotingProtocol(StateEditor state, string key)
             Refuse(RefusalReason.TooFewVoters,
                 $"the voters have a weight of {availableWeight}, and {requiredWeight} is needed");
         }
-        else if (Quorum?.IsMetBy(GetNodes(Voters.Where(voter => voter.Id != proposal.Expel))) == false)
+        else if (FailsQuorumRule(GetNodes(eligibleVoters)))
         {
             Refuse(RefusalReason.TooFewVoters, "the nodes that have voters do not have the quorum of the group");
         }
@@ -192,7 +225,8 @@ internal sealed class VotingProtocol(StateEditor state, string key)
 
     private void OnBallot(VoterSession voter, Ballot ballot)
     {
-        if (Head.Proposal is not { } proposal || (ballot.Number, ballot.Phase) != (Head.Number, Head.Phase)
+        var isForCurrentPhase = (ballot.Number, ballot.Phase) == (Head.Number, Head.Phase);
+        if (Head.Proposal is not { } proposal || !isForCurrentPhase
             || !ProposalVoters.Contains(voter) || !IsVotePending(voter))
         {
             Refuse(RefusalReason.NotAsked, "the vote is late, is a second one, or was not asked for");
@@ -202,7 +236,8 @@ internal sealed class VotingProtocol(StateEditor state, string key)
         Invariant.That(voter.Data.Weight > 0 && voter.Id < Head.Number);
         voter.Data = voter.Data with { Vote = ballot.Vote, Message = ballot.Message };
         SetTimer(voter, delay: null);
-        // A voter that is outvoted must not decide what the others approve.
+        // A ballot may amend the proposed state value, unless it rejects. Otherwise a voter that is outvoted would
+        // decide what the others approve.
         if (ballot.Vote != Vote.Reject) proposal = proposal with { State = ballot.State ?? proposal.State };
         if (ballot.ApprovesByDefault is { } approves) proposal = proposal with { ApprovesByDefault = approves };
         Head = Head with { Proposal = proposal };
@@ -236,6 +271,8 @@ internal sealed class VotingProtocol(StateEditor state, string key)
                select new CountedVote(ToVoter(voter), voter.Data.Vote ?? defaultVote, source, voter.Data.Message),
         ];
         var totalWeight = votes.Sum(vote => vote.Voter.Weight);
+
+        // Approval needs a majority, or else the weight that the proposal names, or else all voters.
         var neededWithoutMajority = proposal.Needed > 0 ? proposal.Needed : totalWeight;
         var neededWeight = proposal.NeedsMajority ? totalWeight / 2 + 1 : neededWithoutMajority;
         Invariant.That(neededWeight > 0 && neededWeight <= totalWeight);
@@ -243,7 +280,8 @@ internal sealed class VotingProtocol(StateEditor state, string key)
             votes.Where(vote => vote.Vote != Vote.Reject).Sum(vote => vote.Voter.Weight) >= neededWeight;
         var survivingVoters = ProposalVoters.Where((_, index) => votes[index].Source != VoteSource.Lost);
         // A group can gain quorum only through new voters, so admitting them must not require quorum.
-        var lacksQuorum = proposal.Admit == 0 && Quorum?.IsMetBy(GetNodes(survivingVoters)) == false;
+        var isAdmission = proposal.Admit != 0;
+        var lacksQuorum = !isAdmission && FailsQuorumRule(GetNodes(survivingVoters));
         if (lacksQuorum) ConcludeProposal(proposal, votes, isApproved: false, lacksQuorum);
         else if (hasEnoughSupport && votes.Any(vote => vote.Vote == Vote.Continue)) BeginPhase(proposal, votes);
         else ConcludeProposal(proposal, votes, hasEnoughSupport);
@@ -263,6 +301,8 @@ internal sealed class VotingProtocol(StateEditor state, string key)
         var stateValue = isApproved ? proposal.State ?? Head.State : Head.State;
         var result = new VoteDecided(Head.Number, Head.Phase, proposal, votes, isApproved, stateValue, lacksQuorum);
         foreach (var member in AdmittedMembers) SendAnswer(member.Call, result);
+
+        // An admission is proposed by the group itself, so no proposer waits for its result.
         if (proposal.Admit == 0) SendAnswer(Head.Proposer, result, isLast: true);
         Head = new VotingHead(stateValue, Head.Number);
         if (FindApplicant(proposal) is { } applicant)
@@ -281,7 +321,7 @@ internal sealed class VotingProtocol(StateEditor state, string key)
     /// </summary>
     private static ProgramRefused CreateAdmissionRefusal(CountedVote[] votes)
     {
-        // Name the first rejecting voter that was not lost, if there is one.
+        // Name the first rejecting voter that was not lost, if there is one. MinBy finds it, because false sorts first.
         var (voter, _, source, message) =
             votes.Where(vote => vote.Vote == Vote.Reject).MinBy(vote => vote.Source == VoteSource.Lost);
         Invariant.That(source == VoteSource.Cast || message == "");

@@ -7,6 +7,10 @@ namespace Ocf.Groups;
 /// The quorum rule of a voting group (paper 4.3.2), as stored in the replicated state. It is evaluated while the log is
 /// applied, so a loss of voters and the resulting decision are one atomic step.
 /// </summary>
+/// <param name="Rule">
+/// The kind of rule. <c>LastView</c> is dynamic voting: a quorum is a majority of the nodes that last had one.
+/// </param>
+/// <param name="Voters">The nodes that count for the rule.</param>
 /// <param name="Votes">
 /// The votes of each node in <c>Voters</c>, as supplied by the first client or the last proposal; empty if each has one
 /// vote.
@@ -38,9 +42,15 @@ public sealed partial record VotingQuorum(
     /// Whether the rule that a joining client names is the same as this one, apart from the parts that change while the
     /// group exists.
     /// </summary>
-    internal bool IsSameRuleAs(VotingQuorum requested) =>
-        requested == this with { Voters = HasAllNodes ? requested.Voters : Voters, Votes = requested.Votes,
-            Last = default };
+    internal bool IsSameRuleAs(VotingQuorum requested)
+    {
+        // Take over the changing parts from the request, so that they compare as equal. A request has no Last.
+        var comparable = this with
+        {
+            Voters = HasAllNodes ? requested.Voters : Voters, Votes = requested.Votes, Last = default,
+        };
+        return requested == comparable;
+    }
 
     /// <summary>
     /// Returns the rule with the cluster's current members and votes. A rule that names its voters is unchanged, and
@@ -54,23 +64,28 @@ public sealed partial record VotingQuorum(
     /// <param name="nodes">The nodes that have voters.</param>
     internal bool IsMetBy(NodeSet nodes)
     {
-        if (Own is not null) return Own.Sets.Any(nodes.Contains);
+        if (Own is not null) return Own.Sets.Any(quorumSet => nodes.Contains(quorumSet));
         Invariant.That(Votes.Count == 0 || (Rule == GroupQuorumRule.Majority && Votes.Count == Voters.Count));
 
-        // The margin is the votes of the given nodes minus those of the others. In dynamic voting the first node breaks
-        // a tie.
+        // Once dynamic voting has had a quorum, only the nodes of the last one count.
+        var countedNodes = Last.IsEmpty ? Voters : Last;
+
+        // The margin is the votes of the given nodes minus those of the other counted nodes.
         var margin = 0L;
         var index = 0;
-        var includesFirstNode = default(bool?);
-        foreach (var node in Last.IsEmpty ? Voters : Last)
+        var includesFirstNode = false;
+        foreach (var node in countedNodes)
         {
-            includesFirstNode ??= nodes.Contains(node);
+            var isIncluded = nodes.Contains(node);
+            if (index == 0) includesFirstNode = isIncluded;
             var votes = Votes.Count == 0 ? 1 : Votes[index];
-            margin += (nodes.Contains(node) ? 1 : -1) * votes;
+            margin += isIncluded ? votes : -votes;
             index++;
         }
 
-        return margin > 0 || (margin == 0 && Rule == GroupQuorumRule.LastView && includesFirstNode == true);
+        // Only dynamic voting breaks a tie, in favour of the side with the first node.
+        var winsTie = Rule == GroupQuorumRule.LastView && includesFirstNode;
+        return margin > 0 || (margin == 0 && winsTie);
     }
 
     /// <summary>Returns the rule with these nodes as the new basis of dynamic voting, if they have quorum.</summary>

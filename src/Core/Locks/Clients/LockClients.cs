@@ -4,8 +4,10 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>
-/// Handles the lock requests of clients on this node (paper 4.5). Parent, child and orphan locks are known only to this
-/// node; to a master they are ordinary locks.
+/// Handles the lock requests of clients on this node (paper 4.5). Locks are granted by the master of their name, which
+/// is one of the members. A lock may have a parent lock, and a persistent lock outlives its client as an "orphan" until
+/// it is adopted or purged. Only this node knows these relations; to a master they are all ordinary locks. A lockspace
+/// is a named set of locks with its own rules, and a conversion is a request to change the mode of a held lock.
 /// </summary>
 /// <remarks>
 /// This folder holds the lock manager's work for the clients of this node. <c>LockClients</c> handles their requests,
@@ -52,6 +54,8 @@ internal sealed class LockClients(
         }
 
         Invariant.That(ownLock.Pending is not null && ownLock.Pending.Call == ended.Call);
+
+        // The call that ended is that of a pending conversion. The lock itself stays.
         ownLock.Pending.Call = null;
         locks.UnbindCall(ended.Call);
         requests.Withdraw(ownLock, LockOutcome.Cancelled, effects);
@@ -68,6 +72,8 @@ internal sealed class LockClients(
     private LockTold? Acquire(TakeLock lockRequest, Instant now, Effects effects)
     {
         Invariant.That(!IsLeaving);
+
+        // A client may name a lock by bytes instead of text. Convert those to a text name.
         if (lockRequest.BinaryName != default)
         {
             if (lockRequest.Name != "")
@@ -75,8 +81,11 @@ internal sealed class LockClients(
             lockRequest = lockRequest with { Name = LockName.Of(lockRequest.BinaryName.Bytes.Span) };
         }
 
-        var parent = lockRequest.Parent == 0 ? null : locks.FindAcquiredBy(lockRequest, lockRequest.Parent);
-        if (lockRequest.Parent != 0 && parent?.Mode is null) return LockTold.ForOutcome(LockOutcome.ParentNotGranted);
+        // A request names its parent by the number of the call that acquired it. The parent must have been granted.
+        var namesParent = lockRequest.Parent != 0;
+        var parent = namesParent ? locks.FindAcquiredBy(lockRequest, lockRequest.Parent) : null;
+        var isParentGranted = parent?.Mode is not null;
+        if (namesParent && !isParentGranted) return LockTold.ForOutcome(LockOutcome.ParentNotGranted);
         var key = LockKey.Combine(parent?.ChildKeyPrefix, lockRequest.Name);
         var flags = (LockFlags)lockRequest.Flags;
         if (LockRequestValidator.Validate(lockRequest, key) is { } error)
@@ -94,8 +103,8 @@ internal sealed class LockClients(
     {
         var orphans = Array.FindAll(
             locks.FindAll(key), orphan => orphan.IsOrphan && orphan.AcquireRequest.Range == lockRequest.Range);
-        if (Array.Find(orphans, orphan => orphan.Mode == lockRequest.Mode && orphan.Pending is null) is not { } ownLock)
-            return LockTold.ForOutcome(orphans.Length == 0 ? LockOutcome.NotFound : LockOutcome.Busy);
+        var ownLock = Array.Find(orphans, orphan => orphan.Mode == lockRequest.Mode && orphan.Pending is null);
+        if (ownLock is null) return LockTold.ForOutcome(orphans.Length == 0 ? LockOutcome.NotFound : LockOutcome.Busy);
         Invariant.That(ownLock.Token > 0 && !ownLock.IsLockspace);
         var previousParent = ownLock.Parent;
         ownLock.AcquireRequest = lockRequest;
@@ -135,6 +144,8 @@ internal sealed class LockClients(
     {
         if (locks.FindAcquiredBy(convert, convert.Lock) is not { } ownLock)
             return LockTold.ForOutcome(LockOutcome.NotFound);
+
+        // Only a granted lock without a pending request can be converted.
         if (ownLock is not { Mode: { } heldMode, Pending: null }) return ownLock.ToAnswer(LockOutcome.InProgress);
         if (LockRequestValidator.Validate(convert, ownLock, heldMode) is { } error)
             return ownLock.ToAnswer(LockOutcome.Invalid) with { Why = error };
@@ -155,6 +166,8 @@ internal sealed class LockClients(
         if (locks.FindAcquiredBy(cancel, cancel.Lock) is not { } ownLock)
             return LockTold.ForOutcome(LockOutcome.NotFound);
         requests.Withdraw(ownLock, cancel.IsDeadlock ? LockOutcome.Deadlock : LockOutcome.Cancelled, effects);
+
+        // The request has ended, or waits for the master to confirm its withdrawal, or can no longer be withdrawn.
         Invariant.That(ownLock.Pending is null or { WithdrawalReason: not null } or { IsIrrevocable: true });
         return LockTold.ForOutcome(LockOutcome.Done);
     }
@@ -163,11 +176,14 @@ internal sealed class LockClients(
     {
         if (locks.FindAcquiredBy(release, release.Lock) is not { } ownLock)
             return LockTold.ForOutcome(LockOutcome.NotFound);
+
+        // The scope Alone releases just this lock, All also its descendants, and Children only its descendants.
         if (release.Scope == ReleaseScope.Alone && (ownLock.HasChildren || ownLock.Pending is not null))
             return ownLock.ToAnswer(ownLock.HasChildren ? LockOutcome.HasChildren : LockOutcome.InProgress);
         Invariant.That(release.Scope <= ReleaseScope.Children && !ownLock.IsOrphan);
         var includesSelf = release.Scope is ReleaseScope.Alone or ReleaseScope.All;
         foreach (var target in includesSelf ? [ownLock] : ownLock.CopyChildren())
+            // A release is clean if a client wants it and leaves no half-finished change. An orphan has no client.
             requests.Release(target, isClean: !target.IsOrphan, effects);
         return LockTold.ForOutcome(LockOutcome.Done);
     }
@@ -180,9 +196,17 @@ internal sealed class LockClients(
     {
         if (ownLock.IsOrphan) return;
         foreach (var child in ownLock.CopyChildren()) CloseLock(child, ended, effects);
+
+        // The lock's call needs a final answer only if it is still open: an ancestor's call has ended, and the client
+        // is alive. Detach marks the lock as an orphan in any case.
         var isOwnCall = ownLock.AcquireRequest.Call == ended.Call;
-        requests.Detach(ownLock, isOwnCall || ended.HasDied ? null : LockOutcome.Released, effects);
-        var staysAsOrphan = ownLock is { IsPersistent: true, Mode: not null } && (ended.HasDied || !isOwnCall);
+        LockOutcome? finalAnswer = isOwnCall || ended.HasDied ? null : LockOutcome.Released;
+        requests.Detach(ownLock, finalAnswer, effects);
+        var wasClosedByClient = isOwnCall && !ended.HasDied;
+        var staysAsOrphan = ownLock is { IsPersistent: true, Mode: not null } && !wasClosedByClient;
+
+        // Any children that remain are orphans, which still need their parent. A lock that stays loses only its pending
+        // request.
         if (ownLock.HasChildren || staysAsOrphan)
             requests.Withdraw(ownLock, LockOutcome.Cancelled, effects);
         else

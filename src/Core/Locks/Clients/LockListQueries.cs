@@ -7,6 +7,10 @@ namespace Ocf.Locks;
 /// Answers requests to list the locks of the whole cluster. Each member is asked for the locks of its own clients, so
 /// the answer needs neither a master nor quorum.
 /// </summary>
+/// <remarks>
+/// The list is paged in the order of the locks' keys. Each member returns at most one page, so a full page may be
+/// truncated. The merged result therefore ends at the lowest key at which any member's page was cut off.
+/// </remarks>
 internal sealed class LockListQueries
 {
     /// <summary>
@@ -15,7 +19,10 @@ internal sealed class LockListQueries
     /// </summary>
     private const int MaxQueriesInFlight = 16;
 
+    // The unanswered queries by their numbers, so the oldest come first.
     private readonly SortedDictionary<ulong, Query> _openQueries = [];
+
+    // The view whose members are asked; null before the first.
     private View? _view;
     private ulong _lastQueryNumber;
 
@@ -38,7 +45,8 @@ internal sealed class LockListQueries
     }
 
     /// <summary>
-    /// Answers the open queries with this node's locks alone, because the other members may have no lock manager.
+    /// Answers the open queries with this node's locks alone. This is for a cluster whose protocol level has no locks
+    /// yet, where the other members may have no lock manager to ask.
     /// </summary>
     public void AnswerWithLocalLocks(LocalLockLister report, Instant now, Effects effects)
     {
@@ -76,7 +84,7 @@ internal sealed class LockListQueries
         Invariant.That(response.View == _view?.Id);
         _openQueries.Remove(response.Number);
 
-        // Another query has moved into the window.
+        // Removing this query has moved the first queued one, if any, into the last place of the window.
         if (_view is not null)
             _openQueries.Values.ElementAtOrDefault(MaxQueriesInFlight - 1)?.SendToMembers(_view, effects);
         if (query.IsWithdrawn) return;
@@ -128,9 +136,14 @@ internal sealed class LockListQueries
             Invariant.That(_pendingMembers.Contains(from));
             _pendingMembers -= from;
             _reportedLocks.AddRange(locks);
-            if (locks.Count == ListLocks.MaxLocks
-                && (_completeUpToKey is null || SortsAfter(_completeUpToKey, locks[^1].Key)))
-                _completeUpToKey = locks[^1].Key;
+
+            // A full page may be truncated, so this member's answer is complete only up to its last key.
+            if (locks.Count == ListLocks.MaxLocks)
+            {
+                var lastKey = locks[^1].Key;
+                if (_completeUpToKey is null || SortsAfter(_completeUpToKey, lastKey)) _completeUpToKey = lastKey;
+            }
+
             return _pendingMembers.IsEmpty;
         }
 
@@ -144,7 +157,10 @@ internal sealed class LockListQueries
                 .OrderBy(each => each.Key, StringComparer.Ordinal))
             {
                 var mayBeIncomplete = _completeUpToKey is not null && SortsAfter(group.Key, _completeUpToKey);
-                if (locks.Count > 0 && (mayBeIncomplete || locks.Count + group.Count() > LocksListed.MaxLocks))
+                var exceedsPage = locks.Count + group.Count() > LocksListed.MaxLocks;
+
+                // The first name is always included, even if it must be cut off, so that paging makes progress.
+                if (locks.Count > 0 && (mayBeIncomplete || exceedsPage))
                     return (locks, true);
                 locks.AddRange(group.Take(LocksListed.MaxLocks));
             }

@@ -19,12 +19,17 @@ internal sealed class LockPurges(
     /// <summary>Validates a client's request, and sends it to the member that it names, or else to all.</summary>
     public void Begin(PurgeLocks request, View? view, Effects effects)
     {
+        // The request may name a parent lock or lockspace, by the number of the call that acquired it; zero for none.
+        // The parent must have been granted.
         var parent = locks.FindAcquiredBy(request, request.Parent) is { Mode: not null } granted ? granted : null;
-        var key =
-            request.Name == "" ? parent?.ChildKeyPrefix ?? "" : LockKey.Combine(parent?.ChildKeyPrefix, request.Name);
-        var nodes = (view?.Nodes ?? NodeSet.Empty).Where(node =>
-            request.Node == "" || context.Configuration.FindNode(request.Node) == node);
-        if (request.Parent != 0 && parent is null)
+        var isParentMissing = request.Parent != 0 && parent is null;
+
+        // Without a name, everything below the parent is purged. The empty key stands for the default lockspace.
+        var parentPrefix = parent?.ChildKeyPrefix;
+        var key = request.Name == "" ? parentPrefix ?? "" : LockKey.Combine(parentPrefix, request.Name);
+        var members = view?.Nodes ?? NodeSet.Empty;
+        var nodes = members.Where(node => request.Node == "" || context.Configuration.FindNode(request.Node) == node);
+        if (isParentMissing)
             effects.Answer(request.Call, LockTold.ForOutcome(LockOutcome.ParentNotGranted));
         else if (request.Name != "" && LockRequestValidator.Validate(request.Name, key) is { } error)
             effects.Answer(request.Call, LockTold.ForOutcome(LockOutcome.Invalid, error));
@@ -54,8 +59,8 @@ internal sealed class LockPurges(
     }
 
     /// <summary>
-    /// Releases the orphans of this node that a member's request selects. A text selects only the locks that were taken
-    /// with that text.
+    /// Releases the orphans of this node that a member's request selects: those below its key, and those with that key
+    /// unless <c>IsOnlyBelow</c> is set. A nonempty text selects only the locks whose client gave that description.
     /// </summary>
     public void OnPurgeRequest(NodeId from, PurgeWanted request, Effects effects)
     {
@@ -69,6 +74,8 @@ internal sealed class LockPurges(
         ];
         foreach (var orphan in orphans) requests.Release(orphan, isClean: false, effects);
         Invariant.That(orphans.All(orphan => orphan.IsRemoved));
+
+        // The reply is held back until the masters of these locks have received the releases.
         releases.QueuePurgeReply(from, new PurgeDone(request.View, request.Number, orphans.Length));
     }
 
@@ -88,6 +95,7 @@ internal sealed class LockPurges(
         effects.Answer(purge.Call, new LocksPurged(purge.ReleasedCount));
     }
 
+    /// <summary>A local client's request to purge, which waits for the members' answers.</summary>
     private sealed record Purge(ulong Number, ClientCall Call)
     {
         /// <summary>The members that have not answered yet.</summary>

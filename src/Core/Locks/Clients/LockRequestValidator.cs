@@ -7,6 +7,11 @@ namespace Ocf.Locks;
 /// <summary>
 /// Validates lock requests (paper 4.5). Each method returns the reason why a request is invalid, or null.
 /// </summary>
+/// <remarks>
+/// A conversion is a request to change the mode of a held lock. A request whose timeout (<c>Patience</c>) is zero may
+/// not wait. A lock's key joins the names of its lockspace, its parents and itself, with the bytes 1 and 2 between
+/// them. Its value is a few bytes that a writing holder passes on to later holders.
+/// </remarks>
 internal static class LockRequestValidator
 {
     public static string? Validate(string name, string key)
@@ -41,10 +46,12 @@ internal static class LockRequestValidator
             return "QueueConversion is for a conversion to a stronger mode";
         if (flags.HasAny(DemoteOnDeadlock) && request.Patience == TimeSpan.Zero)
             return "DemoteOnDeadlock is for a conversion that may wait";
-        if (request.Value is null && !flags.HasAny(InvalidateValue)) return Validate(flags);
+        var changesValue = request.Value is not null || flags.HasAny(InvalidateValue);
+        if (!changesValue) return Validate(flags);
 
-        // The conversion changes the lock's value.
-        if (!heldMode.IsSoleWriter() || !isDownConversion || ownLock.AcquireRequest.Range is not null)
+        // A lock with a range covers only part of its name.
+        var coversWholeName = ownLock.AcquireRequest.Range is null;
+        if (!heldMode.IsSoleWriter() || !isDownConversion || !coversWholeName)
             return "only the sole writer of a whole name changes its value, and with a mode that is no stronger";
         return request.Value?.Bytes.Length > ownLock.Rules.ValueLength
             ? $"a value has at most {ownLock.Rules.ValueLength} bytes in this lockspace"
@@ -64,6 +71,7 @@ internal static class LockRequestValidator
         return rules.ValueLength % 8 == 0 ? null : "the length of values is a multiple of 8";
     }
 
+    /// <summary>Refuses a request that sets both of the flags that name an alternative mode.</summary>
     private static string? Validate(LockFlags flags) =>
         flags.HasFlag(OrProtectedRead | OrConcurrentWrite) ? "a request has at most one alternative mode" : null;
 }

@@ -3,10 +3,17 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>A lock that a client on this node holds, waits for, or has left as an orphan.</summary>
+/// <remarks>
+/// The master is the member that grants the locks of a name. A conversion is a request to change the mode of a held
+/// lock, and may name an alternative mode that it also accepts. A lock's value is a few bytes that a writing holder
+/// passes on to later holders. A lockspace is a named set of locks with its own rules; a client keeps one open by
+/// holding a lock that represents it, which is the ancestor of the client's locks in that lockspace.
+/// </remarks>
 /// <param name="number">Identifies the lock within this incarnation of the node.</param>
 /// <param name="key">The lock's full name, with its lockspace and parents; see <see cref="LockKey"/>.</param>
 internal sealed class OwnLock(ulong number, string key, TakeLock acquireRequest, Instant requestedAt)
 {
+    // The child locks by their numbers; null until the first is added.
     private SortedDictionary<ulong, OwnLock>? _children;
 
     public ulong Number => number;
@@ -22,6 +29,7 @@ internal sealed class OwnLock(ulong number, string key, TakeLock acquireRequest,
     /// <summary>Whether the call that acquired the lock has ended, so that no client holds the lock any more.</summary>
     public bool IsOrphan { get; set; }
 
+    /// <summary>Whether the lock stays as an orphan when its client dies.</summary>
     public bool IsPersistent => ((LockFlags)AcquireRequest.Flags).HasAny(LockFlags.Persistent);
 
     /// <summary>
@@ -39,7 +47,9 @@ internal sealed class OwnLock(ulong number, string key, TakeLock acquireRequest,
     public EncodedLockspaceRules Rules =>
         Lockspace is { } space ? new EncodedLockspaceRules(space.Value.Content) : EncodedLockspaceRules.Default;
 
-    /// <summary>The prefix of the keys of this lock's children.</summary>
+    /// <summary>
+    /// The prefix of the keys of this lock's children. In a lockspace, each key includes the lockspace's masters.
+    /// </summary>
     public string ChildKeyPrefix => IsLockspace ? key + Rules.Masters : key;
 
     public OwnLock? Parent { get; private set; }
@@ -62,8 +72,8 @@ internal sealed class OwnLock(ulong number, string key, TakeLock acquireRequest,
     public LockValue Value { get; private set; } = LockValue.None;
 
     /// <summary>
-    /// The newest value, while the master uses this lock to keep a copy of it (<see cref="ValueWitnesses"/>); otherwise
-    /// null.
+    /// A copy of the newest value, which this lock keeps for the master (see <see cref="ValueWitnesses"/>); null unless
+    /// the master has chosen this lock for that.
     /// </summary>
     public LockValue? WitnessedValue { get; set; }
 
@@ -113,15 +123,19 @@ internal sealed class OwnLock(ulong number, string key, TakeLock acquireRequest,
         BlockedMode = null;
         Invariant.That(grant.Mode == Pending.Mode || grant.Mode == Pending.Flags.GetAlternativeMode(Pending.Mode));
         WitnessedValue = grant.IsWitness ? grant.Value : null;
-        // A value that is older than the lockspace is stale, because the lockspace may have had other masters in
-        // between.
-        if (Value.Version > 0 && Value.Version < Lockspace?.Value.Version) Value = Value with { IsStale = true };
+
+        // A version is the token of the holder that wrote the value, or zero if none has. A value that was written
+        // before the lockspace's rules is stale, because the lockspace may have had other masters in between.
+        var predatesLockspace = Value.Version > 0 && Value.Version < Lockspace?.Value.Version;
+        if (predatesLockspace) Value = Value with { IsStale = true };
     }
 
     /// <summary>Lowers the held mode while a conversion waits.</summary>
     public void Demote(LockMode mode)
     {
         Invariant.That(Pending is not null && Mode is { } heldMode && mode.IsNoStrongerThan(heldMode));
+
+        // Dropping to the requested mode is what the client asked for, so it does not count as a demotion.
         Pending.WasDemoted |= mode != Mode && mode != Pending.Mode;
         Mode = mode;
     }
@@ -136,8 +150,12 @@ internal sealed class OwnLock(ulong number, string key, TakeLock acquireRequest,
         if (Mode is not { } mode || Pending is not { IsSent: true } request) return;
         Invariant.That(mode.IsSoleWriter() || !request.ChangesValue || request.IsIrrevocable);
         if (mode.IsSoleWriter()) Value = Value.AfterConversion(request.Value, request.Flags, Token);
+
+        // A conversion to a weaker mode may have been granted already.
         if (request.Mode.IsNoStrongerThan(mode)) Demote(request.Mode);
+        // The master may have demoted the lock to end a deadlock.
         else if (request.Flags.HasAny(LockFlags.DemoteOnDeadlock)) Demote(LockMode.Null);
+        // The master may have left the held mode, or granted the requested or the alternative one.
         else Demote(CommonToAllOutcomes(mode, request));
     }
 

@@ -12,9 +12,23 @@ namespace Ocf.Groups;
 /// leader's entries and snapshots. The view serves as the Raft term.
 /// </summary>
 /// <remarks>
+/// The steps in each view are:
+/// <list type="number">
+/// <item>Each member sends a <c>LogReport</c> to the coordinator, and repeats it until it learns the leader.</item>
+/// <item>The coordinator chooses the leader, and announces another member's leadership with <c>LogLed</c>.</item>
+/// <item>The members report to the leader, which sends them entries (<c>EntriesGiven</c>) or a snapshot.</item>
+/// <item>A follower acknowledges with <c>EntriesKept</c>. It has caught up once it has an entry of this view.</item>
+/// </list>
+/// <para>
+/// A member is "behind" if it may lack committed entries, so that its report does not prove what was committed. A
+/// "pair" is a two-node cluster in which the survivor may commit alone. In a "takeover", one node of a pair continues
+/// with its own state without having met its peer, although the peer may have worked alone meanwhile.
+/// </para>
+/// <para>
 /// This folder replicates the log of commands. Each node has a <c>LogMember</c> and stores its copy in a
 /// <c>ReplicatedLog</c>. In each view one <c>LogLeader</c> orders the commands, tracks each <c>FollowerProgress</c>,
 /// and commits by the <c>CommitRule</c>. <c>SnapshotReceiver</c> serves a member that is too far behind for the log.
+/// </para>
 /// </remarks>
 internal sealed class LogMember(
     NodeId self, ClusterConfiguration configuration, ReplicatedLog log, StateMachine machine,
@@ -22,8 +36,8 @@ internal sealed class LogMember(
     Authority authority)
 {
     /// <summary>
-    /// The largest exponent of the backoff for repeating an unanswered report. Repeats slow down because a stalled disk
-    /// holds back all of them.
+    /// The largest exponent of the backoff for repeating an unanswered report. While this node's disk is stalled, every
+    /// report is held until the disk answers, so repeats at a fixed rate would pile up.
     /// </summary>
     private const int MaxBackoffExponent = 6;
 
@@ -47,7 +61,11 @@ internal sealed class LogMember(
 
     // By node index: the log reports received in this view.
     private LogReport?[] _reports = new LogReport?[configuration.Nodes.Count];
+
+    // Whether this node is behind, as last written to disk.
     private BehindRecord _behindRecord = new(IsBehind: false);
+
+    // The commit index as a follower. While this node leads, LocalLeader has the current value.
     private ulong _commitIndex;
 
     // The number of the cluster's generation. Log entries with a lower term belong to an earlier generation.
@@ -58,9 +76,12 @@ internal sealed class LogMember(
 
     // The last view for which LogCaughtUp was raised.
     private ViewId _catchUpReportedInView;
+
+    // Whether the leader has sent this node entries or offered it a snapshot in this view.
     private bool _hasLeaderContact;
 
-    // The leader's commit index at the time when this node could first apply an entry of this view.
+    // The leader's commit index at the time when this node could first apply an entry of this view. The entries up to
+    // there are the backlog. Null until this node's log has an entry of this view from the leader.
     private ulong? _backlogEnd;
 
     /// <summary>The view in which the log is being replicated; null while there is no quorum.</summary>
@@ -82,9 +103,10 @@ internal sealed class LogMember(
     public bool IsBehind => _behindRecord.IsBehind;
 
     /// <summary>
-    /// Whether this node still lacks entries that the others committed while it caught up with earlier views.
+    /// Whether this node's log ends before the position that the leader had committed when this node reached the
+    /// entries of the current view. False while that position is unknown.
     /// </summary>
-    public bool HasBacklog => log.Last.Position < _backlogEnd;
+    public bool HasBacklog => _backlogEnd is { } backlogEnd && log.Last.Position < backlogEnd;
 
     public IEnumerable<Finding> Findings
     {
@@ -107,6 +129,9 @@ internal sealed class LogMember(
     /// <summary>The position up to which this node knows the log to be committed.</summary>
     public ulong CommitIndex => LocalLeader?.CommitIndex ?? _commitIndex;
 
+    /// <summary>Whether the log ends with an entry of the current generation, and not of an earlier one.</summary>
+    private bool IsLogOfCurrentGeneration => log.Last.Term >= _generation;
+
     /// <summary>
     /// Applies a configuration change. New timeouts take effect at once, and new votes with the view that carries them.
     /// </summary>
@@ -115,12 +140,14 @@ internal sealed class LogMember(
         Invariant.That(changed is Reconfigured or VotesChanged, changed.GetType());
         if (changed is Reconfigured { Next: var next }) configuration = next;
         if (changed is not VotesChanged { Configuration: var votes }) return;
-        // Otherwise one node of a pair could commit alone, while the other could still continue without it.
+        // No node of a pair may have more than one vote. Otherwise that node could commit alone as a majority, while
+        // the other could still continue without it as the survivor.
         Invariant.That(
             !PairRules.SurvivorCommitsAlone(votes) || votes.Nodes.All(node => node.Votes <= 1), votes.Nodes.Count);
         votes.MemberNodes.MakeRoomIn(ref _reports);
     }
 
+    /// <summary>Loads the log, the state and the behind flag from the records of the previous incarnation.</summary>
     public void Restore(Started started, Effects effects)
     {
         Invariant.That(View is null, View);
@@ -143,15 +170,21 @@ internal sealed class LogMember(
     {
         Invariant.That(view.Contains(self), view, self);
         if (view.Level < FeatureLevel.ReplicatedState) return;
-        if (_hasCaughtUp || view.Newcomers == view.Nodes) return;
+
+        // Newcomers are the members with an empty or rolled-back disk. If all are new, none is behind another.
+        var areAllMembersNew = view.Newcomers == view.Nodes;
+        if (_hasCaughtUp || areAllMembersNew) return;
         var hasEmptyDisk = view.Newcomers.Contains(self);
         if (!hasEmptyDisk && !IsPairWithPeer(view)) return;
 
-        // The term in which this node came back with an empty disk; zero if no term is recorded.
-        var term = _rule.CanSurvivorCommitAlone || view.Level < FeatureLevel.ForgottenTerms ? 0 : view.Id.Packed;
-        StoreBehindRecord(new BehindRecord(IsBehind: true, term), effects);
+        // Record the term in which this node came back with an empty disk; see TryChooseLeader for its use. A pair
+        // records zero, and so does a protocol level that lacks the field.
+        var recordsTerm = !_rule.CanSurvivorCommitAlone && view.Level >= FeatureLevel.ForgottenTerms;
+        var diskLossTerm = recordsTerm ? view.Id.Packed : 0;
+        StoreBehindRecord(new BehindRecord(IsBehind: true, diskLossTerm), effects);
     }
 
+    /// <summary>Forgets the previous view's leader and, in a new view with quorum, starts to choose the next.</summary>
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         var view = decided is { Quorate: true, View.Level: >= FeatureLevel.ReplicatedState } ? decided.View : null;
@@ -179,6 +212,7 @@ internal sealed class LogMember(
         else if (Leader is null && View.Coordinator == self) TryChooseLeader(View, effects);
     }
 
+    /// <summary>Adopts an electorate that was established during this view, which may change the quorums.</summary>
     public void OnElectorateEstablished(ElectorateEstablished established, Effects effects)
     {
         if (established.View != View?.Id) return;
@@ -193,9 +227,10 @@ internal sealed class LogMember(
     public void AcceptLoss(Effects effects) => StoreBehindRecord(new BehindRecord(IsBehind: false), effects);
 
     /// <summary>
-    /// Starts leading after a gap in the epochs, if this node is the named leader and has not started yet. It commits
-    /// its whole log and leaves a gap in the revisions too. Every other member then gets a snapshot, which replaces
-    /// whatever it applied in the lost part of the history.
+    /// Starts leading after a takeover or in a new generation, if this node is the named leader and has not started
+    /// yet. In both cases part of the history may be lost, and the view has skipped epochs to get past it. The leader
+    /// commits its whole log and skips revisions likewise, so that fencing tokens keep growing. Every other member then
+    /// gets a snapshot, which replaces whatever it applied in the lost part of the history.
     /// </summary>
     /// <returns>True if the state has been replaced.</returns>
     public bool TrySkipRevisions(StateEditor editor, Effects effects)
@@ -203,9 +238,11 @@ internal sealed class LogMember(
         if (LocalLeader is not null || Leader != self || View is not { } view) return false;
         while (machine.LastApplied.Position < log.Last.Position)
             machine.Apply(log[machine.LastApplied.Position + 1], editor);
-        if (log.Last.Term >= _generation) DropDatabaseRecords();
-        var skippedTo = new LogPoint(
-            view.Id.Packed, log.Last.Position + CountEpochsSinceLastEntry(view) * EpochGaps.RevisionsPerEpoch);
+
+        // Within one generation, only a takeover leads here.
+        if (IsLogOfCurrentGeneration) DropDatabaseRecords();
+        var skippedRevisions = CountEpochsSinceLastEntry(view) * EpochGaps.RevisionsPerEpoch;
+        var skippedTo = new LogPoint(view.Id.Packed, log.Last.Position + skippedRevisions);
         var (head, chunks) = machine.CreateSnapshot();
         log.Compact(new StateSnapshot(head with { At = skippedTo }, chunks), effects);
         machine.Restore(log.Snapshot);
@@ -258,13 +295,16 @@ internal sealed class LogMember(
             previous, log.Snapshot.At, log.Last);
         log.Append(entries, _commitIndex, effects);
         var lastPosition = previous.Position + (ulong)entries.Count;
-        _commitIndex = Math.Max(_commitIndex, Math.Min(batch.Agreed, lastPosition));
+        var leaderCommitIndex = batch.Agreed;
+        _commitIndex = Math.Max(_commitIndex, Math.Min(leaderCommitIndex, lastPosition));
         Invariant.That(_commitIndex <= log.Last.Position, _commitIndex, log.Last.Position);
 
         // A log with an entry of this view has everything that was committed in earlier views.
         if (log.Last.Term == View.Id.Packed)
         {
-            if (_backlogEnd is null || machine.LastApplied.Term != View.Id.Packed) _backlogEnd = batch.Agreed;
+            // The end of the backlog follows the leader's commit index until an entry of this view has been applied.
+            var hasAppliedEntryOfView = machine.LastApplied.Term == View.Id.Packed;
+            if (_backlogEnd is null || !hasAppliedEntryOfView) _backlogEnd = leaderCommitIndex;
             MarkCaughtUp(effects);
         }
 
@@ -283,6 +323,8 @@ internal sealed class LogMember(
     public bool OnSnapshot(NodeId from, Message message, Effects effects)
     {
         if (View is null) return false;
+
+        // The receiver returns the snapshot once all its chunks have arrived, and null before.
         var snapshot = message switch
         {
             SnapshotOffered offered when offered.View == View.Id => _snapshotReceiver.OnOffered(from, offered, effects),
@@ -353,16 +395,19 @@ internal sealed class LogMember(
             if (_reports[node.Index] is not { } report) continue;
             reportedNodes += node;
             if (report.IsBehind) behindNodes += node;
-            if (report.Last.CompareTo(_reports[leader.Index]?.Last ?? default) > 0) leader = node;
+            var bestLogEnd = _reports[leader.Index]?.Last ?? default;
+            if (report.Last.CompareTo(bestLogEnd) > 0) leader = node;
         }
 
-        // If the leader's log reaches the term in which a member lost its disk, that member is an ordinary lagging
-        // follower.
+        // A member that came back with an empty disk lost only entries from before the term of its return. If the
+        // leader's log reaches that term, it has all of these, so the member counts as an ordinary lagging follower.
+        // This rule does not apply to a pair.
         var behindCandidates = _rule.CanSurvivorCommitAlone ? NodeSet.Empty : behindNodes;
         foreach (var node in behindCandidates)
         {
             if (_reports[node.Index] is not { ForgotBefore: > 0 and var diskLossTerm }) continue;
-            if (diskLossTerm <= _reports[leader.Index]?.Last.Term) behindNodes -= node;
+            var isLossCoveredByLeader = diskLossTerm <= _reports[leader.Index]?.Last.Term;
+            if (isLossCoveredByLeader) behindNodes -= node;
         }
 
         if (!_rule.IsReadQuorum(reportedNodes, behindNodes, view)) return;
@@ -378,27 +423,32 @@ internal sealed class LogMember(
         Leader = leader;
         if (leader != self)
         {
+            // The coordinator has this node's report already.
             if (leader != view.Coordinator) effects.Send(leader, CreateLogReport(view));
             return;
         }
 
+        // A takeover shows in the number of epochs that it has skipped.
         var hasTakenOver = _rule.CanSurvivorCommitAlone && view.Members.Count == 1
             && CountEpochsSinceLastEntry(view) > EpochGaps.Takeover;
 
         // After a gap in the epochs (a new generation or a takeover), TrySkipRevisions starts the leader instead.
-        if (log.Last.Term >= _generation && !hasTakenOver) StartLeading(view, effects);
+        if (IsLogOfCurrentGeneration && !hasTakenOver) StartLeading(view, effects);
     }
 
     /// <summary>
-    /// Removes the records that prove which database copies are current. After a takeover, the peer may have
-    /// acknowledged writes alone, and an older record would vouch for a copy that lacks them
-    /// (a-confirmed-fencing-promotes-no-outdated-copy). A new generation invalidates records by itself.
+    /// Removes the entries of the state that record which database copies are current. Before the takeover, the peer
+    /// may have acknowledged writes alone, and an older record would vouch for a copy that lacks them (scenario
+    /// a-confirmed-fencing-promotes-no-outdated-copy). A new generation invalidates these records by itself.
     /// </summary>
     private void DropDatabaseRecords()
     {
         foreach (var entry in machine.FindEntries(ClusterEntry.DatabasePrefix, isPrefix: true).ToArray())
-            if (entry.Key.Split(StateLimits.Below)[^1] == ClusterEntry.DatabaseRecordName)
+        {
+            var lastKeySegment = entry.Key.Split(StateLimits.Below)[^1];
+            if (lastKeySegment == ClusterEntry.DatabaseRecordName)
                 machine.RemoveOrHandOver(entry, StateChangeReason.Removed);
+        }
     }
 
     private ulong CountEpochsSinceLastEntry(View view) =>
@@ -406,7 +456,9 @@ internal sealed class LogMember(
 
     private void StartLeading(View view, Effects effects)
     {
-        var proposedIdentity = identity.CreateProposal(Now, view, log.Last.Position == 0);
+        // The leader proposes an identity for the cluster. The first identity in the log is the one that counts.
+        var isLogEmpty = log.Last.Position == 0;
+        var proposedIdentity = identity.CreateProposal(Now, view, isLogEmpty);
         LocalLeader = new LogLeader(self, view, log, _rule, machine, Now, proposedIdentity, effects);
         MarkCaughtUp(effects);
         foreach (var node in view.Nodes - self)
@@ -414,6 +466,7 @@ internal sealed class LogMember(
                 LocalLeader.OnReport(node, report, effects);
     }
 
+    /// <summary>Clears the behind flag, and raises <c>LogCaughtUp</c> once in a view that needs it.</summary>
     private void MarkCaughtUp(Effects effects)
     {
         Invariant.That(Leader is not null, View);
@@ -428,8 +481,10 @@ internal sealed class LogMember(
     /// <summary>Whether catching up in this view must be announced to other components as <c>LogCaughtUp</c>.</summary>
     private bool MustReportCatchUp(View view)
     {
+        // A view has required nodes while the option 'two-node' changes, and electorates under a special quorum rule.
         if (!view.Required.IsEmpty || view.Electorates is not null) return true;
-        return view.Level >= FeatureLevel.NewDisks && (view.Newcomers.Contains(self) || IsPairWithPeer(view));
+        var mayHaveBeenBehind = view.Newcomers.Contains(self) || IsPairWithPeer(view);
+        return view.Level >= FeatureLevel.NewDisks && mayHaveBeenBehind;
     }
 
     /// <summary>Whether this is one of two nodes that may each commit alone, and the peer is in the view.</summary>

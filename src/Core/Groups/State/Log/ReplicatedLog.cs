@@ -3,8 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// This member's copy of the log: a snapshot, and the entries after it. Everything is on disk before the member
-/// reports or confirms it, because those messages wait for what it has written.
+/// This member's copy of the replicated log: a snapshot, and the entries after it. An entry is identified by its point
+/// (<c>At</c>), which is its term and position. The member never reports or acknowledges an entry that is not on disk,
+/// because the host holds outgoing messages until earlier writes are durable.
 /// </summary>
 internal sealed class ReplicatedLog
 {
@@ -25,8 +26,11 @@ internal sealed class ReplicatedLog
     // The last entries that the snapshot covers. They are cached, so that a lagging member needs no snapshot.
     private readonly List<LogEntry> _cachedEntries = [];
 
-    // Counts the snapshots. The stored pieces of a snapshot carry its number as their Generation.
+    // Counts the snapshots. A snapshot's records on disk carry this number in their Generation property, which is
+    // unrelated to the cluster's generation. They call its chunks "pieces".
     private ulong _snapshotNumber;
+
+    // The total size of the commands in _entries and in _cachedEntries.
     private int _entryBytes;
     private int _cachedBytes;
 
@@ -69,8 +73,8 @@ internal sealed class ReplicatedLog
         if (records.OfType<SnapshotRecord>().SingleOrDefault() is { } snapshot)
         {
             _snapshotNumber = snapshot.Generation;
-            // Ignore extra pieces of a longer, interrupted snapshot of the same generation. The next snapshot deletes
-            // them.
+            // A crash may have interrupted an earlier, longer snapshot with the same number, and left extra pieces.
+            // Ignore them; the next snapshot deletes them.
             StatePiece[] chunks =
             [
                 .. from record in records.OfType<SnapshotPieceRecord>()
@@ -84,13 +88,15 @@ internal sealed class ReplicatedLog
         {
             var at = record.Entry.At;
             if (at.Position <= Snapshot.At.Position) continue;
-            if (at.Position == Last.Position + 1 && at.Term >= Last.Term)
+            var continuesLog = at.Position == Last.Position + 1 && at.Term >= Last.Term;
+            if (continuesLog)
             {
                 AddInMemory(record.Entry);
                 continue;
             }
 
-            // These entries were never committed. A crash came before the snapshot that replaces them had deleted them.
+            // This entry and the later ones conflict with the snapshot, so they were never committed. Compact would
+            // have deleted them, but a crash came between writing the snapshot and that deletion.
             effects.Delete(new RecordRange(LogRecord.Wire.Tag, at.Position, ulong.MaxValue));
             break;
         }
@@ -122,7 +128,10 @@ internal sealed class ReplicatedLog
         {
             if (entry.At.Position <= Last.Position)
             {
-                if (entry.At.Position <= Snapshot.At.Position || PointAt(entry.At.Position) == entry.At) continue;
+
+                // A duplicate is skipped. Otherwise the entry conflicts with this log's entry at its position.
+                var isDuplicate = entry.At.Position <= Snapshot.At.Position || PointAt(entry.At.Position) == entry.At;
+                if (isDuplicate) continue;
                 Invariant.That(entry.At.Position > commitIndex, entry.At.Position, commitIndex);
                 TruncateFrom(entry.At.Position, effects);
             }
@@ -152,10 +161,12 @@ internal sealed class ReplicatedLog
         for (var i = 0; i < snapshot.Chunks.Count; i++)
             effects.Write(new SnapshotPieceRecord(_snapshotNumber, (ulong)i, snapshot.Chunks[i]));
         effects.Write(new SnapshotRecord(_snapshotNumber, snapshot.Head));
-        effects.Delete(RecordRange.Before(
-            SnapshotPieceRecord.Wire.Tag, _snapshotNumber << SnapshotPieceRecord.IndexBits));
-        effects.Delete(new RecordRange(
-            LogRecord.Wire.Tag, First: 0, containsSnapshotPoint ? snapshot.At.Position : ulong.MaxValue));
+
+        // A piece's key has the snapshot's number in its high bits, so all pieces of older snapshots sort before this.
+        var firstPieceKey = _snapshotNumber << SnapshotPieceRecord.IndexBits;
+        effects.Delete(RecordRange.Before(SnapshotPieceRecord.Wire.Tag, firstPieceKey));
+        var lastDeletedPosition = containsSnapshotPoint ? snapshot.At.Position : ulong.MaxValue;
+        effects.Delete(new RecordRange(LogRecord.Wire.Tag, First: 0, lastDeletedPosition));
         if (containsSnapshotPoint) MoveToCache((int)(snapshot.At.Position - Snapshot.At.Position));
         else ClearEntries();
         Snapshot = snapshot;
@@ -174,8 +185,9 @@ internal sealed class ReplicatedLog
     }
 
     /// <summary>
-    /// Moves compacted entries to the in-memory cache and trims it. Only the entries that stay in the log or leave the
-    /// cache are measured, because a small state is compacted very often.
+    /// Moves the first <paramref name="count"/> entries to the in-memory cache, and trims the cache. The size of the
+    /// moved entries is derived by subtraction instead of being measured, because a small state is compacted very
+    /// often.
     /// </summary>
     private void MoveToCache(int count)
     {

@@ -2,7 +2,13 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>Decides whether a command can be carried out as a whole, before any part of it is.</summary>
+/// <summary>
+/// Decides for <see cref="StateMachine"/> whether a command can be carried out as a whole, before any part of it is.
+/// </summary>
+/// <remarks>
+/// An entry is either permanent, or held by a client's request and removed when that request ends. A <c>Hold</c> action
+/// creates a held entry. If the entry exists, and both it and the action are exclusive, the request waits in its queue.
+/// </remarks>
 internal static class CommandEvaluator
 {
     /// <summary>A UTF-16 character takes at most this many bytes in UTF-8.</summary>
@@ -17,9 +23,9 @@ internal static class CommandEvaluator
         foreach (var (key, revision) in command.Conditions)
             if ((machine.Find(key)?.Changed ?? 0) != revision)
                 return StateOutcome.Conflict;
-        if (command.QuorumOf != "" && machine.FindOwner(command.QuorumOf)?.HasQuorum(editor, command.QuorumOf) != true)
-            return StateOutcome.NoGroupQuorum;
+        if (LacksGroupQuorum(machine, command.QuorumOf, editor)) return StateOutcome.NoGroupQuorum;
 
+        // An upper bound on the growth of the state, which ignores the space that replaced entries give back.
         var addedBytes = 0;
         for (var i = 0; i < command.Actions.Count; i++)
         {
@@ -28,6 +34,8 @@ internal static class CommandEvaluator
             addedBytes += StateLimits.Overhead + (action.Key.Length + action.Value.Length) * MaxBytesPerChar
                 + action.Data.Bytes.Length;
             if (machine.Find(action.Key) is not { } entry) continue;
+
+            // There is no sum if the entry is not an integer, or the addition overflows.
             if (action.Kind == StateActionKind.Add && StateValue.ComputeSum(entry, action) is null)
                 return StateOutcome.NoSum;
             var canWait = action is { Kind: StateActionKind.Hold, IsExclusive: true } && entry.IsExclusive;
@@ -35,22 +43,34 @@ internal static class CommandEvaluator
             // A held entry can only be waited for, and a permanent entry cannot be held.
             var isBlocked = entry.Holder is not null ? !canWait : action.Kind == StateActionKind.Hold;
             if (isBlocked) return StateOutcome.Held;
-            var isFull =
+
+            // The queue is stored in the entry, so it is limited both in length and by the entry's size.
+            var isQueueFull =
                 entry.Waiting.Count == StateLimits.Waiting || entry.CountBytes() + addedBytes > StateLimits.Command;
-            if (canWait && isFull) return StateOutcome.Full;
+            if (canWait && isQueueFull) return StateOutcome.Full;
         }
 
-        // Protocol level 2 uses only the estimate of the added bytes, so it refuses even to replace a value when the
-        // state is full.
-        var hasRoom = addedBytes == 0 || addedBytes <= editor.FreeBytes || command.IsOperatorCommand
-            || (machine.Level >= FeatureLevel.StateReserves
-                && machine.Space.HasRoomFor(PredictChanges(machine, command)));
-        return hasRoom ? StateOutcome.Done : StateOutcome.Full;
+        var fitsByEstimate = addedBytes == 0 || addedBytes <= editor.FreeBytes;
+        if (fitsByEstimate || command.IsOperatorCommand) return StateOutcome.Done;
+
+        // The exact check also counts the space that is given back. Protocol level 2 has only the estimate, so it
+        // refuses even to replace a value when the state is full.
+        if (machine.Level < FeatureLevel.StateReserves) return StateOutcome.Full;
+        return machine.Space.HasRoomFor(PredictChanges(machine, command)) ? StateOutcome.Done : StateOutcome.Full;
+    }
+
+    /// <summary>Whether a command requires the quorum of a group, and that group does not have it.</summary>
+    private static bool LacksGroupQuorum(StateMachine machine, string groupKey, StateEditor editor)
+    {
+        // An empty key means that the command names no group.
+        if (groupKey == "") return false;
+        return machine.FindOwner(groupKey) is not { } procedure || !procedure.HasQuorum(editor, groupKey);
     }
 
     /// <summary>
     /// Predicts the effect of a command on space. For each key that the command names, returns the current entry and
-    /// the largest entry that the command can leave.
+    /// the largest entry that the command can leave; null stands for no entry. Only the size of the predicted entry
+    /// matters, so its revisions and callers are placeholders.
     /// </summary>
     public static List<(StateEntry? Before, StateEntry? After)> PredictChanges(
         StateMachine machine, StateCommand command)

@@ -9,18 +9,23 @@ namespace Ocf.Groups;
 /// </summary>
 internal static class CommandValidator
 {
+    /// <summary>Whether the command may enter the log.</summary>
     /// <param name="hasCaller">False for a command that the leader itself has added.</param>
     public static bool IsValid(StateCommand command, bool hasCaller, StateMachine machine)
     {
         if (command.CountBytes() > StateLimits.Command) return false;
+
+        // A command of a client session must allow at least one session.
         if (command is { Session: not null, MaxSessions: 0 }) return false;
+
+        // An operator's command has neither conditions nor an idempotency key (Once).
         if (command.IsOperatorCommand && command is not { Conditions.Count: 0, Once: "" }) return false;
         for (var i = 0; i < command.Actions.Count; i++)
         {
             var action = command.Actions[i];
             var endsIncarnation = action.Kind is StateActionKind.NodeLeft or StateActionKind.NodeOver;
 
-            // Only the leader ends an incarnation, and every other action needs a caller.
+            // Only the leader ends an incarnation, which it must name (Life). Every other action needs a caller.
             var isValid = endsIncarnation
                 ? !hasCaller && action.Life != 0
                 : hasCaller && IsValid(action, command, machine);
@@ -32,14 +37,20 @@ internal static class CommandValidator
 
     private static bool IsValid(StateAction action, StateCommand command, StateMachine machine)
     {
+        // The owner is the procedure that manages the key; null for an ordinary key. A call runs that procedure, and
+        // must be alone in its command. A call without an owner may enter the log, and fails when it is applied.
         var owner = machine.FindOwner(action.Key);
-        if (action.IsCall) return command.Actions.Count == 1 && owner?.IsValidCall(action) != false;
-        // The command is checked once, before its first action, so no other action may change the key of a Hold or Add.
-        if (action.Kind is StateActionKind.Hold or StateActionKind.Add && !IsOnlyActionOnKey(action.Key, command))
-            return false;
+        if (action.IsCall) return command.Actions.Count == 1 && (owner is null || owner.IsValidCall(action));
+
+        // Whether a Hold or Add can succeed is evaluated once, before the command's first action. So no other action
+        // may change its key.
+        var dependsOnExistingEntry = action.Kind is StateActionKind.Hold or StateActionKind.Add;
+        if (dependsOnExistingEntry && !IsOnlyActionOnKey(action.Key, command)) return false;
 
         // The data of an action other than a call can only be a time to live.
         if (!action.Data.Bytes.IsEmpty && !action.Data.DecodesAs<TimeLeft>(timeLeft => timeLeft.IsSound)) return false;
+
+        // A key with an owner accepts only calls.
         return owner is null && machine.IsWriteAllowed(action) && HasValidValue(action);
     }
 

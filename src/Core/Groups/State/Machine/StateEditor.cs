@@ -7,9 +7,13 @@ namespace Ocf.Groups;
 /// The interface through which a <see cref="StateProcedure"/> reads and changes the replicated state while a command is
 /// applied.
 /// </summary>
+/// <remarks>
+/// A procedure is a higher component's code that runs inside the state machine. It owns the entries under certain keys,
+/// and a "call" is an action that runs it. A "reserve" is space in the state that only one kind of entry may use.
+/// </remarks>
 internal sealed class StateEditor(StateMachine machine, ComponentContext context)
 {
-    /// <summary>The request that is being carried out.</summary>
+    /// <summary>The request that is being carried out; the default for a command of the leader itself.</summary>
     public ProgramCall Caller { get; private set; }
 
     /// <summary>The position of the command in the log.</summary>
@@ -41,11 +45,13 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     /// </summary>
     public string GetNodeName(NodeId node) => context.GetLastKnownName(node);
 
-    /// <summary>How many more bytes the reserve for an entry of a procedure holds; null without a reserve.</summary>
-    public int? GetFreeReserveBytes(string key) =>
-        machine.Level >= FeatureLevel.StateReserves && machine.FindOwner(key)?.GetReserve(key) is { } reserve
-            ? machine.Space.GetFreeBytes(reserve)
-            : null;
+    /// <summary>Returns the free bytes of the reserve to which the key belongs; null if it belongs to none.</summary>
+    public int? GetFreeReserveBytes(string key)
+    {
+        if (machine.Level < FeatureLevel.StateReserves) return null;
+        if (machine.FindOwner(key)?.GetReserve(key) is not { } reserve) return null;
+        return machine.Space.GetFreeBytes(reserve);
+    }
 
     public StateEntry? Find(string key) => machine.Find(key);
 
@@ -58,13 +64,15 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
 
     public void AddAuditRecord(AuditRecord record) => machine.AddAuditRecord(record);
 
+    /// <summary>Creates or replaces an entry. A replaced entry keeps its creation revision.</summary>
     /// <param name="holder">The request whose node's loss removes the entry; null for a permanent entry.</param>
     public void Put(string key, string value, Payload data, ProgramCall? holder = null)
     {
         Invariant.That(machine.FindOwner(key) is not null); // A procedure changes only its own entries.
         Invariant.That(data.Bytes.Length <= StateLimits.Data, data.Bytes.Length);
+        var createdRevision = Find(key)?.Created ?? Revision;
         machine.Put(new StateEntry(
-            key, value, Find(key)?.Created ?? Revision, Revision, holder, IsExclusive: false, Waiting: [], data));
+            key, value, createdRevision, Changed: Revision, holder, IsExclusive: false, Waiting: [], data));
     }
 
     /// <summary>Renames an entry, and keeps its creation revision.</summary>
@@ -103,10 +111,13 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     public void EndLostSessions()
     {
         Caller = default;
-        StateEntry[] lost = [.. machine.Changes.Select(change => change.Before).OfType<StateEntry>()];
-        // The leader's own commands never create an entry.
-        Invariant.That(lost.Length == machine.Changes.Count, lost.Length, machine.Changes.Count);
-        foreach (var ownerEntries in lost.GroupBy(entry => machine.FindOwner(entry.Key)))
-            ownerEntries.Key?.OnHoldersLost(this, ownerEntries);
+        StateEntry[] releasedEntries = [.. machine.Changes.Select(change => change.Before).OfType<StateEntry>()];
+        // Every change has a previous entry, because the leader's own commands never create one.
+        Invariant.That(releasedEntries.Length == machine.Changes.Count, releasedEntries.Length, machine.Changes.Count);
+        foreach (var ownerEntries in releasedEntries.GroupBy(entry => machine.FindOwner(entry.Key)))
+        {
+            var procedure = ownerEntries.Key;
+            procedure?.OnHoldersLost(this, ownerEntries);
+        }
     }
 }

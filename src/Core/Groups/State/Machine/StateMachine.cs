@@ -12,12 +12,18 @@ namespace Ocf.Groups;
 /// <c>StateCommand</c>, <c>CommandEvaluator</c> decides whether it can be carried out, and <c>StateMachine</c> applies
 /// it to the <c>StateEntries</c>. <c>ClientSessions</c> deduplicates retries, and <c>StateSnapshot</c> copies the whole
 /// state. Higher components add their own rules as a <c>StateProcedure</c>.
+/// <para>
+/// An entry is either permanent, or held by a client's request (a <c>ProgramCall</c>, whose <c>Life</c> is the
+/// incarnation of the client's node) and removed when that request ends. Other requests may queue for an exclusive
+/// entry. A command that may be retried carries either a client session or an idempotency key (<c>Once</c>).
+/// </para>
 /// </remarks>
 internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 {
     /// <summary>How many results are kept by <see cref="StateCommand.Once"/>, for clients without sessions.</summary>
     private const int MaxResults = 10_000;
 
+    /// <summary>The same limit at protocol level 2, which has no client sessions.</summary>
     private const int MaxResultsAtLevel2 = 1000;
 
     /// <summary>The most snapshot pieces for entries. The rest are for results, sessions and audit records.</summary>
@@ -38,11 +44,13 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     // this node's configuration lacks.
     private ProgramCall[] _lastRequests = new ProgramCall[8];
 
-    // How many entries have a holder. Each change of the view asks for the holders, and most states have none.
+    // How many entries have a holder. This saves GetHolders a scan on each view change, since most states have none.
     private int _heldEntryCount;
+
+    // The entries' part of Digest.
     private ulong _digest;
 
-    // Each write asks for the owner of its key several times in a row.
+    // Caches the last result of FindOwner, because each write asks for the owner of its key several times in a row.
     private (string? Key, StateProcedure? Owner) _lastOwnerLookup;
 
     /// <summary>The point of the last log entry that has been applied.</summary>
@@ -51,7 +59,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// <summary>The protocol level whose rules hold for the entry that is being applied.</summary>
     public int Level { get; private set; }
 
-    /// <summary>The first identity in the log; null before it.</summary>
+    /// <summary>The cluster's identity, from the first log entry that proposes one; null until then.</summary>
     public ClusterIdentity? Cluster { get; private set; }
 
     public int Count => _entries.Count;
@@ -136,6 +144,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
         return holders.OfType<StateHolder>();
 
+        // Widens the node's range of incarnations to include the caller's.
         void AddToSummary(ProgramCall caller, bool isExclusive)
         {
             ref var summary = ref holders[caller.Node.Index];
@@ -178,13 +187,18 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (entry.Caller is { } caller) RecordLastRequest(caller);
         if (retryResult is { } earlierResult) return earlierResult;
         var result = new StateResult(CommandEvaluator.Evaluate(this, command, editor), LastApplied.Position);
-        if (result.Outcome == StateOutcome.Done && command.Actions is [{ IsCall: true } call])
+        if (result.Outcome == StateOutcome.Done)
         {
-            result = editor.Call(call, entry.Caller ?? default);
-        }
-        else if (result.Outcome == StateOutcome.Done)
-        {
-            for (var i = 0; i < command.Actions.Count; i++) ApplyAction(command.Actions[i], entry.Caller ?? default);
+            // The leader's own entries have no caller.
+            var callerOrDefault = entry.Caller ?? default;
+            if (command.Actions is [{ IsCall: true } call])
+            {
+                result = editor.Call(call, callerOrDefault);
+            }
+            else
+            {
+                for (var i = 0; i < command.Actions.Count; i++) ApplyAction(command.Actions[i], callerOrDefault);
+            }
         }
 
         // If the last action is an addition, the client gets the new value.
@@ -211,13 +225,16 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         {
             entries.Add(entry);
             bytes += entry.CountBytes();
-            if (bytes < targetChunkBytes && entries.Count < StatePiece.MaxParts) continue;
+            var isChunkFull = bytes >= targetChunkBytes || entries.Count >= StatePiece.MaxParts;
+            if (!isChunkFull) continue;
             chunks.Add(new StatePiece([.. entries], Results: []));
             entries.Clear();
             bytes = 0;
         }
 
         if (entries.Count > 0) chunks.Add(new StatePiece([.. entries], Results: []));
+
+        // Allow each result twice the overhead of an entry.
         const int resultsPerChunk = StatePiece.Length / StateLimits.Overhead / 2;
         foreach (var results in _resultsInOrder.Chunk(resultsPerChunk))
             chunks.Add(new StatePiece(Entries: [], results));
@@ -227,11 +244,15 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             chunks.Add(new StatePiece(Entries: [], Results: [], Sessions: null, records.Pack()));
         Invariant.That(chunks.Count <= SnapshotHead.MaxPieces, chunks.Count);
         Invariant.That(chunks.Sum(chunk => chunk.Entries.Count) == Count, chunks.Count, Count);
+
+        // Leave out the unused slots of the array, whose incarnation is zero.
         ProgramCall[] callers = [.. _lastRequests.Where(each => each.Life > 0)];
-        // The size decides when the next snapshot is due. Count the results, so that a few small commands do not cause
-        // all of them to be rewritten.
-        var size = Bytes + Trail.Bytes
-            + StateLimits.Overhead * (SessionCount + Math.Max(0, _results.Count - MaxResultsAtLevel2));
+
+        // The next snapshot is due when the log has grown in proportion to this size. The size includes sessions and
+        // results. Otherwise, with few entries and many results, a few small commands would trigger a snapshot that
+        // rewrites all the results.
+        var countedResults = Math.Max(0, _results.Count - MaxResultsAtLevel2);
+        var size = Bytes + Trail.Bytes + StateLimits.Overhead * (SessionCount + countedResults);
         return new StateSnapshot(new SnapshotHead(LastApplied, Digest, chunks.Count, size, callers, Cluster), chunks);
     }
 
@@ -266,6 +287,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         Invariant.That(Digest == snapshot.Head.Digest, Digest, snapshot.Head.Digest);
     }
 
+    /// <summary>Carries out one action of a command that <see cref="CommandEvaluator"/> has accepted.</summary>
     private void ApplyAction(in StateAction action, ProgramCall caller)
     {
         Invariant.That(
@@ -288,6 +310,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                     action.Type));
                 break;
             case StateActionKind.Age:
+                // The entry must have a time to live (Data), and be unchanged since the revision that the action names.
                 if (existing is { Data.Bytes.IsEmpty: false } && existing.Changed == action.Number)
                     UpdateTimeToLive(existing, action.Data);
                 break;
@@ -301,6 +324,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                 if (existing is not null) RemoveOrHandOver(existing, StateChangeReason.Removed);
                 break;
             case StateActionKind.Renew when existing?.Value != action.Value:
+                // A new value invalidates everything below the key. With the same value, Renew does nothing.
                 foreach (var child in FindEntries(action.Key + StateLimits.Below, isPrefix: true).ToArray())
                     RemoveOrHandOver(child, StateChangeReason.Removed);
                 ApplyAction(action with { Kind = StateActionKind.Set }, caller);
@@ -313,12 +337,14 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                     Waiting: []));
                 break;
             case StateActionKind.Hold:
+                // The entry has a holder already, so the caller joins its queue.
                 Invariant.That(
                     action.IsExclusive && existing is { IsExclusive: true, Holder: not null }, action.IsExclusive,
                     LastApplied);
                 Put(existing with { Waiting = [.. existing.Waiting, new StateWaiter(caller, action.Value)] });
                 break;
             case StateActionKind.Release:
+                // The action names the earlier request of the same node that has asked for the hold.
                 var releasedCall = caller with { Number = action.Number };
                 Release(existing, releasedCall.Equals, StateChangeReason.Released);
                 break;
@@ -347,13 +373,13 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (_heldEntryCount == 0) return;
         foreach (var entry in _entries.All.Where(each => each.Holder is not null).ToArray())
         {
-            // An exclusive entry stays until its holder can no longer run. A mere waiter can be dropped safely.
+            // An exclusive entry stays until its holder can no longer run, which NodeLeft does not prove. A mere waiter
+            // can be dropped safely.
             var keepsHolder = entry.IsExclusive && !isIncarnationOver;
-            Release(
-                entry,
-                each => each.Node == action.Node && each.Life <= action.Life && !(keepsHolder && each == entry.Holder),
-                reason);
+            Release(entry, call => IsOfEndedIncarnation(call) && !(keepsHolder && call == entry.Holder), reason);
         }
+
+        bool IsOfEndedIncarnation(ProgramCall call) => call.Node == action.Node && call.Life <= action.Life;
     }
 
     /// <summary>Drops the entry's waiters whose requests have ended, and releases it if the holder's has.</summary>
@@ -383,7 +409,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             return;
         }
 
-        // The next holder gets a new fencing token, which must differ from the previous holder's.
+        // The entry's creation revision is its holder's fencing token, so the next holder gets a newly created entry.
         Put(new StateEntry(
             entry.Key,
             next.Value,
@@ -439,6 +465,10 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         _digest ^= StateDigest.Compute(entry);
     }
 
+    /// <summary>
+    /// Stores the result under the command's session or idempotency key, if it has one. Then evicts the oldest keyed
+    /// result if there are too many.
+    /// </summary>
     private void StoreResultForRetries(StateCommand command, StateResult result)
     {
         if (command.Session is { } session)
