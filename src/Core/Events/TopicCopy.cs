@@ -5,7 +5,11 @@ using Ocf.Kernel;
 namespace Ocf.Events;
 
 /// <summary>This node's copy of one topic, from which its clients read.</summary>
-/// <remarks>The answer for an event is made only when it is read, because on most nodes no client reads it.</remarks>
+/// <remarks>
+/// A topic is a named stream of numbered events in the replicated state. Old events are dropped, so the stored numbers
+/// have gaps. An event is stored as a state entry or, in the audit topic, as either an entry or an audit record. The
+/// answer for an event is made only when it is read, because on most nodes no client reads it.
+/// </remarks>
 internal sealed class TopicCopy(ComponentContext context)
 {
     /// <summary>The size at which an answer is full, in characters.</summary>
@@ -20,8 +24,10 @@ internal sealed class TopicCopy(ComponentContext context)
     /// <summary>Further events, stored as audit records; null in any topic but <see cref="Topics.Audit"/>.</summary>
     public AuditTrail? AuditTrail { get; set; }
 
+    /// <summary>The text of the newest of <see cref="Events"/>; null if there is none.</summary>
     public string? LastText => Events.Count == 0 ? null : Events.GetValueAtIndex(Events.Count - 1).Value;
 
+    /// <summary>The topic's own entry in the state, with its last event number and its current generation.</summary>
     public TopicHead Head { get; set; } = new(Last: 0, Kept: []);
 
     /// <summary>The number of the last event.</summary>
@@ -47,20 +53,20 @@ internal sealed class TopicCopy(ComponentContext context)
         using var storedEvents = EnumerateAfter(position).GetEnumerator();
         while (position < LastNumber && size < MaxAnswerSize)
         {
-            // Numbers without a stored event belong to dropped events. An answer can report a gap only before its
-            // first event.
+            // Numbers without a stored event belong to dropped events. If no stored event is left, the gap reaches to
+            // the end of the topic.
             var hasEvent = storedEvents.MoveNext();
             var number = hasEvent ? storedEvents.Current.Number : LastNumber;
             Invariant.That(number > position && number <= LastNumber);
-            var gap = (hasEvent ? number - 1 : number) - position;
+            var lastNumberOfGap = hasEvent ? number - 1 : number;
+            var gap = lastNumberOfGap - position;
+            // An answer can report a gap only before its first event, so a later gap is left for the next answer.
             if (gap > 0 && events.Count > 0) break;
             lost += gap;
             position = number;
             if (!hasEvent) continue;
             var header = HeaderOf(storedEvents.Current);
-            // Apply the reader's filters. A greater number is a lower priority.
-            if (header.Priority > read.Priority || header.Generation != (place.Generation ?? Head.Generation)) continue;
-            if (read.Subjects.Count > 0 && !read.Subjects.Any(filter => Matches(filter, header.Subject))) continue;
+            if (!PassesFilters(header, read, place)) continue;
             var answerEvent = ToAnswer(storedEvents.Current, header);
             events.Add(answerEvent);
             size += EventOverhead + answerEvent.Text.Length + (answerEvent.Bytes?.Bytes.Length ?? 0);
@@ -68,6 +74,18 @@ internal sealed class TopicCopy(ComponentContext context)
 
         Invariant.That(lost + (ulong)events.Count <= position - place.After);
         return new EventsTold(lost, events, position);
+    }
+
+    /// <summary>Whether an event has the priority, the generation and a subject that the reader asks for.</summary>
+    private bool PassesFilters(EventHeader header, ReadEvents read, TopicPlace place)
+    {
+        // A greater number is a lower priority. A request without a priority accepts all of them.
+        if (read.Priority is { } lowestPriority && header.Priority > lowestPriority) return false;
+
+        // Unlinking a topic gives its name to a new generation. A reader that names none reads the current one.
+        var requestedGeneration = place.Generation ?? Head.Generation;
+        if (header.Generation != requestedGeneration) return false;
+        return read.Subjects.Count == 0 || read.Subjects.Any(filter => Matches(filter, header.Subject));
     }
 
     /// <summary>
@@ -97,6 +115,7 @@ internal sealed class TopicCopy(ComponentContext context)
         }
     }
 
+    /// <summary>Returns an event's metadata. An audit record stores no header, so one is built for it.</summary>
     private EventHeader HeaderOf(StoredEvent stored) => stored.Record is { } record
         ? StateChangePublisher.CreateAuditHeader(record.Author, record.IsAdministrative)
             with { Node = record.Node, Generation = Head.Generation }

@@ -9,6 +9,12 @@ namespace Ocf.Events;
 /// Applies one command to the events and cursors of a topic in the replicated state. When the topic or the state is
 /// full, publishing evicts the oldest event of the lowest priority.
 /// </summary>
+/// <remarks>
+/// A topic is a named stream of numbered events. Its head is the entry under its own key, which holds its counters. A
+/// cursor is a reader's position, stored under a name. Unlinking a topic gives its name to a new generation, while
+/// clients that are bound to the old generation go on using that one. Some of the cluster's own topics have a reserve:
+/// bytes of the state that other entries cannot use. Priority zero is the highest.
+/// </remarks>
 internal sealed class TopicLog
 {
     /// <summary>The most bytes that the entries of one call use besides the text of an event.</summary>
@@ -24,7 +30,11 @@ internal sealed class TopicLog
     // recorded.
     private ulong[]? _searchStartByPriority;
     private ulong _lastNumber;
+
+    // Whether the topic was removed. The cluster then publishes nothing to it until a client opens it again.
     private bool _isRemoved;
+
+    // The current generation, which is how often the topic was unlinked.
     private ulong _generation;
 
     public TopicLog(StateEditor state, string key)
@@ -56,16 +66,19 @@ internal sealed class TopicLog
     public StateResult Publish(string text, EventHeader header, bool isChangeRecord = false)
     {
         Invariant.That(header.Priority is >= 0 and <= Topics.LowestPriority);
+        // A null generation means the current one, and passes this check.
         if (header.Generation > _generation) return new StateResult(StateOutcome.Invalid, Revision: 0);
         if (header.NeedsTopic && _state.Find(_topicKey) is null)
             return new StateResult(StateOutcome.Conflict, Revision: 0);
-        // A lasting event has its id as the publisher, and is stored only once.
+        // A lasting event is one that must not be lost. It has its id as the publisher, and is stored only once.
         if (header.IsLasting && FindByPublisher(header.Publisher) is { } duplicate)
             return new StateResult(StateOutcome.Done, StateTopic.NumberOf(duplicate.Key));
         var bytes = CallOverheadBytes + Encoding.UTF8.GetByteCount(text);
-        var mayBeRefused = !isChangeRecord && !header.IsLasting && _state.GetFreeReserveBytes(_topicKey) is null;
+        var hasReserve = _state.GetFreeReserveBytes(_topicKey) is not null;
+        var mayBeRefused = !isChangeRecord && !header.IsLasting && !hasReserve;
         if (bytes > _state.FreeBytes && mayBeRefused) return new StateResult(StateOutcome.Full, Revision: 0);
-        // Other topics may have filled the state. This topic then stops growing, but does not lose all its events.
+        // Evict until the new text fits and half of the state stays free. If other topics have already left less than
+        // half free, evict only as much as the new text needs: this topic then stops growing, but keeps most events.
         var requiredRoom = Math.Min(StateLimits.Total / 2, _state.FreeBytes) + bytes - CallOverheadBytes;
         Evict(header, bytes, requiredRoom, isChangeRecord);
 
@@ -87,8 +100,10 @@ internal sealed class TopicLog
         if (number > _lastNumber) return new StateResult(StateOutcome.Conflict, _lastNumber);
         if (call.Generation > _generation) return new StateResult(StateOutcome.Invalid, Revision: 0);
         if (call.Act == TopicAct.Bind) return new StateResult(StateOutcome.Done, _generation);
-        // The request is for an unlinked topic, whose name and cursors now belong to a later one.
-        if (call.Generation < _generation && call.Act != TopicAct.Clear) return SaveHead(number);
+        // A call without a generation means the current one. A call with an older one is for an unlinked topic, whose
+        // name and cursors now belong to a later generation, so it may only clear events.
+        var isForUnlinkedTopic = call.Generation < _generation;
+        if (isForUnlinkedTopic && call.Act != TopicAct.Clear) return SaveHead(number);
         // The position of the cursor; null if the cursor does not exist.
         ulong? cursorPosition = _state.Find(cursorKey) is { } cursorEntry
             ? ulong.Parse(cursorEntry.Value, CultureInfo.InvariantCulture)
@@ -103,6 +118,7 @@ internal sealed class TopicLog
                 number = cursorPosition ?? number;
                 if (call.Cursor != "" && cursorPosition is null) PutNumber(cursorKey, number, data: default);
                 break;
+            // A cursor only moves forward. The comparison is also false if the cursor does not exist.
             case TopicAct.Acknowledge when number > cursorPosition:
                 PutNumber(cursorKey, number, data: default);
                 break;
@@ -145,8 +161,8 @@ internal sealed class TopicLog
     private static EventHeader HeaderOf(StateEntry entry) => entry.Data.Unpack<EventHeader>();
 
     /// <summary>
-    /// Drops events until the topic is below its limit and the state has the given room. A lack of room alone evicts
-    /// nothing while the topic's reserve suffices for the new event's bytes.
+    /// Drops events, lowest priority and oldest first, to make room for a new event with the given header and size. It
+    /// stops once the topic is below its maximum length and the state has <paramref name="requiredRoom"/> free bytes.
     /// </summary>
     private void Evict(EventHeader header, int bytes, int requiredRoom, bool isChangeRecord)
     {
@@ -154,13 +170,17 @@ internal sealed class TopicLog
         {
             var isTopicFull = count >= Topics.MaxEvents;
             if (!isTopicFull && _state.FreeBytes >= requiredRoom) break;
+            // A reserve that can hold the new event makes the state's free room irrelevant.
             if (!isTopicFull && _state.GetFreeReserveBytes(_topicKey) >= bytes) break;
+            // A topic keeps a minimum number of lasting events, however full the state is.
             if (header.IsLasting && count < LastingEvent.Kept) break;
             var lowestPriority = Array.FindLastIndex(_countByPriority, stored => stored > 0);
-            if (isChangeRecord && lowestPriority < header.Priority && !isTopicFull) break;
+            var areAllEventsMoreImportant = lowestPriority < header.Priority;
+            if (isChangeRecord && areAllEventsMoreImportant && !isTopicFull) break;
             // Usually all events have the same priority, and then no header has to be decoded.
-            Drop(_countByPriority[lowestPriority] == count ? Events.First() : FindOldest(lowestPriority),
-                lowestPriority);
+            var haveAllSamePriority = _countByPriority[lowestPriority] == count;
+            var evicted = haveAllSamePriority ? Events.First() : FindOldest(lowestPriority);
+            Drop(evicted, lowestPriority);
         }
     }
 
@@ -198,6 +218,7 @@ internal sealed class TopicLog
             _state.Remove(entry.Key);
     }
 
+    /// <summary>Removes an event. A caller that knows its priority passes it, to save decoding the header.</summary>
     private void Drop(StateEntry entry, int? priority = null)
     {
         var remaining = --_countByPriority[priority ?? HeaderOf(entry).Priority];
@@ -211,9 +232,12 @@ internal sealed class TopicLog
     private StateResult SaveHead(ulong number, bool isCreated = false)
     {
         Invariant.That(number <= _lastNumber);
-        // A user who may only read must not be able to fill the state with empty topics.
-        var isHeadNeeded = isCreated || _lastNumber > 0 || _generation > 0 || ClusterEntry.IsMeant(_topicKey)
+        // An unused topic gets a head only if it was explicitly created or is internal to the cluster. Otherwise a
+        // user who may only read could fill the state with empty topics by opening them.
+        var hasBeenUsed = _lastNumber > 0 || _generation > 0;
+        var isInternal = ClusterEntry.IsMeant(_topicKey)
             || _topicKey.StartsWith(Topics.KeyPrefix + ClusterEntry.Prefix, StringComparison.Ordinal);
+        var isHeadNeeded = isCreated || hasBeenUsed || isInternal;
         var oldest =
             _searchStartByPriority is null ? default : new OldestEvents(_searchStartByPriority).Pack(_state.Writer);
         var head = new TopicHead(_lastNumber, _countByPriority, _isRemoved, _generation, oldest).Pack(_state.Writer);

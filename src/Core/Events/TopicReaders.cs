@@ -5,6 +5,11 @@ using Ocf.Kernel;
 namespace Ocf.Events;
 
 /// <summary>This node's copies of all topics, and the clients that wait for their next events.</summary>
+/// <remarks>
+/// A topic is a named stream of numbered events. One request may read several topics, and has a place in each: the
+/// number of the last event that the client knows. The request is answered once, with events of a single topic. An
+/// event's number counts within its topic, whereas its id orders it among the events of all topics.
+/// </remarks>
 internal sealed class TopicReaders(ComponentContext context)
 {
     private readonly SortedDictionary<string, TopicCopy> _topics = new(StringComparer.Ordinal);
@@ -25,6 +30,7 @@ internal sealed class TopicReaders(ComponentContext context)
     public IEnumerable<string> GetTopicsWithExpiredEvents(long now) =>
         _topicsByExpiry.TakeWhile(each => each.Key.Until <= now).Select(each => each.Value).Distinct();
 
+    /// <summary>Whether the topic exists and has not been removed.</summary>
     public bool IsOpen(string topic) => _topics.GetValueOrDefault(Topics.KeyOf(topic)) is { Head.IsRemoved: false };
 
     public IReadOnlyList<EventTold> EventsOf(string topic, int maxCount = int.MaxValue) =>
@@ -50,6 +56,7 @@ internal sealed class TopicReaders(ComponentContext context)
     public void OnEntriesChanged(MirroredEntriesChanged changed, Effects effects)
     {
         Invariant.That(!changed.IsWhole || changed.Removed.Count == 0);
+        // A whole update lists all entries, and replaces the copies.
         if (changed.IsWhole)
         {
             _topics.Clear();
@@ -77,6 +84,7 @@ internal sealed class TopicReaders(ComponentContext context)
     /// </summary>
     private void Read(Reader reader, Effects effects)
     {
+        // Compute this first, because the loop below advances the places that it compares with the request.
         var skipAnswer = reader.SkipAnswer;
         // At most one possible answer per topic. A topic with nothing for this reader only advances its position.
         var candidates = new List<(string Key, EventsTold Told)>();
@@ -85,7 +93,8 @@ internal sealed class TopicReaders(ComponentContext context)
             var (key, place) = reader.Places[i];
             if (_topics.GetValueOrDefault(key)?.ReadNext(reader.Request, place) is not { } next) continue;
             Invariant.That(next.Last >= place.After);
-            if (next is { Lost: > 0 } or { Events.Count: > 0 }) candidates.Add((key, next with { Place = i }));
+            var hasSomethingToReport = next.Lost > 0 || next.Events.Count > 0;
+            if (hasSomethingToReport) candidates.Add((key, next with { Place = i }));
             else reader.Places[i].Place = place with { After = next.Last };
         }
 
@@ -95,9 +104,10 @@ internal sealed class TopicReaders(ComponentContext context)
             return;
         }
 
-        // An answer that only skips events or reports a loss goes before any answer with events.
-        var answer =
-            skipAnswer ?? candidates.Find(each => each.Told.Events is []).Told ?? SelectEarliestAnswer(candidates);
+        // An answer that only skips events or reports a loss goes before any answer with events. The loss report is
+        // null if every candidate has events.
+        var lossReport = candidates.Find(each => each.Told.Events is []).Told;
+        var answer = skipAnswer ?? lossReport ?? SelectEarliestAnswer(candidates);
         effects.Answer(reader.Request.Call, answer);
     }
 
@@ -108,13 +118,15 @@ internal sealed class TopicReaders(ComponentContext context)
     {
         candidates.Sort((left, right) => CompareEvents(left.Told.Events[0], left.Key, right.Told.Events[0], right.Key));
         var (key, response) = candidates[0];
-        if (candidates is not [_, var (nextKey, next), ..]) return response;
+        if (candidates.Count == 1) return response;
+        var (nextKey, next) = candidates[1];
         EventTold[] earlierEvents =
             [.. response.Events.TakeWhile(each => CompareEvents(each, key, next.Events[0], nextKey) < 0)];
         Invariant.That(earlierEvents.Length > 0);
         return response with { Events = earlierEvents, Last = earlierEvents[^1].Number };
     }
 
+    /// <summary>Whether any topic of the reader has an event number beyond the reader's place in it.</summary>
     private bool HasUpdates(Reader reader)
     {
         foreach (var (key, place) in reader.Places)
@@ -182,9 +194,10 @@ internal sealed class TopicReaders(ComponentContext context)
     private sealed record Reader(ReadEvents Request, (string Key, TopicPlace Place)[] Places)
     {
         /// <summary>
-        /// An answer that advances a reader of several topics past the events that its filters skipped while it waited;
-        /// null if there were none. Otherwise the reader would ask for those events again, and count them as lost once
-        /// they are dropped.
+        /// An answer without events that tells the client how far one of its places has advanced, past events that did
+        /// not match its filters. Null if no place has advanced, or if only one topic is read. An answer with events
+        /// advances the client in one topic only. Without this answer it would ask for the skipped events of the other
+        /// topics again, and count them as lost once they are dropped.
         /// </summary>
         public EventsTold? SkipAnswer
         {

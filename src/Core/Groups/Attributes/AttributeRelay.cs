@@ -14,13 +14,15 @@ namespace Ocf.Groups;
 /// </summary>
 /// <remarks>
 /// A previous coordinator may get a command into the log long after the remote node has issued newer ones. To reject
-/// it, each command also updates a marker entry for its node, and applies only if that marker still has the revision
-/// that its coordinator knew.
+/// such a command, the state has a marker entry for each remote node, which names that node's last command. Each
+/// command also updates the marker, and applies only if the marker still has the revision that its coordinator knew.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class AttributeRelay(NodeId self, ClusterConfiguration configuration) : IComponent
 {
     private const string MarkerPrefix = ClusterEntry.Prefix + "relayed/";
+
+    /// <summary>The size at which a page (one message with entries for a remote node) is full.</summary>
     private const int PageBytes = 24_000;
 
     // The entries that remote nodes need: attributes, markers and operator commands.
@@ -104,7 +106,9 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     private void OnCommandRelayed(NodeId from, CommandRelayed request, Effects effects)
     {
         _lastReceivedCommand[from.Index] = request.Number;
-        Submit(from, request, _entries.GetValueOrDefault(MarkerKeyOf(from)).Revision, effects);
+        // The revision is zero if the node has no marker yet.
+        var markerRevision = _entries.GetValueOrDefault(MarkerKeyOf(from)).Revision;
+        Submit(from, request, markerRevision, effects);
     }
 
     /// <summary>
@@ -112,6 +116,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     /// </summary>
     internal static bool MayBeRelayed(StateCommand command)
     {
+        // Require at most one condition, no idempotency key (Once), and exactly one action, without binary data.
         if (command is not { Conditions.Count: <= 1, Once: "", Actions: [{ Data.Bytes.Length: 0 } action] })
             return false;
         return action.Type == StateType.Text
@@ -123,11 +128,15 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     /// Parses a marker entry into the remote node and the incarnation that issued its last command; null for other
     /// entries.
     /// </summary>
-    internal static (string Node, ulong Incarnation)? ParseMarker(ClusterEntry entry) =>
-        entry.Key.StartsWith(MarkerPrefix, StringComparison.Ordinal)
-        && ulong.TryParse(entry.Value?.Split(' ')[0], CultureInfo.InvariantCulture, out var incarnation)
-            ? (entry.Key[MarkerPrefix.Length..], incarnation)
-            : null;
+    internal static (string Node, ulong Incarnation)? ParseMarker(ClusterEntry entry)
+    {
+        if (!entry.Key.StartsWith(MarkerPrefix, StringComparison.Ordinal)) return null;
+
+        // The value is "INCARNATION NUMBER", or null if the entry was removed.
+        var incarnationText = entry.Value?.Split(' ')[0];
+        if (!ulong.TryParse(incarnationText, CultureInfo.InvariantCulture, out var incarnation)) return null;
+        return (entry.Key[MarkerPrefix.Length..], incarnation);
+    }
 
     /// <summary>Whether this node is the up-to-date coordinator of that view, and the remote node is in it.</summary>
     private bool CanServe(NodeId node, ViewId view) =>
@@ -170,6 +179,10 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         foreach (var node in _subscribers) SendPages(node, changedEntries, changed.IsWhole, effects);
     }
 
+    /// <summary>
+    /// Sends entries to a remote node in numbered pages, at least one. With <paramref name="isWhole"/> they are the
+    /// complete set and replace the node's copy; otherwise they are changes.
+    /// </summary>
     private void SendPages(NodeId node, IEnumerable<RelayedEntry> entries, bool isWhole, Effects effects)
     {
         Invariant.That(_coordinatedView is not null && _subscribers.Contains(node));
@@ -188,7 +201,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
             }
 
             page.Add(entry);
-            // The fixed share for each entry keeps a page within its maximum number of entries.
+            // Charge each entry a fixed share of the page too, so that a page is full after at most MaxEntries entries.
             bytes += Encoding.UTF8.GetByteCount(entry.Key + entry.Value) + PageBytes / AttributesRelayed.MaxEntries;
         }
 
@@ -211,11 +224,12 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         }
 
         // The marker's value is "INCARNATION NUMBER", which identifies the command.
-        var markerValue =
-            string.Create(CultureInfo.InvariantCulture, $"{_coordinatedView.LastLifeOf(from)} {request.Number}");
+        var remoteIncarnation = _coordinatedView.LastLifeOf(from);
+        var markerValue = string.Create(CultureInfo.InvariantCulture, $"{remoteIncarnation} {request.Number}");
         var command = new StateCommand(
             [.. request.Command.Conditions, new(MarkerKeyOf(from), revision)],
             [.. request.Command.Actions, new(StateActionKind.Set, MarkerKeyOf(from), markerValue)]);
+        // The last argument asks for the marker to be returned with the result, as it is after the command.
         effects.Raise(new ComponentCommand(
             command, new RelayedSubmission(from, request, markerValue, revision), MarkerKeyOf(from)));
     }
@@ -223,12 +237,14 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     private void OnCommandDone(RelayedSubmission submission, ComponentCommandDone done, Effects effects)
     {
         Invariant.That(submission.Request.Number <= _lastReceivedCommand[submission.From.Index]);
+        // Seen holds the marker as it is after the command, and Changed is the revision that last wrote it.
         var marker = done.Seen.FirstOrDefault(entry => entry.Key == MarkerKeyOf(submission.From));
         var markerRevision = marker?.Changed ?? 0;
         Invariant.That(markerRevision >= submission.ExpectedRevision); // Otherwise it would be retried forever.
-        // An earlier coordinator may have brought the same command to the log first.
-        var result =
-            marker?.Value == submission.MarkerValue ? new StateResult(StateOutcome.Done, marker.Changed) : done.Result;
+        // If the marker names this command, the command has been applied. That holds even if this submission failed,
+        // because an earlier coordinator may have brought the same command to the log first.
+        var isApplied = marker?.Value == submission.MarkerValue;
+        var result = isApplied ? new StateResult(StateOutcome.Done, markerRevision) : done.Result;
         // Retry if the command may have failed only because the marker had another revision than expected.
         if (result.Outcome != StateOutcome.Done && markerRevision != submission.ExpectedRevision)
             Submit(submission.From, submission.Request, markerRevision, effects);

@@ -15,6 +15,12 @@ namespace Ocf.Groups;
 /// previous primary, returning from a lost partition, cannot forbid the new one to be primary. Nor can it declare
 /// its own data current: a late write of a permanent attribute loses to any write made meanwhile.
 /// <para>
+/// A permanent attribute survives a reboot, whereas a transient one belongs to one boot of its node. The state records
+/// the boot id of each node. To renew or register the boot is to write the current id, which removes the node's
+/// transient attributes if the id has changed. A change is late if it was made without quorum or in an earlier view. It
+/// is overdue if its client has continued without the commit, and dampened if the client asked for a delay.
+/// </para>
+/// <para>
 /// This folder keeps the attributes of nodes and of the cluster. <c>NodeAttributes</c> is the component on a member;
 /// <c>PendingAttributeChanges</c> buffers its uncommitted changes, and <c>AttributeDebouncer</c> debounces them. A
 /// remote node runs <c>RemoteAttributes</c>, which <c>AttributeRelay</c> serves from the coordinator.
@@ -33,6 +39,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
     private readonly string _selfName = configuration.NameOf(self);
     private readonly string _bootKey = AttributeName.BootKeyOf(configuration.NameOf(self));
+
+    // By key: the attributes in this node's copy of the replicated state.
     private readonly SortedDictionary<string, ClusterEntry> _committed = new(StringComparer.Ordinal);
     private readonly PendingAttributeChanges _pendingChanges = new();
     private readonly string _diskKey = AttributeName.DiskStatus(configuration.NameOf(self)).Key;
@@ -46,11 +54,18 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
     // The id of the machine's current boot.
     private string _bootId = "";
+
+    // The number of the cluster's generation.
     private ulong _generation;
+
+    // Whether the first list of entries has arrived from the replicated state. That list may be outdated.
     private bool _hasLoadedEntries;
+
+    // Whether this incarnation has submitted the command that renews its boot.
     private bool _isBootRenewed;
 
-    // The two differ while quorum is pending: it is then neither lost nor confirmed by votes.
+    // Both say whether the view has quorum, and differ only while that is still pending. The first is then true,
+    // because quorum is not lost, and the second is false, because no votes have confirmed it.
     private bool _isQuorate;
     private bool _hasVotes;
 
@@ -70,7 +85,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     // The last view in which this node's copy was reported to be current.
     private ViewId _lastCurrentView;
 
-    // The boot to which the known attributes of this node belong.
+    // The boot id that the state records for this node, to which its transient attributes belong; null if none.
     private string? _committedBootId;
 
     public static ComponentKind Kind { get; } = new("attributes", "replicated", Family: 16)
@@ -173,6 +188,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     {
         _diskStatus = level switch
         {
+            // The attribute is absent while the disk has room.
             DiskLevel.Roomy => null,
             DiskLevel.Low => AttributeName.DiskIsLow,
             _ => AttributeName.DiskIsFull,
@@ -231,10 +247,12 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     /// </summary>
     private void ReportOverdueScores(Effects effects)
     {
+        var hasLogLeader = _lastCurrentView == _view?.Id;
         string[] resources =
         [
             .. _pendingChanges.All
-                .Where(change => change.IsOverdue && change.Name.Owner == _selfName && _lastCurrentView == _view?.Id)
+                .Where(change => change.IsOverdue && change.Name.Owner == _selfName && hasLogLeader)
+                // PromotedResource is null unless the attribute is a promotion score, and OfType drops the nulls.
                 .Select(change => change.Name.PromotedResource).OfType<string>(),
         ];
         if (resources.SequenceEqual(_overdueScores)) return;
@@ -257,8 +275,11 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         var level = _view?.Level ?? 0;
         var isBehind = (_isCatchingUp && _lastCurrentView != _view?.Id) || !IsOwnCopyReliable;
         var hasState = _hasVotes && level >= FeatureLevel.ReplicatedState;
-        // Only a view with quorum shows that the cluster is at a level without attributes. A new node begins there too.
-        var isIncomplete = !_wasCurrent && (hasState || !_hasVotes);
+        // The list may lack attributes until the copy has been current once. The exception is a cluster whose protocol
+        // level has no replicated state, and so no attributes. Only a view with quorum proves such a level, because a
+        // new node also begins at a low level.
+        var isKnownToHaveNoState = _hasVotes && !hasState;
+        var isIncomplete = !_wasCurrent && !isKnownToHaveNoState;
         var answer = new AttributesListed(
             _selfName, _hasVotes, level, hasState && isBehind, nodes, Attributes: [], _generation, isIncomplete);
         // This node's committed transient attributes do not count while they belong to an earlier boot.
@@ -266,6 +287,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         var parts = GetVisibleAttributes(visibleNodes)
             .Where(each => request.Name is null || each.Name.Name == request.Name)
             .Chunk(AttributesListed.MaxAttributes).DefaultIfEmpty([]).ToList();
+        // There is always at least one part, and the last one ends the call.
         foreach (var part in parts) effects.Answer(request.Call, answer with { Attributes = part }, part == parts[^1]);
     }
 
@@ -278,9 +300,12 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     {
         var values = new SortedDictionary<string, ListedAttribute>(StringComparer.Ordinal);
         foreach (var (name, value) in All.Changes)
-            if (name.Scope != AttributeName.Transient
-                || (configuration.FindNode(name.Owner) is { } node && present.Contains(node)))
-                Put(name, value);
+        {
+            var isVisible = name.Scope != AttributeName.Transient
+                || (configuration.FindNode(name.Owner) is { } node && present.Contains(node));
+            if (isVisible) Put(name, value);
+        }
+
         foreach (var change in _pendingChanges.All.Where(each => each.Name.Owner == _selfName))
             Put(change.Name, change.Value);
         foreach (var node in configuration.AllNodes)
@@ -317,11 +342,11 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         if (!IsValid(request)) immediateOutcome = StateOutcome.Invalid;
         else if (_pendingChanges.IsFull) immediateOutcome = StateOutcome.Busy;
         else if (!isOwn && !_isQuorate) immediateOutcome = StateOutcome.Unavailable;
-        // An equal value in an outdated copy proves nothing: a ticket may have been granted since, and a primary sets
-        // the promotion scores of other nodes.
+        // A request for the committed value needs no write, but only if this node's copy is reliable. In an outdated
+        // copy an equal value proves nothing, because others write too: a ticket may have been granted since, and a
+        // primary sets the promotion scores of other nodes.
         var isCopyReliable = !_isCatchingUp && (isOwn ? IsOwnCopyReliable : _wasCurrent);
-        if (immediateOutcome is null && isCopyReliable && _pendingChanges.Find(request.Name.Key) is null
-            && Find(request.Name) == request.Value)
+        if (immediateOutcome is null && isCopyReliable && IsAlreadyCommitted(request))
             immediateOutcome = StateOutcome.Done;
         if (immediateOutcome is { } outcome)
         {
@@ -333,6 +358,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         change.IsLate = !_isQuorate;
         if (request.Delay > TimeSpan.Zero)
         {
+            // A dampened change is answered at once, and submitted when its delay ends. A running delay is not
+            // restarted. If an earlier value is in flight, this one follows it as soon as it completes.
             effects.Answer(request.Call, new AttributeSet(StateOutcome.Done));
             if (change.IsDelayed) return;
             change.IsDelayed = !change.IsInFlight;
@@ -348,6 +375,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         }
         else
         {
+            // The client is refused, but the change is still submitted, and may be committed once quorum returns.
             change.IsOverdue = true;
             effects.Answer(request.Call, new AttributeSet(StateOutcome.Unavailable));
         }
@@ -355,6 +383,10 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         if (!change.IsInFlight) Submit(change, effects);
         Invariant.That(change is { IsInFlight: true, IsDelayed: false });
     }
+
+    /// <summary>Whether the attribute has the requested value, and no pending change will replace it.</summary>
+    private bool IsAlreadyCommitted(SetAttribute request) =>
+        _pendingChanges.Find(request.Name.Key) is null && Find(request.Name) == request.Value;
 
     private void OnRoutersCounted(RoutersCounted counted, Effects effects)
     {
@@ -382,8 +414,10 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         var action = change.Value is { } value
             ? new StateAction(StateActionKind.Set, key, value)
             : new StateAction(StateActionKind.Remove, key);
-        // A late change is based on the revision from its previous command, so it loses to any write made since then.
-        var expected = (change.IsLate ? change.ExpectedRevision : null) ?? _committed.GetValueOrDefault(key).Revision;
+        // A late change expects the revision from its previous command, if it had one, so it loses to any write made
+        // since then. Any other change expects the revision in this node's copy, which is zero for an absent attribute.
+        var previousRevision = change.IsLate ? change.ExpectedRevision : null;
+        var expected = previousRevision ?? _committed.GetValueOrDefault(key).Revision;
         // Only a node's write to its own non-permanent attribute is unconditional.
         StateCondition[] conditions = change.Name.Owner == _selfName && change.Name.Scope != AttributeName.Permanent
             ? []
@@ -400,10 +434,12 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private void OnCommandDone(AttributeChange change, StateResult result, Effects effects)
     {
         if (result.Outcome == StateOutcome.Done) change.ExpectedRevision = change.IsRemoving ? 0 : result.Revision;
-        // Within one view a node's own write to its attribute wins, so it retries after a conflict.
-        change.HasNewerValue |=
-            result.Outcome == StateOutcome.Conflict && change.Name.Owner == _selfName && !change.IsLate;
-        if (_pendingChanges.Complete(change, result.Outcome, effects)) Submit(change, effects);
+        // Within one view a node's own write to its attribute wins, so it retries after a conflict. Marking the value
+        // as newer than the submitted one causes that retry.
+        var mustRetry = result.Outcome == StateOutcome.Conflict && change.Name.Owner == _selfName && !change.IsLate;
+        change.HasNewerValue |= mustRetry;
+        var hasValueToSubmit = _pendingChanges.Complete(change, result.Outcome, effects);
+        if (hasValueToSubmit) Submit(change, effects);
     }
 
     /// <summary>Removes this node's transient attributes if they belong to another boot.</summary>
@@ -415,12 +451,17 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     }
 
     /// <summary>
-    /// Returns the quiet period for which a change is held back, or null for none. The dampened changes of all nodes
-    /// follow the first one within a round trip (a-dampened-attribute-that-changes-on-all-nodes-moves-nothing). Changes
-    /// that this node is catching up on are already old.
+    /// Returns how long the report of a committed change is held back to wait for related changes; null for not at
+    /// all. Changes that this node is catching up on are already old, so they are not held back.
     /// </summary>
     private TimeSpan? QuietPeriodOf(AttributeName name) => _isCatchingUp ? null : LiveQuietPeriodOf(name);
 
+    /// <summary>
+    /// Returns the quiet period for a change that has just been made. If this node has a dampened change of the same
+    /// attribute pending, other nodes probably have one too. All of them are submitted within a round trip of the first
+    /// commit, so waiting one token reports them together
+    /// (a-dampened-attribute-that-changes-on-all-nodes-moves-nothing).
+    /// </summary>
     private TimeSpan? LiveQuietPeriodOf(AttributeName name)
     {
         if (name.Name == RoutersAttribute) return RoutersQuietPeriod;
@@ -469,7 +510,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 new AttributesChanged(values, changed.IsWhole, changed.IsCurrent) { Generation = _generation });
         if (_awaitingRemotes is { } current && current.View == _view?.Id && FindUnregisteredRemotes().IsEmpty)
             ReportCurrent(current, effects);
-        // An earlier incarnation may have reported a disk that has room now, and a renewal removes a report.
+        // Correct the disk attribute if it differs from the measurement. An earlier incarnation may have set it for a
+        // disk that has room now, or renewing the boot may have removed it although the disk is still short of room.
         if (_wasCurrent && _committed.GetValueOrDefault(_diskKey).Value != _diskStatus)
             SetMeasuredAttribute(AttributeName.DiskStatus(_selfName), _diskStatus, effects);
     }

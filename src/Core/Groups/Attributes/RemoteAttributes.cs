@@ -9,15 +9,22 @@ namespace Ocf.Groups;
 /// A remote node's proxy for the attributes in the replicated state (paper 4.4.5). Commands are sent to the coordinator
 /// one at a time, so they keep their order when the coordinator changes.
 /// </summary>
+/// <remarks>
+/// In each view with quorum, this node subscribes at the coordinator's <c>AttributeRelay</c>. That sends a list of all
+/// entries (a "whole" list), and then a list for each change. A list consists of one or more numbered pages, and is
+/// passed on to this node's components when its last page has arrived.
+/// </remarks>
 internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
 {
     /// <summary>When this many commands are pending, new ones for which no component waits are dropped.</summary>
     private const int MaxPendingCommands = 4096;
 
     private readonly Queue<ComponentCommand> _pendingCommands = new();
+
+    // By key: the entries that hold operator commands.
     private readonly SortedDictionary<string, ClusterEntry> _decisions = new(StringComparer.Ordinal);
 
-    // The entries of the list that is being received in parts.
+    // The entries in the pages received so far of the current list.
     private List<ClusterEntry> _receivedEntries = [];
 
     // The current view; null without quorum.
@@ -30,7 +37,7 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     // Whether this node has received a complete list since its start.
     private bool _wasCurrent;
 
-    // The last part, while more of the same list is to come.
+    // The previous page, while more pages of the same list are to come; else null.
     private AttributesRelayed? _previousPage;
 
     public void Step(in Input input, Effects effects)
@@ -70,8 +77,10 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
 
     private void OnComponentCommand(ComponentCommand command, Effects effects)
     {
-        if (command.Purpose is not null || _pendingCommands.Count < MaxPendingCommands)
-            _pendingCommands.Enqueue(command);
+        var isResultAwaited = command.Purpose is not null;
+        if (isResultAwaited || _pendingCommands.Count < MaxPendingCommands) _pendingCommands.Enqueue(command);
+
+        // If older commands are pending, this one is sent when they have completed.
         if (_pendingCommands.Count == 1) SendOldestCommand(effects);
     }
 
@@ -114,8 +123,8 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     {
         Invariant.That(_view is not null);
         Invariant.That(_receivedPages > 0 || relayed.IsWhole); // The first message has all attributes.
-        // The parts of one list must agree on whether it is complete. If not, report the coordinator's message as
-        // faulty.
+        // All pages of one list must agree on whether the list is whole. The first page of a view always begins a new
+        // list, so it is not compared with a page left from the previous view.
         if (_receivedPages > 0 && _previousPage is { } previous && previous.IsWhole != relayed.IsWhole)
         {
             effects.ReportInconsistent(_view.Coordinator, relayed);
@@ -127,13 +136,16 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
         _receivedEntries.AddRange(
             relayed.Entries.Select(entry => new ClusterEntry(entry.Key, entry.Value, entry.Revision)));
         if (!relayed.IsLast) return;
+        // IsCurrent announces that the copy has become current, so it is true only for the first list since the start.
         effects.Raise(new ClusterEntriesChanged(_receivedEntries, relayed.IsWhole, IsCurrent: !_wasCurrent));
         ReportDecisions(relayed.IsWhole, effects);
         _receivedEntries = [];
         _wasCurrent = true;
     }
 
-    /// <summary>Updates the known operator commands from the received list, and reports all if it has any.</summary>
+    /// <summary>
+    /// Applies the operator commands in the received list. If the list has any, it reports all known ones.
+    /// </summary>
     private void ReportDecisions(bool isWhole, Effects effects)
     {
         var changed = _receivedEntries.FindAll(entry => ClusterEntry.IsOperatorCommandKey(entry.Key));

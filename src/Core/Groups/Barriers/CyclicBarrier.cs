@@ -4,10 +4,22 @@ using Party = Ocf.Groups.Session<Ocf.Groups.PartyEntry>;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The state machine of one barrier (paper 4.3.5). As in POSIX the barrier is reusable, and one party of each
-/// generation is the serial party. A broken barrier ends the sessions of all its parties, so that no party enters later
-/// and waits alone.
+/// The state machine of one barrier (paper 4.3.5). As in POSIX the barrier is reusable. A broken barrier ends the
+/// sessions of all its parties, so that no party enters later and waits alone.
 /// </summary>
+/// <remarks>
+/// A party is a client that has joined the barrier; <c>Members</c> lists them, and <c>Head</c> is the barrier's own
+/// state. A generation is one round, and as in POSIX one party of each is the serial party:
+/// <list type="number">
+/// <item>The first party to enter begins the generation. <c>Head.Begun</c> is that revision, or zero before it.</item>
+/// <item>The parties wait until the generation is complete by its rule: a count of parties, one party on each listed
+/// node, or all parties that had joined when it began. Nodes that it still waits for are stragglers.</item>
+/// <item>All are released together, and may enter again.</item>
+/// </list>
+/// A party whose timeout expires withdraws, breaks the barrier, or has the stragglers fenced. In the last case it is
+/// the accuser, and those nodes are condemned until they are known off. A party's id is the revision at which it
+/// joined, and its <c>Arrival</c> is null unless it is waiting.
+/// </remarks>
 internal sealed class CyclicBarrier(StateEditor state, string key)
     : SessionStateMachine<BarrierHead, PartyEntry>(state, key)
 {
@@ -20,12 +32,13 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
 
     /// <summary>The nodes that the generation still waits for. Empty if the barrier only counts parties.</summary>
     private NodeSet Stragglers => Head.Rules.Parties == BarrierParties.Joined
-        ? NodesOf(Members.Where(party => party.Id <= Head.Begun && party.Data.Arrival is null))
+        ? NodesOf(Members.Where(party => JoinedBeforeGeneration(party) && party.Data.Arrival is null))
         : Head.Nodes - NodesOf(WaitingParties);
 
     protected override void OnJoin(Payload data)
     {
         var rules = data.Unpack<BarrierRules>();
+        // The first party creates the barrier, and sets its rules.
         if (Members.Count == 0) Head = new BarrierHead(rules, State.Revision, Generation: 1, rules.Count, rules.Nodes);
         Invariant.That(Head.Generation > 0);
         if (rules != Head.Rules)
@@ -40,6 +53,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
         {
             var party = AddSession(new PartyEntry());
             SendAnswer(party.Call, CreateAnswer(BarrierOutcome.Joined, party));
+            // Have this party's node report the loss of any node of the barrier, even one that has no party yet.
             if (rules is { Parties: BarrierParties.Nodes, OnLoss: not PartyLoss.Wait })
                 State.Notices.Add(new SessionWatch(party.Call, rules.Nodes));
         }
@@ -71,8 +85,8 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
     }
 
     /// <summary>
-    /// Handles the end of a party's timeout, or the report that the stragglers' nodes are off. The party that requested
-    /// their fencing is the accuser, and the nodes are the condemned ones.
+    /// Handles the end of a party's timeout or, if <paramref name="areNodesOff"/>, the report to the accuser that the
+    /// condemned nodes are off.
     /// </summary>
     protected override void OnTimer(Party member, bool areNodesOff)
     {
@@ -107,16 +121,16 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
     {
         Invariant.That(gone.All(party => !party.IsOpen));
         foreach (var party in gone) RemoveSession(party);
+        // Condemned nodes are expected to die, so they do not count as a loss.
         var lost = NodesOf(gone) - Head.Condemned;
         if (!hasDied || lost.IsEmpty) return;
         if (Head.Rules.OnLoss == PartyLoss.Break) BreakBarrier(BarrierOutcome.PartyLost, lost);
         if (Head.Rules.OnLoss != PartyLoss.Shrink) return;
-        Head = Head with
-        {
-            // Surplus parties take the places of lost ones.
-            Count = Math.Min(Head.Count, Math.Max(Head.Count - gone.Count, Members.Count)),
-            Nodes = Head.Nodes - (lost - NodesOf(Members)),
-        };
+        // Shrink by the lost parties, unless surplus parties can replace them. With a count of 3, losing one of three
+        // parties leaves a count of 2, but losing one of four leaves it at 3.
+        var shrunkCount = Math.Min(Head.Count, Math.Max(Head.Count - gone.Count, Members.Count));
+        var nodesWithoutParties = lost - NodesOf(Members);
+        Head = Head with { Count = shrunkCount, Nodes = Head.Nodes - nodesWithoutParties };
     }
 
     /// <summary>
@@ -156,22 +170,26 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
                     [.. WaitingParties.Where(IsInCurrentGeneration).DistinctBy(party => party.Call.Node)],
                 _ => [.. WaitingParties.Where(IsInCurrentGeneration)],
             };
-            if (parties.Length < Head.Count || !Stragglers.IsEmpty) return;
+            // Each rule uses one of these tests: the count is zero unless the barrier counts parties, and such a
+            // barrier has no stragglers.
+            var isComplete = parties.Length >= Head.Count && Stragglers.IsEmpty;
+            if (!isComplete) return;
             Release(parties);
         }
 
+        // No party is waiting, so no generation is in progress.
         Head = Head with { Begun = 0 };
     }
 
     private static NodeSet NodesOf(IEnumerable<Party> parties) =>
         parties.Aggregate(NodeSet.Empty, (nodes, party) => nodes + party.Call.Node);
 
-    /// <summary>
-    /// Whether the party belongs to the current generation. A party's id is the revision at which it joined.
-    /// </summary>
+    private bool JoinedBeforeGeneration(Party party) => party.Id <= Head.Begun;
+
+    /// <summary>Whether a generation is in progress, and the party belongs to it.</summary>
     private bool IsInCurrentGeneration(Party party) => Head.Begun > 0 && Head.Rules.Parties switch
     {
-        BarrierParties.Joined => party.Id <= Head.Begun,
+        BarrierParties.Joined => JoinedBeforeGeneration(party),
         BarrierParties.Nodes => Head.Nodes.Contains(party.Call.Node),
         _ => true,
     };
@@ -204,8 +222,10 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
     {
         Invariant.That(Head.Condemned.IsEmpty && Head.Rules.Parties != BarrierParties.Count);
         Invariant.That(!stragglers.IsEmpty);
-        // One party that comes too early must not switch off the rest of the cluster.
-        var areStragglersFew = stragglers.Count == 1 || stragglers.Count < (NodesOf(WaitingParties) - stragglers).Count;
+        // One party that comes too early must not switch off the rest of the cluster. So fence only a single node, or
+        // fewer nodes than have arrived.
+        var arrivedNodes = NodesOf(WaitingParties) - stragglers;
+        var areStragglersFew = stragglers.Count == 1 || stragglers.Count < arrivedNodes.Count;
         if (!areStragglersFew || stragglers.Contains(accuser.Call.Node))
         {
             BreakBarrier(BarrierOutcome.TimedOut, stragglers);
@@ -227,6 +247,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
         SetTimer(accuser, accuser.Data.Arrival?.Timeout);
     }
 
+    /// <summary>Ends the sessions of all parties with the outcome, and names the nodes that caused it.</summary>
     private void BreakBarrier(BarrierOutcome outcome, NodeSet nodes)
     {
         Invariant.That(outcome is BarrierOutcome.TimedOut or BarrierOutcome.PartyLost);

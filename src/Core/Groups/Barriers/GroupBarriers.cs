@@ -9,8 +9,13 @@ namespace Ocf.Groups;
 /// requests. The replicated state carries them out by the rules of <see cref="CyclicBarrier"/>.
 /// </summary>
 /// <remarks>
+/// A client that has joined a barrier is called a party. It enters the barrier to wait for the others, and may withdraw
+/// to stop waiting. Stragglers are the nodes whose parties have not entered in time. A barrier waits for one of three
+/// things: a count of parties, one party on each named node, or all parties that have joined.
+/// <para>
 /// This folder implements barriers. <c>GroupBarriers</c> is the component that clients talk to, and
 /// <c>CyclicBarrier</c> runs inside the replicated state. The remaining types are their requests and stored records.
+/// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class GroupBarriers(ClusterConfiguration configuration) : IComponent
@@ -58,8 +63,10 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
 
     private void OnWithdrawFromBarrier(WithdrawFromBarrier withdraw, Effects effects)
     {
+        // This answer only confirms receipt. The outcome is the last answer to the call by which the party entered.
         effects.Answer(withdraw.Call, new WithdrawalTaken());
-        effects.Raise(new SessionWithdrawal(withdraw.Call with { Number = withdraw.Entry }, KeyPrefix));
+        var enterCall = withdraw.Call with { Number = withdraw.Entry };
+        effects.Raise(new SessionWithdrawal(enterCall, KeyPrefix));
     }
 
     private void OnJoin(JoinBarrier join, Effects effects)
@@ -77,6 +84,7 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
         JoinBarrier { Parties: BarrierParties.Count, Count: < 1 or > SessionLimits.Programs } =>
             $"a barrier has from 1 to {SessionLimits.Programs} parties",
         JoinBarrier { Parties: BarrierParties.Nodes, Nodes: [] } => "a barrier of nodes needs their names",
+        // A count or a list of nodes is given although the barrier is of another kind.
         JoinBarrier { Parties: not BarrierParties.Count, Count: not 0 }
             or JoinBarrier { Parties: not BarrierParties.Nodes, Nodes: not [] } =>
             "a barrier waits for a number of parties, for nodes or for all that have joined; name only one of these",
@@ -93,7 +101,8 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
     };
 
     /// <summary>
-    /// Validates a call that another node submits on behalf of a client, by the same rules as a local request.
+    /// Validates a call that another node submits on behalf of a client. A call that opens a session carries the
+    /// barrier's rules; otherwise the data is that of a party that enters. The limits are those of a local request.
     /// </summary>
     private static bool IsValidCall(SessionCall call) => call.Step == SessionStep.Open
         ? call.Data.DecodesAs<BarrierRules>(AreRulesValid)

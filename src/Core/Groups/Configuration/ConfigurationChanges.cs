@@ -11,12 +11,18 @@ namespace Ocf.Groups;
 /// replicated state, so a quorum of the old configuration has it before any node acts on the new one.
 /// </summary>
 /// <remarks>
-/// Three kinds of nodes cannot read that state, and get revisions by direct messages. A node that was away is excluded
-/// by members with different votes, and with a different token it may not even make contact; so nodes whose
-/// configurations differ ask each other. A node with an empty disk does not yet know its cluster's protocol level, so
-/// the members offer it the revision. It may also be the only node that has a revision, in its cluster file
-/// (a-pair-meets-again-after-a-change-and-a-new-disk). A remote node has no state, so it asks in every view, and the
-/// members send it each revision, because it could not detect a change of keys.
+/// Three kinds of nodes cannot read that state, and get revisions by direct messages:
+/// <list type="bullet">
+/// <item>A node that was away during a change. If the votes have changed, the members exclude it from their view, and
+/// if the token has changed, it may not even make contact. So nodes whose configurations differ ask each other.</item>
+/// <item>A node with an empty disk. It does not yet know its cluster's protocol level, and so cannot ask; the members
+/// offer it the revision. It may also be the only node that has a revision, in its cluster file
+/// (a-pair-meets-again-after-a-change-and-a-new-disk).</item>
+/// <item>A remote node, which has no copy of the state. It asks in every view. The members also send it each new
+/// revision unasked, because it could not detect a change of keys.</item>
+/// </list>
+/// The running revision is the one that this node has applied (<c>configuration.Agreed</c>); the newest one may be
+/// ahead of it. A revision's text is empty if this node's cluster file was edited by hand since that revision.
 /// <para>
 /// This folder stores and distributes the revisions of the configuration. <c>RevisionEntries</c> lays them out in the
 /// replicated state, and <c>RevisionWriter</c> makes the commands that add one. <c>ConfigurationChanges</c> finds each
@@ -38,6 +44,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
 
     private readonly RevisionEntries _entries = new();
     private readonly RevisionFetcher _fetcher = new();
+
+    // The newest revision that this node knows, whether or not it runs it yet.
     private AgreedText _newest = configuration.Agreed;
 
     // Caches the digest of the text that was hashed last.
@@ -45,6 +53,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
 
     // Writes the newest revision back into a replicated state that has lost it. Null while that is not needed.
     private RevisionWriter? _restoreWriter;
+
+    // The remote nodes of the current view, to which new revisions are forwarded.
     private NodeSet _remotes;
 
     // The nodes whose protocol level is too low to ask for a revision, and that get one with the next offer.
@@ -52,7 +62,11 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
 
     // The nodes outside the configuration from which this node accepts revisions.
     private NodeSet _trustedOutsiders;
+
+    // The earliest time at which revisions may be offered again.
     private Instant _nextOffer;
+
+    // What this node last learnt from its peers' heartbeats; null before the first report.
     private Connectivity? _connectivity;
 
     // A view that will settle the running revision once its members' heartbeats show the same settings.
@@ -157,6 +171,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
             case ComponentCommandDone done when done.Purpose == _restoreWriter:
                 ContinueRestoring(_restoreWriter, done, effects);
                 break;
+            // An empty Release means that the configuration differs, and not the software release. Revisions are
+            // exchanged if this node's protocol level has them, or if the peer speaks a newer level than it now uses.
             case PeerDiffers { Release: "" } differs
                 when Math.Max(_level, differs.OwnLevel) >= FeatureLevel.ConfigurationChanges || differs.LowLevel > 0:
                 OnPeerDiffers(input.Now, differs, effects);
@@ -177,6 +193,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
             case ChangeGiven given when CheckSupersedesNewest(input.From, given.Number, given.Text, effects):
                 AdoptRevision(new AgreedText(given.Number, given.Text), effects);
                 break;
+            // Only the first part of a long revision is needed to judge whether it is worth fetching.
             case RevisionPart part
                 when part.Index > 0 || CheckSupersedesNewest(input.From, part.Number, part.Text, effects):
                 OnRevisionPart(input, part, effects);
@@ -239,6 +256,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         SettleRunningRevision(view, effects);
     }
 
+    /// <summary>Submits the next command that writes a lost revision back, unless that is done or has failed.</summary>
     private void ContinueRestoring(RevisionWriter writer, ComponentCommandDone done, Effects effects)
     {
         var hasAdvanced = writer.TryAdvance(done);
@@ -252,15 +270,18 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// </summary>
     private void OnPeerDiffers(Instant now, PeerDiffers differs, Effects effects)
     {
-        // A hand-edited file that excludes a peer is dropped, unless the edit changed the votes.
+        // Give up a hand-edited file if it keeps a peer out of the cluster, unless the edit changed the votes.
+        // VotesBeforeEdit is the hash of the votes before the edit, and zero if the file was not edited.
         _discardsManualEdit |= differs.IsKeptOut && _newest.VotesBeforeEdit == VoteChange.HashOf(configuration);
         RequestRevisions(differs.Node, effects);
+        // LowLevel is the protocol level in force at a peer that also speaks a newer one, and zero for any other peer.
         if (differs.LowLevel is > 0 and < FeatureLevel.ConfigurationChanges) OfferRevisions(now, differs.Node, effects);
     }
 
     private void OnChangeWanted(NodeId from, ChangeWanted wanted, Effects effects)
     {
-        // If the peer has another text under the same number, send it this node's text too.
+        // After is the number of the peer's last revision, and Digest the digest of its text (zero if it has no text).
+        // If the peer has another text under the same number, send it this node's revision of that number too.
         var isFork = wanted is { After: > 0, Digest: not 0 } && wanted.After == _newest.Number
             && wanted.Digest != DigestOf(_newest);
         SendNewerRevisions(from, isFork ? wanted.After - 1 : wanted.After, effects);
@@ -280,11 +301,13 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     }
 
     /// <summary>
-    /// Tracks which peers may be sent the revision of a leftover cluster file. A wiped node keeps its file, and if that
-    /// belongs to an abandoned history, its higher number would replace the configuration of the live one
-    /// (a-wiped-node-brings-no-configuration-of-its-former-history). A peer that knows no cluster could pass the
-    /// revision on, so it gets it only after the others have had time to show theirs. A remote node records no history,
-    /// so after a recovery it sends no revisions.
+    /// Tracks which peers may be sent this node's revision, in two cases where it may be from an abandoned history.
+    /// Its higher number would then replace the configuration of the live history
+    /// (a-wiped-node-brings-no-configuration-of-its-former-history).
+    /// <para>
+    /// A node whose store was wiped keeps its cluster file. Until it has identified its cluster, it sends that
+    /// revision only to trusted peers. A remote node records no history, so after a recovery it sends no revisions.
+    /// </para>
     /// </summary>
     private void TrackLeftoverFile(in Input input)
     {
@@ -299,7 +322,9 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 _leftoverFile = null;
                 break;
             case PeerDiffers peer when _leftoverFile is var (start, startedAt, trusted):
-                // A cluster id of zero means that the peer knows no cluster.
+                // A cluster id of zero means that the peer knows no cluster. Such a peer could pass the revision on,
+                // so it is trusted only after the other nodes have had time to show their cluster. Any other peer is
+                // trusted unless this machine has recorded that its file belongs to another history.
                 var isTrusted = peer.Cluster == 0
                     ? input.Now - startedAt > configuration.Timing.Patience
                     : !start.IsEvidenceForeignTo(peer.Cluster);
@@ -320,24 +345,30 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 if (number > _newest.Number)
                     AdoptRevision(_entries.Read(number), effects);
 
-        // Write the revision again if the disks that had it are lost, or a member could commit a lower number next.
-        if (!changed.IsCurrent || _newest.Number <= _entries.NewestNumber) return;
-        if (_newest.Text == "" || _newest.Text.Length > RevisionEntries.GetMaxTextLength(_level)) return;
+        // If the state has just become current and still lacks the newest revision, the disks that had it are lost.
+        // Write it again, because otherwise a member could commit a lower number next.
+        var isMissingFromState = changed.IsCurrent && _newest.Number > _entries.NewestNumber;
+        if (!isMissingFromState) return;
+        var canBeStored = _newest.Text != "" && _newest.Text.Length <= RevisionEntries.GetMaxTextLength(_level);
+        if (!canBeStored) return;
         _restoreWriter = new RevisionWriter(_newest, _entries);
         effects.Raise(_restoreWriter.CreateNextCommand(_restoreWriter));
     }
 
     /// <summary>
-    /// Whether a received revision replaces the newest known one. Lost disks can leave two revisions with the same
-    /// number. Then the greater text wins on all nodes, which is the later one because a text begins with its date. A
-    /// hand-edited file is dropped once it excludes a peer that runs the revision; otherwise two nodes with such a file
-    /// would fence that peer. An edit of the votes is kept, because that is how an operator regains quorum.
+    /// Whether a received revision replaces the newest known one. A higher number wins. Lost disks can leave two
+    /// revisions with the same number. Then the greater text wins on all nodes, which is the later one because a text
+    /// begins with its date. If the sender's text loses, this method also sends it the winning one.
     /// </summary>
     /// <param name="text">The text of the revision, or only its first part.</param>
     private bool CheckSupersedesNewest(NodeId from, ulong number, string text, Effects effects)
     {
+        // A hand-edited file gives way to the revision of the same number once it excludes a peer that runs that
+        // revision; otherwise two nodes with such a file would fence that peer. An edit of the votes never gives way,
+        // because that is how an operator regains quorum.
         if (_discardsManualEdit && number == _newest.Number) return true;
         if (number != _newest.Number || _newest.Text == "") return number > _newest.Number;
+        // Compare only as many characters as fit into one entry, because the text may be just the first part.
         var order = string.CompareOrdinal(text, 0, _newest.Text, 0, StateLimits.Value);
         // The sender has the losing text, so send it the winning one.
         if (order < 0) SendRevision(from, _newest, partIndex: 0, effects);
@@ -364,7 +395,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         var number = revision.Number;
         var text = revision.Text;
         var partCount = RevisionEntries.CountParts(revision.Text);
-        var isWithheld = _sendsNoRevisions || _leftoverFile?.Trusted.Contains(to) == false;
+        var isUntrusted = _leftoverFile is { } leftover && !leftover.Trusted.Contains(to);
+        var isWithheld = _sendsNoRevisions || isUntrusted;
         if (partIndex >= partCount || isWithheld) return;
         if (partCount == 1)
             effects.Send(to, new ChangeGiven(number, text));
@@ -382,6 +414,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     {
         var running = configuration.Agreed;
         if (running.Number > after) SendRevision(to, running, partIndex: 0, effects);
+        // A long revision is fetched in parts. While the peer does that, it is not sent a second revision.
         var willFetchParts = running.Number > after && RevisionEntries.CountParts(running.Text) > 1;
         if (!willFetchParts && _newest.Number > Math.Max(after, running.Number))
             SendRevision(to, _newest, partIndex: 0, effects);
@@ -401,8 +434,11 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
             ? quorum.Ruling.Outcome == QuorumOutcome.Won
             : new Votes(configuration.Nodes).IsMajority(view.Nodes);
         if (!hasMajority) return;
-        // Votes do not show the removal of a remote node, but the hash in a heartbeat does.
-        if (_connectivity?.FindDifferingPeers(view.Nodes, configuration).IsEmpty == false)
+        // Votes do not show the removal of a remote node, but the configuration's hash in a heartbeat does. So wait
+        // until no member's heartbeats show another configuration.
+        var doesAnyMemberDiffer =
+            _connectivity is { } connectivity && !connectivity.FindDifferingPeers(view.Nodes, configuration).IsEmpty;
+        if (doesAnyMemberDiffer)
         {
             _viewAwaitingSettlement = view;
             return;

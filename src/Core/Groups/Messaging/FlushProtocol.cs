@@ -5,11 +5,22 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The flush protocol between two views (virtual synchrony). Members that come from the same view must have the same
-/// items of its order before the order of the new view begins. Each member reports to the coordinator how much it has.
-/// The coordinator plans where each previous order ends, and names a member that has all of it. Members fetch what they
-/// lack and confirm, and the coordinator then starts the new order.
+/// The flush protocol between two views (virtual synchrony). Each view has one total order of items (messages and
+/// membership changes of process groups). Members that come from the same view must have the same items of its order
+/// before the order of the new view begins.
 /// </summary>
+/// <remarks>
+/// <list type="number">
+/// <item>Each member reports to the coordinator how far it has received its previous order (<c>OrderEnds</c>). The
+/// coordinator asks for missing reports (<c>EndsWanted</c>).</item>
+/// <item>The coordinator plans where each previous order ends, and names a source: a member that has all of it
+/// (<c>EndsPlanned</c>).</item>
+/// <item>Each member fetches what it lacks from the source (<c>ItemsWanted</c>, answered by <c>ItemsAgain</c>).</item>
+/// <item>Each member confirms that it is flushed (<c>OrderEnded</c>).</item>
+/// <item>Once all have confirmed, the coordinator starts the new order (<c>OrderBegins</c>).</item>
+/// </list>
+/// In these messages <c>Last</c> is the id of a previous order, and <c>Received</c> is a position in it.
+/// </remarks>
 internal sealed class FlushProtocol(
     NodeId self, ClusterConfiguration configuration, View view, ItemStream previousStream)
 {
@@ -29,19 +40,18 @@ internal sealed class FlushProtocol(
     /// <summary>The members that come from the same view as this node, and deliver the same items of it.</summary>
     public NodeSet Together => _plan?.Members ?? NodeSet.Of(self);
 
-    /// <summary>Whether this node has all the items that the plan requires.</summary>
+    /// <summary>Whether the plan has arrived, and this node has all the items that it requires.</summary>
     public bool IsFlushed => _plan?.Received == previousStream.Received;
 
     /// <summary>Whether a message of this view is consistent with this member's state.</summary>
     public bool IsConsistent(NodeId from, Message message) => message switch
     {
+        // Only the first plan is used, so a later one needs no check.
         EndsPlanned planned =>
             _plan is not null || IsConsistent(planned.Ends.LastOrDefault(end => end.Members.Contains(self))),
         ItemsWanted wanted => wanted.Last == previousStream.Id && previousStream.HasItemAt(wanted.From),
-        // This node has the whole order up to its own last item, so none of its own items can be missing.
-        ItemsAgain resent => _plan is { } plan && from == plan.Source && resent.First == previousStream.Received + 1
-            && (ulong)resent.Items.Count <= plan.Received - previousStream.Received
-            && resent.Items.All(item => item.From.Node != self),
+        ItemsAgain resent => IsExpectedResend(from, resent),
+        // A member can confirm only after the plan, which needs its report.
         OrderEnded => _reports[from.Index] is not null,
         OrderBegins or ItemsOrdered => IsFlushed,
         _ => true,
@@ -85,14 +95,14 @@ internal sealed class FlushProtocol(
         foreach (var node in view.Nodes)
         {
             if (_reports[node.Index] is not { } memberReport) return; // A report is still missing.
-            // Nodes that have just started have no previous order in common, so each gets its own plan.
-            var key = (memberReport.Last, memberReport.Last == default ? node.Index : 0);
+            // Nodes that have just started have no previous order in common, so each gets its own key and plan.
+            var hasNoPreviousOrder = memberReport.Last == default;
+            var key = (memberReport.Last, hasNoPreviousOrder ? node.Index : 0);
             if (!plans.TryGetValue(key, out var plan))
-                plan = new PlannedEnd(memberReport.Last, NodeSet.Empty, Received: 0, node);
-            var isFurther = memberReport.Received > plan.Received;
-            plans[key] = new PlannedEnd(
-                memberReport.Last, plan.Members + node, isFurther ? memberReport.Received : plan.Received,
-                isFurther ? node : plan.Source);
+                plan = new PlannedEnd(memberReport.Last, NodeSet.Empty, Received: 0, Source: node);
+            if (memberReport.Received > plan.Received)
+                plan = plan with { Received = memberReport.Received, Source = node };
+            plans[key] = plan with { Members = plan.Members + node };
         }
 
         effects.Send(view.Nodes, new EndsPlanned(view.Id, [.. plans.Values]));
@@ -113,7 +123,7 @@ internal sealed class FlushProtocol(
     public void OnItemsRequested(NodeId from, ItemsWanted wanted, Effects effects)
     {
         Invariant.That(from != self && view.Contains(from));
-        // The plan may not be here yet.
+        // The requester may have received the plan before this node, so the request is not checked against the plan.
         Invariant.That(wanted.Last == previousStream.Id && wanted.From <= previousStream.Received);
         effects.Send(from, new ItemsAgain(view.Id, wanted.From, previousStream.GetBatchFrom(wanted.From)));
     }
@@ -133,6 +143,16 @@ internal sealed class FlushProtocol(
         Invariant.That(_reports[from.Index] is not null); // Members end only after the plan, which needs all reports.
         _flushedMembers += from;
         return _flushedMembers == view.Nodes;
+    }
+
+    /// <summary>Whether resent items come from the planned source, and are the next that this node lacks.</summary>
+    private bool IsExpectedResend(NodeId from, ItemsAgain resent)
+    {
+        if (_plan is not { } plan || from != plan.Source) return false;
+        if (resent.First != previousStream.Received + 1) return false;
+        var missingCount = plan.Received - previousStream.Received;
+        // This node has the whole order up to its own last item, so none of its own items can be missing.
+        return (ulong)resent.Items.Count <= missingCount && resent.Items.All(item => item.From.Node != self);
     }
 
     /// <summary>Whether the part of the plan that concerns this node is consistent with what it has received.</summary>

@@ -8,6 +8,13 @@ namespace Ocf.Groups;
 /// Connects this node's clients to process groups. It turns their requests into items of the total order, and reports
 /// the delivered items of their groups to them.
 /// </summary>
+/// <remarks>
+/// Here a member is a client that has joined a group, and a listener is one that only receives. A long message is sent
+/// in several items: <c>IsPart</c> means that more follow, and <c>IsRest</c> that an earlier one has come. When
+/// partitions merge, the nodes first announce their groups' members to each other in the new order. A view change calls
+/// <see cref="EndView"/>, then <see cref="Deliver"/> for the old view's remaining items, and then
+/// <see cref="BeginView"/>.
+/// </remarks>
 internal sealed class GroupClients
 {
     private readonly ComponentContext _node;
@@ -44,6 +51,7 @@ internal sealed class GroupClients
 
     public GroupSenders Senders { get; }
 
+    /// <summary>The number of this node's clients that are in a group, as members or listeners.</summary>
     public int Count => _subscriptions.Count;
 
     public GroupQuorumTracker Quorum { get; }
@@ -84,9 +92,12 @@ internal sealed class GroupClients
 
     /// <summary>Prepares for the delivery of the view's remaining items.</summary>
     /// <param name="together">The nodes that move from the old view to the new one together with this node.</param>
-    public void EndView(NodeSet together) =>
-        _viewEndNotice =
-            together.Contains(_currentView?.Nodes ?? NodeSet.Empty) ? null : new GroupViewEnds(_packedViewId, together);
+    public void EndView(NodeSet together)
+    {
+        var oldNodes = _currentView?.Nodes ?? NodeSet.Empty;
+        var haveAllNodesStayed = together.Contains(oldNodes);
+        _viewEndNotice = haveAllNodesStayed ? null : new GroupViewEnds(_packedViewId, together);
+    }
 
     /// <summary>
     /// Begins a new view. Members are removed if their nodes are not in it, or come from a different previous view.
@@ -103,17 +114,34 @@ internal sealed class GroupClients
         foreach (var subscription in _subscriptions.All) subscription.ReportView(view, effects);
         _outgoing.EndView(effects);
         _mergeAnnouncements.BeginView(view.Nodes, together);
-        foreach (var (group, from) in _longMessages.Unfinished.ToArray())
-        {
-            if (together.Contains(from.Node)) continue;
-            // A request for the group's state may have been waiting for the end of this long message.
-            if (_longMessages.Abandon(group, from, effects)) _stateTransfers.RequestMissingStates(group);
-        }
+        AbandonMessagesOfLostSenders(together, effects);
         foreach (var (group, gone) in lostMembers)
             _memberChanges.ReportGone(
                 group, [.. gone.Select(id => new MemberGone(id, GoneReason.NodeGone))], _packedViewId, effects);
         if (_mergeAnnouncements.TryFinishMerge()) CompleteMerge(effects);
         Quorum.RequestAllDecisions(_packedViewId, position: 0, effects);
+        ResumeInterruptedJoins(view, together, effects);
+    }
+
+    /// <summary>Abandons the unfinished long messages of senders whose nodes were lost in the view change.</summary>
+    private void AbandonMessagesOfLostSenders(NodeSet together, Effects effects)
+    {
+        foreach (var (group, from) in _longMessages.Unfinished.ToArray())
+            if (!together.Contains(from.Node))
+                AbandonLongMessage(group, from, effects);
+    }
+
+    private void AbandonLongMessage(string group, ProgramCall sender, Effects effects)
+    {
+        var hadUnfinishedMessage = _longMessages.Abandon(group, sender, effects);
+        // A request for the group's state may have been waiting for the end of this long message.
+        if (hadUnfinishedMessage) _stateTransfers.RequestMissingStates(group);
+    }
+
+    /// <summary>Continues the joins of this node's clients that a view change has held up.</summary>
+    private void ResumeInterruptedJoins(View view, NodeSet together, Effects effects)
+    {
+        var hasGainedNodes = together != view.Nodes;
         foreach (var subscription in _subscriptions.All)
         {
             if (subscription is { IsMember: false, HasMemberList: false })
@@ -121,9 +149,9 @@ internal sealed class GroupClients
                 // A listener (a client that is not a member) that joined between two views has no member list yet.
                 subscription.ReportMemberList(view, _table.MembersOf(subscription.Group), effects);
             }
-            else if (subscription.MembersAskedToAdmit is not null && together != view.Nodes)
+            else if (subscription.MembersAskedToAdmit is not null && hasGainedNodes)
             {
-                // Ask again, because members that were not asked before may admit the client.
+                // The client still waits to be admitted. Ask again, because the members on the new nodes may admit it.
                 _memberChanges.RepeatJoinRequest(subscription);
             }
         }
@@ -135,7 +163,8 @@ internal sealed class GroupClients
         Invariant.That(position > 0 && _currentView is not null);
         if (!_currentView.Contains(item.From.Node) || !_mergeAnnouncements.IsExpected(item))
         {
-            // Every node that has the same order skips this item too.
+            // The item is from a node outside the view, or does not fit the progress of the merge, so report its sender
+            // and skip it. Every node that has the same order skips this item too.
             _outgoing.OnDelivered(item, GroupOutcome.Unknown, isTransitional: false, effects);
             effects.ReportInconsistent(item.From.Node, new ItemsAgain(_currentView.Id, position, [item]));
             return;
@@ -146,6 +175,7 @@ internal sealed class GroupClients
         _mergeAnnouncements.OnDelivered(item);
         if (item.Kind == GroupItemKind.Announced)
         {
+            // A node has finished announcing its members. The merge is complete once all nodes have.
             if (!_mergeAnnouncements.TryFinishMerge()) return;
             CompleteMerge(effects);
             Quorum.RequestAllDecisions(_packedViewId, position, effects);
@@ -153,9 +183,10 @@ internal sealed class GroupClients
         }
 
         ReportViewEnd(item.Group, effects);
+        // If a later part of a long message is refused, the receivers must discard the parts that they already have.
         if (refusal is null) Dispatch(item, effects);
-        else if (item.IsRest && _longMessages.Abandon(item.Group, item.From, effects))
-            _stateTransfers.RequestMissingStates(item.Group);
+        else if (item.IsRest) AbandonLongMessage(item.Group, item.From, effects);
+        // Any item other than a message may have changed which nodes have members, and so the group's quorum.
         if (!item.IsMessage) Quorum.UpdateGroupNodes(item.Group, _packedViewId, position, effects);
     }
 
@@ -172,6 +203,7 @@ internal sealed class GroupClients
         }
     }
 
+    /// <summary>If the view is ending with a loss of nodes, tells a group's clients before they get more.</summary>
     private void ReportViewEnd(string group, Effects effects)
     {
         if (_viewEndNotice is null) return;
@@ -214,6 +246,7 @@ internal sealed class GroupClients
                 _stateTransfers.OnStateLost(item, effects);
                 break;
             default:
+                // The remaining kinds are Left, Died, Expelled and Abandoned.
                 _memberChanges.OnMemberGone(item, _packedViewId, effects);
                 break;
         }
@@ -223,15 +256,19 @@ internal sealed class GroupClients
     {
         Invariant.That((item.Kind == GroupItemKind.Replied) == (item.About > 0));
         // A part of a long message is withheld if this node lacks an earlier part.
-        var isDeliverable = !(item.IsPart || item.IsRest) || _longMessages.RecordPart(item);
+        var belongsToLongMessage = item.IsPart || item.IsRest;
+        var isDeliverable = !belongsToLongMessage || _longMessages.RecordPart(item);
         // A request for the group's state may have been waiting for the last part.
-        if (item is { IsRest: true, IsPart: false }) _stateTransfers.RequestMissingStates(item.Group);
+        var isLastPart = item.IsRest && !item.IsPart;
+        if (isLastPart) _stateTransfers.RequestMissingStates(item.Group);
         if (!isDeliverable) return;
+        // The receivers already know the process of a member, so an item carries one only if its sender is not.
         Outsider? outsider =
             item.Process is { } process ? new(_node.Configuration.NameOf(item.From.Node), process) : null;
         var message = new MessageTold(
             item.From, item.Content, item.IsPart, item.IsRest, item.Number, _packedViewId, item.IsSafe, item.About,
             outsider);
+        // A reply goes to one client. Null stands for all clients of the group.
         ProgramCall? recipient = item.Kind == GroupItemKind.Said ? null : item.To;
         Deliveries.BufferMessage(item.Group, message, recipient);
     }

@@ -4,6 +4,10 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>The kinds of items in a process group. All nodes deliver them in the same total order.</summary>
+/// <remarks>
+/// A member here is a client that has joined a group. The state is the application data that the members share, and
+/// hand to new members. A long message is one that is sent in several items.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum GroupItemKind
 {
@@ -87,6 +91,7 @@ public enum QuorumCheck
 /// <param name="IsRest">An earlier part of the same message has come from the same client.</param>
 /// <param name="About">For a reply or a state: the number of the item that it answers.</param>
 /// <param name="Process">The process of a client that joins, is announced, or sends as a non-member.</param>
+/// <param name="Quorum">For a message: the result of the quorum check on the sender's node.</param>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GroupItem(
@@ -129,16 +134,23 @@ public sealed partial record GroupItem(
     /// </summary>
     internal bool IsPlausible => From.Life > 0 && Kind switch
     {
+        // Only a reply or a state answers another item (About), and a reply is never split into parts.
         GroupItemKind.Said => About == 0,
         GroupItemKind.Replied => About > 0 && !IsPart && !IsRest,
+        // A member cannot ask itself for the state.
         GroupItemKind.StateWanted => To != From,
         GroupItemKind.StateGiven => About > 0,
+        // There is no member to ask, so the item names none.
         GroupItemKind.StateLost => To == default,
         _ => true,
     };
 
     /// <summary>Returns the maximum number of bytes that the item takes in a message.</summary>
-    public int CountBytes() =>
-        Overhead + Content.Bytes.Length + Encoding.UTF8.GetByteCount(Group)
-        + BytesPerSet * (Rules.Own?.Sets.Count ?? 0) + (Process is null ? 0 : BytesPerProcess);
+    public int CountBytes()
+    {
+        var quorumSetCount = Rules.Own?.Sets.Count ?? 0;
+        var processBytes = Process is null ? 0 : BytesPerProcess;
+        return Overhead + Content.Bytes.Length + Encoding.UTF8.GetByteCount(Group)
+            + BytesPerSet * quorumSetCount + processBytes;
+    }
 }

@@ -10,9 +10,11 @@ namespace Ocf.Groups;
 /// partition, with or without quorum, and writes nothing to disk.
 /// </summary>
 /// <remarks>
-/// Within a view the nodes order their items by taking <see cref="TurnProtocol"/>. Between views <c>FlushProtocol</c>
-/// brings them to the same end of the previous order. The total order is also causal and FIFO, so weaker guarantees
-/// need no separate mechanism. A message that must not be delivered before all nodes have it is sent as safe.
+/// An item is one element of the total order: a message, or a change in a group. Within a view the nodes order their
+/// items by taking turns (<see cref="TurnProtocol"/>). When a new view is installed, <c>FlushProtocol</c> brings them
+/// to the same end of the previous order; they deliver its remaining items, and then the new order begins. The total
+/// order is also causal and FIFO, so weaker guarantees need no separate mechanism. A message that must not be delivered
+/// before all nodes have it is sent as safe. A position that all nodes have received is called stable.
 /// <para>
 /// This folder implements process groups on a total order of messages. <c>Sequencer</c> and <c>TurnProtocol</c> make
 /// the order within a view, <c>ItemStream</c> buffers it, and <c>FlushProtocol</c> flushes it between views.
@@ -23,6 +25,7 @@ namespace Ocf.Groups;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 {
+    /// <summary>The number of effects in one step at which delivery pauses (see <see cref="MustPause"/>).</summary>
     private const int MaxEffectsPerStep = 4096;
 
     internal static readonly Gauge MembersGauge = new("messaging", "members of groups");
@@ -33,9 +36,11 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private readonly OutgoingItemQueue _outgoing;
     private readonly GroupClients _clients;
     private readonly IdempotencyKeys _idempotencyKeys;
+
+    // The received items of the current order. During a flush this is still the order of the previous view.
     private ItemStream _stream = new(id: default);
 
-    // _change is set between two views, and _turns within a view.
+    // _flush is set only between two views, and _turns only within a view. Both are null before the first view.
     private FlushProtocol? _flush;
     private TurnProtocol? _turns;
 
@@ -126,6 +131,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 OnViewInstalled(view, effects);
                 break;
             case Message message when !ValidateMessage(input.From, message, effects):
+                // The message is invalid, and has been reported.
                 break;
             default:
                 ForwardToProtocol(input, effects);
@@ -143,11 +149,13 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 
     private void OnSayInGroup(SayInGroup request, Effects effects)
     {
+        // Admit returns null if it has dealt with the request itself, as for a repeated idempotency key.
         if (_idempotencyKeys.Admit(request, _outgoing.Incarnation, effects) is { } pendingSend)
             _clients.Senders.Send(request, pendingSend, effects);
         ScheduleSend(effects);
     }
 
+    /// <summary>Handles the timer that checks whether a client still sends the rest of its long message.</summary>
     private void OnRestDue(RestDue due, Effects effects)
     {
         _clients.Senders.OnLongMessageTimer(due, effects);
@@ -168,6 +176,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 
     private void ForwardToProtocol(in Input input, Effects effects)
     {
+        // These are not alternatives: a batch that ends the flush also belongs to the new order, and goes to both.
         if (_flush is not null) HandleFlushInput(_flush, input, effects);
         if (_turns is not null) HandleOrderInput(_turns, input, effects);
     }
@@ -180,6 +189,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         state.Add("programs in groups", Programs);
     }
 
+    /// <summary>Handles the timer of <see cref="ScheduleSend"/>: sends what is ready, and resumes delivery.</summary>
     private void OnItemsDue(Effects effects)
     {
         Invariant.That(_isSendScheduled);
@@ -196,6 +206,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         Invariant.That(view.Contains(_self) && view.Id.CompareTo(_stream.Id.View) > 0);
         _turns = null;
         _flush = new FlushProtocol(_self, _node.Configuration, view, _stream);
+        // A node that has nothing to do with groups starts the flush only if a peer or a client needs it later.
         if (_table.MemberCount > 0 || HasWork) _flush.Start(effects);
     }
 
@@ -206,6 +217,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private bool ValidateMessage(NodeId from, Message message, Effects effects)
     {
         var view = _flush?.View ?? _turns?.View;
+        // A message of another view needs no check, because the handlers ignore it.
         if (view is null || OrderMessageValidator.ViewOf(message) != view.Id) return true;
         if (!OrderMessageValidator.MaySend(from, message, _self, view))
         {
@@ -264,6 +276,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         Invariant.That(view.Id.CompareTo(previousStream.Id.View) > 0 && together.Contains(_self));
         Invariant.That(flush.IsFlushed);
         _clients.EndView(together);
+        // The group may have lost its quorum with this view. Hold back the clients' answers until that is decided, so
+        // that they learn of the loss before they receive the remaining messages.
         if (_stream.Delivered < _stream.Received) _clients.Deliveries.HoldAnswers();
         DeliverItems(isEnding: true, effects);
         _flush = null;
@@ -323,7 +337,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 
     /// <summary>
     /// Schedules a send with a zero-delay timer. It fires after all inputs that are waiting now, so their items go out
-    /// in one batch.
+    /// in one batch. Between views nothing can be sent, so this only makes sure that the flush has started.
     /// </summary>
     private void ScheduleSend(Effects effects)
     {

@@ -7,6 +7,10 @@ namespace Ocf.Groups;
 /// those nodes change, it raises <c>GroupNodesChanged</c>. The <c>GroupQuorum</c> component answers with
 /// <c>GroupQuorumDecided</c>, which this class passes on to the clients.
 /// </summary>
+/// <remarks>
+/// Dynamic voting (<c>GroupQuorumRule.LastView</c>) is the rule by which a group needs a majority of the nodes that
+/// last had its quorum. The other rules count fixed voters.
+/// </remarks>
 internal sealed class GroupQuorumTracker(GroupTable table, SubscriptionList subscriptions)
 {
     /// <summary>
@@ -18,6 +22,8 @@ internal sealed class GroupQuorumTracker(GroupTable table, SubscriptionList subs
     // By group: the nodes that have members now, and where in the total order the group's first member joined.
     private readonly SortedDictionary<string, (NodeSet Now, GroupNodes First)> _nodesByGroup =
         new(StringComparer.Ordinal);
+
+    // By group: the latest decision. A group is absent until its first decision arrives.
     private readonly SortedDictionary<string, bool> _isQuorateByGroup = new(StringComparer.Ordinal);
 
     /// <summary>
@@ -26,15 +32,18 @@ internal sealed class GroupQuorumTracker(GroupTable table, SubscriptionList subs
     /// </summary>
     public bool IsDecisionPending { get; set; }
 
-    /// <summary>Whether the group has quorum; null if it has no quorum rule.</summary>
+    /// <summary>Whether the group has quorum; null if it has no quorum rule, or no decision has arrived yet.</summary>
     public bool? IsQuorate(string group) => _isQuorateByGroup.TryGetValue(group, out var isQuorate) ? isQuorate : null;
 
     /// <summary>
     /// Whether another group with these rules may be created. Only dynamic voting (<c>LastView</c>) has a limit.
     /// </summary>
-    public bool HasRoomFor(GroupRules rules) => rules.Quorum != GroupQuorumRule.LastView
-        || table.GroupNames
-            .Count(group => table.RulesOf(group)?.Quorum == GroupQuorumRule.LastView) < MaxDynamicVotingGroups;
+    public bool HasRoomFor(GroupRules rules)
+    {
+        if (rules.Quorum != GroupQuorumRule.LastView) return true;
+        var groupCount = table.GroupNames.Count(group => table.RulesOf(group)?.Quorum == GroupQuorumRule.LastView);
+        return groupCount < MaxDynamicVotingGroups;
+    }
 
     /// <summary>
     /// Applies a quorum decision and reports it to the clients. It is ignored if the group was removed, or created
@@ -43,7 +52,10 @@ internal sealed class GroupQuorumTracker(GroupTable table, SubscriptionList subs
     public void ApplyDecision(GroupQuorumDecided decided, Effects effects)
     {
         Invariant.That(_isQuorateByGroup.Count <= _nodesByGroup.Count);
-        if (!_nodesByGroup.TryGetValue(decided.Group, out var nodes) || nodes.First.IsAfter(decided.Nodes)) return;
+        if (!_nodesByGroup.TryGetValue(decided.Group, out var nodes)) return;
+        // A decision about a position before the first member's join is for an earlier group of the same name.
+        var isForEarlierGroup = nodes.First.IsAfter(decided.Nodes);
+        if (isForEarlierGroup) return;
         _isQuorateByGroup[decided.Group] = decided.IsQuorate;
         ReportQuorum(decided.Group, decided.IsQuorate, effects);
     }
@@ -67,7 +79,9 @@ internal sealed class GroupQuorumTracker(GroupTable table, SubscriptionList subs
     public void UpdateGroupNodes(
         string group, ulong view, ulong position, Effects effects, bool raiseIfUnchanged = false)
     {
+        // The rules are null if the group has no members left.
         var rules = table.RulesOf(group);
+        // A group without a quorum rule is not tracked, unless it had a rule before and must now be forgotten.
         if (rules is { Quorum: GroupQuorumRule.None } && !_nodesByGroup.ContainsKey(group)) return;
         var nodes = NodeSet.Empty;
         // During a merge, members with the rules of another partition do not count.
@@ -77,6 +91,7 @@ internal sealed class GroupQuorumTracker(GroupTable table, SubscriptionList subs
         Invariant.That(rules is not null || nodes.IsEmpty);
         var current = new GroupNodes(view, position, nodes);
         var isTracked = _nodesByGroup.TryGetValue(group, out var previous);
+        // For an untracked group, previous.Now is the empty set.
         if (!raiseIfUnchanged && previous.Now == nodes) return;
         if (nodes.IsEmpty) ForgetGroup(group, effects);
         else _nodesByGroup[group] = (nodes, isTracked ? previous.First : current);

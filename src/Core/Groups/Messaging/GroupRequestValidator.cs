@@ -10,6 +10,9 @@ internal static class GroupRequestValidator
     /// <summary>Returns the request with its node names resolved into its rules; null if it is invalid.</summary>
     public static JoinGroup? ResolveJoin(JoinGroup join, ClusterConfiguration configuration)
     {
+        // A client may give voters and quorum sets as node sets in the rules, or by names. The two are combined.
+        // A quorum set is a set of nodes that has quorum when each of them has a member. The names have the form
+        // "a,b;a,c", and Rules.Own holds the sets of the rules.
         if (ParseNodeNames(join.Voters, configuration) is not { } voters) return null;
         var sets = new List<NodeSet>(join.Rules.Own?.Sets ?? []);
         foreach (var names in join.Sets.Split(';', StringSplitOptions.RemoveEmptyEntries))
@@ -17,17 +20,19 @@ internal static class GroupRequestValidator
             if (ParseNodeNames(names, configuration) is not { } set) return null;
             sets.Add(set);
         }
-        // Sets must be listed exactly if the rule uses them. Any two must overlap, so that only one side can have
-        // quorum.
+        // Sets must be listed if the rule uses them, and only then.
         var usesSets = join.Rules.Quorum == GroupQuorumRule.Sets;
         var hasSets = sets.Count > 0;
         if (sets.Count > QuorumSets.MaxSets || hasSets != usesSets) return null;
-        if (!sets.All(set => configuration.MemberNodes.Contains(set) && sets.All(set.Overlaps))) return null;
-        // Clients that list the same sets in another order name the same rules.
+        if (!sets.All(set => configuration.MemberNodes.Contains(set))) return null;
+        // Any two sets must overlap, so that only one partition can have quorum.
+        if (!sets.All(set => sets.All(set.Overlaps))) return null;
+        // Sort the sets, so that clients that list the same sets in another order get equal rules.
         var quorumSets = sets.Count == 0 ? null : new QuorumSets([.. sets.Distinct().OrderBy(set => set.Bits)]);
         var rules = join.Rules with { Voters = join.Rules.Voters | voters, Own = quorumSets };
         // Rules that refer to quorum, and name no quorum rule of their own, use the cluster's quorum.
-        if (rules.Quorum == GroupQuorumRule.None && (rules.NeedsCluster || rules.IsPrimaryOnly))
+        var refersToQuorum = rules.NeedsCluster || rules.IsPrimaryOnly;
+        if (rules.Quorum == GroupQuorumRule.None && refersToQuorum)
             rules = rules with { Quorum = GroupQuorumRule.Cluster };
         return join.Group != "" && configuration.MemberNodes.Contains(rules.Voters)
             ? join with { Rules = rules }
@@ -37,8 +42,9 @@ internal static class GroupRequestValidator
     /// <summary>Whether a client may request this kind of action, and its fields suit that kind.</summary>
     public static bool IsValid(ActInGroup act) => act.Kind switch
     {
-        // A longer text would make the member list unreadable for every member.
+        // A member changes the text that describes it. A longer text would make the member list unreadable for all.
         GroupItemKind.Changed => act.Content.Bytes.Length <= GroupItem.MaxName && Utf8.IsValid(act.Content.Bytes.Span),
+        // A reply or a state must name the item that it answers (About). A reply cannot be sent in parts.
         GroupItemKind.Replied => act is { IsPart: false, About: > 0 },
         GroupItemKind.StateGiven => act.About > 0,
         GroupItemKind.Expelled or GroupItemKind.Allowed or GroupItemKind.Refused => true,

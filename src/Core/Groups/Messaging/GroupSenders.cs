@@ -6,6 +6,11 @@ namespace Ocf.Groups;
 /// Validates the send requests of this node's clients, and turns them into items (paper 4.3.3). A long message is
 /// limited in both size and time, because every receiver buffers its parts, and new members wait for its end.
 /// </summary>
+/// <remarks>
+/// A long message is sent in parts, over several requests. <c>IsPart</c> means that more of the message follows, and
+/// <c>IsRest</c> that an earlier part has come. The rule <c>IsPrimaryOnly</c> makes every message of a group need
+/// quorum. A client's subscription has the member list once its own join has been delivered.
+/// </remarks>
 internal sealed class GroupSenders(
     GroupTable table, SubscriptionList subscriptions, OutgoingItemQueue outgoing, GroupQuorumTracker quorum)
 {
@@ -18,6 +23,7 @@ internal sealed class GroupSenders(
     public void Send(SayInGroup request, PendingSend pendingSend, Effects effects)
     {
         Invariant.That(pendingSend.Outcome is null && pendingSend.RemainingMessages == request.Messages.Count);
+        // The subscription is null if the client sends without having joined the group or listening to it.
         var subscription = subscriptions.Find(request.Group, request.Member, request.Call);
         // A client may send before its join has created the group. The group has no quorum until then.
         var rules = table.RulesOf(request.Group) ?? subscription?.Rules ?? default;
@@ -27,19 +33,21 @@ internal sealed class GroupSenders(
         if (reason is null && quorumCheck is null) reason = GroupOutcome.NoQuorum;
         if (reason is { } refusal)
         {
+            // If further parts of a long message will come, they get the same refusal.
             if (subscription is not null) AbandonLongMessage(subscription, request.IsPart ? refusal : null);
             pendingSend.Complete(refusal, effects);
             return;
         }
 
         var from = subscription?.Id ?? outgoing.CreateClientId();
-        // The receivers already know the process of a member.
-        var process =
-            subscription is { IsMember: true, HasMemberList: true } ? null : subscription?.Process ?? request.Process;
+        // The receivers already know the process of a member whose join is complete, so its items omit it.
+        var isKnownMember = subscription is { IsMember: true, HasMemberList: true };
+        var process = isKnownMember ? null : subscription?.Process ?? request.Process;
         for (var i = 0; i < request.Messages.Count; i++)
         {
             var content = request.Messages[i];
             var isRest = subscription is { IsSendingLongMessage: true };
+            // Only the last message of a request can be incomplete.
             var isPart = request.IsPart && i == request.Messages.Count - 1;
             var item = new GroupItem(
                 GroupItemKind.Said,
@@ -80,7 +88,8 @@ internal sealed class GroupSenders(
         var needsQuorum = request.Kind == GroupItemKind.Replied && rules.IsPrimaryOnly;
         var quorumCheck = CheckQuorum(request.Group, rules, needsQuorum);
         // State transfer ignores flow control: a new member would wait forever if a part of the state were refused.
-        if (quorumCheck is null || (outgoing.IsFull && request.Kind != GroupItemKind.StateGiven))
+        var isBusy = outgoing.IsFull && request.Kind != GroupItemKind.StateGiven;
+        if (quorumCheck is null || isBusy)
         {
             effects.Answer(
                 request.Call, new SaidInGroup(quorumCheck is null ? GroupOutcome.NoQuorum : GroupOutcome.Busy));
@@ -109,10 +118,13 @@ internal sealed class GroupSenders(
     public GroupOutcome? FindDeliveryRefusal(GroupItem item)
     {
         Invariant.That(item.IsMessage);
-        // A group without members in this partition may have its quorum in another one.
+        // Without rules the group has no members in this partition. Its quorum may be in another partition, so a
+        // message that needs quorum is refused.
         if (table.RulesOf(item.Group) is not { } rules)
             return item.Quorum == QuorumCheck.None ? null : GroupOutcome.NoQuorum;
         if (rules.IsClosed && !table.MembersOf(item.Group).ContainsKey(item.From)) return GroupOutcome.NoMember;
+        // NoRule means that the sender demanded quorum, but its node knew of no quorum rule, and so checked nothing.
+        // If the group has a rule by now, such a message is refused.
         var needsQuorum = rules.Quorum != GroupQuorumRule.None
             && (rules.IsPrimaryOnly || item.Quorum == QuorumCheck.NoRule);
         return needsQuorum && item.Quorum != QuorumCheck.Passed ? GroupOutcome.NoQuorum : null;
@@ -126,10 +138,11 @@ internal sealed class GroupSenders(
     {
         if (subscriptions.Find(timer.Group, timer.Subscription) is not { } subscription) return;
         Invariant.That(subscription.HasLongMessageTimer);
+        // The request with the latest part, if it has been answered. Until then the client is waiting, and not hung.
         ClientCall? answeredCall =
             subscription.UnfinishedMessage?.Last is { Outcome: not null } last ? last.Call : null;
-        if (answeredCall is not null && answeredCall == timer.Answered)
-            AbandonLongMessage(subscription, GroupOutcome.TimedOut);
+        var isClientHung = answeredCall is not null && answeredCall == timer.Answered;
+        if (isClientHung) AbandonLongMessage(subscription, GroupOutcome.TimedOut);
         subscription.HasLongMessageTimer = subscription.IsSendingLongMessage;
         if (subscription.HasLongMessageTimer) effects.After(LongMessageTimeout, timer with { Answered = answeredCall });
     }
@@ -164,11 +177,13 @@ internal sealed class GroupSenders(
         if (subscription?.LongMessageRefusal is { } refusal) return refusal;
         // The previous part failed after it was accepted, so no client will receive this message.
         if (subscription?.UnfinishedMessage?.Last.Outcome is { } failed and not GroupOutcome.Done) return failed;
-        // Both need an open subscription: a part, and a request that names a call, which may carry the last part.
+        // A part of a long message needs an open subscription. So does a request that names the call by which its
+        // client joined (Member), because it may carry the last part.
         var lacksSubscription = subscription is null && (request.IsPart || request.Member > 0);
         if (request.Group == "" || request.Messages.Count == 0 || lacksSubscription) return GroupOutcome.Invalid;
-        if (request.Once != "" && (request.IsPart || subscription is { IsSendingLongMessage: true }))
-            return GroupOutcome.Invalid;
+        var hasIdempotencyKey = request.Once != "";
+        var belongsToLongMessage = request.IsPart || subscription is { IsSendingLongMessage: true };
+        if (hasIdempotencyKey && belongsToLongMessage) return GroupOutcome.Invalid;
         // The rest of a long message ignores flow control, and is limited only by its total length.
         if (subscription?.UnfinishedMessage?.Bytes is { } unfinishedBytes)
             return unfinishedBytes + request.Messages[0].Bytes.Length > SayInGroup.MaxLength
@@ -176,12 +191,19 @@ internal sealed class GroupSenders(
                 : null;
         if (outgoing.IsFull) return GroupOutcome.Busy;
         if (table.RulesOf(request.Group) is not { IsClosed: true } rules) return null;
-        // The group is closed, so only members may send. A message may follow its join at once, unless that join can
-        // fail.
-        if (subscription is not { IsMember: true }) return GroupOutcome.NoMember;
-        if (subscription.HasMemberList) return null;
+        return MaySendToClosedGroup(subscription, rules) ? null : GroupOutcome.NoMember;
+    }
+
+    /// <summary>Whether a client may send to a closed group, which accepts messages only from its members.</summary>
+    private static bool MaySendToClosedGroup(GroupSubscription? subscription, GroupRules rules)
+    {
+        if (subscription is not { IsMember: true }) return false;
+        if (subscription.HasMemberList) return true;
+
+        // The join is not delivered yet. A message may follow it at once, unless the join can fail: because the members
+        // must admit the client, or because the client has named other rules. Default rules accept those of the group.
         var hasMatchingRules = subscription.Rules == default || subscription.Rules == rules;
-        return !rules.AsksMembers && hasMatchingRules ? null : GroupOutcome.NoMember;
+        return !rules.AsksMembers && hasMatchingRules;
     }
 }
 

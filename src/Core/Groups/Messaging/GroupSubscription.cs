@@ -9,6 +9,12 @@ namespace Ocf.Groups;
 /// The subscription of one local client to one process group, as a member, a listener or a client waiting to join. It
 /// buffers and sends the answers to that client.
 /// </summary>
+/// <remarks>
+/// A member is a client that has joined the group, and a listener only receives. The client's request to join stays
+/// open, and everything that it receives is an answer to that call: first the member list, then messages and changes,
+/// and last the reason for its removal (<c>SaidInGroup</c>). Messages are buffered, so that one answer carries many.
+/// Separately, all answers can be held during a view change, so that a loss of quorum is reported before the messages.
+/// </remarks>
 internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGroup join, ComponentContext node)
 {
     /// <summary>The size at which an answer is full, in bytes.</summary>
@@ -24,12 +30,15 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     // The answers that wait for a quorum decision; null while answers are sent at once.
     private List<ClientAnswer>? _heldAnswers;
 
+    /// <summary>The client's open request to join, to which all answers are sent.</summary>
     public ClientCall Call => call;
 
+    /// <summary>The id by which all nodes know the client.</summary>
     public ProgramCall Id => id;
 
     public string Group => join.Group;
 
+    /// <summary>Whether the client has asked to be a member, even if it is not admitted yet; else it listens.</summary>
     public bool IsMember => join.IsMember;
 
     public ProgramProcess? Process => join.Process;
@@ -75,8 +84,8 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     public SortedSet<ProgramCall> SendersOfMissedMessages { get; } = [];
 
     /// <summary>
-    /// The member that was asked for the state. Null if none was asked yet; the default value if no member had the
-    /// state.
+    /// The member that was asked to give this client the group's shared state. Null if none was asked yet. The default
+    /// value means that no member had the state, and the client has asked to go on without it.
     /// </summary>
     public ProgramCall? RequestedDonor { get; set; }
 
@@ -138,6 +147,7 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
         ReportView(view, effects);
     }
 
+    /// <summary>Sends the client the nodes of a view, if it has asked for views.</summary>
     public void ReportView(View view, Effects effects)
     {
         Invariant.That(view.Contains(id.Node));
@@ -146,6 +156,10 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
         Send(new GroupViewBegins(view.Id.Packed, nodes), effects);
     }
 
+    /// <summary>
+    /// Reports a member to the client. <paramref name="wasThere"/> means that the member has not just joined: it was in
+    /// another partition, or has only changed its text.
+    /// </summary>
     public void ReportJoined(ulong view, ProgramCall joined, MemberEntry member, bool wasThere, Effects effects)
     {
         var description = DescribeMember(joined, member.Text, member.Process, wasThere);
@@ -169,7 +183,7 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
             Send(new GroupAsked(DescribeMember(item.From, item.Content, item.Process, wasThere: false)), effects);
     }
 
-    /// <summary>Sends an answer to the client, after all buffered messages.</summary>
+    /// <summary>Sends an answer after all buffered messages. It is dropped if the join is not complete.</summary>
     public void Send(ClientAnswer answer, Effects effects)
     {
         if (!HasMemberList) return;
@@ -198,7 +212,8 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
 
     /// <summary>Sends the held answers. A loss of quorum is moved ahead of the first message.</summary>
     /// <param name="isQuorate">
-    /// Whether the group has quorum now. An expelled member has received no report of that.
+    /// Whether the group has quorum now. If not, and the held answers lack that report, it is added. That happens to a
+    /// member that was expelled before the quorum was decided.
     /// </param>
     public void ReleaseAnswers(bool isQuorate, Effects effects)
     {
@@ -207,8 +222,9 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
         _heldAnswers = null;
         var firstMessageIndex = held.FindIndex(answer => answer is GroupSaid);
         var lossIndex = held.IndexOf(QuorumLostAnswer);
-        var isLossMissingOrLate = lossIndex < 0 ? !isQuorate : lossIndex > firstMessageIndex;
-        if (firstMessageIndex >= 0 && isLossMissingOrLate)
+        var isLossMissing = lossIndex < 0 && !isQuorate;
+        var isLossAfterMessage = lossIndex > firstMessageIndex;
+        if (firstMessageIndex >= 0 && (isLossMissing || isLossAfterMessage))
         {
             held.Remove(QuorumLostAnswer);
             held.Insert(firstMessageIndex, QuorumLostAnswer);

@@ -7,6 +7,12 @@ namespace Ocf.Groups;
 /// Applies the joins and leaves of process groups (paper 4.3.1) to the group table, and reports each change to the
 /// clients on this node.
 /// </summary>
+/// <remarks>
+/// A member here is a client in a group. A client normally joins with one <c>Joined</c> item. If the group's rule
+/// <c>AsksMembers</c> is set, that item only asks the members. The first to answer sends <c>Allowed</c> or
+/// <c>Refused</c>, and after <c>Allowed</c> the client's node sends <c>Admitted</c>, which adds the client. A local
+/// client's join is complete once it has received the member list.
+/// </remarks>
 internal sealed class MemberChangeHandler(
     GroupTable table,
     SubscriptionList subscriptions,
@@ -25,8 +31,11 @@ internal sealed class MemberChangeHandler(
         // The joining client's subscription, if that client is on this node.
         var localJoiner = subscriptions.Find(item.Group, item.From);
         Invariant.That(view.Contains(item.From.Node) && localJoiner is not { IsMember: false });
-        if (item.Kind != GroupItemKind.Present && table.RulesOf(item.Group) is { } rules)
+        var isAnnouncement = item.Kind == GroupItemKind.Present;
+        // A group has rules only while it has members, so the second branch is for a client that creates the group.
+        if (!isAnnouncement && table.RulesOf(item.Group) is { } rules)
         {
+            // A client that names no rules accepts those of the group.
             if (item.Rules != default && item.Rules != rules)
             {
                 if (localJoiner is not null) EndSubscription(localJoiner, GroupOutcome.OtherRules, effects);
@@ -44,26 +53,21 @@ internal sealed class MemberChangeHandler(
 
             item = item with { Rules = rules };
         }
-        else if (item.Kind != GroupItemKind.Present && !quorum.HasRoomFor(item.Rules))
+        else if (!isAnnouncement && !quorum.HasRoomFor(item.Rules))
         {
             if (localJoiner is not null) EndSubscription(localJoiner, GroupOutcome.Full, effects);
             return;
         }
 
-        // If no member has the state, the joiner starts it. It cannot do so during a long message, because it will miss
-        // that message while the members that wait for the state receive it.
-        var startsState = item.State == MemberState.Wanted
-            && item.Kind != GroupItemKind.Present
-            && table.FindStateDonor(item.Group) is null
-            && !longMessages.Unfinished.Any(message => message.Group == item.Group);
-        var state = startsState ? MemberState.Kept : item.State;
-        var member = new MemberEntry(item.Content, item.Rules, state, item.To, item.About, item.Process);
+        var state = !isAnnouncement && StartsGroupState(item) ? MemberState.Kept : item.State;
+        var member = new MemberEntry(
+            item.Content, item.Rules, state, Donor: item.To, StateRequestNumber: item.About, Process: item.Process);
         if (!table.TryAdd(item.Group, item.From, member)) return;
         effects.Raise(new GroupSizeChanged(item.Group, table.MembersOf(item.Group).Count));
-        var wasThere = item.Kind == GroupItemKind.Present;
+        // The joiner itself is left out, because it finds itself in the member list that it gets below.
         foreach (var subscription in subscriptions.GetByGroup(item.Group))
             if (subscription != localJoiner || subscription.HasMemberList)
-                subscription.ReportJoined(view.Id.Packed, item.From, member, wasThere, effects);
+                subscription.ReportJoined(view.Id.Packed, item.From, member, wasThere: isAnnouncement, effects);
 
         // A client of this node that has just joined gets the member list, the quorum, and later the group's state.
         if (localJoiner is not { HasMemberList: false }) return;
@@ -74,6 +78,16 @@ internal sealed class MemberChangeHandler(
         localJoiner.Send(new GroupStateTold(GroupStateStep.Coming, Member: default, Content: default), effects);
         stateTransfers.OnJoined(localJoiner);
     }
+
+    /// <summary>
+    /// Whether a joiner that wants the group's shared state becomes its first holder, because no member has it. That is
+    /// not allowed during a long message: the joiner will miss that message, whereas the members that wait for the
+    /// state receive it.
+    /// </summary>
+    private bool StartsGroupState(GroupItem item) =>
+        item.State == MemberState.Wanted
+        && table.FindStateDonor(item.Group) is null
+        && !longMessages.Unfinished.Any(message => message.Group == item.Group);
 
     /// <summary>Handles a member's decision to admit or refuse a client of this node that wants to join.</summary>
     public void OnAdmissionDecided(GroupItem item, Effects effects)
@@ -101,9 +115,11 @@ internal sealed class MemberChangeHandler(
             GroupItemKind.Died => (item.From, GoneReason.Died),
             _ => (item.From, GoneReason.Left),
         };
+        // A request for the group's state may have been waiting for the end of the abandoned message.
         if (longMessages.Abandon(item.Group, gone, effects)) stateTransfers.RequestMissingStates(item.Group);
         if (item.Kind == GroupItemKind.Abandoned || !table.Remove(item.Group, gone)) return;
         ReportGone(item.Group, [new MemberGone(gone, reason)], view, effects);
+        // A client that has left or died has no subscription any more, so one that is found here was expelled.
         if (subscriptions.Find(item.Group, gone) is { } expelled)
             EndSubscription(expelled, GroupOutcome.Expelled, effects);
     }
@@ -121,7 +137,8 @@ internal sealed class MemberChangeHandler(
                 EndSubscription(subscription, GroupOutcome.OtherRules, effects);
         }
 
-        // Clients that were let in ask again, because the member that has decided may be gone.
+        // Drop the unsent items of the expelled members, and all unsent admissions. A client that was let in must ask
+        // again, because the member that let it in may be among the expelled ones.
         var expelledIds = new SortedSet<ProgramCall>(gone);
         outgoing.DropUnsent(
             item => item.Group == group && (expelledIds.Contains(item.From) || item.Kind == GroupItemKind.Admitted),
@@ -144,13 +161,16 @@ internal sealed class MemberChangeHandler(
         stateTransfers.RequestMissingStates(group);
         // Repeat a request to join if all the members that were asked to admit the client are gone.
         foreach (var subscription in subscriptions.GetByGroup(group))
-            if (subscription.MembersAskedToAdmit?.Any(table.MembersOf(group).ContainsKey) == false)
-                RepeatJoinRequest(subscription);
+        {
+            if (subscription.MembersAskedToAdmit is not { } askedMembers) continue;
+            var isAnyStillMember = askedMembers.Any(table.MembersOf(group).ContainsKey);
+            if (!isAnyStillMember) RepeatJoinRequest(subscription);
+        }
     }
 
     /// <summary>
-    /// Repeats a client's request to join. Answers are ignored until the request is ordered, so that a client has only
-    /// one request in flight.
+    /// Repeats a client's request to join. The members' answers to the earlier request are ignored until the new one is
+    /// ordered, so that a client has only one request in flight.
     /// </summary>
     public void RepeatJoinRequest(GroupSubscription subscription)
     {

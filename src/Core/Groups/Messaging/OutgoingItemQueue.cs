@@ -6,6 +6,12 @@ namespace Ocf.Groups;
 /// The outgoing queue of this node's items, from a client's request until local delivery. It also provides flow
 /// control. An item is sent once, and is delivered in the view in which it was sent.
 /// </summary>
+/// <remarks>
+/// An item is a message or a change in a process group. It waits as unsent until this node has its turn to send, and
+/// then as sent until it is delivered here. While partitions merge, the nodes must first announce their groups' members
+/// to each other, so all other items wait in a third queue, as held. A long message consists of several items:
+/// <c>IsPart</c> means that more follow, and <c>IsRest</c> that an earlier one has come.
+/// </remarks>
 internal sealed class OutgoingItemQueue(NodeId self)
 {
     /// <summary>The most items that may wait here. A leave is accepted even beyond this limit.</summary>
@@ -24,6 +30,8 @@ internal sealed class OutgoingItemQueue(NodeId self)
 
     // The last number that was assigned. Items and client ids share this counter.
     private ulong _lastNumber;
+
+    // The total size of the contents in all three queues.
     private long _bytes;
 
     /// <summary>This node's incarnation.</summary>
@@ -47,6 +55,7 @@ internal sealed class OutgoingItemQueue(NodeId self)
 
     private int Count => _sent.Count + _unsent.Count + _held.Count;
 
+    /// <summary>Whether the client belongs to this node's current incarnation.</summary>
     public bool IsOwn(ProgramCall client) => client.Node == self && client.Life == Incarnation;
 
     /// <summary>Returns a new id for a client of this node.</summary>
@@ -84,6 +93,7 @@ internal sealed class OutgoingItemQueue(NodeId self)
     public void EndView(Effects effects)
     {
         Invariant.That(_sent.Count == 0);
+        // A request can have several items, and has no outcome only until the first of them has completed it.
         foreach (var queued in _unsent.Concat(_held))
             if (queued.Request is { NeedsQuorum: true, Outcome: null } pendingSend)
                 pendingSend.Complete(GroupOutcome.Busy, effects);
@@ -136,6 +146,8 @@ internal sealed class OutgoingItemQueue(NodeId self)
         Invariant.That(_sent.Count > 0 && _sent.Peek().GroupItem.Number == item.Number);
         var queued = _sent.Dequeue();
         _bytes -= item.Content.Bytes.Length;
+        // A safe message that needs quorum promises that a quorum has it. After a loss of nodes that cannot be
+        // confirmed, so its outcome is unknown.
         var isInDoubt = isTransitional && item.IsSafe && queued.Request is { NeedsQuorum: true };
         queued.Request?.RecordOutcome(refusal ?? (isInDoubt ? GroupOutcome.Unknown : GroupOutcome.Done), effects);
         Invariant.That(_bytes >= 0);
@@ -151,8 +163,9 @@ internal sealed class OutgoingItemQueue(NodeId self)
     }
 
     /// <summary>
-    /// Drops an item that needs quorum. A part of a long message is replaced by an abandonment, or clients would
-    /// assemble the parts around the gap.
+    /// Returns null for an item that needs quorum, which drops it, and any other item unchanged. A part of a long
+    /// message is not just dropped but replaced by an item that abandons the message. Otherwise the receivers would
+    /// join the parts before and after the gap.
     /// </summary>
     private static QueuedItem? DropIfQuorumNeeded(QueuedItem queued)
     {

@@ -8,8 +8,16 @@ namespace Ocf.Groups;
 /// that position, and the new member continues from there.
 /// </summary>
 /// <remarks>
+/// <list type="number">
+/// <item>The new member's node sends <c>StateWanted</c>, which names the donor: a member that has the state.</item>
+/// <item>When that item is delivered, the donor's client sends its state in <c>StateGiven</c> items.</item>
+/// <item>After the last of them the new member has the state, and can be a donor itself.</item>
+/// </list>
+/// If no member has the state, the node sends <c>StateLost</c> instead, and the new member goes on without it.
 /// A long message spans several positions. A client that joins in the middle of one asks only after that message has
 /// ended, so that the state includes what the client has missed.
+/// ended, so that the state includes what the client has missed. Nor is the state transferred during a long message
+/// that spans a merge, because only one of the former partitions receives that message.
 /// </remarks>
 internal sealed class StateTransfers(
     GroupTable table, SubscriptionList subscriptions, OutgoingItemQueue outgoing, LongMessageTracker longMessages)
@@ -34,9 +42,8 @@ internal sealed class StateTransfers(
         {
             if (!members.TryGetValue(subscription.Id, out var member) || member.State != MemberState.Wanted) continue;
             if (subscription.SendersOfMissedMessages.Count > 0 || longMessages.HasMessageSpanningMerge(group)) continue;
-            // A request is still in progress. The default value stands for the request to go on without any donor.
-            if (subscription.RequestedDonor is { } previousDonor
-                && (previousDonor == default || members.ContainsKey(previousDonor))) continue;
+            if (IsRequestInProgress(subscription, group)) continue;
+            // The default value stands for no donor.
             var donor = table.FindStateDonor(group) ?? default;
             Invariant.That(donor != subscription.Id);
             subscription.RequestedDonor = donor;
@@ -46,8 +53,20 @@ internal sealed class StateTransfers(
     }
 
     /// <summary>
+    /// Whether the client has asked for the state and can still expect a result: either its donor is still a member, or
+    /// it has asked to go on without a donor.
+    /// </summary>
+    private bool IsRequestInProgress(GroupSubscription subscription, string group)
+    {
+        if (subscription.RequestedDonor is not { } donor) return false;
+        var hasAskedWithoutDonor = donor == default;
+        return hasAskedWithoutDonor || table.MembersOf(group).ContainsKey(donor);
+    }
+
+    /// <summary>
     /// Handles a delivered request for the state. The donor's client is asked to send its state, and the new member's
-    /// client learns that the state will cover everything up to this position.
+    /// client learns that the state will cover everything up to this position. The item is from the new member to the
+    /// donor, and each of the two has a subscription here only if it is a client of this node.
     /// </summary>
     public void OnStateRequested(GroupItem item, Effects effects)
     {
@@ -77,9 +96,10 @@ internal sealed class StateTransfers(
         var members = table.MembersOf(item.Group);
         // Ignore the state of an expelled donor, because the other members may have discarded that state.
         if (!members.TryGetValue(item.To, out var member) || !members.ContainsKey(item.From)) return;
-        // The answer to an earlier request lacks what was sent between the two.
-        if (member.State != MemberState.Wanted || (member.Donor, member.StateRequestNumber) != (item.From, item.About))
-            return;
+        // Accept only the answer to the latest request. The state for an earlier request would lack the messages that
+        // were sent between the two requests.
+        var answersLatestRequest = member.Donor == item.From && member.StateRequestNumber == item.About;
+        if (member.State != MemberState.Wanted || !answersLatestRequest) return;
         if (!item.IsPart) MarkHasState(item.Group, item.To);
         var step = item.IsPart ? GroupStateStep.Part : GroupStateStep.Ends;
         subscriptions.Find(item.Group, item.To)?.Send(new GroupStateTold(step, item.From, item.Content), effects);

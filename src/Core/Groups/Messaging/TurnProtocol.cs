@@ -8,10 +8,21 @@ namespace Ocf.Groups;
 /// waits until it has received all earlier turns, and then sends its items to the others, each with its position.
 /// </summary>
 /// <remarks>
-/// So a node always has the whole order up to its own last item, and each partition delivers its own items in the same
-/// view and at the same positions as any other partition that delivers them. A sequencer that assigned positions itself
-/// could be partitioned away with positions that their senders never learn
+/// The sequencer runs on the view's coordinator, and only decides the order of the turns. An item is a message or a
+/// change in a process group, and a batch is one network message with items. One turn goes as follows:
+/// <list type="number">
+/// <item>The member confirms how far it has received, and asks for a turn (<c>OrderConfirmed</c>).</item>
+/// <item>The sequencer grants it a numbered turn (<c>TurnGiven</c>).</item>
+/// <item>Once all earlier turns have arrived, the member sends its batches (<c>ItemsOrdered</c>). The last one ends the
+/// turn.</item>
+/// </list>
+/// A position is stable once all members have confirmed it. A safe item is delivered only when it is stable.
+/// <para>
+/// Because senders assign the positions, a node always has the whole order up to its own last item, and each partition
+/// delivers its own items in the same view and at the same positions as any other partition that delivers them. A
+/// sequencer that assigned positions itself could be partitioned away with positions that their senders never learn
 /// (<c>groups-registers-and-events-survive-dense-faults</c>).
+/// </para>
 /// </remarks>
 internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, OutgoingItemQueue ownItems)
 {
@@ -32,8 +43,14 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
 
     // The last turn that was granted to this member. It may send while that is the current turn.
     private ulong _ownTurn;
+
+    // True from the request for a turn until this member has used that turn.
     private bool _hasRequestedTurn;
+
+    // The batches received since the last confirmation. A batch with a safe item counts as the maximum.
     private int _unconfirmedBatches;
+
+    // The batches of the current turn that have been appended so far.
     private int _batchesInTurn;
 
     public View View => view;
@@ -50,7 +67,7 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
     public bool IsConsistent(NodeId from, Message message) => message switch
     {
         // Only the sequencer receives requests for a turn, and a member has at most one request outstanding.
-        OrderConfirmed { WantsTurn: true } => _sequencer?.IsWaiting(from) == false,
+        OrderConfirmed { WantsTurn: true } => _sequencer is not null && !_sequencer.IsWaiting(from),
         // A grant must answer a request, and must not be for a past turn. The stable position, which every member has
         // confirmed, cannot be beyond what this member has received.
         TurnGiven grant => _hasRequestedTurn && _ownTurn < _currentTurn && grant.Turn >= _currentTurn
@@ -98,6 +115,7 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
         while (_earlyBatches.Remove(stream.Received + 1, out var next)) AppendIfInTurn(next, effects);
     }
 
+    /// <summary>Sends whatever is ready: a confirmation, the sequencer's messages, and this member's turn.</summary>
     public void Send(Effects effects)
     {
         if (MustConfirm) SendConfirmation(effects);
@@ -145,6 +163,7 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
         foreach (var early in _earlyBatches.Values) DisputeBatch(early, effects);
         _earlyBatches.Clear();
         _hasRequestedTurn = false;
+        // Appending the last batch advances _currentTurn, which ends this loop.
         for (var batchCount = 1; _ownTurn == _currentTurn; batchCount++)
         {
             var items = ownItems.DequeueBatch();
@@ -159,8 +178,11 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
     /// <summary>Appends another member's batch, unless it is out of turn or makes that turn too long.</summary>
     private void AppendIfInTurn(ItemsOrdered batch, Effects effects)
     {
-        var isInTurn = _ownTurn != _currentTurn && _sequencer?.HasOpenTurn != false;
-        if (isInTurn && (batch.EndsTurn || _batchesInTurn + 1 < MaxBatchesPerTurn)) Append(batch);
+        // No other member may send during this member's turn. The sequencer also knows if no turn is granted at all.
+        var isNoTurnGranted = _sequencer is { HasOpenTurn: false };
+        var isInTurn = _ownTurn != _currentTurn && !isNoTurnGranted;
+        var fitsTurnLimit = batch.EndsTurn || _batchesInTurn + 1 < MaxBatchesPerTurn;
+        if (isInTurn && fitsTurnLimit) Append(batch);
         else DisputeBatch(batch, effects);
     }
 
@@ -177,7 +199,8 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
         stream.AdvanceStable(batch.Stable);
         if (batch.EndsTurn) _currentTurn++;
         _batchesInTurn = batch.EndsTurn ? 0 : _batchesInTurn + 1;
-        // A safe item is confirmed at once, because its delivery waits for every member's confirmation.
+        // The sequencer's own node records the batch directly. Any other member confirms later, except after a safe
+        // item, whose delivery waits for every member's confirmation: adding the maximum makes it confirm at once.
         if (_sequencer is not null) _sequencer.RecordBatch(batch);
         else _unconfirmedBatches += batch.HasSafeItem() ? MaxUnconfirmedBatches : 1;
     }

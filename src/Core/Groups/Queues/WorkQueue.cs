@@ -10,6 +10,12 @@ namespace Ocf.Groups;
 /// for as long as its <see cref="QueueOrder"/> allows. It is set aside as failed only if it has its own limit of
 /// attempts; otherwise it is retried with backoff.
 /// </summary>
+/// <remarks>
+/// <c>Members</c> are the sessions of the workers. A worker is idle, waits for a message, or holds one. Its
+/// <c>Wish</c> is its request for a message (null while it is idle), and its <c>Message</c> is the key of the message
+/// that it holds (empty for none). <c>Since</c> is the revision at which it began to wait or got the message; in the
+/// latter case it is also the token with which the worker finishes that message.
+/// </remarks>
 internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMachine<QueueHead, WorkerEntry>(state, key)
 {
     /// <summary>The key prefix of queues and their workers.</summary>
@@ -33,14 +39,16 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
 
     private readonly string _messageKeyPrefix = StateTopic.PrefixOf(MessagePrefix + key[Prefix.Length..]);
 
+    /// <summary>The queue's length. While this is not empty, the queue's entry stays even without workers.</summary>
     protected override string EntryText => Head.Length == 0 ? "" : Head.Length.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>The name of the queue in a key that begins with <see cref="MessagePrefix"/>.</summary>
     public static string GetQueueName(string key) => key[MessagePrefix.Length..].Split(StateTopic.Separator)[0];
 
     /// <summary>
-    /// Whether a message has failed. Most messages of a long queue were never given to a worker, and need not be
-    /// unpacked.
+    /// Whether a message is set aside as failed, or keeps failing and is retried with pauses. A message that has not
+    /// changed since its creation was never given to a worker. That is true of most messages in a long queue, so this
+    /// is checked first, to avoid unpacking them.
     /// </summary>
     public static bool HasFailed(StateEntry message) => message.Changed != message.Created
         && (GetSection(message).StartsWith(FailedSection) || message.Data.Unpack<QueuedEntry>().IsFailing);
@@ -50,8 +58,9 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
         Invariant.That(entry is { Priority: >= 0 and <= PutInQueue.LowestPriority, Attempts: 0 });
         // Half of the state's space is left for the cluster itself, and half of the session entries for queues that
         // have only workers.
+        var createsQueue = Head.Length == 0;
         var isFull = Head.Length == MaxLength || State.FreeBytes < StateLimits.Total / 2
-            || (Head.Length == 0 && State.FindByPrefix(Prefix).Count() >= SessionLimits.Entries / 2);
+            || (createsQueue && State.FindByPrefix(Prefix).Count() >= SessionLimits.Entries / 2);
         if (isFull) return new StateResult(StateOutcome.Full, Revision: 0);
         var section = _messageKeyPrefix + entry.Priority.ToString(CultureInfo.InvariantCulture);
         State.Put(StateTopic.KeyOf(section, State.Revision), text, entry.Pack());
@@ -83,6 +92,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
     /// <param name="pausedAt">The revision at which that pause began.</param>
     public StateResult Resume(string messageKey, ulong pausedAt)
     {
+        // Refuse if the message is gone, has changed since that pause began, or is not paused.
         if (State.Find(messageKey) is not { } message || message.Changed != pausedAt
             || message.Data.Unpack<QueuedEntry>() is not { IsPaused: true } entry)
             return new StateResult(StateOutcome.Conflict, State.Revision);
@@ -118,7 +128,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
 
     protected override void OnRequest(Worker member, Payload data)
     {
-        // Wish is the worker's request for a message, which either waits or has received the current one.
+        // The worker either finishes its message, or asks for the next one, which gives back any that it still holds.
         Invariant.That(member.Data.Wish is not null || member.Data.Message == "");
         if (data.Unpack<WorkerAct>().Finished is { } token) Finish(member, token);
         else if (IsWaitingForMessage(member)) Refuse(RefusalReason.Busy, "the worker waits for a message already");
@@ -132,9 +142,11 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
         if (FindMessageWithAttemptLimit(member) is { } message)
         {
             var entry = message.Data.Unpack<QueuedEntry>();
-            UpdateMessage(message, State.Level < FeatureLevel.UnseenMessages
+            // At a lower protocol level the attempt stays in the total, and is only marked as not counting.
+            var withoutAttempt = State.Level < FeatureLevel.UnseenMessages
                 ? entry with { Uncounted = entry.Uncounted + 1 }
-                : entry with { Attempts = entry.Attempts - 1 });
+                : entry with { Attempts = entry.Attempts - 1 };
+            UpdateMessage(message, withoutAttempt);
         }
         member.Data = new WorkerEntry();
     }
@@ -161,6 +173,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
     private static ReadOnlySpan<char> GetSection(StateEntry message) =>
         message.Key.AsSpan(message.Key.IndexOf(StateTopic.Separator) + 1);
 
+    /// <summary>Whether a message is in the section of a priority, whose name is a digit.</summary>
     private static bool IsInActiveSection(StateEntry message) => char.IsAsciiDigit(GetSection(message)[0]);
 
     /// <summary>Returns the assignable messages in order. None may pass a message with strict order.</summary>
@@ -195,15 +208,23 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
     private void Requeue(Worker worker, WorkerEntry nextWorkerState)
     {
         var message = FindMessageWithAttemptLimit(worker);
+        // The command that closes the sessions of a lost node comes from no client, and so has no caller.
         var isNodeLost = State.Caller == default;
         worker.Data = nextWorkerState;
         if (message is null) return;
         var entry = message.Data.Unpack<QueuedEntry>();
         var supportsRetries = State.Level >= FeatureLevel.QueueRetries;
-        if (entry.IsExhausted && supportsRetries && entry.Limit == 0) Pause(message, entry);
-        else if (entry.IsExhausted) MoveToSection(message, FailedSection, entry);
-        else if (!isNodeLost && !(supportsRetries && entry.KeepsPlace))
-            MoveToSection(message, LastActiveSection, entry);
+        if (entry.IsExhausted)
+        {
+            // The message has used up its attempts. Without a limit of its own, it is retried after a pause.
+            var hasOwnLimit = entry.Limit != 0;
+            if (supportsRetries && !hasOwnLimit) Pause(message, entry);
+            else MoveToSection(message, FailedSection, entry);
+            return;
+        }
+
+        var keepsPlace = isNodeLost || (supportsRetries && entry.KeepsPlace);
+        if (!keepsPlace) MoveToSection(message, LastActiveSection, entry);
     }
 
     private void Pause(StateEntry message, QueuedEntry entry)
@@ -227,8 +248,9 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
         State.Put(message.Key, message.Value, entry.Pack());
 
     /// <summary>
-    /// Moves a message to another section. A key in an active section is numbered by the current revision, so one
-    /// command can move several messages out of the active sections but only one into them.
+    /// Moves a message to another section. In the failed or paused section its key has the message's own number. In an
+    /// active section the key has the current revision, which puts the message last. One command has one revision, so
+    /// it must move at most one message into an active section, or their keys would collide.
     /// </summary>
     private void MoveToSection(StateEntry message, string section, QueuedEntry entry)
     {
@@ -261,6 +283,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
             return;
         }
 
+        // The message may be gone already, because an edit can remove it while a worker holds it.
         if (FindAssignedMessage(worker) is not null) RemoveMessage(worker.Data.Message);
         worker.Data = new WorkerEntry();
         SendAnswer(State.Caller, new QueueTold(Head.Length), isLast: true);

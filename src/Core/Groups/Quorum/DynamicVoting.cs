@@ -5,15 +5,34 @@ namespace Ocf.Groups;
 /// <summary>
 /// Dynamic voting for one group (Yeger-Lotem, Keidar and Dolev, "Dynamic Voting for Consistent Primary Components").
 /// The nodes that have members of the group may act, and are called a primary, if they include a majority of the
-/// previous primary. Forming one takes two rounds. First the nodes exchange their last primary and their unresolved
-/// attempts (<c>PrimaryKnown</c>). If they include a majority of each of these, every node persists a new attempt and
-/// reports it (<c>PrimaryTried</c>). The primary is formed when all have done so. An interrupted attempt therefore
-/// counts as formed until it is known that it was not.
+/// previous primary.
 /// </summary>
+/// <remarks>
+/// Each change of those nodes begins a vote, which takes two rounds:
+/// <list type="number">
+/// <item>Each node reports (<c>PrimaryKnown</c>) its last primary (<c>Last</c>) and its later attempts to form one
+/// (<c>Tried</c>).</item>
+/// <item>If the nodes include a majority of the last primary and of each unresolved attempt, every node persists a new
+/// attempt and confirms that (<c>PrimaryTried</c>). The primary is formed when all have confirmed.</item>
+/// </list>
+/// An interrupted attempt may have succeeded on another node. It is therefore unresolved, and counts as formed until
+/// the reports refute it. Primaries and attempts share one sequence of numbers, in which zero means no primary yet.
+/// <para>
+/// In both messages, <c>Nodes</c> identifies the vote, and <c>Nodes.Nodes</c> is the set of nodes that take part.
+/// </para>
+/// <para>
+/// A node that has lost its disk could help to form a second "first" primary. Newer protocol levels guard against that:
+/// a first primary is announced to the voters outside it, and gets a number above any that a lost disk may have known.
+/// </para>
+/// </remarks>
 /// <param name="history">The last primary and the unresolved attempts that this node knows.</param>
-/// <param name="lastDoubtedAttempt">See <see cref="PrimaryKnown.Doubted"/>.</param>
+/// <param name="lastDoubtedAttempt">
+/// The number of the last attempt by an earlier incarnation or disk of this node; zero for none. That incarnation may
+/// have seen the attempt succeed without recording it, so this node cannot testify that it failed.
+/// </param>
 internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong lastDoubtedAttempt = 0)
 {
+    /// <summary>The most attempts that a node stores. With this many unresolved, it makes no further one.</summary>
     public const int MaxUnresolvedAttempts = 64;
 
     // An incarnation has at most 40 bits and a node 6, which leaves these bits to count the primaries of one disk.
@@ -64,6 +83,7 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     public void Suspend()
     {
         Invariant.That(_attempt is null || _attempt.Value.Nodes == _currentVote.Nodes, _attempt, _currentVote.Nodes);
+        // A node makes an attempt only in a vote that includes itself, so emptying the vote prevents one.
         if (_attempt is null) _currentVote = _currentVote with { Nodes = NodeSet.Empty };
     }
 
@@ -102,26 +122,27 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     }
 
     /// <summary>
-    /// Handles the notice that a primary was formed, if this node knows of none. If this node was in that primary, it
-    /// has lost its disk. Otherwise it records the primary, unless it has members and so learns of it in its own
-    /// attempt.
+    /// Handles the notice that a primary was formed. It matters only if this node knows of no primary and no attempt.
     /// </summary>
     public void OnFirstPrimaryAnnounced(GroupPrimary first, Effects effects)
     {
         if (history is not { Last.Number: 0, Tried.Count: 0 }) return;
         if (first.Nodes.Contains(self))
         {
+            // This node was in that primary and does not remember it, so it has lost its disk.
             MarkForgotten(effects);
         }
         else if (!_currentVote.Nodes.Contains(self))
         {
+            // A node that takes part in the current vote learns of the primary from the reports instead.
             history = history with { Last = first };
             effects.Write(history);
         }
     }
 
     /// <summary>
-    /// Whether a primary may have been formed, or may still be formed with that node in an earlier view.
+    /// Whether this group must be named to a node that asks which groups it may have forgotten. That is so if a primary
+    /// may have been formed, or if a vote with that node from before the given packed view may still form one.
     /// </summary>
     public bool MayConcern(NodeId node, ulong view) =>
         history.Last.Number > 0 || history.Tried.Count > 0
@@ -142,8 +163,9 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
         Invariant.That(
             report.From == from && report.Group == history.Group, report.From, from, report.Group, history.Group);
         // Keep a report that is ahead until this node reaches the same position in the order.
-        if (!_reports.TryGetValue(from, out var previousReport) || !previousReport.Nodes.IsAfter(report.Nodes))
-            _reports[from] = report;
+        var hasNewerReport =
+            _reports.TryGetValue(from, out var previousReport) && previousReport.Nodes.IsAfter(report.Nodes);
+        if (!hasNewerReport) _reports[from] = report;
         return Advance(effects);
     }
 
@@ -159,21 +181,31 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
         return Advance(effects);
     }
 
-    /// <summary>Makes an attempt if possible, and returns the primary once all nodes have confirmed it.</summary>
+    /// <summary>
+    /// Makes an attempt if possible. Returns the primary once, when all nodes have confirmed it; otherwise null.
+    /// </summary>
     private GroupPrimary? Advance(Effects effects)
     {
         if (_attempt is null && _currentVote.Nodes.Contains(self)) TryStartAttempt(effects);
-        if (_attempt is not { } attempt || history.Last.Number >= attempt.Number) return null;
+        if (_attempt is not { } attempt) return null;
+        var isAlreadyFormed = history.Last.Number >= attempt.Number;
+        if (isAlreadyFormed) return null;
         foreach (var node in _currentVote.Nodes)
             if (!HasConfirmedAttempt(node))
                 return null;
         Invariant.That(
             attempt.Nodes == _currentVote.Nodes && history.Tried.Contains(attempt), attempt, _currentVote.Nodes,
             history.Tried.Count);
-        // A primary of a single node ends with that node's disk, and the group may then start afresh.
-        if (history.Last.Number == 0 && attempt.Nodes.Count > 1)
-            effects.Send(
-                (history.Last.Nodes & _guardedNodes) - attempt.Nodes, new FirstPrimaryFormed(history.Group, attempt));
+        // Announce a first primary to the voters outside it, so that it is remembered even if its nodes lose their
+        // disks. A primary of a single node is not announced: it ends with that node's disk, and the group may then
+        // start afresh.
+        var isFirstPrimary = history.Last.Number == 0;
+        if (isFirstPrimary && attempt.Nodes.Count > 1)
+        {
+            var voters = history.Last.Nodes;
+            effects.Send((voters & _guardedNodes) - attempt.Nodes, new FirstPrimaryFormed(history.Group, attempt));
+        }
+
         // Members act before this is persisted. After a crash the primary counts as an attempt that cannot be refuted.
         history = history with { Last = attempt, Tried = [], Disks = [] };
         return attempt;
@@ -202,10 +234,7 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
                 reports[i] = reports[i] with { MayHaveForgotten = true, HadEmptyDisk = true };
 
         var ownReport = reports.Single(report => report.From == self);
-        // Nodes that could not refute the attempt persist it first. Otherwise it could stay unresolved forever without
-        // them.
-        if (RemembersAttempts(ownReport)
-            && reports.Exists(report => !RemembersAttempts(report) && !HasConfirmedAttempt(report.From))) return;
+        if (MustWaitForNewDisks(ownReport, reports)) return;
 
         Invariant.That(reports.Count == nodes.Count, reports.Count, nodes.Count);
         var lastPrimary = reports.Select(report => report.Last).MaxBy(primary => primary.Number);
@@ -217,11 +246,7 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
                 .Where(attempt => attempt.Number > lastPrimary.Number && !IsRefuted(attempt, reports))
                 .OrderBy(attempt => attempt.Number),
         ];
-        // Before the first primary each node names the voters, and their sets may differ after a change of the cluster.
-        var lastPrimaries =
-            reports.Select(report => report.Last).Where(primary => primary.Number == lastPrimary.Number).Distinct();
-        if (!unresolved.Concat(lastPrimaries).All(primary => primary.IsContinuedBy(GetAwareNodes(primary, reports))))
-            return;
+        if (!HasMajorityOfEach(unresolved, lastPrimary, reports)) return;
         if (unresolved.Length >= MaxUnresolvedAttempts) return;
 
         // The new attempt gets a higher number than every earlier one, including those lost with a disk.
@@ -230,7 +255,8 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
         if (lastPrimary.Number == 0 && !_guardedNodes.IsEmpty)
             highestNumber = Math.Max(highestNumber, reports.Max(GetForgottenNumberBound));
         _attempt = new GroupPrimary(highestNumber + 1, nodes);
-        // The unresolved attempts that a new disk copies may have succeeded with the old disk.
+        // A node with a new disk now copies the unresolved attempts from the others. It may have seen one of them
+        // succeed while it had its old disk, so it must never testify that they failed.
         if (!RemembersAttempts(ownReport) && AttemptDisks.WasDiskReplaced(ownReport, reports))
             lastDoubtedAttempt = highestNumber;
         history = history with { Last = lastPrimary, Tried = [.. unresolved, _attempt.Value],
@@ -244,13 +270,33 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     }
 
     /// <summary>
+    /// Whether this node must delay its attempt until the nodes with new disks have confirmed theirs. Such a node
+    /// cannot refute an attempt by not knowing it, because it may just have forgotten it. So those nodes persist the
+    /// attempt first; otherwise an attempt that they never persisted could stay unresolved forever.
+    /// </summary>
+    private bool MustWaitForNewDisks(PrimaryKnown ownReport, List<PrimaryKnown> reports) =>
+        RemembersAttempts(ownReport)
+        && reports.Exists(report => !RemembersAttempts(report) && !HasConfirmedAttempt(report.From));
+
+    /// <summary>Whether the reporting nodes have a majority of each unresolved attempt and the last primary.</summary>
+    private static bool HasMajorityOfEach(
+        GroupPrimary[] unresolved, GroupPrimary lastPrimary, List<PrimaryKnown> reports)
+    {
+        // Usually these are all the same primary. But before the first one, each node reports the voters in its place,
+        // and their sets may differ after a change of the cluster.
+        var lastPrimaries =
+            reports.Select(report => report.Last).Where(primary => primary.Number == lastPrimary.Number).Distinct();
+        return unresolved.Concat(lastPrimaries).All(primary => primary.IsContinuedBy(GetAwareNodes(primary, reports)));
+    }
+
+    /// <summary>
     /// Returns an upper bound on the numbers of primaries that only the node's earlier disks knew. It also applies to a
     /// node that can form the first primary alone, because no peer can tell that node that its disk is new.
     /// </summary>
     private static ulong GetForgottenNumberBound(PrimaryKnown report)
     {
-        var mayHaveLostDisk =
-            report.Disk > 0 && (report.HadEmptyDisk || report.Last.IsContinuedBy(NodeSet.Of(report.From)));
+        var canFormPrimaryAlone = report.Last.IsContinuedBy(NodeSet.Of(report.From));
+        var mayHaveLostDisk = report.Disk > 0 && (report.HadEmptyDisk || canFormPrimaryAlone);
         if (!mayHaveLostDisk) return 0;
 
         // From the high bits to the low: the disk number, the node index, and room to count primaries.
@@ -265,28 +311,43 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     {
         Invariant.That(attempt.Number > 0, attempt.Number);
         var unawareNodes = attempt.Nodes - GetAwareNodes(attempt, reports);
-        return unawareNodes.IsEmpty
-            ? !reports.Exists(report => attempt.Nodes.Contains(report.From) && report.Doubted >= attempt.Number)
-            : reports.Exists(report => unawareNodes.Contains(report.From) && RemembersAttempts(report));
+
+        // Some of its nodes are absent or do not know it. One that is present, and would remember it, never made it.
+        if (!unawareNodes.IsEmpty)
+            return reports.Exists(report => unawareNodes.Contains(report.From) && RemembersAttempts(report));
+
+        // All its nodes are present and know it, yet none reports it as formed. That proves its failure, unless one of
+        // them has restarted or changed its disk since, and so may have forgotten the success (Doubted).
+        return !reports.Exists(report => attempt.Nodes.Contains(report.From) && report.Doubted >= attempt.Number);
     }
 
     /// <summary>
     /// Whether a node would remember the attempts in which it took part. A node with a new disk does from its first
     /// attempt on, because that has a greater number than all primaries with the old disk.
     /// </summary>
-    private static bool RemembersAttempts(PrimaryKnown report) =>
-        !(report.MayHaveForgotten && report.HadEmptyDisk) || report.Last.Number > 0 || report.Tried.Count > 0;
+    private static bool RemembersAttempts(PrimaryKnown report)
+    {
+        var mayHaveLostAttempts = report.MayHaveForgotten && report.HadEmptyDisk;
+        var hasRecordedAttempt = report.Last.Number > 0 || report.Tried.Count > 0;
+        return !mayHaveLostAttempts || hasRecordedAttempt;
+    }
 
     /// <summary>
-    /// Returns the reporting nodes that count towards a majority of the primary. Every node of a primary has persisted
-    /// it, so a node that does not know a formed one has lost its disk, may have forgotten others too, and does not
-    /// count. Before the first primary there is nothing to know, so such a node reports itself that it may have
-    /// forgotten. It then counts only if no voter is missing that could know more.
+    /// Returns the reporting nodes that count towards a majority of the primary, which are those that know it or a
+    /// later one. Every node of a formed primary has persisted it. A node that does not know it has therefore lost its
+    /// disk, and may have forgotten later primaries too.
+    /// <para>
+    /// Number zero stands for the voters before the first primary, and there is nothing to know about it. Instead a
+    /// node reports whether it may have forgotten primaries. If so, it counts only when all voters are present, because
+    /// a missing voter could know more.
+    /// </para>
     /// </summary>
     private static NodeSet GetAwareNodes(GroupPrimary primary, List<PrimaryKnown> reports)
     {
         var nodes = NodeSet.Empty;
-        var isVoterMissing = !reports[0].Nodes.Nodes.Contains(primary.Nodes);
+        // All reports belong to the same vote, so any of them has its nodes.
+        var presentNodes = reports[0].Nodes.Nodes;
+        var isVoterMissing = !presentNodes.Contains(primary.Nodes);
         foreach (var report in reports)
         {
             var isAware = primary.Number == 0

@@ -9,13 +9,19 @@ namespace Ocf.Groups;
 /// asks every other node once for the names of its groups. Until all have answered, any group may be a forgotten one.
 /// </summary>
 /// <remarks>
-/// Every node does the same when nodes are added or removed, because a majority of the new voters need not overlap a
-/// first primary of the old ones (nodes-come-and-go-among-random-faults).
+/// A primary is a set of nodes that has a group's quorum under dynamic voting (<c>DynamicVoting</c>). Each later
+/// primary needs a majority of the previous one, but the first needs only a majority of the voters.
+/// <para>
+/// Every node also asks for the names when nodes are added or removed, because a majority of the new voters need not
+/// overlap a first primary of the old ones (nodes-come-and-go-among-random-faults).
+/// </para>
 /// </remarks>
 internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
 {
     // The nodes that have yet to send the names of their groups.
     private NodeSet _awaitedNodes;
+
+    // Whether this node has joined other nodes with an empty or rolled-back store.
     private bool _hadEmptyDisk;
 
     // The number of this node's disk. A later disk has a higher one.
@@ -23,14 +29,21 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
 
     // The configured members as last stored. A difference means that nodes were added or removed.
     private NodeSet _storedVoters;
+
+    // The current view. Answers from other views are ignored.
     private ViewId _view;
 
+    /// <summary>What this node must admit in its voting reports about history that it may lack.</summary>
     public MissingHistory State => new(MayHaveForgottenAnyGroup: !_awaitedNodes.IsEmpty, _hadEmptyDisk, _diskNumber);
 
     public void Restore(Started started)
     {
         Invariant.That(_view == ViewId.None, _view);
-        _diskNumber = Math.Max(started.Store, started.Records.OfType<RenamedDiskRecord>().SingleOrDefault()?.Disk ?? 0);
+        // Store is the number with which the disk was created. A rollback records a higher one.
+        var renumberedDisk = started.Records.OfType<RenamedDiskRecord>().SingleOrDefault()?.Disk ?? 0;
+        _diskNumber = Math.Max(started.Store, renumberedDisk);
+
+        // This record lists the nodes whose answers were still missing before the restart.
         var record = started.Records.OfType<UnheardRecord>().SingleOrDefault();
         _awaitedNodes = (record?.Nodes ?? NodeSet.Empty) & configuredMembers;
         _hadEmptyDisk = record is { HadEmptyDisk: true };
@@ -59,8 +72,8 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
         Invariant.That(view.Contains(self) && !_awaitedNodes.Contains(self), view, self, _awaitedNodes);
         _view = view.Id;
 
-        // A store that was rolled back gets a new disk number. Under the old one it would deny the attempts that it has
-        // lost.
+        // A store that was rolled back to an older copy gets a new disk number. Under the old number, peers would trust
+        // its memory, and conclude that the voting attempts which it has lost never happened.
         var wasRolledBack = view.WentBack.Contains(self);
         if (wasRolledBack)
         {
@@ -68,17 +81,19 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
             effects.Write(new RenamedDiskRecord(_diskNumber));
         }
 
-        // If all members are newcomers, the cluster looks new, and this node cannot tell that it has lost a disk.
-        var isNewcomer =
-            wasRolledBack || (!_hadEmptyDisk && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes);
-        _hadEmptyDisk |= isNewcomer;
-        if (isNewcomer || _storedVoters != configuredMembers)
+        // Newcomers are the members with an empty or rolled-back store. If all members are newcomers, the cluster looks
+        // new, and this node cannot tell that it has lost a disk.
+        var hasJoinedWithEmptyDisk = view.Newcomers.Contains(self) && view.Newcomers != view.Nodes;
+        var hasJustLostHistory = wasRolledBack || (!_hadEmptyDisk && hasJoinedWithEmptyDisk);
+        _hadEmptyDisk |= hasJustLostHistory;
+        var haveVotersChanged = _storedVoters != configuredMembers;
+        if (hasJustLostHistory || haveVotersChanged)
         {
             _awaitedNodes = configuredMembers - self;
             effects.Write(new UnheardRecord(_awaitedNodes, _hadEmptyDisk));
         }
 
-        if (_storedVoters != configuredMembers)
+        if (haveVotersChanged)
         {
             _storedVoters = configuredMembers;
             effects.Write(new VotersRecord(_storedVoters));
@@ -89,7 +104,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
             effects.Send(_awaitedNodes & view.Nodes, new GroupNamesWanted(_view, After: ""));
     }
 
-    /// <summary>Handles a page of a peer's group names, after the caller has marked those groups.</summary>
+    /// <summary>Handles a page of a peer's group names. The caller has already marked them as forgotten.</summary>
     /// <returns>True if it was the last answer that was missing.</returns>
     public bool OnNamesReceived(NodeId from, GroupNamesTold response, Effects effects)
     {

@@ -10,9 +10,13 @@ namespace Ocf.Groups;
 /// that the first member chose. A group's quorum is independent of the cluster's, unless its rule requires both.
 /// </summary>
 /// <remarks>
+/// Under dynamic voting (the rule <c>LastView</c>), the nodes that have members of a group need a majority of the
+/// previous primary, which is the last set of nodes that had the group's quorum. They then form the next primary.
+/// <para>
 /// This folder decides the quorum of process groups. <c>GroupQuorum</c> is the component, and <c>DynamicVoting</c> runs
 /// the dynamic voting that forms a <c>GroupPrimary</c> for one group. <c>AttemptDisks</c> and <c>ForgottenGroups</c>
 /// keep that voting safe when nodes lose their disks.
+/// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class GroupQuorum : IComponent
@@ -24,19 +28,26 @@ public sealed class GroupQuorum : IComponent
 
     private readonly NodeId _self;
     private readonly ForgottenGroups _forgottenGroups;
+
+    // By group with members: its rules, and its nodes as last reported. In such a report, Nodes is a position in the
+    // total order together with a set of nodes, and Nodes.Nodes is that set.
     private readonly SortedDictionary<string, GroupNodesChanged> _groups = new(StringComparer.Ordinal);
+
+    // By group: the state of its dynamic voting. It is kept even after the group's last member has left.
     private readonly SortedDictionary<string, DynamicVoting> _votes = new(StringComparer.Ordinal);
 
     // Whether each group has quorum by its own rule, and whether its members may act.
     private readonly SortedDictionary<string, (bool IsOwn, bool MayAct)> _decisions = new(StringComparer.Ordinal);
 
-    // By node: its last request, if that arrived before this node installed the request's view.
+    // By node: its last request for group names, if that arrived before this node installed the request's view.
     private readonly SortedDictionary<NodeId, GroupNamesWanted> _earlyRequests = [];
     private ClusterConfiguration _configuration;
     private View? _view;
 
     // The first view whose protocol level guards first primaries against lost disks, or null before it.
     private ViewId? _guardedSince;
+
+    // The highest key of a PrimaryRecord so far. Each group's record on disk has its own.
     private ulong _lastRecordKey;
     private bool _isClusterQuorate;
 
@@ -117,13 +128,15 @@ public sealed class GroupQuorum : IComponent
         _forgottenGroups.Restore(started);
         if (started.GetPendingRecovery() is not null)
         {
-            // Forget the primaries, because none could succeed one whose majority is among the lost nodes.
+            // An operator is recovering the cluster from lost nodes. Forget the primaries, because a primary whose
+            // majority is among those nodes could never have a successor.
             effects.Delete(new RecordRange(PrimaryRecord.Wire.Tag, First: 0, ulong.MaxValue));
             return;
         }
 
         foreach (var record in started.Records.OfType<PrimaryRecord>())
         {
+            // The previous incarnation may have seen its last attempt succeed, without having recorded that yet.
             var lastTried = record.Tried is [.., var last] ? last.Number : 0;
             _votes.Add(record.Group, new DynamicVoting(_self, record, lastTried));
             _lastRecordKey = Math.Max(_lastRecordKey, record.Number);
@@ -150,11 +163,14 @@ public sealed class GroupQuorum : IComponent
         Invariant.That(_configuration.MemberNodes.Contains(view.Nodes), _configuration.MemberNodes, view.Nodes);
         _view = view;
         if (view.Level >= FeatureLevel.PrimaryGuards) _guardedSince ??= view.Id;
+        // WentBack holds the members whose stores were rolled back to an older copy.
         if (view.WentBack.Contains(_self)) ForgetPrimaries(effects);
         if (view.Level >= FeatureLevel.ProcessGroups) _forgottenGroups.OnViewInstalled(view, effects);
-        // Announce the primaries, because until the cluster has had quorum no node can tell that its disk is a
-        // replacement (a-group-survives-a-new-disk-before-the-first-quorum).
-        if (_guardedSince is not null && view.Newcomers == view.Nodes)
+        // Until the cluster has had quorum, all members count as newcomers, so no node can tell that its disk is a
+        // replacement. Announce the known primaries, from which such a node learns what it has forgotten
+        // (a-group-survives-a-new-disk-before-the-first-quorum).
+        var areAllNewcomers = view.Newcomers == view.Nodes;
+        if (_guardedSince is not null && areAllNewcomers)
             foreach (var vote in _votes.Values)
                 vote.AnnouncePrimary(view.Nodes - _self, effects);
         if (_earlyRequests.Count == 0) return;
@@ -182,9 +198,10 @@ public sealed class GroupQuorum : IComponent
     private void OnNamesRequested(NodeId from, GroupNamesWanted request, Effects effects)
     {
         Invariant.That(from != _self, from, _self);
+        var isFromLaterView = request.View.CompareTo(_view?.Id ?? ViewId.None) > 0;
         if (request.View == _view?.Id)
             effects.Send(from, new GroupNamesTold([.. GetNamesPage(from, request)], request.View));
-        else if (request.View.CompareTo(_view?.Id ?? ViewId.None) > 0) _earlyRequests[from] = request;
+        else if (isFromLaterView) _earlyRequests[from] = request;
     }
 
     private void OnNodesChanged(GroupNodesChanged changed, Effects effects)
@@ -192,31 +209,34 @@ public sealed class GroupQuorum : IComponent
         Invariant.That(
             changed.Nodes.Nodes.IsEmpty || changed.Rules.Quorum != GroupQuorumRule.None,
             changed.Nodes.Nodes, changed.Rules.Quorum);
-        if (changed.Nodes.Nodes.IsEmpty)
+        var nodesWithMembers = changed.Nodes.Nodes;
+        if (nodesWithMembers.IsEmpty)
         {
             _groups.Remove(changed.Group);
             _decisions.Remove(changed.Group);
-            // Make any attempt in progress fail.
+            // Beginning a vote without nodes makes any attempt in progress fail.
             _votes.GetValueOrDefault(changed.Group)?.Begin(
                 changed.Nodes, NodeSet.Empty, _forgottenGroups.State, effects);
             return;
         }
 
         // If no node was lost, no others can form a primary, so the current one continues until the next is formed.
-        var keepsCurrentPrimary = _decisions.GetValueOrDefault(changed.Group).IsOwn
-            && changed.Nodes.Nodes.Contains(_groups[changed.Group].Nodes.Nodes);
+        var hadOwnQuorum = _decisions.GetValueOrDefault(changed.Group).IsOwn;
+        var keepsCurrentPrimary = hadOwnQuorum && nodesWithMembers.Contains(_groups[changed.Group].Nodes.Nodes);
         _groups[changed.Group] = changed;
         switch (changed.Rules.Quorum)
         {
             case GroupQuorumRule.Cluster:
+                // The group has no rule of its own, so only the cluster's quorum decides.
                 UpdateDecision(changed.Group, hasOwnQuorum: true, effects);
                 break;
             case GroupQuorumRule.Majority:
                 UpdateDecision(changed.Group, HasMajority(changed), effects);
                 break;
             case GroupQuorumRule.Sets:
-                UpdateDecision(
-                    changed.Group, changed.Rules.Own?.Sets.Any(changed.Nodes.Nodes.Contains) == true, effects);
+                // The group has quorum if all nodes of one of its listed sets have members.
+                var quorumSets = changed.Rules.Own?.Sets ?? [];
+                UpdateDecision(changed.Group, quorumSets.Any(set => nodesWithMembers.Contains(set)), effects);
                 break;
             case GroupQuorumRule.LastView:
                 if (!keepsCurrentPrimary) UpdateDecision(changed.Group, hasOwnQuorum: false, effects);
@@ -231,18 +251,23 @@ public sealed class GroupQuorum : IComponent
 
     /// <summary>
     /// Returns the nodes among which a first primary is guarded against lost disks; empty if the guards do not apply.
+    /// The guards announce that primary to other voters, and number it above any that a lost disk may have known.
     /// </summary>
     private NodeSet GetGuardedNodes(GroupNodes groupNodes)
     {
-        // All nodes must number primaries alike, and the last changes of a view arrive after the next one is installed.
-        // So the view of the change decides, and not the current one.
-        if (groupNodes.View >= _guardedSince?.Packed) return _view?.Nodes ?? NodeSet.Empty;
+        // The guards affect the numbers of primaries, so all nodes must apply them to the same changes. The last
+        // changes of a view arrive after the next view is installed, so the view of the change decides, and not the
+        // current one.
+        var isGuardedView = _guardedSince is { } firstGuardedView && groupNodes.View >= firstGuardedView.Packed;
+        if (isGuardedView) return _view?.Nodes ?? NodeSet.Empty;
 
-        // A node that is alone need not agree with others on a protocol level, and with an empty disk it knows none.
+        // A node that is alone always applies the guards. It need not agree with others on a protocol level, and with
+        // an empty disk it would not know the level.
         var isAlone = groupNodes.Nodes == NodeSet.Of(_self);
         return isAlone ? groupNodes.Nodes : NodeSet.Empty;
     }
 
+    /// <summary>Returns the next page of the groups that the asking node may have forgotten, in name order.</summary>
     private IEnumerable<string> GetNamesPage(NodeId node, GroupNamesWanted request) => _votes
         .Where(each => string.CompareOrdinal(each.Key, request.After) > 0)
         .Where(each => each.Value.MayConcern(node, request.View.Packed))
@@ -252,7 +277,10 @@ public sealed class GroupQuorum : IComponent
     {
         Invariant.That(from != _self, from, _self);
         foreach (var group in response.Names) GetOrCreateVote(group)?.MarkForgotten(effects);
-        if (!_forgottenGroups.OnNamesReceived(from, response, effects)) return;
+        var haveAllAnswered = _forgottenGroups.OnNamesReceived(from, response, effects);
+        if (!haveAllAnswered) return;
+
+        // This node now knows which groups it has not forgotten, so its new reports may unblock their votes.
         Invariant.That(!_forgottenGroups.State.MayHaveForgottenAnyGroup);
         foreach (var vote in _votes.Values) vote.SendReport(_forgottenGroups.State, effects);
     }
@@ -268,9 +296,10 @@ public sealed class GroupQuorum : IComponent
     }
 
     /// <summary>
-    /// Whether the group's nodes are a majority of its voters. Named voters count one each, regardless of the
-    /// configuration. A change of votes or nodes is safe only for the majority of all nodes: otherwise a partition with
-    /// quorum could raise the votes of its only named voter, or remove the other voters.
+    /// Whether the group's nodes are a majority of its voters. If the group names no voters, the configured votes of
+    /// all nodes count. Named voters count one each, whatever the configuration says, because a configuration change is
+    /// safe only for a majority of all nodes. Otherwise a partition with the cluster's quorum could win the group by
+    /// raising the votes of its only named voter, or by removing the other voters.
     /// </summary>
     private bool HasMajority(GroupNodesChanged group)
     {

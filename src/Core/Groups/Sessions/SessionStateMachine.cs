@@ -8,8 +8,13 @@ namespace Ocf.Groups;
 /// change them, and writes the changes back.
 /// </summary>
 /// <remarks>
+/// A name is one barrier, voting group or queue, stored under one key. Its head is the entry under that key, and each
+/// session has an entry below it. A member here is a session. It is open while its client is there, and closed once the
+/// client has left or died; a closed session stays until the subclass removes it.
+/// <para>
 /// This folder holds what barriers, voting groups and queues share inside the replicated state. <c>SessionProcedure</c>
 /// passes each call to the instance of this class for its name, which has a <c>Session</c> for each client.
+/// </para>
 /// </remarks>
 /// <typeparam name="THead">The state stored for the name as a whole.</typeparam>
 /// <typeparam name="TMember">The state stored for each client.</typeparam>
@@ -39,6 +44,7 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
     public void Apply(SessionCall call, bool isFull)
     {
         Invariant.That((call.Step == SessionStep.Open) == (call.Session == 0));
+        // A call names its session by the number of the command that opened it, from the same node and incarnation.
         var openingCall = state.Caller with { Number = call.Session };
         if (call.Step != SessionStep.Open)
         {
@@ -72,7 +78,8 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
         foreach (var member in lost)
         {
             member.IsOpen = false;
-            // A frozen node can come back without ever having seen a view without quorum.
+            // Tell the client too. Its node may only have been frozen, and can then come back without ever having seen
+            // a view without quorum, which is what normally ends its sessions.
             SendAnswer(
                 member.Call, new ProgramRefused(RefusalReason.Lost, "the others have lost this node"), isLast: true);
         }
@@ -122,6 +129,7 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
         return Members[^1];
     }
 
+    /// <summary>Removes a session from the state, and ends its client's call if the session is still open.</summary>
     /// <param name="finalAnswer">The answer with which the session ends; null if its client is gone.</param>
     protected void RemoveSession(Session<TMember> member, ClientAnswer? finalAnswer = null)
     {
@@ -144,6 +152,7 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
     protected void SetTimer(Session<TMember> member, TimeSpan? delay, NodeSet untilOff = default)
     {
         Invariant.That(delay is not null || untilOff.IsEmpty);
+        // A timer is identified by the revision that set it, and zero means that none runs.
         member.Timer = delay is null ? 0 : state.Revision;
         state.Notices.Add(new SessionTimer(member.Call, member.Timer, delay ?? default, untilOff));
     }
@@ -152,6 +161,7 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
     {
         var (call, timer, packed) = entry.Data.Unpack<SessionEntry>();
         var data = packed.Unpack<TMember>();
+        // The entry of an open session is held by its client's call, so that it is removed if that node is lost.
         var isOpen = entry.Holder is not null;
         Invariant.That(!isOpen || entry.Holder == call);
         return new Session<TMember>(StateTopic.NumberOf(entry.Key), call, data)
@@ -165,6 +175,7 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
     private void Apply(Session<TMember> member, SessionCall call)
     {
         Invariant.That(member.IsOpen && call.Step != SessionStep.Open);
+        // The meaning of call.About depends on the step: a request's number, a node set's bits, or a timer's revision.
         switch (call.Step)
         {
             case SessionStep.Act:
@@ -196,7 +207,8 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
         Invariant.That(Members.Count == 0 || Members.Exists(member => member.IsOpen));
         foreach (var member in Members)
         {
-            if (member.Stored.Equals((member.Data, member.IsOpen, member.Timer))) continue;
+            var isUnchanged = member.Stored.Equals((member.Data, member.IsOpen, member.Timer));
+            if (isUnchanged) continue;
             var entry = new SessionEntry(member.Call, member.Timer, member.Data.Pack());
             state.Put(StateTopic.KeyOf(key, member.Id), "", entry.Pack(), member.IsOpen ? member.Call : null);
         }

@@ -15,12 +15,17 @@ internal sealed record StateCurrent(ViewId View, bool HaveJoinersCaughtUp) : Eve
 
 /// <summary>Determines in each view when this node's copy of the replicated state is current.</summary>
 /// <remarks>
-/// A joining member brings commands that could not be committed without quorum, such as the removal of the attributes
-/// of its last boot. Once it is current it sends an empty command as a marker. A node's commands are applied in order,
-/// so any node that has applied the marker has applied those commands too.
+/// A joiner is a member that has entered the quorate partition, after an absence or after a time without quorum. It
+/// brings commands that could not be committed without quorum, such as the removal of the attributes of its last boot.
+/// Once it is current it sends an empty command as a marker. A node's commands are applied in order, so any node that
+/// has applied the marker has applied those commands too.
+/// <para>
+/// A log term is the packed id of a view, and a member's <c>Born</c> is the epoch of the view in which it joined.
+/// </para>
 /// </remarks>
 internal sealed class CatchUpTracker(NodeId self, ReplicatedLog log, StateMachine machine, PendingRequests requests)
 {
+    // The view and result of the last quorum decision. While a new view is handled, these are still the previous ones.
     private View? _view;
     private bool _isQuorate;
 
@@ -30,8 +35,10 @@ internal sealed class CatchUpTracker(NodeId self, ReplicatedLog log, StateMachin
     // The joiners that were outside this node's view. The others have only lacked quorum, and may not know that.
     private NodeSet _returnedJoiners;
 
-    // By node index: the first term whose marker counts.
+    // By node index: the term in which the node last became a joiner. A marker from an earlier term does not count.
     private ulong[] _joinTerms = [];
+
+    // The last event that was raised; null until the state has been current.
     private StateCurrent? _lastReport;
 
     /// <summary>Whether the state has been current in some view of this incarnation.</summary>
@@ -77,14 +84,14 @@ internal sealed class CatchUpTracker(NodeId self, ReplicatedLog log, StateMachin
     /// </summary>
     public void ReportIfCurrent(ViewId view, Effects effects)
     {
-        if (_lastReport?.View != view)
+        var isFirstReportInView = _lastReport?.View != view;
+        if (isFirstReportInView)
         {
             if (view == ViewId.None || !IsCurrentIn(view)) return;
             if (!WasCurrent) StateNotifier.ReportAll(machine, isCurrent: true, effects);
             if (_joiners.Contains(self)) requests.Submit(StateCommand.Nothing, call: null, effects);
         }
-        else if (_lastReport.HaveJoinersCaughtUp == _joiners.IsEmpty
-            && _lastReport.CatchingUp == (_returnedJoiners & _joiners))
+        else if (AreJoinersAsLastReported())
         {
             return;
         }
@@ -93,27 +100,30 @@ internal sealed class CatchUpTracker(NodeId self, ReplicatedLog log, StateMachin
         effects.Raise(_lastReport);
     }
 
-    /// <summary>
-    /// Whether a member counts as a joiner, whose marker is awaited. A member that cannot lead is the youngest of every
-    /// view even though it was never away. It cannot tell that from an absence, so it sends a marker, but the others do
-    /// not let a failover wait for its slow disk.
-    /// </summary>
+    private bool AreJoinersAsLastReported() =>
+        _lastReport is not null
+        && _lastReport.HaveJoinersCaughtUp == _joiners.IsEmpty
+        && _lastReport.CatchingUp == (_returnedJoiners & _joiners);
+
+    /// <summary>Whether a member of a new view counts as a joiner, whose marker is awaited.</summary>
     private bool IsJoiner(Member member, View view)
     {
-        // Born is the epoch in which the member joined.
         var isNewInView = member.Born == view.Id.Epoch;
 
         // An older member is a joiner only if it lacked quorum together with this node.
         if (!isNewInView) return !_isQuorate && view.BornOf(self) < view.Id.Epoch;
 
-        // A peer that was in the previous quorate view with the same incarnation was never away.
+        // A member that cannot lead, as with a slow disk, counts as new in every view even though it was never away. It
+        // cannot tell that from an absence, so it always sends a marker. The others must not let a failover wait for
+        // that marker, so they exempt a peer that was in their previous, quorate view with the same incarnation.
         return member.Node == self || !_isQuorate || _view?.IncarnationOf(member.Node) != member.Incarnation;
     }
 
     /// <summary>
-    /// Whether the applied state includes everything committed before the view. A log with an entry of this view has
-    /// all of that (Raft's leader completeness). Usually none of it is left to apply, and a failover then waits for no
-    /// commit.
+    /// Whether the applied state includes everything committed before the view. Once the log has an entry of this view,
+    /// it has all earlier committed entries (Raft's leader completeness). The state is then current unless one of those
+    /// entries changes something and is not applied yet. Usually there is none, so a failover need not wait for the
+    /// first commit of the new view.
     /// </summary>
     private bool IsCurrentIn(ViewId view)
     {

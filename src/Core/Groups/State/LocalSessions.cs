@@ -7,6 +7,16 @@ namespace Ocf.Groups;
 /// Tracks the sessions that this node's clients have with barriers, queues and other procedures of the replicated
 /// state. A session either receives every result in log order, or ends as lost. It never continues after a gap.
 /// </summary>
+/// <remarks>
+/// A client opens a session with one call, which stays open, and makes each request in it with a further call. Both
+/// become commands in the log, as do the session's other steps: cancelling, leaving, and the expiry of its timer. When
+/// a command is applied, the procedure produces notices, from which this class answers the clients.
+/// <para>
+/// A request can end early in three ways. If its client ends the call, it is cancelled. If it is withdrawn, its call
+/// stays open to receive the outcome. If it is undone, it is cancelled even though it may have been answered, because
+/// the client never saw that answer; only requests marked <c>CanUndo</c> allow this.
+/// </para>
+/// </remarks>
 internal sealed class LocalSessions(NodeId self, PendingRequests requests)
 {
     // Sessions and their unanswered requests, by the number of their command.
@@ -18,6 +28,7 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
 
     public int Count => _calls.Count;
 
+    /// <summary>Handles a request, a withdrawal, or the expiry of a session's timer.</summary>
     /// <param name="isAvailable">False if this node has no quorum or is leaving, and so must refuse requests.</param>
     public void Handle(Event @event, bool isAvailable, Effects effects)
     {
@@ -33,11 +44,15 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
         if (_calls.Count == 0 || Find(ended.Call) is not { } call) return;
         _calls.Remove(call.Number);
         Invariant.That(call.IsSession || _calls.ContainsKey(call.Session), call.Session);
-        if (call.IsSession) UndoUnanswered(call, level, effects);
-        var closingStep = ended.HasDied ? SessionStep.Die : SessionStep.Leave;
-        var step = call.IsSession ? closingStep : SessionStep.Cancel;
-        SubmitStep(call, step, call.Number, effects);
-        if (call.IsSession) CloseSession(call, new ProgramRefused(RefusalReason.Lost, "the client has left"), effects);
+        if (!call.IsSession)
+        {
+            SubmitStep(call, SessionStep.Cancel, call.Number, effects);
+            return;
+        }
+
+        UndoUnanswered(call, level, effects);
+        SubmitStep(call, ended.HasDied ? SessionStep.Die : SessionStep.Leave, call.Number, effects);
+        CloseSession(call, new ProgramRefused(RefusalReason.Lost, "the client has left"), effects);
     }
 
     /// <summary>
@@ -85,6 +100,7 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     {
         foreach (var notice in notices)
         {
+            // Every node applies every command, so most notices are for the clients of other nodes.
             var (node, incarnation, number) = notice.To;
             if (node != self || incarnation != requests.Incarnation || !_calls.TryGetValue(number, out var call))
                 continue;
@@ -110,6 +126,7 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
                 case SessionWatch watch:
                     Invariant.That(call.IsSession);
                     call.WatchedNodes = watch.Nodes;
+                    // Make ReportLostNodes check the current view again, now for these nodes too.
                     _lastCheckedView = ViewId.None;
                     break;
             }
@@ -125,6 +142,7 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
         if (!IsStale(due)) SubmitStep(_calls[due.Session], SessionStep.Overdue, due.Revision, effects);
     }
 
+    /// <summary>Whether a timer is obsolete, because its session has ended or the timer was replaced.</summary>
     public bool IsStale(SessionDue due) =>
         !_calls.TryGetValue(due.Session, out var call) || call.TimerRevision != due.Revision;
 
@@ -137,8 +155,9 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     }
 
     /// <summary>
-    /// Reports the watched nodes that have left the view. A node that the session has never seen may still be booting.
-    /// A report counts only in its view, because a node may be back in the next one.
+    /// Reports the watched nodes that have left the view. A node that the session has never seen in a view is not
+    /// reported, because it may still be booting. A report counts only in its view, because the node may be back in the
+    /// next one.
     /// </summary>
     public void ReportLostNodes(View view, Effects effects)
     {
@@ -159,13 +178,16 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     /// <summary>Submits a request that opens a session or acts in one, or refuses the request at once.</summary>
     private void SubmitRequest(SessionRequest request, bool isAvailable, Effects effects)
     {
+        // A request within a session names the client's call that opened it. A request that names none opens a session.
         var session =
             request.Session is { } openingCallNumber ? Find(request.Call with { Number = openingCallNumber }) : null;
-        var isKnown = session is { IsSession: true } && session.Key.StartsWith(request.Key, StringComparison.Ordinal);
+        // For a request within a session, the key is a prefix that tells the kind, such as barriers or queues.
+        var isSessionOfSameKind =
+            session is { IsSession: true } && session.Key.StartsWith(request.Key, StringComparison.Ordinal);
         var step = session is null ? SessionStep.Open : SessionStep.Act;
         var key = session?.Key ?? request.Key;
         var command = CreateCommand(key, new SessionCall(step, session?.Number ?? 0, About: 0, request.Data));
-        var isSessionUnknown = request.Session is not null && !isKnown;
+        var isSessionUnknown = request.Session is not null && !isSessionOfSameKind;
         var refusal = FindRefusal(command, isSessionUnknown, isAvailable);
         if (refusal is not null)
         {
@@ -188,9 +210,9 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     }
 
     /// <summary>
-    /// Cancels a closing session's unanswered requests. The log may give a message to a worker whose end is not yet
-    /// committed. Only this node knows that the worker never saw it, so without a cancellation the message would lose
-    /// an attempt.
+    /// Cancels a closing session's unanswered requests that can be undone. For example, a queue may assign a message to
+    /// a worker that has already exited, because the end of its session is not yet committed. Only this node knows that
+    /// the worker never saw the message. Without a cancellation, that would count as a failed attempt of the message.
     /// </summary>
     private void UndoUnanswered(OpenCall session, int level, Effects effects)
     {
@@ -239,6 +261,7 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
         }
     }
 
+    /// <summary>Submits a step of the call's session to the log. No client waits for its result.</summary>
     /// <param name="about">What the step refers to: the number of a request, or the revision of a timer.</param>
     private void SubmitStep(OpenCall call, SessionStep step, ulong about, Effects effects) =>
         requests.Submit(CreateCommand(call.Key, new SessionCall(step, call.Session, about)), call: null, effects);
@@ -261,6 +284,7 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
         /// <summary>The nodes that must still be seen off for the timer to end early.</summary>
         public NodeSet NodesAwaitedOff { get; set; }
 
+        /// <summary>For a request: whether its withdrawal has been submitted.</summary>
         public bool IsWithdrawn { get; set; }
 
         /// <summary>The nodes whose loss the session must report.</summary>

@@ -8,6 +8,10 @@ namespace Ocf.Groups;
 /// The node-local entries of the state (paper 4.7). They follow the same rules as replicated entries, but need neither
 /// a log nor quorum. All of them are stored in one record, so a change is persisted atomically.
 /// </summary>
+/// <remarks>
+/// Changes are queued and handled in batches. A batch is applied in memory, the whole state is written as a snapshot,
+/// and the clients are answered once that write is durable. The next batch waits until then.
+/// </remarks>
 internal sealed class LocalState(ComponentContext node)
 {
     private const int MaxWaitingChanges = 256;
@@ -31,6 +35,7 @@ internal sealed class LocalState(ComponentContext node)
 
     public int WatchCount => _readers?.WatchCount ?? 0;
 
+    /// <summary>Whether the protocol level has client sessions, which make every retry of a change safe.</summary>
     private bool SupportsSessions => _level >= FeatureLevel.ClientSessions;
 
     private StateMachine Machine => _machine ??= new StateMachine(procedures: []);
@@ -59,6 +64,7 @@ internal sealed class LocalState(ComponentContext node)
                 _readers?.EndWatch(ended.Call);
                 return false;
             case OpenClientSession { IsLocal: true } open:
+                // The answer carries the state's current position, or null if sessions are not supported.
                 effects.Answer(
                     open.Call, new ClientSessionOpened(SupportsSessions ? Machine.LastApplied.Position : null));
                 return true;
@@ -94,6 +100,7 @@ internal sealed class LocalState(ComponentContext node)
     private StateOutcome? FindRefusal(ChangeState change)
     {
         Invariant.That(_waitingChanges.Count <= MaxWaitingChanges, _waitingChanges.Count);
+        // A change must not mix local and replicated keys, and must write something.
         if (!GetKeys(change).All(IsLocalKey) || change.ToCommand().Actions.Count == 0) return StateOutcome.Invalid;
         if (change.Session is not null && ClientSessions.FindRefusal(change.Once, SupportsSessions) is { } refusal)
             return refusal;
@@ -107,8 +114,10 @@ internal sealed class LocalState(ComponentContext node)
         if (_isWriting || _waitingChanges.Count == 0) return;
         // At a lower level the record would make the store unreadable for the earlier release.
         Invariant.That(_level >= FeatureLevel.ReplicatedState, _level);
-        // Buffer the answers: the host holds back only effects that follow the write, but the write needs the results.
+        // Collect the answers separately, and emit them after the write. The host delays only the effects that follow
+        // a write until it is durable, but the write cannot come first, because it stores the results of the changes.
         var localEffects = new Effects();
+        // A batch is limited, so that all its results are among those that the record keeps.
         var changes = _waitingChanges.GetRange(0, Math.Min(_waitingChanges.Count, MaxResults / 2));
         _waitingChanges.RemoveRange(0, changes.Count);
         foreach (var change in changes)
@@ -139,11 +148,13 @@ internal sealed class LocalState(ComponentContext node)
         _isWriting = true;
     }
 
+    /// <summary>Applies one change in memory. A retry of an earlier change only gets that change's result.</summary>
     private StateResult Apply(StateCommand command, Effects effects)
     {
         Invariant.That(_incarnation > 0 && _level >= FeatureLevel.ReplicatedState, _incarnation, _level);
         if (Machine.FindRetryResult(command) is { } earlierResult) return earlierResult;
         if (PredictSizeAfter(command) > StateLimits.LocalTotal) return new StateResult(StateOutcome.Full, Revision: 0);
+        // Keep no more client sessions than fit into the record's single chunk.
         command = command with { MaxSessions = ClientSessions.MaxPerChunk };
         // The state machine applies only log entries, so wrap the command in one, although there is no log.
         var position = Machine.LastApplied.Position + 1;

@@ -9,6 +9,16 @@ namespace Ocf.Groups;
 /// leader that is isolated can commit nothing.
 /// </summary>
 /// <remarks>
+/// The protocol is Raft's log replication, with the packed view id as the term. Position and index mean the same.
+/// <list type="number">
+/// <item>The leader appends an empty first entry for its view.</item>
+/// <item>Each member reports how far its log goes (<see cref="OnReport"/>), and is sent the entries that it lacks
+/// (<c>EntriesGiven</c>), or is offered a snapshot.</item>
+/// <item>Members acknowledge entries once they are on disk (<c>EntriesKept</c>). The leader acknowledges its own writes
+/// in the same way, with a message to itself.</item>
+/// <item>An entry is committed once a write quorum has it. Members learn of that with the next entries, or by a commit
+/// notice (<c>CommitAdvanced</c>).</item>
+/// </list>
 /// Client changes come in large numbers, and a message costs far more than an entry. So they are sent as one batch once
 /// the node has handled all waiting inputs. The cluster's own commands are few and urgent, and are sent at once.
 /// </remarks>
@@ -33,17 +43,21 @@ internal sealed class LogLeader
     // By node index: the node's last request in the log, by which duplicates and gaps are recognised.
     private readonly ProgramCall[] _lastRequests;
     private readonly Queue<ReadIndexRequest> _pendingReads = new();
+
+    // The position of the empty entry with which this leader began.
     private readonly ulong _firstIndexOfView;
 
     // Grows with each linearizable read. A read is answered once a write quorum has echoed its round.
     private ulong _readRound;
 
-    // The last committed position that changes the state. The commit of an empty entry is only sent with the next
-    // entry, because every message is a burden on a node with a slow processor.
+    // The last committed position that holds a request or changes the state. The commit of any other entry is only
+    // sent along with the next entry, because every message is a burden on a node with a slow processor.
     private ulong _lastChangeIndex;
 
-    // The last committed request, and whether it has closely followed another of the same node.
+    // The node and time of the last committed request, and whether it has closely followed another of the same node.
     private (NodeId Node, Instant At, bool IsStream) _lastCommitted;
+
+    // Whether the timers for the next batch and for delayed commit notices are pending.
     private bool _isBatchScheduled;
     private bool _isNoticeScheduled;
     private Instant _now;
@@ -71,8 +85,8 @@ internal sealed class LogLeader
                 _lastRequests[caller.Node.Index] = caller;
         _lastChangeIndex = CommitIndex;
         _followers[self.Index] = new FollowerProgress();
-        // Entries left by earlier leaders are committed together with this entry, and never before it, because another
-        // leader could still overwrite them.
+        // Entries left by earlier leaders are committed only together with this first entry of the view. Until then
+        // another leader could still overwrite them, even if a quorum has them.
         _firstIndexOfView = log.Last.Position + 1;
         var first = new LogPoint(view.Id.Packed, _firstIndexOfView);
         log.Append(new LogEntry(first, Caller: null, StateCommand.Nothing, view.Level, proposedIdentity), effects);
@@ -111,19 +125,22 @@ internal sealed class LogLeader
 
         // If the member's log ends in an entry that this log lacks, fall back to the point that the member has applied.
         var matchPoint = _log.Contains(report.Last) ? report.Last : report.Applied;
-        // A committed entry is in the log or snapshot of every leader, unless a majority of the disks was lost.
+        // The match point may be older than the entries that this log still has, and then cannot be compared.
         var isInLog = matchPoint.Position >= _log.OldestPosition;
-        if (matchPoint.Position > LastIndex || (isInLog && _log.PointAt(matchPoint.Position) != matchPoint))
-            DivergedNodes += from;
+        // An applied entry is committed, and so is in the log or snapshot of every leader. If this log ends before it,
+        // or has another entry there, a majority of the disks was lost and the two histories have diverged.
+        var hasDiverged =
+            matchPoint.Position > LastIndex || (isInLog && _log.PointAt(matchPoint.Position) != matchPoint);
+        if (hasDiverged) DivergedNodes += from;
         if (DivergedNodes.Contains(from)) return;
         _followers[from.Index] = new FollowerProgress { NextIndex = matchPoint.Position + 1 };
         ReplicateTo(from, effects);
     }
 
     /// <summary>
-    /// Appends a command to the log, unless it is a duplicate. It is also ignored if the node's previous command was
-    /// lost with the connection, because the lost one would otherwise count as done. Both are sent again in the next
-    /// view.
+    /// Appends a node's command to the log, unless it is a duplicate or follows a gap. There is a gap if the node's
+    /// previous command (<paramref name="previousNumber"/>) was lost with the connection. Accepting the later command
+    /// would make the lost one look like a duplicate, and so count as done. The node sends both again in the next view.
     /// </summary>
     public void Propose(ProgramCall caller, ulong previousNumber, StateCommand command, Effects effects)
     {
@@ -132,14 +149,17 @@ internal sealed class LogLeader
         Invariant.That(previousNumber < caller.Number, caller, previousNumber);
         if (caller.Life < lastRequest.Life)
         {
-            // The log has a later incarnation of the node, whose end would cover this one too. Either the node's store
-            // was rolled back, or a faulty leader has put a wrong number into this log.
+            // Life is the incarnation. The log already has a later incarnation of this node, so whatever ends that one
+            // would end the caller's too. Either the node's store was rolled back, or a faulty leader has put a wrong
+            // incarnation into this log.
             effects.ReportInconsistent(caller.Node, new CommandGiven(_view.Id, caller.Number, command, previousNumber));
             return;
         }
 
         var lastAcceptedNumber = caller.Life == lastRequest.Life ? lastRequest.Number : 0;
-        if (caller.Number <= lastAcceptedNumber || previousNumber > lastAcceptedNumber) return;
+        var isDuplicate = caller.Number <= lastAcceptedNumber;
+        var followsGap = previousNumber > lastAcceptedNumber;
+        if (isDuplicate || followsGap) return;
         lastRequest = caller;
         Append(caller, command, effects);
     }
@@ -194,6 +214,7 @@ internal sealed class LogLeader
         if (due.IsNotice)
         {
             _isNoticeScheduled = false;
+            // End the stream, so that SendCommit sends the delayed notices now instead of delaying them again.
             _lastCommitted.IsStream = false;
         }
         else _isBatchScheduled = false;
@@ -264,6 +285,7 @@ internal sealed class LogLeader
         return false;
     }
 
+    /// <summary>Notes a newly committed entry, to decide later which members need a commit notice, and when.</summary>
     private void RecordCommit(LogEntry entry)
     {
         if (entry.Caller is not null || entry.Command.Actions.Count > 0) _lastChangeIndex = entry.At.Position;
@@ -274,9 +296,10 @@ internal sealed class LogLeader
             follower.LastOwnRequestIndex = entry.At.Position;
     }
 
+    /// <summary>Answers each read whose round is confirmed, with the position that its node must apply.</summary>
     private void AnswerReads(Effects effects)
     {
-        // A read waits for that position.
+        // A read waits until its node has applied _lastChangeIndex, so that position must be committed.
         Invariant.That(_lastChangeIndex <= CommitIndex, _lastChangeIndex, CommitIndex);
         while (HasCommittedInView && _pendingReads.TryPeek(out var next) && IsRoundConfirmed(next.Round))
         {
@@ -288,7 +311,10 @@ internal sealed class LogLeader
     private bool IsRoundConfirmed(ulong round) =>
         _rule.IsWriteQuorum(GetAcknowledgingNodes(position: 0, round) + _self, _view);
 
-    /// <summary>The members that hold the log up to that position, and have confirmed that round.</summary>
+    /// <summary>
+    /// Returns the members that hold the log up to that position, and have confirmed that read round. Zero for either
+    /// argument means no condition.
+    /// </summary>
     private NodeSet GetAcknowledgingNodes(ulong position, ulong round)
     {
         var nodes = NodeSet.Empty;
@@ -323,8 +349,10 @@ internal sealed class LogLeader
         Invariant.That(follower.NextIndex <= LastIndex + 1, follower.NextIndex, LastIndex);
 
         // A member that only lags gets entries for as long as they are cached, because after a snapshot its clients
-        // would not know what they have missed.
-        var isEstablishedMember = _view.BornOf(node) < _view.Id.Epoch || follower.MatchIndex > 0;
+        // would not know what they have missed. A member that has just joined, and has acknowledged nothing yet, gets
+        // the snapshot if it lacks any entry that the snapshot covers.
+        var wasInEarlierView = _view.BornOf(node) < _view.Id.Epoch;
+        var isEstablishedMember = wasInEarlierView || follower.MatchIndex > 0;
         var snapshotThreshold = isEstablishedMember ? _log.OldestPosition : _log.Snapshot.At.Position;
         if (follower.NextIndex <= snapshotThreshold)
         {
@@ -334,25 +362,29 @@ internal sealed class LogLeader
             return;
         }
 
-        if (follower.NextIndex <= LastIndex || follower.SentRound < _readRound) SendEntries(node, follower, effects);
+        var lacksEntries = follower.NextIndex <= LastIndex;
+        var mustConfirmRead = follower.SentRound < _readRound;
+        if (lacksEntries || mustConfirmRead) SendEntries(node, follower, effects);
         else if (follower.SentCommitIndex < _lastChangeIndex) SendCommit(node, follower, effects);
     }
 
     /// <summary>
-    /// Sends the commit index to a follower that has all entries. For client changes it uses a notice that needs no
-    /// answer, because a client that writes repeatedly would otherwise wait for the answer to each empty batch. During
-    /// a stream only the client's node gets the notice at once.
+    /// Sends the commit index to a follower that has all entries. Normally it goes in an empty batch, which the
+    /// follower must answer before it gets more. That would slow down a client that writes repeatedly, so client
+    /// changes use a notice, which needs no answer. During a stream only the client's own node gets the notice at once.
     /// </summary>
     private void SendCommit(NodeId node, FollowerProgress follower, Effects effects)
     {
+        var canUseNotices = IsBatching && _view.Level >= FeatureLevel.CommitNotices;
         // Only a batch shows a member that it has caught up, even after a snapshot that has left nothing to send.
-        var needsBatch = !IsBatching || _view.Level < FeatureLevel.CommitNotices
-            || follower.SentCommitIndex < _firstIndexOfView || follower.MatchIndex < CommitIndex;
-        if (needsBatch)
+        var isCatchingUp = follower.SentCommitIndex < _firstIndexOfView || follower.MatchIndex < CommitIndex;
+        // Whether a request of the follower's own node is committed, and the follower has not been told so yet.
+        var hasWaitingClient = follower.LastOwnRequestIndex > follower.SentCommitIndex;
+        if (!canUseNotices || isCatchingUp)
         {
             SendEntries(node, follower, effects);
         }
-        else if (_lastCommitted.IsStream && follower.LastOwnRequestIndex <= follower.SentCommitIndex)
+        else if (_lastCommitted.IsStream && !hasWaitingClient)
         {
             if (!_isNoticeScheduled) effects.After(NoticeDelay, new ReplicationDue(_view.Id, IsNotice: true));
             _isNoticeScheduled = true;
