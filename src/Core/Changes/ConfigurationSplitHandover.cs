@@ -6,11 +6,14 @@ using Ocf.Resources;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Hands resources over cleanly when a member cannot apply a change of vital settings or addresses. Such a member
-/// splits the view, and the side without quorum would be fenced, so that side leaves instead
-/// (a-member-that-cannot-follow-a-change-hands-over). No coordinator plans for two configurations, so each leaving node
-/// stops its own resources.
+/// Hands resources over cleanly when a member is lagging, which means that it cannot apply a committed revision.
 /// </summary>
+/// <remarks>
+/// If the revision changes addresses or vital settings (those that all members must share), the view splits into the
+/// lagging nodes and the others, and the side without quorum would be fenced. To avoid that, the nodes of that side
+/// leave beforehand (a-member-that-cannot-follow-a-change-hands-over). No coordinator plans for two configurations, so
+/// each leaving node stops its own resources.
+/// </remarks>
 internal sealed class ConfigurationSplitHandover(ChangeContext context, RevisionFollower follower)
 {
     /// <summary>How long to wait before leaving, because the lagging node may be about to catch up.</summary>
@@ -26,6 +29,7 @@ internal sealed class ConfigurationSplitHandover(ChangeContext context, Revision
     private Instant? _splitSince;
     private bool _isLeaving;
 
+    /// <summary>The last report on the peers that this node hears, and their heartbeats; null at first.</summary>
     public Connectivity? Connectivity { get; set; }
 
     /// <summary>Makes this node leave if it is on the side of the split that would lose quorum.</summary>
@@ -33,19 +37,24 @@ internal sealed class ConfigurationSplitHandover(ChangeContext context, Revision
     {
         var cluster = context.Configuration;
         var isSelfLagging = lagging.Contains(context.Self);
-        // The other nodes will use the previous addresses only for a moment longer.
+        // If the revision changes addresses, the other nodes use the previous ones only for a moment longer. So there
+        // is no time for the grace period, and a difference in any setting counts.
         var losesContact = isSelfLagging && follower.ChangesAddresses;
-        var otherSide = FindNodesWithOtherSettings(
-            isSelfLagging ? context.PresentNodes - lagging : context.PresentNodes & lagging, losesContact);
+        var otherSideCandidates = isSelfLagging ? context.PresentNodes - lagging : context.PresentNodes & lagging;
+        var otherSide = FindNodesWithOtherSettings(otherSideCandidates, inAnySetting: losesContact);
         var isSplit = !otherSide.IsEmpty && context is { IsQuorate: true, Level: >= FeatureLevel.MemberTrials };
         if (isSplit) _splitSince ??= now;
         else _splitSince = null;
         if (_splitSince is not { } since || now - since > MaxDuration) return;
+        // Keep both sides in contact during the handover, although their settings differ.
         effects.Raise(new DifferencesExpected());
-        if (_isLeaving || (now - since < GracePeriod && !losesContact)) return;
-        // If either side could keep quorum, as in a pair, the side with the newer revision stays.
-        if (!WouldHaveQuorum(otherSide) || (!isSelfLagging && WouldHaveQuorum(context.PresentNodes - otherSide)))
-            return;
+        var mayStillWait = now - since < GracePeriod && !losesContact;
+        if (_isLeaving || mayStillWait) return;
+        // Leaving helps only if the other side can carry on.
+        if (!WouldHaveQuorum(otherSide)) return;
+        // If both sides could keep quorum, as in a pair, the side with the newer revision stays.
+        var ownSide = context.PresentNodes - otherSide;
+        if (!isSelfLagging && WouldHaveQuorum(ownSide)) return;
         _isLeaving = true;
         effects.Raise(new RevisionProgress(
             $"{(isSelfLagging ? "this node" : "a quorum")} cannot run change {follower.NewestRevision} of the "

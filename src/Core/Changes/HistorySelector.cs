@@ -10,17 +10,24 @@ namespace Ocf.Changes;
 /// down unless its own history is in service too. Each such decision is persisted, and takes effect in a new
 /// incarnation.
 /// </summary>
+/// <remarks>
+/// The node's "evidence" is the cluster id and generation number that the machine records beside its cluster file. It
+/// survives the loss of the data directory, and then shows which history the file's revision number belongs to.
+/// </remarks>
 internal sealed class HistorySelector(ChangeContext context)
 {
-    // Stores the evidence: the cluster id and generation number that this node belongs to.
     private readonly EvidenceWriter _evidenceWriter = new(context);
+
+    // What the node found at its start, such as its evidence, and the protocol levels that it supports (Speaks).
     private Started _started = new(Incarnation: 0, Records: []);
 
     // Whether the node started with a stored history, or has had quorum as a member since.
     private bool _hasHistory;
 
-    // Whether this node's own history is in service, according to the last quorum decision.
+    // Whether this node's own history is in service: its view has quorum, or a witness is still deciding that.
     private bool _isServing;
+
+    // Whether this incarnation has already dropped a revision number of another history (see HasForeignRevision).
     private bool _hasDroppedRevision;
 
     // The id of the timer after which the node yields to a rival history, or zero if none is pending.
@@ -99,6 +106,7 @@ internal sealed class HistorySelector(ChangeContext context)
         UpdateYieldTimer(effects);
     }
 
+    /// <summary>Deletes the record that makes this node stand down, and restarts it.</summary>
     private void OnRivalsGone(Effects effects)
     {
         effects.Delete(new RecordRange(YieldRecord.Wire.Tag, First: 0, Last: 0));
@@ -138,12 +146,16 @@ internal sealed class HistorySelector(ChangeContext context)
     }
 
     /// <summary>
-    /// Whether the cluster file carries a revision number from another history. That number would keep the node from
-    /// applying the cluster's revision, which may be lower.
+    /// Whether the cluster file carries a revision number from another history than that of the peer, whose cluster id
+    /// is <paramref name="cluster"/>. That happens if the data directory was emptied but the file was kept. The number
+    /// would keep the node from applying the cluster's revision, which may be lower.
     /// </summary>
-    private bool HasForeignRevision(ulong cluster) =>
-        !_hasDroppedRevision && context is { Cluster: null, Revision: > 0 }
-        && _started.HasLeftoverClusterFile && _started.IsEvidenceForeignTo(cluster);
+    private bool HasForeignRevision(ulong cluster)
+    {
+        var hasRevisionButNoCluster = context is { Cluster: null, Revision: > 0 };
+        return !_hasDroppedRevision && hasRevisionButNoCluster
+            && _started.HasLeftoverClusterFile && _started.IsEvidenceForeignTo(cluster);
+    }
 
     /// <summary>
     /// Writes the cluster id and generation beside the cluster file if they have changed. Logs an error if the node has
@@ -155,7 +167,9 @@ internal sealed class HistorySelector(ChangeContext context)
         var evidence = new Evidence(cluster.Id, context.GenerationNumber);
         if (evidence == _started.Evidence) return;
         _evidenceWriter.StartWrite(evidence, dropsRevision: false, effects);
-        if (cluster.IsOriginal && previousClusterId != 0 && previousClusterId != cluster.Id)
+        // IsOriginal means that the cluster got its id when it was founded. An id of zero means no earlier cluster.
+        var wasInOtherCluster = previousClusterId != 0 && previousClusterId != cluster.Id;
+        if (cluster.IsOriginal && wasInOtherCluster)
             effects.Raise(new RevisionProgress(
                 $"this node was in cluster {ClusterIdentity.FormatId(previousClusterId)}, and is now in cluster "
                 + $"{ClusterIdentity.FormatId(cluster.Id)}, which was founded on empty data directories; 'ocf cluster "
@@ -163,8 +177,10 @@ internal sealed class HistorySelector(ChangeContext context)
     }
 
     /// <summary>
-    /// Returns this node's role in a newer generation, or null to ignore that generation. A restore does not affect a
-    /// node that has history or quorum, so that a mistaken restore on one node cannot stop a running cluster.
+    /// Returns this node's role in a newer generation, or null to ignore that generation. A founder supplies the
+    /// generation's initial state, a joiner has no history of its own, and any other node stands down. A restore does
+    /// not affect a node that has history or quorum, so that a mistaken restore on one node cannot stop a running
+    /// cluster.
     /// </summary>
     private GenerationRole? ChooseRoleIn(ClusterGeneration next)
     {
@@ -173,8 +189,11 @@ internal sealed class HistorySelector(ChangeContext context)
         var isRestore = next.Lost.IsEmpty;
         if (isRestore && (_hasHistory || context.IsQuorate)) return null;
         if (!_hasHistory) return GenerationRole.Joiner;
-        var isFounder = next.Founders.Contains(context.Self)
-            && (next.Parent == context.GenerationNumber || next.IsFromSameRecoveryAs(context.Generation));
+        // The generation continues this node's state if it was recovered from this node's generation, or if the same
+        // recovery command, run on another survivor, has given it another number.
+        var continuesOwnState =
+            next.Parent == context.GenerationNumber || next.IsFromSameRecoveryAs(context.Generation);
+        var isFounder = next.Founders.Contains(context.Self) && continuesOwnState;
         return isFounder ? GenerationRole.Founder : GenerationRole.StoodDown;
     }
 
@@ -192,13 +211,15 @@ internal sealed class HistorySelector(ChangeContext context)
     }
 
     /// <summary>
-    /// Gives way to the history that other nodes run. A joiner with an empty store has nothing to keep, so it joins
-    /// them; any other node stands down. A store below protocol level 4 is left unchanged, so that its release can
-    /// still read it.
+    /// Gives way to the history that other nodes run. A node that joined a generation with an empty store has nothing
+    /// to keep, so it switches to that history. Any other member stands down, except below
+    /// <see cref="FeatureLevel.Identity"/>, where the release of its store could not read the record.
     /// </summary>
     private void YieldToRival(Effects effects)
     {
-        if (!_hasHistory && context.Cluster is null && context.Generation?.Role == GenerationRole.Joiner)
+        var isEmptyJoiner =
+            !_hasHistory && context.Cluster is null && context.Generation?.Role == GenerationRole.Joiner;
+        if (isEmptyJoiner)
         {
             if (context.Rivals.Generation is { } servedGeneration)
             {
@@ -206,6 +227,7 @@ internal sealed class HistorySelector(ChangeContext context)
                 return;
             }
 
+            // The rivals were never recovered or restored, so their nodes have no generation record.
             effects.Delete(new RecordRange(GenerationRecord.Wire.Tag, First: 0, Last: 0));
             EndIncarnation("joins the cluster that runs, instead of one that was restored", effects);
         }

@@ -5,8 +5,9 @@ using Ocf.Resources;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Tracks the nodes whose machines cannot apply a committed revision (paper 4.7). Each such node reports this to all
-/// others, even those outside its view, so that every node's status shows it. Resources prefer the other members.
+/// Tracks the lagging nodes: those whose machines cannot apply a committed revision (paper 4.7). Each such node reports
+/// this to all others, even those outside its view, so that every node's status shows it. A lagging node becomes
+/// "avoided" once another member has the revision, and resources then prefer the other members.
 /// </summary>
 internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower follower)
 {
@@ -30,12 +31,17 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
 
     // The follower's current file access and when it began. The id is zero if there is none.
     private (long Id, Instant Since) _fileCall;
+
+    // The avoided nodes, as last reported.
     private NodeSet _avoidedNodes;
 
-    // No node is avoided before this time, because all nodes lagged until shortly before.
+    // No node is avoided before this time, because all nodes were lagging until shortly before.
     private Instant _avoidanceSuspendedUntil;
+
+    // Zero while the timer is not running.
     private long _checkTimerId;
 
+    /// <summary>The last report on the peers that this node hears, and their heartbeats; null at first.</summary>
     public Connectivity? Connectivity { get; set; }
 
     public NodeSet Nodes => _lags.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node);
@@ -46,6 +52,7 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
             ? OwnLagFinding.Of($"{lag.Report.Revision}", lag.Report.Why)
             : PeerLagFinding.About(context.LastNameOf(lag.Node), $"{lag.Report.Revision}", lag.Report.Why);
 
+    /// <summary>Records a node's report. A report without a reason means that the node no longer lags.</summary>
     public void RecordReport(Instant now, NodeId node, RevisionFailed report)
     {
         var index = _lags.FindIndex(each => each.Node == node);
@@ -82,7 +89,9 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
             follower.NewestRevision,
             isFileCallHung ? "the access to its cluster file or key hangs" : follower.FailureReason ?? "");
         var peersSupportReports = context.Level >= FeatureLevel.MemberTrials;
-        if (peersSupportReports && (ownReport.Why != "" || Nodes.Contains(context.Self)))
+        // A node that has just caught up sends one report without a reason, which withdraws its earlier ones.
+        var isOrWasLagging = ownReport.Why != "" || Nodes.Contains(context.Self);
+        if (peersSupportReports && isOrWasLagging)
             effects.Send(cluster.AllNodes - context.Self, ownReport);
         RecordReport(now, context.Self, ownReport);
         // Forget the reports that are no longer repeated.
@@ -99,10 +108,13 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
     {
         var token = context.Configuration.Timing.Token;
         var avoided = NodeSet.Empty;
-        if (context.IsQuorate && Nodes.Contains(context.PresentNodes))
+        var areAllLagging = Nodes.Contains(context.PresentNodes);
+        // The suspension gives every node time for one more attempt at the revision.
+        if (context.IsQuorate && areAllLagging)
             _avoidanceSuspendedUntil = now + RevisionFollower.RetryInterval + token + CallTimeout;
+        var isSuspended = now < _avoidanceSuspendedUntil;
         foreach (var lag in _lags)
-            if (now >= _avoidanceSuspendedUntil && now - lag.Since >= token && HasPeerAhead(lag.Node))
+            if (!isSuspended && now - lag.Since >= token && HasPeerAhead(lag.Node))
                 avoided += lag.Node;
         if (avoided == _avoidedNodes) return;
         _avoidedNodes = avoided;
@@ -116,10 +128,15 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
     /// </summary>
     private bool HasPeerAhead(NodeId lagging)
     {
-        if (Connectivity is not { } connectivity || !(connectivity.Hears + context.Self).Contains(lagging)) return true;
-        var others = (context.PresentNodes - Nodes) & (connectivity.Hears + context.Self);
-        var settingsHash = connectivity.Said[lagging.Index].Configuration;
-        return !others.Where(node => connectivity.Said[node.Index].Configuration != settingsHash).IsEmpty;
+        // Without heartbeats from the lagging node there is nothing to compare, and it counts as behind.
+        if (Connectivity is not { } connectivity) return true;
+        var heardNodes = connectivity.Hears + context.Self;
+        if (!heardNodes.Contains(lagging)) return true;
+        var others = (context.PresentNodes - Nodes) & heardNodes;
+        // Said holds each node's last heartbeat, which carries the hash of its settings.
+        var laggingHash = connectivity.Said[lagging.Index].Configuration;
+        var nodesAhead = others.Where(node => connectivity.Said[node.Index].Configuration != laggingHash);
+        return !nodesAhead.IsEmpty;
     }
 }
 

@@ -12,13 +12,21 @@ namespace Ocf.Changes;
 /// command. Lost nodes stay in the configuration without a vote, so that they still receive the survivors' heartbeats.
 /// </summary>
 /// <remarks>
+/// A recovery takes two requests. A dry run returns the plan, which names the lost nodes and those that lose their
+/// votes. The second request confirms the lost nodes, and carries the cluster file with the new votes. This node then
+/// writes the new generation, and restarts with that file.
+/// <para>
 /// The generation is durable before the new votes are. A crash in between leaves a node without quorum, and the
 /// operator repeats the command.
+/// </para>
 /// </remarks>
 internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower follower)
 {
+    // The generation that this node has written; null until a recovery begins.
     private ClusterGeneration? _nextGeneration;
     private bool _supportsGenerations;
+
+    // The request that waits for its answer, or null.
     private RecoverCluster? _request;
 
     // The id of the call that parses the request's file, and its reply.
@@ -67,12 +75,13 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
     /// </summary>
     public void Advance(Effects effects)
     {
-        if (_request is not { } request
-            || follower is not { IsIdleOrAwaitingRemoval: true, RunningFile.Cluster: var running }) return;
+        if (_request is not { } request) return;
+        if (follower is not { IsIdleOrAwaitingRemoval: true, RunningFile.Cluster: var running }) return;
         // Unless the request is a dry run, which names no lost nodes, wait until its file is parsed.
         if (!request.Lost.IsEmpty && _parsedFile is null) return;
         _request = null;
         var plan = CreatePlanFor(context.Self);
+        // An empty refusal means that the recovery is possible. A dry run has no parsed file.
         if (plan.Refusal == "" && _parsedFile is not null)
         {
             if (request.Lost != plan.Lost)
@@ -112,14 +121,20 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
             return new(
                 $"the cluster runs on {FormatNames(serving)} with another history, so nothing is lost; if this node "
                     + "has the right data, switch that side off first");
-        if (context.IsQuorate && (context.IsStateCurrent || view.Level < FeatureLevel.ReplicatedState))
+        // Quorum alone is not enough: the replicated state must be up to date too, at the levels that have one.
+        var isOperational = context.IsQuorate && (context.IsStateCurrent || view.Level < FeatureLevel.ReplicatedState);
+        if (isOperational)
             return new("this partition has quorum and needs no recovery; for a lost node see 'ocf fence confirm'");
-        if (!_supportsGenerations || (view.Level < FeatureLevel.Generations && view.Members.Count > 1))
+        // The level of the view does not matter to a single survivor, because no other member has to follow it.
+        var hasOlderSurvivors = view.Level < FeatureLevel.Generations && view.Members.Count > 1;
+        if (!_supportsGenerations || hasOlderSurvivors)
             return new("a recovery needs protocol level 3: stop the other survivors, and run this node without "
                 + "--max-protocol-level");
         if (view.Id.Epoch > EpochGaps.MaxEpoch) return new("this cluster has no epochs left for a recovery");
 
-        // A newcomer may have forgotten what earlier views agreed on, so it does not count as a survivor.
+        // A newcomer is a member whose store was empty or rolled back. It may have forgotten what earlier views agreed
+        // on, so it does not count as a survivor. If all are newcomers, this node still counts if it is a founder of
+        // its generation, because the founders supplied that generation's state.
         var survivors = view.Nodes - view.Newcomers;
         if (survivors.IsEmpty && context.Generation?.Role == GenerationRole.Founder) survivors += context.Self;
         if (!survivors.Contains(node))
@@ -128,13 +143,14 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
         if (new Votes(cluster.Nodes).SumOf(survivors) == 0)
             return new("no survivor has a vote: give this node 'votes: 1' in its cluster file, and restart it");
 
+        // The survivor of a pair is a quorum by itself, so no node loses its vote there.
         var voteless = PairRules.RecoveryKeepsVotes(cluster) ? NodeSet.Empty : cluster.MemberNodes - survivors;
         // The revision number skips ahead like the epoch, past revisions that the lost nodes may have committed.
         var revision = follower.NewestRevision + EpochGaps.Recovery / EpochGaps.EpochsPerChange;
         return new RecoveryPlan(
             Refusal: "",
             survivors,
-            cluster.MemberNodes - view.Nodes,
+            Lost: cluster.MemberNodes - view.Nodes,
             voteless,
             revision,
             IsUndated: context.Cluster is null);
@@ -145,6 +161,8 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
     {
         Invariant.That(context.View is not null);
 
+        // Skip past every epoch that the lost nodes may have reached. The generation's number is a packed view id, so
+        // that it lies above the ids of all earlier views.
         var epoch = Math.Max(context.EstimateEpochAt(request.Host.Date), request.AfterEpoch) + EpochGaps.Recovery;
         var generationNumber = new ViewId(epoch, plan.Survivors.Lowest).Packed;
         var parent = context.GenerationNumber;

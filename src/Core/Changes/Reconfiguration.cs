@@ -10,8 +10,8 @@ namespace Ocf.Changes;
 /// <summary>
 /// The component that changes the configuration of a running cluster (paper 4.7). It serves the requests of this node's
 /// clients one at a time (<see cref="ChangeQueue"/>), and applies the revisions that any node has committed
-/// (<see cref="RevisionFollower"/>). The end of a client's call only withdraws a procedure that has not begun, so the
-/// death of a client cannot affect a change.
+/// (<see cref="RevisionFollower"/>). A procedure is a change of several steps, such as removing a node. If a client
+/// dies, only a procedure that has not begun is withdrawn; everything else continues without the client.
 /// </summary>
 /// <remarks>
 /// This folder changes and recovers the configuration of a cluster. <c>Reconfiguration</c> serves ordinary changes with
@@ -44,13 +44,14 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     private readonly ProcedureRequestHandler _procedureRequests;
     private readonly CancellationRequestHandler _cancellationRequests;
 
-    // The waiting requests for the cluster file. A request without a timer waits no longer for its revision.
+    // The waiting requests for the cluster file. The timer is null if the request may not wait for its revision any
+    // longer: it has timed out, its timeout was out of range, or too many requests were waiting.
     private readonly List<(long? Timer, GetConfiguration Request)> _pendingReads = [];
 
     // The previews that wait for their file to be parsed, each with the id of that call.
     private readonly List<(long Call, PreviewChange Request)> _pendingPreviews = [];
 
-    // The last comparison of the cluster file on disk with the running revision.
+    // The last comparison of the cluster file on disk with the running revision; null before the first.
     private FileCompared? _fileComparison;
 
     private Reconfiguration(ChangeContext context)
@@ -83,13 +84,16 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     public IEnumerable<Finding> Findings => _lagTracker.Findings
         .Prepend(_historySelector.EvidenceWriteFailure)
         .Append(_procedureDriver.StallWarning)
-        .Append(
-            _fileComparison is null ? null : FileDrift.CreateFinding(_fileComparison, _context.Configuration.Agreed))
-        .OfType<Finding>()
+        .Append(FileDriftFinding)
+        .OfType<Finding>() // Drops the nulls.
         .Concat(_startHold.Findings);
 
     public IEnumerable<Finding> Notices =>
         _tombstones.Notices.Prepend(_procedureDriver.ProgressNotice).OfType<Finding>();
+
+    /// <summary>The finding that the cluster file on disk differs from the running revision; else null.</summary>
+    private Finding? FileDriftFinding =>
+        _fileComparison is null ? null : FileDrift.CreateFinding(_fileComparison, _context.Configuration.Agreed);
 
     private bool HasPendingWork =>
         _changeQueue.Count + _procedureRequests.Count + _cancellationRequests.Count > 0 || _procedureDriver.IsActive;
@@ -149,6 +153,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
         }
 
         _context.ApplyIdentityEvent(input.Event);
+        // Once either of these two has decided to restart the node, nothing else may act in this incarnation.
         if (!_recovery.IsRestarting) _historySelector.Step(input, effects);
         if (_historySelector.IsRestarting) return;
         _recovery.Step(input, effects);
@@ -233,11 +238,16 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
                 break;
         }
 
+        // Wait for fencing's report on the current view, because changes depend on which nodes are known off.
         if (_context.IsFencingStateKnown) Advance(input.Now, effects);
         AdvanceTombstonesAndStartHold(input.Now, effects);
     }
 
-    /// <summary>Returns whether work must proceed nevertheless, because the tombstones need the cluster file.</summary>
+    /// <summary>
+    /// Handles a change of the replicated state, or a message from a node outside the configuration, while no change or
+    /// procedure is pending. Returns true if the full <c>Advance</c> must run nevertheless, because the tombstones (the
+    /// entries of removed nodes) need the running file and it has not been read yet.
+    /// </summary>
     private bool OnEventWhileIdle(Instant now, Effects effects)
     {
         AdvanceWhileIdle(now, effects);
@@ -325,8 +335,9 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
             return;
         }
 
-        _pendingPreviews.Add((_context.NextId(), preview));
-        effects.Ask(new ParseFile(_pendingPreviews[^1].Call, preview.File, By: ""));
+        var parseCallId = _context.NextId();
+        _pendingPreviews.Add((parseCallId, preview));
+        effects.Ask(new ParseFile(parseCallId, preview.File, By: ""));
     }
 
     private void AnswerPreview(FileParsed parsed, Effects effects)
@@ -346,7 +357,9 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
             _pendingReads[readIndex] = (null, _pendingReads[readIndex].Request);
     }
 
-    /// <summary>Answers each request for the cluster file that need not or may not wait any longer.</summary>
+    /// <summary>
+    /// Answers each request for the cluster file whose revision is applied or has failed, or that may wait no longer.
+    /// </summary>
     private void ServeReads(Effects effects)
     {
         if (_pendingReads.Count == 0 || _follower.RunningFile is not { } running) return;
@@ -357,10 +370,11 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
             var isBehind = requestedRevision > runningNumber;
             // An incarnation that could not start with a revision has that revision's number and no text, and runs the
             // previous file.
-            var hasFailed =
-                isBehind ? _follower.HasFailedToApply(requestedRevision) : requestedRevision > 0 && text == "";
-            var isSettled = _follower.IsIdleOrAwaitingRemoval && (!isBehind || hasFailed);
-            if (read.Timer is not null && !isSettled) continue;
+            var runsPreviousFile = requestedRevision > 0 && text == "";
+            var hasFailed = isBehind ? _follower.HasFailedToApply(requestedRevision) : runsPreviousFile;
+            var isOutcomeKnown = _follower.IsIdleOrAwaitingRemoval && (!isBehind || hasFailed);
+            var mayWait = read.Timer is not null;
+            if (mayWait && !isOutcomeKnown) continue;
             var obstacle = "";
             if (isBehind)
                 obstacle = LagReason ?? $"this node has not applied change {requestedRevision} yet";

@@ -32,7 +32,7 @@ public sealed record ClusterConfiguration(
 
     /// <summary>
     /// A number that the administrator raises with each change of the file. When two nodes differ, it shows which has
-    /// the older file.
+    /// the older file. It is unrelated to the number in <see cref="Agreed"/>, which the cluster assigns.
     /// </summary>
     public int Revision { get; init; }
 
@@ -63,6 +63,7 @@ public sealed record ClusterConfiguration(
         get;
         init
         {
+            // A constraint that restricts probing is indexed by its first resource.
             DiscoveryById = value.Where(each => each.Discovery != LocationConstraint.Always)
                 .ToLookup(each => each.Resources[0]);
             field = value;
@@ -87,6 +88,7 @@ public sealed record ClusterConfiguration(
     /// <summary>Where to look for plug-in components; null if there are none.</summary>
     public PluginOptions? Plugins { get; init; }
 
+    /// <summary>The nodes, indexed by number. Setting them also recomputes the node sets below.</summary>
     public IReadOnlyList<NodeConfiguration> Nodes
     {
         get;
@@ -107,6 +109,10 @@ public sealed record ClusterConfiguration(
     /// <summary>The nodes that can be members of a view.</summary>
     public NodeSet MemberNodes => AllNodes - RemoteNodes;
 
+    /// <summary>
+    /// The resource groups. A resource outside any group forms a group of its own. Setting them also recomputes
+    /// <see cref="Resources"/> and the index by id.
+    /// </summary>
     public IReadOnlyList<ResourceGroup> Groups
     {
         get;
@@ -126,7 +132,10 @@ public sealed record ClusterConfiguration(
     /// </summary>
     private SortedDictionary<string, Place> IndexesById { get; init; } = BuildIndexesById(Groups);
 
-    /// <summary>The location constraints that restrict probing (<c>resource-discovery</c>), by resource id.</summary>
+    /// <summary>
+    /// The location constraints that restrict probing (<c>resource-discovery</c>), by resource id. Null if
+    /// <see cref="Locations"/> was never set.
+    /// </summary>
     private ILookup<string, LocationConstraint>? DiscoveryById { get; init; }
 
     /// <summary>Returns the node with that name, ignoring case, or null if there is none.</summary>
@@ -177,6 +186,7 @@ public sealed record ClusterConfiguration(
             if (constraint.Discovery == LocationConstraint.Exclusive) exclusive += node;
         }
 
+        // Once any node is marked exclusive, only the marked nodes probe the group.
         return exclusive.IsEmpty ? never : never | (AllNodes - exclusive);
     }
 
@@ -198,8 +208,8 @@ public sealed record ClusterConfiguration(
     }
 
     /// <summary>
-    /// Returns why waiting for a level's watchdog would not prove that the node has reset. Null if it would, or if the
-    /// level has no watchdog.
+    /// Returns why waiting for a level's watchdog would not prove that the node has reset: a node arms only the first
+    /// watchdog in its levels, and this level relies on another. Null if the level has that watchdog, or has none.
     /// </summary>
     public string? WhyNoReset(FencingLevel level)
     {
@@ -215,8 +225,9 @@ public sealed record ClusterConfiguration(
         ArbitratedTickets.FirstOrDefault(each => each.Id == id);
 
     /// <summary>
-    /// The watchdog or poison pill by which the node resets itself: the first one in its levels. A disarmed one counts
-    /// as removed, so that the proofs for a changed watchdog cover disarming and arming too.
+    /// The watchdog or poison pill by which the node resets itself: the first one in its levels. Null if there is none,
+    /// or if fencing is disarmed. Disarming and arming thus look like removing and adding the watchdog, and the safety
+    /// rules for a changed watchdog apply to them too.
     /// </summary>
     internal FencingDevice? FindWatchdog(NodeId node) => Properties.IsFencingDisarmed
         ? null
@@ -225,9 +236,13 @@ public sealed record ClusterConfiguration(
     /// <summary>
     /// Returns a key that is equal for two files that give the node the same kind of watchdog and timeout; 0 for none.
     /// </summary>
-    internal ulong GetWatchdogKey(NodeId node) =>
+    internal ulong GetWatchdogKey(NodeId node)
+    {
+        if (FindWatchdog(node) is not { } device) return 0;
         // The two lowest bits hold the kind, and the others hold the timeout.
-        FindWatchdog(node) is { } device ? (ulong)device.Timeout.Ticks * 4 + (device.IsPoisonPill ? 2UL : 1UL) : 0;
+        var kind = device.IsPoisonPill ? 2UL : 1UL;
+        return (ulong)device.Timeout.Ticks * 4 + kind;
+    }
 
     private static NodeSet CollectNodeIds(IReadOnlyList<NodeConfiguration> nodes, bool onlyRemote = false)
     {
@@ -252,6 +267,7 @@ public sealed record ClusterConfiguration(
         for (var i = groups.Count - 1; i >= 0; i--)
         {
             indexes[groups[i].Id] = GetOrNone(groups[i].Id) with { Group = i, ContainingGroup = i };
+            // Each instance of a globally unique clone or bundle is a group of its own. List it under its owner's id.
             if (groups[i].Instance?.Owner.Id is { } clone)
                 indexes[clone] = GetOrNone(clone) with { Instances = [groups[i], .. GetOrNone(clone).Instances] };
             foreach (var member in groups[i].Members.Reverse())
@@ -327,8 +343,9 @@ public sealed record PluginOptions(string Folder, IReadOnlyList<string> Licenses
 public sealed record QuorumOptions(bool TwoNode = false, bool WaitForAll = false)
 {
     /// <summary>
-    /// Whether a starting node waits for all others. A pair does unless <see cref="Exactly"/> has turned that off,
-    /// because the constructor cannot tell an omitted <see cref="WaitForAll"/> from an explicit false.
+    /// Whether a starting node waits for all others. A pair waits even if <see cref="WaitForAll"/> is false, because
+    /// the constructor cannot tell an omitted value from an explicit false. Only options that were created by
+    /// <see cref="Exactly"/> can turn a pair's wait off.
     /// </summary>
     public bool Waits => WaitForAll || (TwoNode && !StartsAlone);
 
@@ -336,6 +353,7 @@ public sealed record QuorumOptions(bool TwoNode = false, bool WaitForAll = false
 
     internal LastManStandingOptions? LastManStanding { get; init; }
 
+    /// <summary>The arbiter; null if there is none.</summary>
     internal QuorumDeviceOptions? Device { get; init; }
 
     internal QuorumDiskOptions? Disk { get; init; }
@@ -370,11 +388,11 @@ public sealed record TimingOptions(TimeSpan Token, TimeSpan Consensus, TimeSpan 
     public bool? FastDetection { get; init; }
 
     /// <summary>
-    /// Whether a closed port or a lost carrier shortens the wait for a peer. Operators raise the token to outlast such
-    /// outages, so with a raised token the file must enable this explicitly
+    /// Whether a closed port or a lost carrier shortens the wait for a peer. It is on by default, unless the token is
+    /// longer than its default: operators raise the token precisely to outlast such outages
     /// (a-link-that-is-down-for-half-a-token-stops-nothing).
     /// </summary>
-    internal bool UsesFastDetection => FastDetection ?? Token <= Default.Token;
+    internal bool UsesFastDetection => FastDetection ?? (Token <= Default.Token);
 
     /// <summary>The heartbeat interval: a fifth of the token, so that four heartbeats may be lost.</summary>
     public TimeSpan Heartbeat => new(Token.Ticks / 5);

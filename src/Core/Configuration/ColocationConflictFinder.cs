@@ -5,10 +5,16 @@ namespace Ocf.Configuration;
 
 /// <summary>
 /// Finds resources that one constraint keeps apart while mandatory colocations or a resource group put them together.
-/// It builds a graph in which an edge from A to B means "where A runs, B runs too". A resource with paths to both of
-/// the separated resources can never run, which is a certain conflict. If all resources are to run, an edge to a
-/// resource with a single instance also holds in reverse, which reveals further, uncertain conflicts.
 /// </summary>
+/// <remarks>
+/// It builds a graph in which an edge from A to B means "where A runs, B runs too". A "separation" is a pair of
+/// resources that must be apart. It is stored as an edge, but is not part of the graph.
+/// <para>
+/// Suppose that B and C must be apart. If A must run with both, A can never run: the conflict is certain. If instead B
+/// and C must both run with A, and A has a single instance, either of them can run, but not both: the conflict is
+/// uncertain. To find that case, a second graph also has the reverse of each edge to a resource with a single instance.
+/// </para>
+/// </remarks>
 /// <param name="groupsById">The resource groups, by their own ids and by those of their members.</param>
 internal sealed class ColocationConflictFinder(
     ClusterConfiguration cluster, SortedDictionary<string, ResourceGroup> groupsById)
@@ -21,15 +27,18 @@ internal sealed class ColocationConflictFinder(
 
     public IEnumerable<ConstraintConflict> Find()
     {
-        foreach (var each in cluster.Colocations.Where(each => each.Score <= Score.MinusInfinity))
-            if (Find(CreateEdge(each), each.NodeAttribute ?? NodeNameAttribute) is { } conflict)
+        foreach (var antiColocation in cluster.Colocations.Where(each => each.Score <= Score.MinusInfinity))
+            if (Find(CreateEdge(antiColocation), antiColocation.NodeAttribute ?? NodeNameAttribute) is { } conflict)
                 yield return conflict;
-        // A node has one instance and an instance has one role, so the promoted and unpromoted roles are always apart.
+        // A node has one instance of a clone, and an instance has one role. So the promoted and unpromoted roles are
+        // apart without any constraint. Check that for each unpromoted role that a mandatory colocation names.
         foreach (var each in cluster.Colocations.Where(each => ForcesTogether(each, NodeNameAttribute)))
         {
             foreach (var (id, role) in new[] { (each.Dependent, each.DependentRole), (each.Primary, each.PrimaryRole) })
             {
-                if (role != Role.Unpromoted || groupsById.GetValueOrDefault(id) is not { Instance: null }) continue;
+                if (role != Role.Unpromoted) continue;
+                // Instance is set for an instance of a globally unique clone, of which a node may run several.
+                if (groupsById.GetValueOrDefault(id) is not { Instance: null }) continue;
                 var separation = new ConstraintEdge(
                     GetVertexName(id, role), GetVertexName(id, Role.Promoted), CreateEdge(each).Cause);
                 if (Find(separation, NodeNameAttribute) is { } roleConflict) yield return roleConflict;
@@ -47,7 +56,7 @@ internal sealed class ColocationConflictFinder(
 
     /// <summary>
     /// Returns the conflict for two resources that must be apart: a certain one if there is one, else an uncertain one,
-    /// else null. The uncertain graph includes the certain one, so it is searched first.
+    /// else null. The uncertain graph has all edges of the certain one, so if it shows no conflict, there is none.
     /// </summary>
     private ConstraintConflict? Find(ConstraintEdge separation, string attribute)
     {
@@ -63,7 +72,9 @@ internal sealed class ColocationConflictFinder(
             graph = new(BuildEdges(attribute, isCertain));
             _graphs[key] = graph;
         }
+        // The source is a vertex with paths to both resources of the separation.
         if (graph.FindCommonSource(separation.From, separation.To) is not { } source) return null;
+        // Two separated resources with the same vertex are members of one group.
         var causes = separation.From == separation.To
             ? [$"the group '{source}'"]
             : graph.GetCausesOnPath(source, separation.From).Concat(graph.GetCausesOnPath(source, separation.To));
@@ -101,12 +112,16 @@ internal sealed class ColocationConflictFinder(
     /// Returns the name of a resource's vertex. The members of a group share one vertex, because they run together.
     /// Each role of a promotable resource has its own.
     /// </summary>
-    private string GetVertexName(string id, Role role) =>
-        (role is Role.Promoted or Role.Unpromoted ? $"{role} " : "") + (groupsById.GetValueOrDefault(id)?.Id ?? id);
+    private string GetVertexName(string id, Role role)
+    {
+        var rolePrefix = role is Role.Promoted or Role.Unpromoted ? $"{role} " : "";
+        var groupId = groupsById.GetValueOrDefault(id)?.Id ?? id;
+        return rolePrefix + groupId;
+    }
 
     /// <summary>
-    /// Whether the resource has a single instance in that role. With a role, one instance of a globally unique clone
-    /// stands for all of them.
+    /// Whether the resource has a single instance in that role. The id of one instance of a globally unique clone means
+    /// only that instance, unless the constraint names a role: it then means whichever instances have that role.
     /// </summary>
     private bool HasSingleInstance(string id, Role role) => groupsById.GetValueOrDefault(id) switch
     {

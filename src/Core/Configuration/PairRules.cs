@@ -14,7 +14,10 @@ internal static class PairRules
     /// </summary>
     public static bool HalfHasQuorum(ClusterConfiguration cluster) => cluster.Quorum.TwoNode;
 
-    /// <summary>Whether a starting node by default waits for its peer. It does not if it may start alone.</summary>
+    /// <summary>
+    /// Whether <c>wait-for-all</c> is on by default, as it is in a pair. The cluster file may still turn it off; see
+    /// <c>MayStartAlone</c>.
+    /// </summary>
     public static bool NeedsWaitForAll(QuorumOptions options) => options.TwoNode;
 
     /// <summary>
@@ -24,8 +27,9 @@ internal static class PairRules
     public static bool MayStartAlone(ClusterConfiguration cluster) => cluster.Quorum is { TwoNode: true, Waits: false };
 
     /// <summary>
-    /// Whether a node of a pair may start without its peer at the given protocol level. The level matters because an
-    /// earlier release relies on its peer to wait.
+    /// Whether a node of a pair may start without its peer at the given protocol level. Below
+    /// <see cref="FeatureLevel.PairTransitions"/> it may not, because the peer may run an earlier release, which relies
+    /// on this node to wait.
     /// </summary>
     public static bool MayStartAlone(QuorumOptions? options, int level) =>
         options is { TwoNode: true, Waits: false } && level >= FeatureLevel.PairTransitions;
@@ -56,23 +60,34 @@ internal static class PairRules
         cluster.Quorum.TwoNode && cluster.MemberNodes.Contains(node);
 
     /// <summary>
-    /// Whether a node may persist that another node is off. If both nodes of a pair remembered the other as off, each
-    /// would run alone on its return. A leaving node may already be known to have left while it still fences its peer,
-    /// or while the peer leaves too, so it persists nothing once it begins to leave.
+    /// Whether this node may persist that <paramref name="node"/> is off. Outside a pair it always may.
     /// </summary>
     /// <remarks>
-    /// Nothing is stored about a remote node either. The peer may attach a later incarnation alone, and lose its disk
+    /// In a pair there are two exceptions. First, a node persists nothing once it begins to leave
+    /// (<paramref name="isLeaving"/>). Its peer may already have stored that it has left, while it still fences that
+    /// peer or sees it leave too. Each would then remember the other as off, and run alone on its return.
+    /// <para>
+    /// Second, nothing is stored about a remote node. The peer may run alone, attach a later incarnation of the remote
+    /// node, and then lose its disk. No member would know of that incarnation, and the stored record would be wrong
     /// (a-remote-node-that-only-a-lost-disk-knew-is-fenced).
+    /// </para>
     /// </remarks>
-    public static bool MayPersistKnownOff(ClusterConfiguration cluster, NodeId node, bool isLeaving) =>
-        !cluster.Quorum.TwoNode || !(isLeaving || cluster.RemoteNodes.Contains(node));
+    public static bool MayPersistKnownOff(ClusterConfiguration cluster, NodeId node, bool isLeaving)
+    {
+        if (!cluster.Quorum.TwoNode) return true;
+        return !isLeaving && !cluster.RemoteNodes.Contains(node);
+    }
 
     /// <summary>
     /// Whether the sender's report about a node counts. In a pair a remote node's report about a member does not,
     /// because the remote node can outlive both members and would report to each that the other has left.
     /// </summary>
-    public static bool MayReportOn(ClusterConfiguration cluster, NodeId sender, NodeId node) =>
-        !cluster.Quorum.TwoNode || !cluster.RemoteNodes.Contains(sender) || cluster.RemoteNodes.Contains(node);
+    public static bool MayReportOn(ClusterConfiguration cluster, NodeId sender, NodeId node)
+    {
+        if (!cluster.Quorum.TwoNode) return true;
+        var isRemoteReportOnMember = cluster.RemoteNodes.Contains(sender) && !cluster.RemoteNodes.Contains(node);
+        return !isRemoteReportOnMember;
+    }
 
     /// <summary>
     /// Whether remote nodes are fenced only after one half of a pair has won, because they may work for either half.

@@ -10,8 +10,11 @@ namespace Ocf.Configuration;
 /// have the same one and where theirs differ. The order of nodes, devices and resources in the file does not matter.
 /// </summary>
 /// <remarks>
+/// A setting is vital if nodes that differ in it must not work together.
+/// <para>
 /// A setting that a later release adds is listed only where it is not at its default: otherwise a node of that release
 /// would differ from every older one.
+/// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SettingList
@@ -49,8 +52,9 @@ public sealed class SettingList
         foreach (var ticket in configuration.ArbitratedTickets) AddTicket(ticket);
         foreach (var alert in configuration.Alerts) AddAlert(alert);
         _settings.Sort();
-        Hash =
-            (ComputeHash(isVital: true) << NonVitalHashBits) | (ComputeHash(isVital: false) >> (64 - NonVitalHashBits));
+        var vitalBits = ComputeHash(isVital: true) << NonVitalHashBits;
+        var nonVitalBits = ComputeHash(isVital: false) >> (64 - NonVitalHashBits);
+        Hash = vitalBits | nonVitalBits;
     }
 
     public IReadOnlyList<Setting> All => _settings;
@@ -66,8 +70,8 @@ public sealed class SettingList
     public static bool AgreeOnVital(ulong hash, ulong other) => (hash ^ other) >> NonVitalHashBits == 0;
 
     /// <summary>
-    /// Whether a node would behave the same under both configurations. Their order is compared too, because among equal
-    /// choices a node picks the first in the file.
+    /// Whether a node would behave the same under both configurations. The order of groups, devices and constraints is
+    /// compared too, because among equal choices a node picks the first in the file.
     /// </summary>
     public static bool AreSame(ClusterConfiguration one, ClusterConfiguration other) =>
         one.Revision == other.Revision && Of(one).All.SequenceEqual(Of(other).All)
@@ -84,14 +88,16 @@ public sealed class SettingList
         foreach (var setting in _settings)
         {
             while (index < otherSettings.Count && otherSettings[index].CompareTo(setting) < 0) index++;
-            if (index == otherSettings.Count || (otherSettings[index] != setting && !other.Has(setting)))
-                yield return setting;
+            // Several settings may have one path, so a mismatch at this index needs a search among all of them.
+            var isInOther = index < otherSettings.Count && (otherSettings[index] == setting || other.Has(setting));
+            if (!isInOther) yield return setting;
         }
     }
 
     public bool Has(Setting setting)
     {
-        // Several constraints may have one path.
+        // The sort order ignores values, and several constraints may have one path. So go back to the first setting
+        // with this path, and search all of them. BinarySearch is negative if there is none.
         var first = _settings.BinarySearch(setting);
         while (first > 0 && _settings[first - 1].CompareTo(setting) == 0) first--;
         return first >= 0 && _settings.Skip(first).TakeWhile(each => each.CompareTo(setting) == 0).Contains(setting);
@@ -217,7 +223,8 @@ public sealed class SettingList
         var heuristics = witness.Heuristics;
         AddNonVital($"{path}.tie-breaker", witness.TieBreaker);
         AddNonVital($"{path}.timeout", Format(witness.Timeout));
-        if (heuristics == new HeuristicsOptions()) return;
+        var hasDefaultHeuristics = heuristics == new HeuristicsOptions();
+        if (hasDefaultHeuristics) return;
         AddNonVital($"{path}.heuristics.mode", heuristics.Mode.ToString().ToLowerInvariant());
         AddNonVital($"{path}.heuristics.timeout", Format(heuristics.Timeout));
         AddNonVital($"{path}.heuristics.interval", Format(heuristics.Interval));
@@ -243,6 +250,7 @@ public sealed class SettingList
     {
         var path = $"fencing.{device.Id}";
         AddVital($"{path}.targets", FormatNodeNames(device.Targets));
+        // "cuts" is what the device cuts off. Power is the default, so stating it explicitly is not a vital difference.
         if (device.ConfiguredScope != FencingScope.Power)
             AddVital($"{path}.cuts", device.Cuts.ToString().ToLowerInvariant());
         if (device.ScopeSource == ScopeOrigin.ExplicitPower) AddNonVital($"{path}.cuts", "power");
@@ -262,7 +270,9 @@ public sealed class SettingList
     private void AddGroup(ResourceGroup group)
     {
         var path = $"resources.{group.Id}";
-        if (group.Members.Count != 1 || group.Members[0].Id != group.Id)
+        // A plain resource is stored as a group with itself as the only member.
+        var isPlainResource = group.Members.Count == 1 && group.Members[0].Id == group.Id;
+        if (!isPlainResource)
             AddVital($"{path}.group", string.Join(' ', group.Members.Select(member => member.Id)));
         Add(path, ResourceOptions.Group, group);
         for (var i = 0; i < group.Scores.Count; i++)
@@ -295,8 +305,10 @@ public sealed class SettingList
         foreach (var constraint in _configuration.Locations)
         {
             var path = $"constraints.location.{constraint.Id}";
-            AddVital(path,
-                constraint.Rules is [var rule] ? rule.ScoreAttribute ?? Format(rule.Score) : Format(constraint.Score));
+            // A rule takes its score from a node attribute, or has a fixed one.
+            var score =
+                constraint.Rules is [var rule] ? rule.ScoreAttribute ?? Format(rule.Score) : Format(constraint.Score);
+            AddVital(path, score);
             if (constraint.Discovery != Resources.Scheduling.LocationConstraint.Always)
                 AddVital($"{path}.resource-discovery", constraint.Discovery);
         }
@@ -378,6 +390,7 @@ public sealed class SettingList
         Add(path, ResourceOptions.Watch, watch);
     }
 
+    /// <summary>Adds the options that the table lists for their owner, such as a resource or a clone.</summary>
     private void Add<TOwner>(string path, OptionTable<TOwner> table, TOwner owner)
     {
         foreach (var option in table.Options)

@@ -13,9 +13,16 @@ namespace Ocf.Events;
 /// of a coordinator leaves no gap.
 /// </summary>
 /// <remarks>
+/// A topic is "open" while it exists in the replicated state, and nothing is published to one that is not. Each event
+/// is one line of <c>name=value</c> fields, called an announcement before it is published.
+/// <para>
 /// The commands apply only in the view that issued them. So no event of an earlier view can arrive after the
 /// comparison, and a coordinator that was partitioned publishes nothing outdated when it returns.
+/// </para>
 /// </remarks>
+/// <param name="node">This node.</param>
+/// <param name="topics">This node's copy of the topics.</param>
+/// <param name="nodes">Tracks the liveness of the nodes, and words it as announcements.</param>
 internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders topics, NodeAnnouncements nodes)
 {
     private const int MaxViews = 64;
@@ -28,8 +35,8 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
     private readonly List<(ViewId Id, Announcement News)> _recentViews = [];
     private readonly GroupSizes _groupSizes = new();
 
-    // The last published liveness line of each node, and the last published view. They are kept here because the
-    // topics may have dropped those events.
+    // The last published liveness line of each node, and the last published view. They are kept here because a full
+    // topic drops its oldest events.
     private readonly SortedDictionary<string, string> _publishedLiveness = new(StringComparer.Ordinal);
     private ViewId _lastPublishedView = ViewId.None;
 
@@ -37,6 +44,8 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
     private readonly Queue<Announcement> _pending = new();
     private int _maxPending;
     private Phase _phase;
+
+    // The number of submitted commands that have not completed.
     private int _inFlight;
 
     // Whether the topic of the members' incarnations (Topics.Lives) was open at the last step.
@@ -44,7 +53,7 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
 
     private enum Phase
     {
-        /// <summary>This node's copy of the topics may lack events.</summary>
+        /// <summary>This node's copy of the topics may lack events, so nothing is queued until a barrier.</summary>
         Unsure,
 
         /// <summary>The empty barrier command is in flight. Once it is applied, so is everything before it.</summary>
@@ -85,7 +94,7 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         if (IsEventOf(Topics.Groups, entry)) _groupSizes.OnPublished(entry.Value);
         else if (IsEventOf(Topics.Membership, entry)) _lastPublishedView = ParseViewId(entry.Value);
         else if (IsEventOf(Topics.Liveness, entry)) _publishedLiveness[Announcement.KeyOf(entry.Value)] = entry.Value;
-        // The names of removed nodes must not pile up.
+        // The names of removed nodes must not pile up. After clearing, the lines in the topic serve instead.
         if (_publishedLiveness.Count > node.Configuration.AllNodes.Count + Topics.MaxEvents) _publishedLiveness.Clear();
     }
 
@@ -117,7 +126,7 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
             _recentViews.Clear();
             _lastPublishedView = ViewId.None;
         }
-        else if (view is not null && (_recentViews is not [.., var last] || last.Id != view.Id))
+        else if (view is not null && !IsLastRecordedView(view))
         {
             RecordView(view);
         }
@@ -148,6 +157,9 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         return new ViewId(epoch, new NodeId(founder));
     }
 
+    private bool IsLastRecordedView(View view) => _recentViews is [.., var last] && last.Id == view.Id;
+
+    /// <summary>Remembers the announcement of a new view, which the next comparison publishes.</summary>
     private void RecordView(View view)
     {
         Invariant.That(_recentViews is not [.., var last] || last.Id.CompareTo(view.Id) < 0);
@@ -173,12 +185,14 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         foreach (var announcement in _groupSizes.GetUnpublished(GetLastLinesByKey(Topics.Groups)))
             _pending.Enqueue(announcement);
         if (topics.IsOpen(Topics.Liveness)) QueueChangedLiveness(GetLastLinesByKey(Topics.Liveness));
+        // Beyond what is missing now, leave room for twice as many new events as a topic holds.
         _maxPending = _pending.Count + 2 * Topics.MaxEvents;
     }
 
     /// <summary>
-    /// Queues the members' incarnations if they differ from the last published ones. Earlier views are not published
-    /// retroactively: each half of a pair has quorum, and only the log shows which of them could act.
+    /// Queues the members' incarnations if they differ from the last published ones. Unlike views, those of earlier
+    /// views are not published afterwards. In a split pair both halves have quorum, but only one can commit, so this
+    /// node may remember a view that never acted.
     /// </summary>
     private void QueueChangedIncarnations(View view)
     {

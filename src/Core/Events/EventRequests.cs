@@ -20,6 +20,9 @@ namespace Ocf.Events;
 /// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
 /// <param name="Bytes">A binary payload that the event carries instead of a text.</param>
 /// <param name="Reference">The <see cref="EventTold.Id"/> of an event that this one refers to; zero for none.</param>
+/// <param name="Session">
+/// The client's session and the sequence number of this request, which serve instead of <c>Once</c>; else null.
+/// </param>
 [Wire(26, 16), Since(2), ReleasedAt(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PublishEvent(
@@ -47,6 +50,7 @@ public sealed partial record PublishEvent(
 /// </param>
 /// <param name="Patience">The timeout for the answer, at most an hour.</param>
 /// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
+/// <param name="Session">See <see cref="PublishEvent"/>.</param>
 [Wire(26, 17), Since(2), ReleasedAt(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record UseTopic(
@@ -68,9 +72,13 @@ public sealed partial record UseTopic(
         get
         {
             if (Topics.IsSecret(Topic) || Act is TopicAct.Create or TopicAct.Unlink) return ClientAccess.Administer;
-            var erasesClusterTopic = ClusterEntry.IsMeant(Topic) && Act is TopicAct.Clear or TopicAct.Remove;
-            if (erasesClusterTopic) return ClientAccess.Administer;
-            var storesNothing = Act is TopicAct.Open or TopicAct.Bind && Cursor == "" && Once == "" && Session is null;
+            // IsMeant tells whether the name is one of the cluster's own.
+            var isClusterTopic = ClusterEntry.IsMeant(Topic);
+            var erasesEvents = Act is TopicAct.Clear or TopicAct.Remove;
+            if (isClusterTopic && erasesEvents) return ClientAccess.Administer;
+            var onlyLooksUp = Act is TopicAct.Open or TopicAct.Bind;
+            // A cursor, a retry id and a session's sequence number would each be stored in the replicated state.
+            var storesNothing = onlyLooksUp && Cursor == "" && Once == "" && Session is null;
             return storesNothing ? ClientAccess.Read : ClientAccess.Use;
         }
     }
@@ -104,9 +112,10 @@ public enum TopicAct
     Remove,
 
     /// <summary>
-    /// Answers with the generation of the topic that currently has the name. A request that carries this generation
-    /// refers to that same topic, even after it was unlinked. A request without a generation refers to whichever topic
-    /// has the name.
+    /// Answers with the generation of the topic that currently has the name. A topic's generation tells apart the
+    /// topics that have had one name in turn, and is unrelated to the cluster's generation. A request that carries it
+    /// refers to that same topic, even after <see cref="Unlink"/>. A request without a generation refers to whichever
+    /// topic has the name.
     /// </summary>
     Bind,
 

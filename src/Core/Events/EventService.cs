@@ -13,6 +13,11 @@ namespace Ocf.Events;
 /// The replicated state keeps the events (<see cref="TopicLog"/>). It has no clock, so the coordinator submits a
 /// command when a retention has expired.
 /// <para>
+/// The cluster publishes to topics of its own, in lines that are called announcements. Most of these topics get events
+/// only while they are "open", which means that a client has created them. A <see cref="LastingEvent"/> is a
+/// component's event that must not be lost, even if the replicated state is full.
+/// </para>
+/// <para>
 /// This folder implements topics of events on the replicated state. <c>EventService</c> serves the clients,
 /// <c>TopicProcedure</c> and <c>TopicLog</c> store the events, and <c>TopicReaders</c> delivers them on each node.
 /// <c>ClusterTopic</c> lists the cluster's own topics, to which <c>CoordinatorAnnouncer</c> and
@@ -39,10 +44,10 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     // Null until one of the topics that the coordinator publishes to is open.
     private CoordinatorAnnouncer? _coordinatorAnnouncer;
 
-    // Null until this node has a line for the topic of the nodes.
+    // The lines that this node publishes about its own parts (Topics.Nodes); null until there is one.
     private AnnouncementQueue? _nodeTopicQueue;
 
-    // Null until an operator gives a command on this node.
+    // The lines for the audit topic; null until an operator gives a command on this node.
     private AnnouncementQueue? _auditQueue;
 
     // Both in seconds since 1970: the date at which this node's clock was zero, and the current date.
@@ -155,6 +160,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     /// <summary>Returns the reason why a request is invalid, or null if it is valid.</summary>
     private static string? FindRequestError(ClientRequest request) => request switch
     {
+        // IsMeant tells whether the name is one of the cluster's own.
         PublishEvent publish when ClusterEntry.IsMeant(publish.Topic) =>
             $"only the cluster publishes to topics that begin with '{ClusterEntry.Prefix}'",
         PublishEvent { Priority: < 0 or > Topics.LowestPriority }
@@ -167,16 +173,22 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         UseTopic { Topic: Topics.Audit, Act: TopicAct.Clear or TopicAct.Remove } => "the audit trail cannot be erased",
         UseTopic { Topic: Topics.Lives, Act: TopicAct.Clear or TopicAct.Remove } => "the sequence must have no gaps",
         UseTopic { Act: TopicAct.Acknowledge or TopicAct.Forget, Cursor: "" } => "a cursor needs a name",
-        ReadEvents read when read.Subjects.Any(filter => filter is [_, .. var middle, _] && middle.Contains('*')) =>
+        ReadEvents read when read.Subjects.Any(HasInnerWildcard) =>
             "a '*' stands only at the beginning or the end of a filter",
         PublishEvent publish => Topics.FindNameError(publish.Topic),
         UseTopic use => Topics.FindNameError(use.Topic),
-        ReadEvents read when read.Places.DistinctBy(place => place.Topic).Count() < read.Places.Count() =>
+        ReadEvents read when NamesTopicTwice(read) =>
             "a reader names each topic once",
         ReadEvents read =>
             read.Places.Select(place => Topics.FindNameError(place.Topic)).OfType<string>().FirstOrDefault(),
         _ => null,
     };
+
+    private static bool HasInnerWildcard(string filter) => filter is [_, .. var middle, _] && middle.Contains('*');
+
+    /// <summary>Whether a topic occurs twice among the reader's positions ("places").</summary>
+    private static bool NamesTopicTwice(ReadEvents read) =>
+        read.Places.DistinctBy(place => place.Topic).Count() < read.Places.Count();
 
     /// <summary>Creates the command that applies a call to the topic with that key.</summary>
     private static StateCommand CreateCallCommand(string key, TopicCall call, string once = "") =>
@@ -204,6 +216,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         var wasOpen = IsOpen(Topics.Nodes);
         Readers.OnEntriesChanged(changed, effects);
         var isOpen = IsOpen(Topics.Nodes);
+        // Other components produce lines for that topic only while it is open.
         if (wasOpen != isOpen) effects.Raise(new NodeNewsWanted(isOpen));
         if (!isOpen) _nodeTopicQueue?.Clear();
         if (_coordinatorAnnouncer is null && CoordinatorAnnouncer.IsAnyTopicOpen(Readers))
@@ -239,11 +252,12 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     {
         // Add two seconds, because the date and the retention are both truncated and the event must not expire early.
         // Zero means that it never expires.
-        var until =
+        var expiryDate =
             publish.Retention is { } retention ? _currentDate + retention.Ticks / TimeSpan.TicksPerSecond + 2 : 0;
+        // A restricted client, which is not an administrator, may publish only to a topic that exists.
         var header = new EventHeader(
-            publish.Subject, publish.Publisher, publish.Priority, _currentDate, until, Node: null, publish.Generation,
-            IsBinary: publish.Bytes is not null, Reference: publish.Reference,
+            publish.Subject, publish.Publisher, publish.Priority, _currentDate, expiryDate, Node: null,
+            publish.Generation, IsBinary: publish.Bytes is not null, Reference: publish.Reference,
             NeedsTopic: publish.IsRestricted);
         var text = publish.Bytes is { } binary ? Convert.ToBase64String(binary.Bytes.Span) : publish.Text;
         var command = header.ToPublishCommand(publish.Topic, text, publish.Once) with { Session = publish.Session };
@@ -255,7 +269,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         Invariant.That(decided.View.Contains(node.Self));
         _view = decided.Quorate ? decided.View : null;
         _coordinatorAnnouncer?.Invalidate();
-        if (_nodeAnnouncements.TrackQuorum(decided, _currentDate) is { } quorumRegained && IsOpen(Topics.Quorum))
+        var quorumRegained = _nodeAnnouncements.TrackQuorum(decided, _currentDate);
+        if (quorumRegained is not null && IsOpen(Topics.Quorum))
             effects.Raise(new ProgramCommand(quorumRegained.ToCommand(_currentDate)));
     }
 
@@ -281,9 +296,11 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     /// </summary>
     private void QueueAuditLine(CommandAudited command, Effects effects)
     {
+        // The line has the time in milliseconds since 1970.
         var line = $"at={command.Date * 1000} node={node.Configuration.NameOf(node.Self)} "
             + $"user={StateTopic.Quote(command.User)} command={StateTopic.Quote(command.Command)} "
             + $"outcome={StateTopic.Quote(command.Outcome)}";
+        // A full topic drops its lowest priority first, so other users cannot push out the administrators' lines.
         var priority = command.IsRestricted ? Topics.LowestPriority : 0;
         var header = new EventHeader("command", command.User, priority, command.Date);
         _auditQueue ??= new();
@@ -331,6 +348,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 
     private void SubmitLastingEvent(LastingEvent lasting, Effects effects)
     {
+        // It belongs to one of the cluster's own topics, and not to one that mirrors changes of the replicated state.
         Invariant.That(ClusterTopic.Find(lasting.Topic) is { Follows: null } && lasting.Id != "");
         var header = new EventHeader(lasting.Subject, lasting.Id, Priority: 0, _currentDate, IsLasting: true);
         effects.Raise(new ComponentCommand(header.ToPublishCommand(lasting.Topic, lasting.Text), lasting));

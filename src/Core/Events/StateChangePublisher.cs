@@ -8,6 +8,11 @@ namespace Ocf.Events;
 /// Publishes events for a command's changes to the replicated state, as part of that same command. So every change has
 /// its event, whichever node fails.
 /// </summary>
+/// <remarks>
+/// There are two kinds of event. The audit topic records who changed which keys, if the command has an author. And some
+/// of the cluster's own topics "follow" a key prefix: while such a topic exists ("is open"), it gets a line for each
+/// change under that prefix.
+/// </remarks>
 internal static class StateChangePublisher
 {
     private const string Subject = "state";
@@ -25,19 +30,27 @@ internal static class StateChangePublisher
         // Publishing adds changes of its own, so count those of the command first.
         var changeCount = state.Changes.Count;
         Invariant.That(changeCount > 0);
-        if (author is not null && state.Level >= FeatureLevel.AuditRecords) AddAuditRecords(state, author);
-        else if (author is not null) AuditAsText(state, author);
+        if (author is not null)
+        {
+            if (state.Level >= FeatureLevel.AuditRecords) AddAuditRecords(state, author);
+            else AuditAsText(state, author);
+        }
+
         foreach (var topic in ClusterTopic.BuiltInTopics)
         {
             if (topic.Follows is not { } prefix || !HasChangeUnder(state, prefix, changeCount)) continue;
-            if (state.Find(topic.Key)?.Data.Unpack<TopicHead>() is not { IsRemoved: false }) continue;
+            var isOpen = state.Find(topic.Key)?.Data.Unpack<TopicHead>() is { IsRemoved: false };
+            if (!isOpen) continue;
             if (topic.Name == Topics.Configuration)
                 PublishFileRevisions(state, topic.Key, changeCount, author?.At ?? 0);
             else PublishEntryChanges(state, topic.Key, prefix, changeCount);
         }
     }
 
-    /// <summary>Creates the header of an audit event. Changes to the cluster's own keys are evicted last.</summary>
+    /// <summary>
+    /// Creates the header of an audit event. A full topic drops its lowest priority first, so an administrative change,
+    /// which is one to the cluster's own keys, gets the highest priority (zero).
+    /// </summary>
     public static EventHeader CreateAuditHeader(StateAuthor author, bool isAdministrative) =>
         new(Subject, author.User, isAdministrative ? 0 : Topics.LowestPriority, author.At);
 
@@ -53,6 +66,7 @@ internal static class StateChangePublisher
     /// <summary>Adds audit records for the changed keys, except for writes that only record progress.</summary>
     private static void AddAuditRecords(StateEditor state, StateAuthor author)
     {
+        // A command with an author comes from a client, so the incarnation (Life) of the calling node is known.
         Invariant.That(state.Caller.Life > 0);
         var keys = new List<AuditedKey>(state.Changes.Count);
         var isAdministrative = false;
@@ -95,14 +109,19 @@ internal static class StateChangePublisher
     private static void PublishEntryChanges(StateEditor state, string topicKey, string prefix, int changeCount)
     {
         Invariant.That(!topicKey.StartsWith(prefix, StringComparison.Ordinal));
-        // An entry that is empty and held by a client without being exclusive only marks that client's presence. Only
-        // its creation and removal are of interest to a reader.
-        var lines =
-            from change in state.Changes.Take(changeCount)
-            where change.Key.StartsWith(prefix, StringComparison.Ordinal)
-            where change.Before is null || change.After is not { Value: "", Holder: not null, IsExclusive: false }
-            select new AuditedKey(change.Key, change.After is null).Line
-                + (change.After is { } after ? $" value={StateTopic.Quote(after.Value)}" : "");
+        var lines = new List<string>();
+        foreach (var change in state.Changes.Take(changeCount))
+        {
+            if (!change.Key.StartsWith(prefix, StringComparison.Ordinal)) continue;
+            // An entry that is empty and held by a client without being exclusive only marks that client's presence.
+            // Only its creation and removal are of interest to a reader.
+            var isPresenceMarker = change.After is { Value: "", Holder: not null, IsExclusive: false };
+            var existedBefore = change.Before is not null;
+            if (isPresenceMarker && existedBefore) continue;
+            var keyText = new AuditedKey(change.Key, IsRemoved: change.After is null).Line;
+            var valueText = change.After is { } after ? $" value={StateTopic.Quote(after.Value)}" : "";
+            lines.Add(keyText + valueText);
+        }
         PublishLines(state, topicKey, [.. lines], new EventHeader(Subject, Publisher: "", Priority: 0, At: 0));
     }
 

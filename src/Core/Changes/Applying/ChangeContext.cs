@@ -19,9 +19,10 @@ internal delegate IReadOnlyList<string> RestartSettingsFinder(
 /// </summary>
 internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder findRestartSettings)
 {
+    // Fencing's reports on the nodes that are absent from the view, such as which of them are known off.
     private readonly AbsentNodeTracker _standings = new();
 
-    // Whether fencing has reported at all. Without fencing there are no standings to wait for.
+    // Whether fencing has reported at all. A node without fencing gets no reports, and must not wait for one.
     private bool _hasFencingReported;
     private long _lastId;
 
@@ -37,6 +38,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
     /// <summary>The revision that the node runs.</summary>
     public ulong Revision => Configuration.Agreed.Number;
 
+    /// <summary>The view of the last quorum decision; null before the first one.</summary>
     public View? View { get; private set; }
 
     /// <inheritdoc cref="Started.Cluster"/>
@@ -56,15 +58,21 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
     /// <summary>Whether this node has quorum and its state includes everything committed before its view.</summary>
     public bool IsStateCurrent => IsQuorate && _stateCurrentInView == View?.Id;
 
-    /// <summary>The operator commands as of the end of this node's log, or null until the first are received.</summary>
+    /// <summary>
+    /// The operator commands ("decisions") as of the end of this node's log, or null until the first are received.
+    /// </summary>
     public DecisionsLogged? Decisions { get; set; }
 
     /// <summary>The current electorates of the view, or null if it has none.</summary>
     public ViewQuorum? Quorum { get; private set; }
 
+    /// <summary>The protocol level of the view, or the oldest level while there is no view.</summary>
     public int Level => View?.Level ?? ProtocolLevel.Oldest;
 
-    /// <summary>The members and attached remote nodes. Empty on a remote node that is not attached.</summary>
+    /// <summary>
+    /// The members and attached remote nodes of the view. Empty on a remote node that is not attached to a view, which
+    /// such a node sees as having no quorum.
+    /// </summary>
     public NodeSet PresentNodes =>
         View is { } view && (IsQuorate || !IsRemote) ? view.Nodes | view.Remotes : NodeSet.Empty;
 
@@ -81,6 +89,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
 
     /// <summary>
     /// The nodes that were known off in some view and have been absent from every view since, all of which had quorum.
+    /// Unlike <see cref="KnownOff"/>, it keeps a node that fencing no longer reports as off, until that node rejoins.
     /// </summary>
     public NodeSet AbsentSinceOff { get; private set; }
 
@@ -104,8 +113,15 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
         if (decided.View.Id != View?.Id) Quorum = ViewQuorum.ForView(decided.View, Configuration);
         (View, IsQuorate) = decided;
         _standings.OnView(View);
-        AbsentSinceOff =
-            IsQuorate ? ((AbsentSinceOff | KnownOff) & Configuration.AllNodes) - PresentNodes : NodeSet.Empty;
+        if (IsQuorate)
+        {
+            var onceKnownOff = (AbsentSinceOff | KnownOff) & Configuration.AllNodes;
+            AbsentSinceOff = onceKnownOff - PresentNodes;
+        }
+        else
+        {
+            AbsentSinceOff = NodeSet.Empty;
+        }
     }
 
     public void Apply(ElectorateEstablished established) => Quorum = Quorum?.WithEstablished(established.Electorate);
@@ -131,11 +147,14 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
     }
 
     /// <summary>
-    /// Returns the epoch that a recovery or restore must skip past. It grows with the age of this history, so that the
-    /// fencing tokens of a second recovery exceed those of a first one that no survivor knows about. The ordering of
-    /// histories does not depend on it, and a clock that is far ahead uses up at most a quarter of the remaining
-    /// epochs.
+    /// Estimates the highest epoch that this history can have reached by <paramref name="date"/>, which is in seconds
+    /// since 1970. A recovery or restore continues above that epoch.
     /// </summary>
+    /// <remarks>
+    /// The current view's epoch is not enough, because the lost nodes may have been recovered once already, unknown to
+    /// the survivors. The estimate grows with the age of the history, so the later recovery gets the higher epochs, and
+    /// with them the higher fencing tokens. The ordering of histories does not depend on the estimate.
+    /// </remarks>
     public ulong EstimateEpochAt(long date)
     {
         var epoch = View?.Id.Epoch ?? 0;
@@ -145,7 +164,9 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
         var epochByAge = generationFirstEpoch > Cluster.Epoch && Generation is { Date: not 0 }
             ? generationFirstEpoch + EpochGaps.MaxViewsWithin(date - Generation.Date)
             : Cluster.Epoch + EpochGaps.MaxViewsSinceFounding(date - Cluster.Date);
-        return Math.Clamp(epochByAge, epoch, epoch + (EpochGaps.MaxEpoch - epoch) / 4);
+        // A clock that is far ahead may use up at most a quarter of the remaining epochs.
+        var maxEstimate = epoch + (EpochGaps.MaxEpoch - epoch) / 4;
+        return Math.Clamp(epochByAge, epoch, maxEstimate);
     }
 
     /// <summary>Whether the other members keep their quorum if that node leaves.</summary>
@@ -166,5 +187,6 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
     public ComponentCommand RestrictToCurrentView(StateCommand command, object purpose) =>
         new(command, purpose) { OnlyIn = View?.Id ?? ViewId.None };
 
+    /// <summary>Returns the name of a peer, even if the configuration no longer has it.</summary>
     public string LastNameOf(NodeId peer) => node.GetLastKnownName(peer);
 }

@@ -12,10 +12,16 @@ namespace Ocf.Changes;
 /// (a-node-that-joins-again-holds-up-its-removal).
 /// </summary>
 /// <remarks>
-/// Any quorum of the new nodes shares a member with the last quorum that included the removed node. That member knew
-/// the node to be off before it dismissed it (barred it from further views), and has installed no view with it since. A
-/// node that was away receives no fencing results, because the others exclude it until it applies the revision. It asks
-/// them for a <see cref="RemovalProof"/> instead.
+/// A removal passes these steps on each node:
+/// <list type="number">
+/// <item>The node learns that the removed node is off, normally from fencing. A node that was away gets no fencing
+/// results, because the others exclude it until it applies the revision. It asks them for a <see cref="RemovalProof"/>
+/// instead: a statement that an incarnation of the removed node, and all earlier ones, have ended.</item>
+/// <item>It dismisses the removed node, which means that it refuses all further views that include that node.</item>
+/// <item>It stores the last ended incarnation, so that it can give proofs to others, and applies the revision.</item>
+/// </list>
+/// This is safe because any quorum of the new nodes shares a member with the last quorum that included the removed
+/// node. That member knew the node to be off before it dismissed it, and has installed no view with it since.
 /// </remarks>
 internal sealed class RemovalGuard(ChangeContext context)
 {
@@ -31,7 +37,7 @@ internal sealed class RemovalGuard(ChangeContext context)
     // The removed nodes that were last reported as lost, so that fencing acts on them.
     private NodeSet _reportedLost;
 
-    // By node index: the last incarnation that is known to have ended.
+    // By node index: the last incarnation that is known to have ended, or null if none is. The array grows on demand.
     private ulong?[] _lastEndedIncarnations = [];
 
     // The nodes that are barred from further views.
@@ -47,9 +53,11 @@ internal sealed class RemovalGuard(ChangeContext context)
     // The last revision with which a majority is known to have formed a view, and the nodes that remain in it.
     private ChangeSettled? _lastSettledChange;
 
-    // Membership's last report: the joiners of the views that this node has accepted, and the view it has installed.
+    // Membership's last report, or null before the first. It has the nodes that would join in the views that this node
+    // has accepted but not installed yet, and the id of the view that membership has installed.
     private JoinersPromised? _promisedJoiners;
 
+    /// <summary>Whether removal proofs are requested, stored and accepted.</summary>
     private bool UsesProofs =>
         context is { Level: >= FeatureLevel.RemovalProofs, Configuration.Properties.FencingEnabled: true };
 
@@ -90,19 +98,22 @@ internal sealed class RemovalGuard(ChangeContext context)
         var removed = context.Configuration.AllNodes - next.AllNodes;
         if (MayBeInAcceptedView(removed - _dismissed)) return false;
         var off = FindOffNodes(removed);
-        // A withdrawn view proposal invalidates fencing's knowledge that a node is off. This node could have dismissed
-        // such nodes before that, as a faster member may have, so it dismisses them now but records no proof for
-        // others.
-        var absent = PairRules.MayPeerHaveRunAlone(context.Configuration) ? off : off | context.AbsentSinceOff;
-        var mayDismiss = absent.Contains(removed) || IsRemovalSettled(removed);
-        SetDismissedNodes(mayDismiss ? removed : NodeSet.Empty, effects);
-        if (_dismissed != removed || context.PresentNodes.Overlaps(removed)) return false;
+        // Fencing forgets that a node is off when a view is proposed with it, even if the proposal is then withdrawn.
+        // A faster member may have dismissed the node before that proposal, and so could this node have. So a node that
+        // has stayed absent since it was off may be dismissed too, although no proof is stored for it below. That does
+        // not hold in a pair, whose peer may have worked with the node meanwhile.
+        var dismissible = PairRules.MayPeerHaveRunAlone(context.Configuration) ? off : off | context.AbsentSinceOff;
+        var mayDismissAll = dismissible.Contains(removed) || IsRemovalSettled(removed);
+        SetDismissedNodes(mayDismissAll ? removed : NodeSet.Empty, effects);
+        var areAllDismissed = _dismissed == removed;
+        if (!areAllDismissed || context.PresentNodes.Overlaps(removed)) return false;
         _proofsRequestedFor = NodeSet.Empty;
         _proofsReceivedFor = NodeSet.Empty;
         if (UsesProofs && context.View is { } view)
         {
             foreach (var node in off)
             {
+                // LastLifeOf is the newest incarnation of the node that any member has accepted into a view.
                 var lastEnded = RecordEndedIncarnation(node, view.LastLifeOf(node));
                 effects.Write(new RemovalRecord(node, lastEnded));
             }
@@ -117,16 +128,25 @@ internal sealed class RemovalGuard(ChangeContext context)
     }
 
     /// <summary>
-    /// Reports removed nodes that this node must fence without quorum. Such a node shared a view with this one after
-    /// its removal, and was then lost. The members that have applied the removal cannot fence it, and they exclude this
-    /// node until it is off (a-removed-node-that-returns-and-dies-is-fenced).
+    /// Reports the removed nodes that this node must fence although it has no quorum.
     /// </summary>
+    /// <remarks>
+    /// The case: a removed node returns, forms a view with this node before this node has applied the removal, and is
+    /// then lost. This node cannot apply the removal until the lost node is off. The other members have applied it, so
+    /// they cannot fence the lost node, and they exclude this node until it has applied it too. Only this node can end
+    /// that wait (a-removed-node-that-returns-and-dies-is-fenced).
+    /// </remarks>
     public void ReportLostNodes(Instant now, bool isAwaitingRemoval, Effects effects)
     {
         var isStuck = isAwaitingRemoval && UsesProofs && context is { IsQuorate: false, IsRemote: false };
         if (!isStuck && _reportedLost.IsEmpty) return;
-        var lost = isStuck ? (_proofsRequestedFor - context.PresentNodes)
-            .Where(node => MayFenceWithoutQuorum(now, node)) : NodeSet.Empty;
+        var lost = NodeSet.Empty;
+        if (isStuck)
+        {
+            var absentRemovedNodes = _proofsRequestedFor - context.PresentNodes;
+            lost = absentRemovedNodes.Where(node => MayFenceWithoutQuorum(now, node));
+        }
+
         if (lost != _reportedLost) effects.Raise(new RemovedNodesLost(lost));
         _reportedLost = lost;
     }
@@ -171,9 +191,11 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// </summary>
     public void OnSelfRemoved(NodeId from, NodeRemoved removed, ulong newestRevision, Effects effects)
     {
-        // A remote node that is not attached has no view, although the view of the sender has it.
+        // A member accepts the report only from a node of its view. A remote node accepts it from any sender, because
+        // it has no view while it is not attached, although the sender's view may include it.
         var isPeer = context.IsRemote || context.PresentNodes.Contains(from);
-        if (_isSelfRemoved || context.IsQuorate || !isPeer || removed.Revision < newestRevision) return;
+        var isReportOutdated = removed.Revision < newestRevision;
+        if (_isSelfRemoved || context.IsQuorate || !isPeer || isReportOutdated) return;
         _isSelfRemoved = true;
         effects.Raise(new RevisionProgress(
             $"change {removed.Revision} of the configuration has removed this node, so it leaves", IsError: true));
@@ -187,13 +209,17 @@ internal sealed class RemovalGuard(ChangeContext context)
     private bool MayFenceWithoutQuorum(Instant now, NodeId node)
     {
         var cluster = context.Configuration;
-        var absence = now - _lastPresentAt[node.Index];
         // Timing.Patience is the grace period for which a lost node is expected back.
-        var isRecentlyLost = absence > cluster.Timing.Patience && absence < MaxAbsence;
-        var isRemovalConfirmed = now - _removalConfirmedAt[node.Index] < cluster.Timing.Patience;
+        var gracePeriod = cluster.Timing.Patience;
+        // Each age is null if the event never occurred, and the comparisons below are then false.
+        var absence = now - _lastPresentAt[node.Index];
+        var confirmationAge = now - _removalConfirmedAt[node.Index];
+        var isRecentlyLost = absence > gracePeriod && absence < MaxAbsence;
+        var isRemovalConfirmed = confirmationAge < gracePeriod;
         if (!isRecentlyLost || !isRemovalConfirmed || !cluster.AllNodes.Contains(node)) return false;
-        if (cluster.LevelsOf(node) is not [_, ..] levels) return false;
-        return !levels.Any(level => level.Devices.Any(device => device.IsWatchdog));
+        var fencingLevels = cluster.LevelsOf(node);
+        if (fencingLevels.Count == 0) return false;
+        return !fencingLevels.Any(level => level.Devices.Any(device => device.IsWatchdog));
     }
 
     private void OnStarted(Started started)
@@ -205,6 +231,7 @@ internal sealed class RemovalGuard(ChangeContext context)
     private void OnProofRequest(NodeId from, RemovalProofWanted request, Effects effects)
     {
         if (context.Level < FeatureLevel.RemovalProofs) return;
+        // Give proofs only for the nodes that this node has already removed.
         foreach (var node in request.Nodes - context.Configuration.AllNodes)
             if (_lastEndedIncarnations.ElementAtOrDefault(node.Index) is { } incarnation)
                 effects.Send(from, new RemovalProof(node, incarnation));
@@ -240,16 +267,25 @@ internal sealed class RemovalGuard(ChangeContext context)
     {
         if (!context.Configuration.Properties.FencingEnabled) return nodes - context.PresentNodes;
         var off = nodes & context.KnownOff;
-        // Either node of a pair may have run alone with the removed node, so a proof needs what both of them remember.
+        // Either node of a pair may have run alone with the removed node, so a proof needs what both of them remember:
+        // the peer must have sent a proof, and this node must not be a newcomer, whose store was empty or rolled back.
+        var provableNodes = nodes;
         if (PairRules.MayPeerHaveRunAlone(context.Configuration))
         {
-            var remembersEarlierViews = context.View?.Newcomers.Contains(context.Self) == false;
-            nodes &= remembersEarlierViews ? _proofsReceivedFor : NodeSet.Empty;
+            var remembersEarlierViews = context.View is { } view && !view.Newcomers.Contains(context.Self);
+            provableNodes &= remembersEarlierViews ? _proofsReceivedFor : NodeSet.Empty;
         }
 
-        var provenOff = (nodes - context.PresentNodes).Where(node =>
-            UsesProofs && _lastEndedIncarnations.ElementAtOrDefault(node.Index) >= context.View?.LastLifeOf(node));
+        var provenOff = (provableNodes - context.PresentNodes).Where(node => HasLastIncarnationEnded(node));
         return off | provenOff;
+    }
+
+    /// <summary>Whether a proof covers the newest incarnation of the node that was accepted into any view.</summary>
+    private bool HasLastIncarnationEnded(NodeId node)
+    {
+        if (!UsesProofs || context.View is not { } view) return false;
+        return _lastEndedIncarnations.ElementAtOrDefault(node.Index) is { } lastEnded
+            && lastEnded >= view.LastLifeOf(node);
     }
 
     /// <summary>

@@ -12,9 +12,16 @@ namespace Ocf.Changes;
 /// is in progress at a time.
 /// </summary>
 /// <remarks>
+/// A revision passes the phases <c>Parsing</c>, <c>Preparing</c>, <c>AwaitingRemoval</c> (only while a removed node may
+/// still run), <c>AwaitingPeers</c> (only before a restart or a dropped key) and <c>Installing</c>. <c>Reading</c>
+/// precedes them once per incarnation. Each reply returns the follower to <c>Idle</c>, and unless the reply's handler
+/// starts the next phase, <see cref="Advance"/> does. A revision that fails is skipped, so that the newest earlier one
+/// is tried.
+/// <para>
 /// This folder applies committed revisions on each node. <c>RevisionFollower</c> installs them, once
 /// <c>RemovalGuard</c> allows the removal of any nodes. <c>KeyStepRelay</c> forwards the steps of a key rotation, and
 /// <c>ChangeContext</c> holds what these classes know of the cluster.
+/// </para>
 /// </remarks>
 internal sealed class RevisionFollower(ChangeContext context, RemovalGuard removalGuard)
 {
@@ -47,13 +54,17 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         /// <summary>Reading the file that the node started with.</summary>
         Reading,
         Parsing,
+
+        /// <summary>Loading the revision's keys and trying its addresses.</summary>
         Preparing,
 
         /// <summary>Waiting until the nodes that the revision removes are off.</summary>
         AwaitingRemoval,
 
-        /// <summary>Giving the peers one token to learn of the commit.</summary>
+        /// <summary>Waiting for one token timeout, so that the peers learn of the commit.</summary>
         AwaitingPeers,
+
+        /// <summary>Writing the cluster file, and switching to the revision.</summary>
         Installing,
     }
 
@@ -92,11 +103,23 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     public long PendingFileCallId => _phase is Phase.Preparing or Phase.Installing ? _awaitedId : 0;
 
     /// <summary>Whether the newest revision leaves some node of the view with none of its current addresses.</summary>
-    public bool ChangesAddresses => _pending is [.., { File.Cluster: var next }]
-        && !(context.PresentNodes & next.AllNodes)
-            .Where(node => HasAddressChanged(context.Configuration.Nodes[node.Index], next.Nodes[node.Index])).IsEmpty;
+    public bool ChangesAddresses
+    {
+        get
+        {
+            if (_pending is not [.., { File: { } newestFile }]) return false;
+            var next = newestFile.Cluster;
+            var stayingNodes = context.PresentNodes & next.AllNodes;
+            var nodesWithNewAddress = stayingNodes.Where(
+                node => HasAddressChanged(context.Configuration.Nodes[node.Index], next.Nodes[node.Index]));
+            return !nodesWithNewAddress.IsEmpty;
+        }
+    }
 
-    /// <summary>Whether the node can run neither that revision nor a later one.</summary>
+    /// <summary>
+    /// Whether the node can run neither that revision nor a later one. A revision that is still pending while the
+    /// follower is idle has failed.
+    /// </summary>
     public bool HasFailedToApply(ulong number) =>
         _phase == Phase.Idle && _pending is [.., var last] && last.Revision.Number >= number;
 
@@ -121,10 +144,12 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
             case (FileParsed parsed, { } current):
                 if (FindRejectionReason(parsed) is { } reason) MarkFailed(current, reason, effects);
                 else current.File = parsed.File;
+                // A valid file that was rejected is that of another cluster, or lacks this node.
                 current.ExcludesThisNode = parsed.File is not null && current.File is null;
                 break;
             case (RevisionPrepared prepared, { File: { } file } current):
                 if (prepared.Error != "") MarkFailed(current, prepared.Error, effects);
+                // If the target has changed meanwhile, Advance starts over with the new one.
                 else if (current == FindTargetRevision()) OnPrepared(current, file, prepared.KeepsKey, effects);
                 break;
             case (RevisionInstalled { Error: "" }, { } current):
@@ -156,6 +181,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
             return;
         }
 
+        // The phase is AwaitingRemoval, which repeats its messages each time the timer fires.
         AwaitRemoval(file, effects);
         removalGuard.NotifyRemovedNodes(current.Revision.Number, effects);
     }
@@ -227,10 +253,12 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
 
     private void OnPrepared(Pending current, ParsedFile file, bool keepsKey, Effects effects)
     {
+        // A remote node may have been detached during the preparation, which can make a restart necessary.
         if (context.IsRemote) _canApplyLive &= context.GetSettingsRequiringRestart(file.Cluster).Count == 0;
-        // If no other setting demands a restart, only a changed key can.
+        // The settings that the message names in case of a restart. If none demands one so far, only a changed key can.
         var settings =
             _canApplyLive ? "key-file" : string.Join(", ", context.GetSettingsRequiringRestart(file.Cluster));
+        // The sessions with the peers survive only if their key stays valid.
         _canApplyLive &= keepsKey;
         var action =
             _canApplyLive ? "applies it and goes on" : $"starts again with it, for {settings}; resources go on";
@@ -257,7 +285,8 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         // The view may have changed during the wait.
         if (_phase == Phase.AwaitingRemoval)
             _canApplyLive &= context.GetSettingsRequiringRestart(file.Cluster).Count == 0;
-        if (_canApplyLive && RunningFile.KeyFiles.All(file.KeyFiles.Contains))
+        var keepsContactWithPeers = _canApplyLive && RunningFile.KeyFiles.All(file.KeyFiles.Contains);
+        if (keepsContactWithPeers)
         {
             Install(current, file, effects);
             return true;
@@ -278,10 +307,12 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
             // A live change keeps the plug-ins that this incarnation has already loaded.
             Components = _canApplyLive ? context.Configuration.Components : file.Cluster.Components,
         };
-        // The file may be written later: the store has the revision, so a node that restarts with the previous file
-        // applies it again. But the node must never revert to other votes, devices, addresses or keys
-        // (a-change-needs-no-space-for-the-cluster-file).
-        var mayWriteLater = _canApplyLive && RunningFile?.KeyFiles.SequenceEqual(file.KeyFiles) == true
+        // Writing the cluster file may be postponed, so that a full disk does not block the change
+        // (a-change-needs-no-space-for-the-cluster-file). A node that then restarts with the previous file finds the
+        // revision in its store, and applies it again. But it briefly runs the previous settings, so the write must not
+        // be postponed if votes, devices, addresses or keys change.
+        var keepsAllKeys = RunningFile is { } running && running.KeyFiles.SequenceEqual(file.KeyFiles);
+        var mayWriteLater = _canApplyLive && keepsAllKeys
             && GetIrreversibleSettings(context.Configuration).SequenceEqual(GetIrreversibleSettings(next));
         effects.Ask(new InstallRevision(
             EnterPhase(Phase.Installing), file, next, _canApplyLive) { MayWriteLater = mayWriteLater });
@@ -303,6 +334,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     {
         public AgreedText Revision => revision;
 
+        /// <summary>The parsed file; null until it is parsed, or if it is invalid or not meant for this node.</summary>
         public ParsedFile? File { get; set; }
 
         /// <summary>Why the last attempt to apply the revision failed, or null.</summary>

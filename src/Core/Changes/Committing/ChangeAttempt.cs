@@ -13,18 +13,33 @@ namespace Ocf.Changes;
 /// gets a new attempt, so that no commit is based on outdated checks.
 /// </summary>
 /// <remarks>
+/// <see cref="Advance"/> runs after every event, and starts the first of these steps that is not done yet:
+/// <list type="number">
+/// <item>Copy the modes that were set by command, such as <c>maintenance-mode</c>, into the requested file.</item>
+/// <item>Parse the committed revisions that this node does not run.</item>
+/// <item>Inspect the change: check the agents' parameters and the peers' keys.</item>
+/// <item>Read the node attributes, if the rules on renaming need them.</item>
+/// <item>Apply the rules, and ask each member whether it can run the file (the preflight check).</item>
+/// <item>Check that each new node (learner) reaches all members.</item>
+/// <item>Write the revision to the replicated state, in one or more commands.</item>
+/// </list>
+/// <para>
 /// This folder takes a cluster file from a request to a committed revision. <c>ChangeQueue</c> runs one
 /// <c>ChangeAttempt</c> at a time. <c>ChangeRules</c>, <c>RenameRules</c> and <c>TicketChangeRules</c> object to unsafe
 /// changes. <c>MemberPreflightCheck</c> asks the members whether they can run the file, and
 /// <c>PreflightCheckResponder</c> answers on each of them.
+/// </para>
 /// </remarks>
 internal sealed class ChangeAttempt(
     ChangeContext context, RevisionFollower follower, NodeStageTracker stages, ChangeConfiguration request)
 {
     private readonly ViewId _view = context.View?.Id ?? ViewId.None;
+
+    // If false, the file is still validated, so that the refusal can list the other objections too.
     private readonly bool _canCommit = context is { IsQuorate: true, Level: >= FeatureLevel.ReplicatedState };
 
-    // Committed revisions that this node does not run, oldest first. Other nodes may.
+    // The committed revisions that this node does not run, but other nodes may, oldest first. The file is null until it
+    // is parsed, or if it is invalid.
     private readonly List<(ulong Number, ParsedFile? File)> _unappliedRevisions = [];
 
     // The requested file once it is parsed, and the revision history once it is read.
@@ -36,6 +51,8 @@ internal sealed class ChangeAttempt(
 
     // The result of the checks that ask the agents about parameters and the peers about keys.
     private ChangeInspected? _inspection;
+
+    // Produces the commands that write the revision; null while no write is in progress.
     private RevisionWriter? _writer;
     private List<Objection> _objections = [];
     private IReadOnlyList<string> _settingsRequiringRestart = [];
@@ -45,9 +62,13 @@ internal sealed class ChangeAttempt(
 
     // The id of the call to the machine whose reply is outstanding, or null.
     private long? _awaitedCallId;
+
+    // Each of these two checks is null until it has begun.
     private MemberPreflightCheck? _memberTrial;
     private LearnerConnectivityCheck? _learnerTrial;
     private bool _hasRequestedModeCopy;
+
+    // Null until the inspection has ended.
     private RenameRules? _renameRules;
     private bool _isReadingAttributes;
 
@@ -63,7 +84,10 @@ internal sealed class ChangeAttempt(
     /// <summary>Whether the attempt has ended without a decision, and must be repeated.</summary>
     public bool IsInvalidated { get; private set; }
 
-    /// <summary>Whether the command that commits the file has been submitted.</summary>
+    /// <summary>
+    /// Whether the command that commits the requested file has been submitted. The write of revision 0, which only
+    /// saves the running file, does not count.
+    /// </summary>
     public bool MayHaveCommitted => _writer is { IsAtFinalWrite: true, Revision.Number: > 0 };
 
     /// <summary>What the attempt is waiting for, worded for the timeout message.</summary>
@@ -80,6 +104,11 @@ internal sealed class ChangeAttempt(
             return "not all members run the last change yet";
         }
     }
+
+    /// <summary>Whether a call, a command, a check on other nodes, or the follower must finish first.</summary>
+    private bool IsWaiting =>
+        _awaitedCallId is not null || _writer is not null || !follower.IsIdleOrAwaitingRemoval || _isReadingAttributes
+        || _learnerTrial is { IsFinished: false } || _memberTrial is { IsFinished: false };
 
     public void Begin(Effects effects)
     {
@@ -106,6 +135,7 @@ internal sealed class ChangeAttempt(
             case FileEdited { Error: not "" and var error }:
                 Refuse(ChangeOutcome.Invalid, error);
                 break;
+            // Copying the modes has changed the file, so it must be parsed again.
             case FileEdited edited when edited.Content != request.File:
                 _file = null;
                 StartCall(new ParseFile(context.NextId(), edited.Content, request.By), effects);
@@ -129,13 +159,8 @@ internal sealed class ChangeAttempt(
     public void OnCommandDone(ComponentCommandDone done, Effects effects)
     {
         if (_isReadingAttributes) OnAttributesRead(done);
-        else if (_writer is not { } writer) OnHistoryRead(done, effects);
-        else if (done.Result.Outcome is StateOutcome.Full or StateOutcome.Held)
-            Refuse(ChangeOutcome.Refused, "the replicated state has no room for it; see 'ocf state list'");
-        else if (!writer.TryAdvance(done)) IsInvalidated = true;
-        else if (!writer.IsCommitted) WriteNextCommand(writer, effects);
-        else if (writer.Revision.Number > 0) Decide(ChangeOutcome.Committed, writer.Revision.Number);
-        else ReadHistory(effects);
+        else if (_writer is { } writer) OnWriteDone(writer, done, effects);
+        else OnHistoryRead(done, effects);
     }
 
     /// <summary>
@@ -149,35 +174,37 @@ internal sealed class ChangeAttempt(
         var hasConfigurationChanged =
             _baseConfiguration is not null && !ReferenceEquals(_baseConfiguration, context.Configuration);
         IsInvalidated = hasViewChanged || hasConfigurationChanged;
-        if (IsInvalidated || _awaitedCallId is not null || _writer is not null || !follower.IsIdleOrAwaitingRemoval)
-            return;
-        if (_isReadingAttributes || _learnerTrial is { IsFinished: false }) return;
-        if (_file is not { } file || follower.RunningFile is not { } running || _memberTrial is { IsFinished: false })
-            return;
+        if (IsInvalidated || IsWaiting) return;
+        if (_file is not { } file || follower.RunningFile is not { } running) return;
         if (MustWaitForModeCopy(running, file, effects)) return;
         if (_history is not { } history)
         {
+            // The history has not arrived. In a pair it cannot until the lost peer is fenced.
             CorrectDevices(running, file, effects);
             return;
         }
 
         _baseConfiguration = context.Configuration;
         var lastParsedRevision = _unappliedRevisions.Count > 0 ? _unappliedRevisions[^1].Number : context.Revision;
-        if (history.Numbers.FirstOrDefault(number => number > lastParsedRevision) is > 0 and var nextRevision)
+        var nextRevision = history.Numbers.FirstOrDefault(each => each > lastParsedRevision);
+        var hasUnparsedRevision = nextRevision > 0;
+        if (hasUnparsedRevision)
         {
             _unappliedRevisions.Add((nextRevision, null));
             StartCall(new ParseRevision(context.NextId(), history.Read(nextRevision)), effects);
+            return;
         }
-        else if (_canCommit && GetNewestValidRevision(running) is var (number, newest)
-            && newest?.Content == file.Content)
+
+        var (newestNumber, newestFile) = GetNewestValidRevision(running);
+        if (_canCommit && newestFile?.Content == file.Content)
         {
-            Decide(ChangeOutcome.Unchanged, number);
+            Decide(ChangeOutcome.Unchanged, newestNumber);
+            return;
         }
-        else if (CheckExpectedRevision() && !MustWaitForVotes(file) && !MustWaitForPruning(file)
-            && TryPassChecks(running, file, effects))
-        {
-            Commit(running, file, history, effects);
-        }
+
+        if (!CheckExpectedRevision()) return;
+        if (MustWaitForVotes(file) || MustWaitForPruning(file)) return;
+        if (TryPassChecks(running, file, effects)) Commit(running, file, history, effects);
     }
 
     /// <summary>
@@ -203,7 +230,8 @@ internal sealed class ChangeAttempt(
         + $" switch it off and run: ocf fence confirm {peer}";
 
     /// <summary>
-    /// Offers the file's corrected fence devices while the peer of a pair is unfenced. The history can be read only
+    /// Offers the file's fence device settings to fencing while the peer of a pair is unfenced. Such a node commits
+    /// nothing, so a wrong password for the device could otherwise never be corrected. The history can be read only
     /// once the peer is fenced, and the file is then validated again.
     /// </summary>
     private void CorrectDevices(ParsedFile running, ParsedFile file, Effects effects)
@@ -227,8 +255,8 @@ internal sealed class ChangeAttempt(
     }
 
     /// <summary>
-    /// Runs the next outstanding check: the inspection, the reading of attributes, the rules, the trial on the members,
-    /// and the trial of new nodes. Returns true once all have passed.
+    /// Runs the next outstanding check: the inspection, the reading of attributes, the rules, the preflight check on
+    /// the members, and the check of new nodes. Returns true once all have passed.
     /// </summary>
     /// <returns>False if the request has been decided, or is waiting for an answer.</returns>
     private bool TryPassChecks(ParsedFile running, ParsedFile file, Effects effects)
@@ -238,12 +266,14 @@ internal sealed class ChangeAttempt(
         _isReadingAttributes = _canCommit && _history is not null && _renameRules.NeedsAttributes;
         if (_isReadingAttributes)
         {
+            // A command without actions only reads the entries under the prefix.
             effects.Raise(new ComponentCommand(StateCommand.Nothing, this, AttributeName.Prefix));
             return false;
         }
 
         Validate(running, file, inspected);
-        // Validation has ensured that the file includes all members and fits into the trial messages.
+        // Ask the members only if no objection is final. That ensures that the file includes all members, and that it
+        // fits into the messages of the preflight check.
         if (_canCommit && _memberTrial is null && _objections.TrueForAll(each => each.CanBeForced))
         {
             _memberTrial = new MemberPreflightCheck(context, file);
@@ -253,8 +283,8 @@ internal sealed class ChangeAttempt(
 
         DecideUnlessCommittable(inspected);
         if (Answer is not null) return false;
-        var needsLearnerTrial = _learnerTrial is null && context.Level >= FeatureLevel.Stages
-            && !context.Configuration.AllNodes.Contains(file.Cluster.AllNodes);
+        var addsNodes = !context.Configuration.AllNodes.Contains(file.Cluster.AllNodes);
+        var needsLearnerTrial = _learnerTrial is null && context.Level >= FeatureLevel.Stages && addsNodes;
         if (!needsLearnerTrial) return true;
         _learnerTrial = new LearnerConnectivityCheck(context, stages, file.Cluster);
         _learnerTrial.Begin(request.Timeout, effects);
@@ -264,25 +294,36 @@ internal sealed class ChangeAttempt(
     /// <summary>
     /// Returns the newest revision that is a valid cluster file. The file is null if this node's copy was edited.
     /// </summary>
-    private (ulong Number, ParsedFile? File) GetNewestValidRevision(ParsedFile running) =>
-        _unappliedRevisions.FindLast(each => each.File is not null) is { File: not null } last
-            ? last
-            : (context.Revision, context.Configuration.Agreed is { Number: > 0, Text: "" } ? null : running);
+    private (ulong Number, ParsedFile? File) GetNewestValidRevision(ParsedFile running)
+    {
+        var lastUnapplied = _unappliedRevisions.FindLast(each => each.File is not null);
+        if (lastUnapplied.File is not null) return lastUnapplied;
+        // A node that runs another file than its revision has the revision's number, but not its text.
+        var runsOtherFile = context.Configuration.Agreed is { Number: > 0, Text: "" };
+        return (context.Revision, runsOtherFile ? null : running);
+    }
 
     /// <summary>
     /// Whether a change of votes must wait until the view uses the running configuration's votes. The safety rules
     /// compare only the old and new votes, and would miss a view that still uses a third set.
     /// </summary>
-    private bool MustWaitForVotes(ParsedFile file) =>
-        _canCommit && VoteChange.IsBetween(context.Configuration, file.Cluster)
-        && context.View?.Votes != VoteChange.HashOf(context.Configuration)
-        // A single node keeps its votes until an added node joins, and must be able to revert that change.
-        && (file.Cluster.MemberNodes.Count > 1 || context.View?.Votes != VoteChange.HashOf(file.Cluster));
+    private bool MustWaitForVotes(ParsedFile file)
+    {
+        if (!_canCommit || !VoteChange.IsBetween(context.Configuration, file.Cluster)) return false;
+        var viewVotesHash = context.View?.Votes;
+        if (viewVotesHash == VoteChange.HashOf(context.Configuration)) return false;
+        // After a single node has added another, its view keeps the previous votes until the added node joins. It must
+        // be able to revert the addition meanwhile.
+        var revertsToSingleNode =
+            file.Cluster.MemberNodes.Count <= 1 && viewVotesHash == VoteChange.HashOf(file.Cluster);
+        return !revertsToSingleNode;
+    }
 
     /// <summary>
-    /// Whether the change must wait until obsolete commands are pruned. The coordinator drops the commands that a
-    /// revision made obsolete once all members run it. An earlier change would pass them on to a new resource or node
-    /// of the same name (a-resource-that-is-created-again-is-not-disabled).
+    /// Whether the change must wait until obsolete operator commands ("decisions") are pruned. For example, a revision
+    /// deletes a disabled resource. The coordinator drops the disable command only once all members run that revision.
+    /// If this change created a resource or node of the same name before then, the command would apply to it
+    /// (a-resource-that-is-created-again-is-not-disabled).
     /// </summary>
     private bool MustWaitForPruning(ParsedFile file) =>
         _canCommit && !request.IsDryRun && context.Decisions is { } logged
@@ -298,16 +339,18 @@ internal sealed class ChangeAttempt(
         var resources =
             request.SkipsAgents ? [] : ChangeRules.FindRedefinedResources(context.Configuration, file.Cluster);
         var key = ChangeRules.FindRemainingKeyIndex(running, file);
+        // With nothing to inspect, the result is empty and needs no call.
         if (resources.Count == 0 && key is null) return new ChangeInspected(Id: 0, ParameterErrors: [], NodeSet.Empty);
         StartCall(new InspectChange(context.NextId(), resources, key), effects);
         return null;
     }
 
-    /// <summary>Collects the objections of all rules and trials in <c>_objections</c>.</summary>
+    /// <summary>Collects the objections of all rules and checks in <c>_objections</c>.</summary>
     private void Validate(ParsedFile running, ParsedFile file, ChangeInspected inspected)
     {
         var rules = new ChangeRules(context, file.Cluster)
         {
+            // A dry run of a removal runs while the node is still a member. The real removal makes it leave first.
             MembersLeaveFirst = request is { IsProcedureStep: true, IsDryRun: true },
         };
         _settingsRequiringRestart = context.GetSettingsRequiringRestart(file.Cluster);
@@ -329,11 +372,12 @@ internal sealed class ChangeAttempt(
                 + (follower.LagReason ?? "its cluster file was edited, or it could not start with that change"),
                 CanBeForced: !request.IsProcedureStep));
 
-        // The operator may be forcing another objection, and must not override the loss of quorum unknowingly.
-        if (request.IsProcedureStep || _objections.Count(each => each.CanBeForced) > 1)
-            _objections =
-                _objections.ConvertAll(
-                    each => each == rules.QuorumLossObjection ? each with { CanBeForced = false } : each);
+        // Forcing overrides all forcible objections at once. An operator who forces another objection, or a whole
+        // procedure, must not override the loss of quorum unknowingly.
+        var mayForceSomethingElse = request.IsProcedureStep || _objections.Count(each => each.CanBeForced) > 1;
+        if (!mayForceSomethingElse) return;
+        _objections = _objections.ConvertAll(
+            each => each == rules.QuorumLossObjection ? each with { CanBeForced = false } : each);
     }
 
     /// <summary>Decides the request if it must be refused or is a dry run. Otherwise it may be committed.</summary>
@@ -350,18 +394,34 @@ internal sealed class ChangeAttempt(
 
     private void Commit(ParsedFile running, ParsedFile file, RevisionEntries history, Effects effects)
     {
-        // Revision 0 is the file before the first change, for a rollback. No node applies it.
-        var isFirst = !history.Numbers.Any() && running.Text.Length <= RevisionEntries.GetMaxTextLength(context.Level);
-        var revision = isFirst
-            ? new AgreedText(Number: 0, running.Text)
-            : new AgreedText(
-                Math.Max(context.Revision, history.GetHighestPossibleNumber(_historyStateRevision)) + 1, file.Text);
-        var preparations = isFirst
-            ? null
-            : _renameRules?.GetPreparatoryCommands(revision.Number)
-                .Concat(stages.GetPreparatoryCommands(file.Cluster, revision.Number));
-        _writer = new RevisionWriter(revision, history, request.Author, preparations);
+        // Before the first change, the running file is saved as revision 0, so that a rollback can return to it. No
+        // node applies that revision.
+        var savesRunningFile =
+            !history.Numbers.Any() && running.Text.Length <= RevisionEntries.GetMaxTextLength(context.Level);
+        if (savesRunningFile)
+        {
+            _writer = new RevisionWriter(
+                new AgreedText(Number: 0, running.Text), history, request.Author, preparations: null);
+        }
+        else
+        {
+            var number = Math.Max(context.Revision, history.GetHighestPossibleNumber(_historyStateRevision)) + 1;
+            var preparations = _renameRules?.GetPreparatoryCommands(number)
+                .Concat(stages.GetPreparatoryCommands(file.Cluster, number));
+            _writer = new RevisionWriter(new AgreedText(number, file.Text), history, request.Author, preparations);
+        }
+
         WriteNextCommand(_writer, effects);
+    }
+
+    private void OnWriteDone(RevisionWriter writer, ComponentCommandDone done, Effects effects)
+    {
+        if (done.Result.Outcome is StateOutcome.Full or StateOutcome.Held)
+            Refuse(ChangeOutcome.Refused, "the replicated state has no room for it; see 'ocf state list'");
+        else if (!writer.TryAdvance(done)) IsInvalidated = true;
+        else if (!writer.IsCommitted) WriteNextCommand(writer, effects);
+        else if (writer.Revision.Number > 0) Decide(ChangeOutcome.Committed, writer.Revision.Number);
+        else ReadHistory(effects); // Only revision 0 is written so far. The requested file follows.
     }
 
     /// <summary>
@@ -409,6 +469,7 @@ internal sealed class ChangeAttempt(
         Decide(outcome);
     }
 
+    /// <summary>Sets the answer. Its lists are truncated, so the objections that cannot be forced come first.</summary>
     private void Decide(ChangeOutcome outcome, ulong? revision = null) => Answer = new ChangeDecided(
         outcome, revision ?? context.Revision,
         [.. _objections.OrderBy(each => each.CanBeForced).Take(ChangeDecided.MaxListed)],

@@ -7,7 +7,9 @@ using Ocf.Resources;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Processes the configuration changes requested by this node's clients and procedures, one at a time.
+/// Processes the configuration changes requested by this node's clients and procedures, one at a time. A procedure is a
+/// change of several steps, such as adding a node. The first change in the queue gets one <see cref="ChangeAttempt"/>
+/// after another, until an attempt decides it or its timeout expires.
 /// </summary>
 internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follower, NodeStageTracker stages)
 {
@@ -22,7 +24,8 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
     // Whether an attempt of the first change may have committed it without learning the outcome.
     private bool _isInDoubt;
 
-    // The device correction that fencing was last told to use, or null.
+    // The device correction that was last reported to fencing, or null. A device correction is the running
+    // configuration with the fence device settings of a file that cannot be committed until a peer is fenced.
     private ClusterConfiguration? _reportedCorrection;
 
     public int Count => _changes.Count;
@@ -91,7 +94,9 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
             {
                 // A step of a procedure is not retried, and does not start in a later view, because another member may
                 // drive the procedure in that view and may have ended it.
-                if (first.Request.IsProcedureStep && (_attempt is not null || first.View != context.View?.Id))
+                var isRetry = _attempt is not null;
+                var hasViewChanged = first.View != context.View?.Id;
+                if (first.Request.IsProcedureStep && (isRetry || hasViewChanged))
                 {
                     CompleteChange(
                         index: 0,
@@ -105,6 +110,7 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
             }
 
             if (_attempt.Answer is not { } answer) break;
+            // If an earlier attempt may have committed the change, a refusal by this attempt proves nothing.
             if (_isInDoubt && answer.Outcome is not (ChangeOutcome.Committed or ChangeOutcome.Unchanged))
                 answer = answer with { Outcome = ChangeOutcome.Unknown };
             CompleteChange(index: 0, answer, effects);

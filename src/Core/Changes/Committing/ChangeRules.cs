@@ -12,6 +12,12 @@ namespace Ocf.Changes;
 /// An objection cannot be forced if the change could give quorum to two partitions at once, exceeds a limit, or can
 /// never be carried out.
 /// </summary>
+/// <remarks>
+/// <c>MemberNodes</c> of a configuration are all nodes that it allows to be members, whether they run or not. The nodes
+/// of the current view are <c>context.PresentNodes</c>. On node sets, <c>a.Contains(b)</c> means that a has all of b.
+/// </remarks>
+/// <param name="context">The state of the running cluster.</param>
+/// <param name="next">The configuration that the change would put in force.</param>
 internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration next)
 {
     private readonly ClusterConfiguration _current = context.Configuration;
@@ -25,13 +31,18 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// rules, where the previous electorate stays in force for that view.
     /// </summary>
     public Objection QuorumLossObjection => new(
-        $"the members would have no quorum by the new {(context.Quorum is null ? "votes" : "rules or votes")}; "
+        $"the members would have no quorum by the new {(HasQuorumRules ? "rules or votes" : "votes")}; "
         + "first bring back the nodes that are away, or remove them",
-        CanBeForced: context.Quorum is not null || _current.MemberNodes.Contains(next.MemberNodes));
+        CanBeForced: HasQuorumRules || !AddsMembers);
+
+    /// <summary>Whether the view has electorates, which it has for quorum rules such as a witness.</summary>
+    private bool HasQuorumRules => context.Quorum is not null;
+
+    private bool AddsMembers => !_current.MemberNodes.Contains(next.MemberNodes);
 
     /// <summary>
-    /// Returns an objection if a node left with the old key, which no member could talk to, would run the cluster
-    /// alone; else null.
+    /// Returns an objection to changing the key without this node, or null. A node that is left with the old key
+    /// reaches no member. If it may start alone, it then runs the cluster a second time.
     /// </summary>
     public static Objection? FindOldKeyObjection(ClusterConfiguration cluster, NodeId node) =>
         cluster.MemberNodes.Contains(node) && Authority.MayStartAlone(cluster)
@@ -40,7 +51,9 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                 + "resources when it starts; first bring it back, or remove and wipe it")
             : null;
 
-    /// <summary>The resources that are new, or get another agent or other parameters.</summary>
+    /// <summary>
+    /// Returns the resources that are new, or get another agent or other parameters. <c>Now</c> is null for a new one.
+    /// </summary>
     public static IReadOnlyList<(Resource? Now, Resource Next)> FindRedefinedResources(
         ClusterConfiguration current, ClusterConfiguration next) =>
     [
@@ -71,11 +84,13 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// <summary>Returns the objections that follow from the two configurations and the state of the cluster.</summary>
     public IReadOnlyList<Objection> FindObjections() => _current.Name != next.Name
         ? [new Objection($"the file is that of the cluster '{next.Name}', not '{_current.Name}'")]
-        : [.. CheckNodeIdentities(), .. CheckRemovedNodes(), .. CheckQuorum(), .. CheckNodeLossTolerance(),
-            .. CheckFencing(),
-            .. CheckWatchdogs(), .. CheckElectorate(), .. CheckGroupsOnOlderReleases(), .. CheckAlerts(),
-            .. CheckFencingArming(),
-            .. CheckConstraints(), .. CheckDlm(), .. TicketChangeRules.FindObjections(_current, next, context.Level)];
+        :
+        [
+            .. CheckNodeIdentities(), .. CheckRemovedNodes(), .. CheckQuorum(), .. CheckNodeLossTolerance(),
+            .. CheckFencing(), .. CheckWatchdogs(), .. CheckElectorate(), .. CheckUninformedMajority(),
+            .. CheckGroupsOnOlderReleases(), .. CheckAlerts(), .. CheckFencingArming(), .. CheckConstraints(),
+            .. CheckDlm(), .. TicketChangeRules.FindObjections(_current, next, context.Level),
+        ];
 
     /// <summary>
     /// Checks the file against a committed revision that this node has not applied yet, such as a removal. Other nodes
@@ -111,7 +126,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
 
     /// <summary>Checks a change of keys. Any two nodes must have a key in common at every moment.</summary>
     /// <param name="nodesWithoutKey">
-    /// The nodes that have not proved that they hold the <see cref="FindRemainingKeyIndex"/>.
+    /// If the change drops one of two keys: the nodes that have not proved that they hold the remaining key.
     /// </param>
     public IEnumerable<Objection> CheckKeys(ParsedFile running, ParsedFile file, NodeSet nodesWithoutKey)
     {
@@ -124,15 +139,20 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             ];
         if (FindRemainingKeyIndex(running, file) is not { } index) return [];
         var key = running.KeyFiles[index];
-        return (nodesWithoutKey & next.AllNodes).Select(node => context.PresentNodes.Contains(node)
-            ? new Objection(
+        return (nodesWithoutKey & next.AllNodes).Select(node => CreateMissingKeyObjection(node, key));
+    }
+
+    private Objection CreateMissingKeyObjection(NodeId node, string key)
+    {
+        if (context.PresentNodes.Contains(node))
+            return new Objection(
                 $"'{_current.NameOf(node)}' does not have the key in {key}, and would be fenced; copy the key there, "
-                + "and start that node again")
-            : FindOldKeyObjection(_current, node) ?? new Objection(
-                $"'{_current.NameOf(node)}' is away and may not have the key in {key}; it could come back "
-                + $"only with that "
-                + "key and this file copied to it",
-                CanBeForced: true));
+                + "and start that node again");
+        return FindOldKeyObjection(_current, node) ?? new Objection(
+            $"'{_current.NameOf(node)}' is away and may not have the key in {key}; it could come back "
+            + $"only with that "
+            + "key and this file copied to it",
+            CanBeForced: true);
     }
 
     private static Resource? FindMatchingResource(Resource resource, ClusterConfiguration cluster) =>
@@ -142,16 +162,30 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// While nodes of an earlier release are in the cluster, objects to each group that the change deletes, stops
     /// probing on some node, or in which it removes or redefines a resource. Those nodes would not stop the group.
     /// </summary>
-    private IEnumerable<Objection> CheckGroupsOnOlderReleases() =>
-        from @group in context.Level < FeatureLevel.Definitions ? _current.Groups : []
-        let nextGroup = next.FindGroup(@group.Id) is >= 0 and var index ? next.Groups[index] : null
-        where nextGroup is null
-            || (next.UnprobedBy(nextGroup) - _current.UnprobedBy(@group)).Overlaps(_current.AllNodes)
-            || @group.Members.Any(
-                each => !nextGroup.Has(each.Id) || FindMatchingResource(each, next)?.HasSameDefinition(each) != true)
-        select new Objection(
-            $"a node of an earlier release would not stop '{@group.Id}' for this change; finish the upgrade, or force "
-            + $"the change after: ocf resource disable {@group.Id}", CanBeForced: true);
+    private IEnumerable<Objection> CheckGroupsOnOlderReleases()
+    {
+        if (context.Level >= FeatureLevel.Definitions) yield break;
+        foreach (var group in _current.Groups)
+        {
+            if (next.FindGroup(group.Id) is >= 0 and var index)
+            {
+                var nextGroup = next.Groups[index];
+                var newlyUnprobedNodes = next.UnprobedBy(nextGroup) - _current.UnprobedBy(group);
+                var keepsProbes = !newlyUnprobedNodes.Overlaps(_current.AllNodes);
+                if (keepsProbes && group.Members.All(each => nextGroup.Has(each.Id) && KeepsDefinition(each))) continue;
+            }
+
+            yield return CreateUnstoppedGroupObjection(group.Id);
+        }
+    }
+
+    private static Objection CreateUnstoppedGroupObjection(string groupId) => new(
+        $"a node of an earlier release would not stop '{groupId}' for this change; finish the upgrade, or force "
+        + $"the change after: ocf resource disable {groupId}", CanBeForced: true);
+
+    /// <summary>Whether the next configuration has the resource, with the same agent and parameters.</summary>
+    private bool KeepsDefinition(Resource resource) =>
+        FindMatchingResource(resource, next) is { } matching && matching.HasSameDefinition(resource);
 
     private IEnumerable<Objection> CheckAlerts()
     {
@@ -169,13 +203,15 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         foreach (var node in next.AllNodes)
         {
             var name = next.NameOf(node);
-            if (_current.FindNode(name) is { } existing && existing != node)
+            // A NodeId is the node's number. FindNode ignores the case of the name.
+            var currentNumber = _current.FindNode(name);
+            var keepsNumber = currentNumber == node;
+            if (currentNumber is { } existing && !keepsNumber)
                 yield return new Objection(
                     $"'{name}' would get another number; write 'number: {existing.Index}' into its settings");
-            else if (_current.FindNode(name) == node
-                && _current.RemoteNodes.Contains(node) != next.RemoteNodes.Contains(node))
+            else if (keepsNumber && _current.RemoteNodes.Contains(node) != next.RemoteNodes.Contains(node))
                 yield return new Objection($"'remote' of '{name}' cannot change; remove the node, and add it anew");
-            else if (_current.FindNode(name) == node && _current.NameOf(node) != name)
+            else if (keepsNumber && _current.NameOf(node) != name)
                 yield return new Objection(
                     $"the name of a node cannot change its case; write '{_current.NameOf(node)}'");
             else if (_current.AllNodes.Contains(node) && _current.NameOf(node) != name)
@@ -190,8 +226,10 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         foreach (var node in _current.AllNodes)
         {
             var name = _current.NameOf(node);
-            if (next.FindNode(name) is not null || (MembersLeaveFirst && context.PresentNodes.Contains(node))) continue;
-            if (context.PresentNodes.Contains(node))
+            var isRemoved = next.FindNode(name) is null;
+            var isPresent = context.PresentNodes.Contains(node);
+            if (!isRemoved || (isPresent && MembersLeaveFirst)) continue;
+            if (isPresent)
                 yield return CreateStillMemberObjection(name);
             else if (!context.KnownOff.Contains(node))
                 yield return new Objection(
@@ -211,16 +249,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         }
         else if (PairRules.ChangeInvolvesPair(_current, next))
         {
-            // In a pair one node alone can have quorum, so the other must not be left with the old rule.
-            var requiredMembers = context.Level < FeatureLevel.PairTransitions
-                ? _current.MemberNodes
-                : _current.MemberNodes & next.MemberNodes;
-            if (_current.Quorum != next.Quorum && !context.PresentNodes.Contains(requiredMembers))
-                yield return new Objection("'two-node' changes only while all nodes are members");
-            // One node is not a majority, so it could not later prove to the other that the removed node is off.
-            else if (_current.Quorum == next.Quorum && !next.AllNodes.Contains(_current.AllNodes)
-                && !context.PresentNodes.Contains(_current.MemberNodes))
-                yield return new Objection("with 'two-node' a node is removed only while both members are there");
+            if (FindPairObjection() is { } objection) yield return objection;
         }
         else if (context.IsQuorate
             && QuorumForecast.IsLostByChange(_current, next, context.Quorum, context.PresentNodes))
@@ -230,9 +259,33 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     }
 
     /// <summary>
-    /// Objects to settings that need a higher protocol level, and to votes that would give a majority to nodes that may
-    /// not know the current quorum rules.
+    /// Checks a change to, from or within a pair (<c>two-node</c>), where one node alone can have quorum. Returns null
+    /// if the change is safe.
     /// </summary>
+    private Objection? FindPairObjection()
+    {
+        var changesQuorumOptions = _current.Quorum != next.Quorum;
+        if (changesQuorumOptions)
+        {
+            // An absent node would keep the old options, by which it may have quorum alone. From protocol level
+            // PairTransitions on, a node that the change removes need not be present.
+            var requiredMembers = context.Level < FeatureLevel.PairTransitions
+                ? _current.MemberNodes
+                : _current.MemberNodes & next.MemberNodes;
+            return context.PresentNodes.Contains(requiredMembers)
+                ? null
+                : new Objection("'two-node' changes only while all nodes are members");
+        }
+
+        // One node is not a majority, so it could not later prove to its absent peer that the removed node is off.
+        var removesNodes = !next.AllNodes.Contains(_current.AllNodes);
+        var areBothPresent = context.PresentNodes.Contains(_current.MemberNodes);
+        return removesNodes && !areBothPresent
+            ? new Objection("with 'two-node' a node is removed only while both members are there")
+            : null;
+    }
+
+    /// <summary>Objects to newly used settings that need a higher protocol level than the cluster has.</summary>
     private IEnumerable<Objection> CheckElectorate()
     {
         if (context.Level < FeatureLevel.Identity && next.Properties.IsFounded && !_current.Properties.IsFounded)
@@ -245,6 +298,14 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         if (context.Level < FeatureLevel.Electorates && Electorate.IsNeededBy(next) && !Electorate.IsNeededBy(_current))
             yield return new Objection(
                 $"these quorum rules need protocol level {FeatureLevel.Electorates}; first upgrade all nodes");
+    }
+
+    /// <summary>
+    /// Objects to new votes that would give a majority to uninformed nodes. Such nodes may not have learnt that quorum
+    /// rules have replaced the plain majority, so they could consider themselves quorate beside the members.
+    /// </summary>
+    private IEnumerable<Objection> CheckUninformedMajority()
+    {
         if (context.Quorum?.UninformedNodes is { } uninformed && VoteChange.IsBetween(_current, next)
             && new Votes(next.Nodes).IsMajority(uninformed))
             yield return new Objection(
@@ -263,11 +324,13 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         }
 
         foreach (var node in next.AllNodes)
-            if (!HasFencingDevice(next, node)
-                && (!_current.AllNodes.Contains(node) || HasFencingDevice(_current, node)))
+        {
+            var alreadyLacksDevice = _current.AllNodes.Contains(node) && !HasFencingDevice(_current, node);
+            if (!HasFencingDevice(next, node) && !alreadyLacksDevice)
                 yield return new Objection(
                     $"no device could fence '{next.NameOf(node)}', so nothing that it runs could be recovered",
                     CanBeForced: true);
+        }
     }
 
     /// <summary>Checks a change that arms or disarms fencing, which absent nodes would miss.</summary>
@@ -286,8 +349,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     }
 
     /// <summary>
-    /// Objects to changes that would block the kernel's DLM. A DLM resource that the change deletes still counts,
-    /// because it runs until it is stopped, but gets no recovery any more.
+    /// Objects to changes that would block the kernel's distributed lock manager (DLM). A DLM resource that the change
+    /// deletes still counts, because it runs until it is stopped, but gets no recovery any more.
     /// </summary>
     private IEnumerable<Objection> CheckDlm()
     {
@@ -308,10 +371,12 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     {
         foreach (var node in (_current.AllNodes & next.AllNodes) - context.KnownOff)
         {
-            // ArmedBoot serves only to compare the watchdog settings, so it needs no boot id.
+            // An ArmedBoot records the watchdog settings of one boot. Only the settings matter here, so the boot id is
+            // left empty.
             var currentWatchdog = ArmedBoot.Create(boot: "", _current.FindWatchdog(node));
             var nextWatchdog = ArmedBoot.Create(boot: "", next.FindWatchdog(node));
             if (currentWatchdog == nextWatchdog) continue;
+            // LastLifeOf is the node's newest incarnation in any view, or zero. A node that never ran armed nothing.
             var hasEverRun = context.View?.LastLifeOf(node) > 0;
             if (hasEverRun && CheckWatchdog(node, currentWatchdog, nextWatchdog) is { } objection)
                 yield return objection;
@@ -326,12 +391,16 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     {
         var name = _current.NameOf(node);
         var isPresent = context.PresentNodes.Contains(node);
-        // Terms are the settings of the watchdog. They are default if the node has none.
+        // Terms holds a watchdog's timeout, and whether it is a poison pill. Its default value means no watchdog.
+        var currentTerms = currentWatchdog.Terms;
+        var nextTerms = nextWatchdog.Terms;
+        var hasWatchdog = currentTerms != default;
+        var willHaveWatchdog = nextTerms != default;
         if (context.Level >= FeatureLevel.ArmedWatchdogs)
         {
-            var mayAbsentPeerRelyOnIt =
-                isPresent && currentWatchdog.Terms != default && PairRules.MayStartAlone(_current)
-                && !context.PresentNodes.Contains(_current.MemberNodes);
+            // An absent peer that may start alone cannot learn of the change, and would wait for the old watchdog.
+            var isPeerAbsent = !context.PresentNodes.Contains(_current.MemberNodes);
+            var mayAbsentPeerRelyOnIt = isPresent && hasWatchdog && PairRules.MayStartAlone(_current) && isPeerAbsent;
             return mayAbsentPeerRelyOnIt
                 ? new Objection($"'{name}' would be reset, because its peer may rely on its present watchdog; "
                     + "first bring the peer back", CanBeForced: true)
@@ -341,11 +410,10 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             return new Objection(
                 $"until all nodes are upgraded, a change of its watchdog can reset '{name}', or let it count as reset "
                 + "while it runs; finish the upgrade", CanBeForced: true);
-        // An absent node still runs its old watchdog. That is safe if the file has none, or one of the same kind that
-        // is no faster.
-        var isCovered = nextWatchdog.Terms == default
-            || (currentWatchdog.Terms != default && currentWatchdog.Terms.HasPill == nextWatchdog.Terms.HasPill
-            && currentWatchdog.Terms.Timeout <= nextWatchdog.Terms.Timeout);
+        // An absent node still runs its old watchdog, but the others would wait for the timeout in the new file. That
+        // is safe if the new file has no watchdog, or if the old one is of the same kind and fires no later.
+        var isSameKind = hasWatchdog && currentTerms.HasPill == nextTerms.HasPill;
+        var isCovered = !willHaveWatchdog || (isSameKind && currentTerms.Timeout <= nextTerms.Timeout);
         return isCovered
             ? null
             : new Objection(
@@ -369,8 +437,12 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         var members = configuration.MemberNodes;
         var electorate = Electorate.FromConfiguration(configuration, members);
         foreach (var node in members)
-            if (electorate.Decide(members - node, configuration) is { IsLost: false } or { Rule: DecidingRule.Witness })
-                return true;
+        {
+            var verdict = electorate.Decide(members - node, configuration);
+            // If a witness decides, the remaining members can win its vote.
+            if (!verdict.IsLost || verdict.Rule == DecidingRule.Witness) return true;
+        }
+
         return PairRules.HalfHasQuorum(configuration) || members.Count == 1;
     }
 

@@ -9,6 +9,12 @@ namespace Ocf.Changes;
 /// keys, commit one with only the new key, and delete the old key. The cluster keeps working between any two of these
 /// steps.
 /// </summary>
+/// <remarks>
+/// A round is one attempt at the next step, or only a check that changes nothing. It derives the step from the keys of
+/// the running file: with the old key alone it introduces the new key, with both keys it drops the old one from the
+/// file, and with the new key alone it deletes the old key's file. After <c>Again</c> another round follows. After
+/// <c>Blocked</c> one follows only until the procedure's timeout, and after <c>Refused</c> none does.
+/// </remarks>
 /// <param name="isArbiterWaitOver">The wait for arbiters is over, so a forced rotation continues without them.</param>
 internal sealed class KeyRotationRound(
     ProcedureDependencies dependencies, Procedure procedure, bool isCheck, bool isArbiterWaitOver)
@@ -16,7 +22,7 @@ internal sealed class KeyRotationRound(
 {
     private readonly NodeId[] _nodes = [.. dependencies.Context.PresentNodes];
 
-    // For each action that has been sent: the result from each of the nodes, or null until that node answers.
+    // For each action that has been sent: the results in the order of _nodes, each null until its node answers.
     private readonly SortedList<KeyAction, KeyResult?[]> _results = [];
 
     // The id of the call that generates the new key, or zero before it is made; and its reply.
@@ -40,7 +46,7 @@ internal sealed class KeyRotationRound(
     {
         if (running.KeyFiles is not [var key, ..])
             return EndWithReason(RoundResult.Refused, "the cluster file names no key");
-        // The running keys show the step: the old key alone, both keys, or the new key alone. An empty NewKey means
+        // The first key file holds the current key, and a second one holds the previous key. An empty Goal.NewKey means
         // that the round generates the key.
         var isFirstStep = key == Goal.OldKey && key != Goal.NewKey;
         var hasBothKeys = running.KeyFiles.Count > 1;
@@ -52,11 +58,15 @@ internal sealed class KeyRotationRound(
         var resultOnObstacle = isFirstStep || IsCheck ? RoundResult.Blocked : RoundResult.Again;
         if (RunOnAllNodes(KeyAction.Inspect, file: "", effects) is not { } reports) return null;
         if (DescribeFailures(reports) is { } failure)
-            return EndWithReason(
-                IsCheck && reports.Any(each => each.IsTransient) ? RoundResult.Again : resultOnObstacle, failure);
+        {
+            var shouldRepeatCheck = IsCheck && reports.Any(each => each.IsTransient);
+            return EndWithReason(shouldRepeatCheck ? RoundResult.Again : resultOnObstacle, failure);
+        }
+
         Remarks.Clear();
         Remarks.AddRange(FindAbsentNodeObjections());
-        if (!IsCheck || isFirstStep) Remarks.AddRange(FindUnreachedArbiterObjections(reports, isFirstStep));
+        var checksRotationInProgress = IsCheck && !isFirstStep;
+        if (!checksRotationInProgress) Remarks.AddRange(FindUnreachedArbiterObjections(reports, isFirstStep));
         if (HasBlockingObjection) return resultOnObstacle;
         // A check goes on only to validate the first revision, which it can do only if the new key exists already.
         var canValidateFirstRevision = isFirstStep && Goal.NewKey != "";
@@ -96,6 +106,7 @@ internal sealed class KeyRotationRound(
             if (_keyGenerationCallId == 0)
             {
                 _keyGenerationCallId = Context.NextId();
+                // The new key is encrypted separately for each node, to the public key that the node has reported.
                 effects.Ask(new MakeKey(
                     _keyGenerationCallId, Goal.OldKey, Context.Revision, [.. reports.Select(each => each.PublicKey)]));
             }
@@ -126,10 +137,14 @@ internal sealed class KeyRotationRound(
     }
 
     /// <summary>Returns the errors with the names of their nodes, or null if all nodes succeeded.</summary>
-    private string? DescribeFailures(KeyResult[] results) => results.All(each => each.Error == "")
-        ? null
-        : string.Join("; ", _nodes.Zip(results).Where(each => each.Second.Error != "")
-            .Select(each => $"{Cluster.NameOf(each.First)}: {each.Second.Error}"));
+    private string? DescribeFailures(KeyResult[] results)
+    {
+        if (results.All(each => each.Error == "")) return null;
+        var failures = _nodes.Zip(results, (node, result) => (Node: node, result.Error))
+            .Where(each => each.Error != "")
+            .Select(each => $"{Cluster.NameOf(each.Node)}: {each.Error}");
+        return string.Join("; ", failures);
+    }
 
     /// <summary>Sends the action to every node at the first call, and returns their results.</summary>
     /// <returns>Null until every node has answered while running this revision or a later one.</returns>
@@ -140,9 +155,12 @@ internal sealed class KeyRotationRound(
             results = new KeyResult?[_nodes.Length];
             _results[action] = results;
             foreach (var (i, node) in _nodes.Index())
-                Dependencies.KeyRelay.Send(
-                    node, new KeyStep(action, Context.Revision, file, _generatedKey?.Envelopes[i] ?? default), effects,
-                    (result, _) => results[i] = result);
+            {
+                // The new key as encrypted for this node; empty unless this round has generated a key.
+                var encryptedKey = _generatedKey?.Envelopes[i] ?? default;
+                var step = new KeyStep(action, Context.Revision, file, encryptedKey);
+                Dependencies.KeyRelay.Send(node, step, effects, (result, _) => results[i] = result);
+            }
         }
 
         return results.Contains(null) ? null : [.. results.OfType<KeyResult>()];

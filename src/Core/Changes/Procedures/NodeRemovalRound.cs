@@ -11,6 +11,12 @@ namespace Ocf.Changes;
 /// change, cost the quorum or stop a service (a-refused-removal-stops-nothing), and checks again after the resources
 /// have moved (a-removal-is-given-up-if-a-resource-starts-nowhere-else).
 /// </summary>
+/// <remarks>
+/// A round is either the preliminary check, which changes nothing, or one attempt at the next step. While the node is
+/// present, that step makes it leave; once it is absent, the step commits the revision. <c>ProcedureDriver</c> drains
+/// the node meanwhile, which moves its resources away. A method that returns a null result is still waiting. After
+/// <c>Again</c> another round follows, after <c>Blocked</c> only until the timeout, and after <c>Refused</c> none.
+/// </remarks>
 /// <param name="checkStack">This node's components if the round is only a check; else null.</param>
 internal sealed class NodeRemovalRound(ProcedureDependencies dependencies, Procedure procedure, Stack? checkStack)
     : ProcedureRound(dependencies, procedure, isCheck: checkStack is not null)
@@ -39,6 +45,7 @@ internal sealed class NodeRemovalRound(ProcedureDependencies dependencies, Proce
 
     protected override RoundResult? Run(ParsedFile running, Effects effects)
     {
+        // The configuration no longer has the node, so the revision is committed.
         if (Cluster.FindNode(Goal.Name) is not { } node)
             return AreVotesInForce
                 ? RoundResult.Reached
@@ -51,8 +58,8 @@ internal sealed class NodeRemovalRound(ProcedureDependencies dependencies, Proce
             EditAndSubmit(id => new EditOutNode(id, running.Content, Goal.Name), RoundResult.Blocked, effects);
         // If the node is still present, this round is only a check. It goes on to check the leave, unless the change
         // has an objection that cannot be forced.
-        var shouldCheckLeave = isPresent && _changeResult is RoundResult.Acceptable or RoundResult.Blocked
-            && Remarks.TrueForAll(each => each.CanBeForced);
+        var isChangeValidated = _changeResult is RoundResult.Acceptable or RoundResult.Blocked;
+        var shouldCheckLeave = isPresent && isChangeValidated && Remarks.TrueForAll(each => each.CanBeForced);
         return shouldCheckLeave ? CheckLeave(node, effects) : _changeResult;
     }
 
@@ -69,7 +76,8 @@ internal sealed class NodeRemovalRound(ProcedureDependencies dependencies, Proce
             _forecastRequest = new RemovalConsidered(node, IsDraining: !IsCheck);
             effects.Raise(_forecastRequest);
         }
-        if (_forecast is not var (_, obstacle, unplaceableResources)) return null;
+        if (_forecast is null) return null;
+        var (_, obstacle, unplaceableResources) = _forecast;
         if (obstacle == LeaveObstacle.None)
         {
             foreach (var id in unplaceableResources)
@@ -97,6 +105,7 @@ internal sealed class NodeRemovalRound(ProcedureDependencies dependencies, Proce
     /// </summary>
     private RoundResult? MakeNodeLeave(NodeId node, Effects effects)
     {
+        // The leave command has ended, but the view still has the node. Unless it was refused, another round follows.
         if (_leaveEnded is { Outcome: var outcome, Why: var reason })
             return EndWithReason(outcome == OperatorOutcome.Refused ? RoundResult.Refused : RoundResult.Again, reason);
         if (_leaveCommand is not null) return null;

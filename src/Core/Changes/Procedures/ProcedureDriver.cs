@@ -11,10 +11,15 @@ namespace Ocf.Changes;
 /// release could not take over, so while one is in the cluster the procedure is kept only in memory.
 /// </summary>
 /// <remarks>
+/// A procedure is a change of several steps, and a round is one attempt at its next step. An open procedure is
+/// <c>Running</c>, or <c>Stalled</c> once it is overdue; a stalled one continues, but another may replace it. It ends
+/// as <c>Done</c>, as <c>Refused</c> if it has changed nothing, or as <c>Abandoned</c> if a removal is given up.
+/// <para>
 /// This folder runs the changes that take several steps. <c>ProcedureRequestHandler</c> and
 /// <c>CancellationRequestHandler</c> serve the clients, and <c>ProcedureDriver</c> runs one <c>ProcedureRound</c> after
 /// another. <c>NodeAdditionRound</c>, <c>NodeRemovalRound</c> and <c>KeyRotationRound</c> have the steps for adding a
 /// node, removing one, and rotating the key.
+/// </para>
 /// </remarks>
 internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
 {
@@ -37,6 +42,8 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     private static readonly TimeSpan MaxRotationStep = TimeSpan.FromSeconds(10);
 
     private readonly ChangeContext _context = dependencies.Context;
+
+    // The current round. One that has ended stays here until the timer fires, which spaces out the rounds.
     private ProcedureRound? _round;
 
     // When this node began to drive the procedure. The timeout counts from then.
@@ -45,9 +52,13 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     // The revision that the current step began with, and when.
     private (ulong Revision, Instant Since) _currentStep;
 
-    // The log position at which the procedure's entry was last written.
+    // The log position at which the procedure's entry was last written; zero if there is no entry.
     private ulong _entryRevision;
+
+    // Zero while the timer is not running.
     private long _timerId;
+
+    // The nodes that were last reported as draining, so that resources move off them.
     private NodeSet _drainingNodes;
 
     /// <summary>The latest procedure; null before the first one of this generation.</summary>
@@ -73,13 +84,19 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         : null;
 
     /// <summary>The finding that a procedure is under way; null if none is open.</summary>
-    public Finding? ProgressNotice => LatestProcedure is { IsOpen: true } last
-        ? (CanCancel && _context.Level >= FeatureLevel.Cancellations ? UnderWayFinding : FinishingFinding)
-            .Of(last.Goal.Command)
-        : null;
+    public Finding? ProgressNotice
+    {
+        get
+        {
+            if (LatestProcedure is not { IsOpen: true } procedure) return null;
+            var isCancellable = CanCancel && _context.Level >= FeatureLevel.Cancellations;
+            var kind = isCancellable ? UnderWayFinding : FinishingFinding;
+            return kind.Of(procedure.Goal.Command);
+        }
+    }
 
     /// <summary>Whether the open procedure has committed no revision yet, as far as this node knows.</summary>
-    public bool CanCancel => dependencies.Follower.NewestRevision == _context.Revision && LatestProcedure?.Goal switch
+    public bool CanCancel => RunsNewestRevision && LatestProcedure?.Goal switch
     {
         { Kind: ProcedureKind.RemoveNode } => NodeBeingRemoved is not null,
         { Kind: ProcedureKind.AddNode } goal => _context.Configuration.FindNode(goal.Name) is null,
@@ -87,6 +104,8 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
             dependencies.Follower.RunningFile?.KeyFiles is [var key] && key == goal.OldKey,
         _ => false,
     };
+
+    private bool RunsNewestRevision => dependencies.Follower.NewestRevision == _context.Revision;
 
     /// <summary>Creates a round for the procedure's kind.</summary>
     /// <param name="checkStack">This node's components if the round is only a check; else null.</param>
@@ -110,9 +129,10 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         IsStoring = _context.Level >= FeatureLevel.Stages;
         var conditions = new List<StateCondition> { new(Procedure.Key, _entryRevision) };
 
-        // Give up only if there is no newer revision, because an earlier round may have committed one unknown to this
-        // node.
-        if (next.State == ProcedureState.Refused || next is { IsCancelled: true, State: ProcedureState.Abandoned })
+        // An earlier round may have committed a revision of which this node has not learnt yet. So giving up is
+        // conditional on the next revision not existing, which a condition with revision zero expresses.
+        var isCancellation = next is { IsCancelled: true, State: ProcedureState.Abandoned };
+        if (next.State == ProcedureState.Refused || isCancellation)
             conditions.Add(new(ConfigurationChanges.KeyOf(dependencies.Follower.NewestRevision + 1), Revision: 0));
         var command = new StateCommand(conditions, [EntryCodec.CreateWriteAction(Procedure.Key, next)]);
         if (IsStoring) effects.Raise(_context.RestrictToCurrentView(command, this));
@@ -164,13 +184,14 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
 
         // Wait for the newest revision: an earlier round may have committed it, so the running file does not show the
         // next step.
-        if (dependencies.Follower.NewestRevision != _context.Revision && !IsLeavingNodeBack)
+        if (!RunsNewestRevision && !IsLeavingNodeBack)
         {
             var reason = dependencies.Follower.LagReason ?? "a member has yet to apply a change";
             if (isOverdue) EnterState(ProcedureState.Stalled, procedure, [new Objection(reason)], effects);
             return;
         }
 
+        // A cancellation that comes too late is ignored. Until the running file has been read, that cannot be decided.
         if (procedure.IsCancelled && (CanCancel || dependencies.Follower.RunningFile is null))
         {
             // A change that an earlier round has queued may yet be committed.
@@ -210,7 +231,9 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     private void OnEntriesChanged(ClusterEntriesChanged changed)
     {
         var entry = changed.Entries.LastOrDefault(each => each.Key == Procedure.Key);
-        if ((entry == default && !changed.IsWhole) || entry.Revision == _entryRevision) return;
+        // A complete list (IsWhole) without the entry means that there is no procedure. A partial one says nothing.
+        var isUnaffected = entry == default && !changed.IsWhole;
+        if (isUnaffected || entry.Revision == _entryRevision) return;
         _entryRevision = entry.Revision;
         SetLatestProcedure(EntryCodec.Read<Procedure>(entry.Value));
     }
@@ -220,14 +243,20 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     /// </summary>
     private bool IsLeavingNodeBack => NodeBeingRemoved is { } node && _context.PresentNodes.Contains(node);
 
-    /// <summary>The state in which the procedure ends if it fails. A removal may have made its node leave.</summary>
+    /// <summary>
+    /// The state in which the procedure ends if it fails. <c>Refused</c> promises that nothing has changed. A removal
+    /// cannot promise that, because its node may have been drained or have left.
+    /// </summary>
     private ProcedureState FailureState => NodeBeingRemoved is null ? ProcedureState.Refused : ProcedureState.Abandoned;
 
-    /// <summary>Returns the state that the procedure enters after a round, or null to keep its state.</summary>
+    /// <summary>
+    /// Returns the state that the procedure enters after a round, or null to keep its state. <paramref name="end"/> is
+    /// null while the round is still running.
+    /// </summary>
     private ProcedureState? GetStateAfterRound(RoundResult? end, bool isOverdue, bool isSlow) => end switch
     {
         RoundResult.Reached => ProcedureState.Done,
-        RoundResult.Refused when dependencies.Follower.NewestRevision == _context.Revision => FailureState,
+        RoundResult.Refused when RunsNewestRevision => FailureState,
         RoundResult.Blocked when isOverdue => FailureState,
         not null when isOverdue || isSlow => ProcedureState.Stalled,
         _ => null,
@@ -240,18 +269,22 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         Store(procedure with { State = state, Revision = _context.Revision, Remarks = keptRemarks }, effects);
     }
 
+    /// <summary>Whether this node drives the procedure in the current view.</summary>
     private bool IsDriverOf(Procedure procedure)
     {
         // The node being removed drives the procedure only if it is alone, and then only to give it up.
         var viewMembers = _context.View?.Nodes ?? NodeSet.Empty;
         var candidates = viewMembers.Count == 1 ? viewMembers : viewMembers.Where(node => node != NodeBeingRemoved);
-        return candidates.Contains(_context.Self)
-            && _context.Self == (candidates.Contains(procedure.Driver) ? procedure.Driver : candidates.Lowest);
+        if (!candidates.Contains(_context.Self)) return false;
+        var driver = candidates.Contains(procedure.Driver) ? procedure.Driver : candidates.Lowest;
+        return driver == _context.Self;
     }
 
     private void SetLatestProcedure(Procedure? next)
     {
+        // A recovery or restore ends the procedures of earlier generations.
         LatestProcedure = next?.Generation == _context.GenerationNumber ? next : null;
+        // A stalled procedure keeps its start time, so that it stays overdue.
         if (LatestProcedure?.State != ProcedureState.Stalled) _drivingSince = null;
         _round = null;
     }

@@ -8,9 +8,17 @@ namespace Ocf.Changes;
 /// is checked only afterwards, because two removals that are each safe could together cost the quorum
 /// (two-removals-take-turns).
 /// </summary>
+/// <remarks>
+/// A procedure is a change of several steps, such as removing a node, and only one runs at a time. A call waits for its
+/// turn, checks its procedure in a round that changes nothing, and stores it for the driver to run. The call then
+/// "follows" the procedure: it waits for the end, and answers with the result. A call that finds the same procedure
+/// running already follows that one at once.
+/// </remarks>
 internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDriver driver)
 {
     private readonly List<Call> _calls = [];
+
+    // Zero while the timer is not running.
     private long _timerId;
 
     public int Count => _calls.Count;
@@ -67,6 +75,7 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
     {
         var request = call.Request;
         if (procedure is null || procedure.Goal != request.Goal || request.IsDryRun) return false;
+        // A cancelled procedure serves only the calls that followed it before the cancellation.
         var wasCancelledBeforeCall = procedure.IsCancelled && !call.IsFollowing;
         var lacksForce = request.IsForced && !procedure.IsForced;
         return !wasCancelledBeforeCall && !lacksForce;
@@ -80,15 +89,21 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
     {
         var request = call.Request;
         var last = driver.LatestProcedure;
-        var isRequestedProcedure = IsRequestedBy(call, last);
-        call.IsFollowing = isRequestedProcedure && (call.IsFollowing || last?.State == ProcedureState.Running);
+        var isAnyRunning = last is { State: ProcedureState.Running };
+        // A call begins to follow a procedure only while that is running, and then follows it to its end.
+        call.IsFollowing = IsRequestedBy(call, last) && (call.IsFollowing || isAnyRunning);
         call.MayHaveBegun |= call.IsFollowing;
         if (call.IsFollowing && last is not null) return last.IsOpen ? null : CreateFinalAnswer(last);
-        if (last?.State == ProcedureState.Running || driver.IsStoring || !context.IsQuorate) return null;
+        var mustWaitForTurn = isAnyRunning || driver.IsStoring;
+        if (mustWaitForTurn || !context.IsQuorate) return null;
 
         // The procedure gets 7/8 of the timeout, so that the driver's reasons for giving up still reach the client.
+        var procedureTimeout = new TimeSpan(request.Timeout.Ticks - request.Timeout.Ticks / 8);
         var procedure = new Procedure(
-            request.Goal, new TimeSpan(request.Timeout.Ticks - request.Timeout.Ticks / 8), request.IsForced, request.By,
+            request.Goal,
+            procedureTimeout,
+            request.IsForced,
+            request.By,
             request.Author,
             context.Self,
             context.GenerationNumber,
@@ -97,9 +112,11 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
             Remarks: []);
         if (call.CheckRound is null or { IsOutdated: true } || !ReferenceEquals(call.ProcedureAtCheck, last))
         {
+            // Passing this node's components (the stack) makes the round a check.
             call.CheckRound = driver.CreateRound(procedure, request.Host.Stack);
             call.ProcedureAtCheck = last;
         }
+        // A check that has ended was handled in an earlier step. It is repeated once the timer has discarded it.
         if (call.CheckRound.Result is not null) return null;
         call.CheckRound.Advance(effects);
         if (call.CheckRound.Result is not { } end) return null;
@@ -140,9 +157,10 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
         else if (driver.LatestProcedure is { State: ProcedureState.Running } other)
             reason = $"'{other.Goal.Command}' is under way";
         else reason = "a quorum or a member has not answered";
-        return CreateAnswer(
-            call.WasSubmitted || call.MayHaveBegun ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable,
-            [new($"timed out: {reason}"), .. call.IsFollowing ? driver.LatestProcedure?.Remarks ?? [] : call.Remarks]);
+        var outcome = call.WasSubmitted || call.MayHaveBegun ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable;
+        var remarks = call.Remarks;
+        if (call.IsFollowing) remarks = driver.LatestProcedure?.Remarks ?? [];
+        return CreateAnswer(outcome, [new($"timed out: {reason}"), .. remarks]);
     }
 
     private ChangeDecided CreateAnswer(ChangeOutcome outcome, IReadOnlyList<Objection> objections) => new(
@@ -152,6 +170,7 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
         RestartsFor: [],
         Reloadable: []);
 
+    /// <summary>A client's request that has not been answered yet.</summary>
     private sealed class Call(RunProcedure request, Instant deadline)
     {
         public RunProcedure Request => request;

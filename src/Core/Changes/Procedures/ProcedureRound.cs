@@ -30,20 +30,25 @@ internal sealed record ProcedureDependencies(
     Tombstones Tombstones);
 
 /// <summary>
-/// The preliminary check of a procedure, or one attempt at its next step. A round is valid for one view and one
-/// revision, and holds no state that the next round needs, so any member can continue after another has crashed.
+/// The preliminary check of a procedure, or one attempt at its next step. A procedure is a change of several steps,
+/// such as adding a node. A round is valid for one view and one revision, and holds no state that the next round needs,
+/// so any member can continue after another has crashed.
 /// </summary>
 /// <param name="isCheck">True if the round only validates, and changes nothing.</param>
 internal abstract class ProcedureRound(ProcedureDependencies dependencies, Procedure procedure, bool isCheck)
 {
     private readonly ViewId? _view = dependencies.Context.View?.Id;
 
-    // The id of the call that edits the file, or zero before it is made.
+    // The progress of EditAndSubmit. First the file is edited: the id of that call is zero before it is made, and its
+    // reply is null until it arrives.
     private long _editCallId;
     private Reply? _editReply;
+
+    // Then the edited file is submitted to the change queue, whose decision is null until it arrives.
     private bool _isSubmitted;
     private ChangeDecided? _changeResult;
 
+    /// <summary>Null until the round has ended.</summary>
     public RoundResult? Result { get; private set; }
 
     /// <summary>The objections and notes for the operator that this round has collected.</summary>
@@ -56,6 +61,7 @@ internal abstract class ProcedureRound(ProcedureDependencies dependencies, Proce
     public bool IsOutdated =>
         !HasPendingChange && (_view != Context.View?.Id || !ReferenceEquals(Cluster, Context.Configuration));
 
+    /// <summary>The configuration with which the round began.</summary>
     protected ClusterConfiguration Cluster { get; } = dependencies.Context.Configuration;
 
     protected ProcedureDependencies Dependencies => dependencies;
@@ -69,7 +75,8 @@ internal abstract class ProcedureRound(ProcedureDependencies dependencies, Proce
     protected bool IsCheck => isCheck;
 
     /// <summary>
-    /// Whether all members run the configured nodes and votes, so that the next procedure is checked against them.
+    /// Whether all members run the configured nodes and votes, so that the next procedure is checked against them. The
+    /// view carries a hash of the nodes and votes that it uses.
     /// </summary>
     protected bool AreVotesInForce => Context.View?.Votes == VoteChange.HashOf(Cluster);
 
@@ -83,8 +90,9 @@ internal abstract class ProcedureRound(ProcedureDependencies dependencies, Proce
 
     public void Advance(Effects effects)
     {
-        if (Result is null && !HasPendingChange
-            && dependencies.Follower is { IsIdleOrAwaitingRemoval: true, RunningFile: { } running })
+        if (Result is not null || HasPendingChange) return;
+        // A round derives its step from the running file, so that file must be read, and not about to be replaced.
+        if (dependencies.Follower is { IsIdleOrAwaitingRemoval: true, RunningFile: { } running })
             Result = Run(running, effects);
     }
 
@@ -96,13 +104,17 @@ internal abstract class ProcedureRound(ProcedureDependencies dependencies, Proce
     /// <summary>Makes the reason the first remark, and returns the given result.</summary>
     protected RoundResult EndWithReason(RoundResult result, string reason)
     {
-        // A UTF-16 unit takes at most three bytes, so 666 of them fit the limit of 2000 bytes.
-        Remarks.Insert(0, new Objection(reason[..Math.Min(reason.Length, 666)]));
+        // A UTF-16 unit takes at most three bytes, so this many fit an objection's limit of 2000 bytes.
+        const int maxLength = 666;
+        Remarks.Insert(0, new Objection(reason[..Math.Min(reason.Length, maxLength)]));
         return result;
     }
 
-    /// <summary>Edits the running file, and has the result validated or committed. A round does that once.</summary>
-    /// <param name="resultOnRefusal">What a refusal means at this step.</param>
+    /// <summary>
+    /// Edits the running file, and has the result validated (in a check) or committed. Call it repeatedly until it
+    /// returns a result: it makes the edit and the submission only once.
+    /// </summary>
+    /// <param name="resultOnRefusal">The result to return if the edit fails or the change is refused.</param>
     /// <returns>The result of the round, or null while the edit or the change is in progress.</returns>
     protected RoundResult? EditAndSubmit(
         Func<long, EditFile> createEditCall, RoundResult resultOnRefusal, Effects effects)
@@ -129,6 +141,8 @@ internal abstract class ProcedureRound(ProcedureDependencies dependencies, Proce
         Remarks.AddRange(_changeResult.Objections);
         if (outcome == ChangeOutcome.Acceptable || (isCheck && outcome == ChangeOutcome.Unchanged))
             return RoundResult.Acceptable;
-        return outcome is ChangeOutcome.Refused or ChangeOutcome.Invalid ? resultOnRefusal : RoundResult.Again;
+        if (outcome is ChangeOutcome.Refused or ChangeOutcome.Invalid) return resultOnRefusal;
+        // The change is committed, or its outcome is open. Either way the next round finds out which step follows.
+        return RoundResult.Again;
     }
 }

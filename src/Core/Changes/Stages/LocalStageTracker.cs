@@ -11,6 +11,15 @@ namespace Ocf.Changes;
 /// fence its former peer and run the resources (a-removed-node-that-boots-again-stands-down). To prevent that, the node
 /// persists its removal and stands down at every start, until a member reports a later stage.
 /// </summary>
+/// <remarks>
+/// The stage is learner, voter or removed, and members announce it in a <see cref="StageReport"/>. Reports are ordered
+/// by the revision that their sender runs, and then by the log position of the stage entry.
+/// <para>
+/// When the node becomes removed, or ceases to be, it writes the stage and sends itself a <see cref="StageStored"/>.
+/// That message arrives once the write is durable, and the incarnation then ends. A learner instead answers each report
+/// with the members that it has exchanged messages with, so that they can tell when it reaches all of them.
+/// </para>
+/// </remarks>
 internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower follower, NodeStageTracker stages)
 {
     // The newest stage of this node that it has stored or that a member has reported.
@@ -62,9 +71,16 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
                 break;
         }
 
-        // Persist the removal now: this node will be gone at the commit, and may next start where no member can reach
-        // it.
-        if (!_isLeaving || !IsBeingRemoved || IsRemoved) return;
+        var isLeavingForRemoval = _isLeaving && IsBeingRemoved;
+        if (isLeavingForRemoval && !IsRemoved) StoreOwnRemoval(effects);
+    }
+
+    /// <summary>
+    /// Persists the removal before it is committed: this node will be gone at the commit, and may next start where no
+    /// member can reach it. The members are notified, so that they can record that this node knows of its removal.
+    /// </summary>
+    private void StoreOwnRemoval(Effects effects)
+    {
         _latestStage = new StageRecord(NodeStage.Removed, context.GenerationNumber, Revision: 0, Position: 0);
         effects.Write(_latestStage);
         if (context.Level >= FeatureLevel.Tombstones)
@@ -81,9 +97,13 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
     }
 
     /// <summary>Whether the report names this node, and no other cluster. An unknown cluster id matches any.</summary>
-    private bool IsForThisNode(StageReport report) => _supportsStages
-        && report.Name == context.Configuration.NameOf(context.Self)
-        && (report.Cluster == 0 || report.Cluster == (context.Cluster?.Id ?? report.Cluster));
+    private bool IsForThisNode(StageReport report)
+    {
+        if (!_supportsStages || report.Name != context.Configuration.NameOf(context.Self)) return false;
+        // Zero means that the sender knows no cluster id.
+        if (report.Cluster == 0 || context.Cluster is not { } ownCluster) return true;
+        return report.Cluster == ownCluster.Id;
+    }
 
     /// <summary>Asks the members whether this node is still removed, and sets the timer to ask again.</summary>
     private void RequestStageFromMembers(Effects effects)
@@ -96,23 +116,34 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
     /// <summary>Adopts the stage that a member reports, unless it is outdated. A learner also answers.</summary>
     private void OnReport(NodeId from, StageReport report, Effects effects)
     {
-        // The revision of a removal can be compared with this node's revisions only within one generation.
+        // RemovedBy is the revision that removed this node, or zero if the sender does not know it. It can be compared
+        // with this node's revisions only within one generation.
         var isComparableRemoval = report is { Stage: NodeStage.Removed, RemovedBy: > 0 }
             && report.Generation == context.GenerationNumber;
-        if (isComparableRemoval && stages.AddedInRevision > report.RemovedBy && context.Level >= FeatureLevel.Strangers)
+        var wasAddedAgain = isComparableRemoval && stages.AddedInRevision > report.RemovedBy;
+        if (wasAddedAgain && context.Level >= FeatureLevel.Strangers)
         {
             effects.Send(from, new AddedAgain(stages.AddedInRevision));
             return;
         }
 
-        // Ignore a removal reported by a sender that may have missed the revision that added this node again. A current
-        // state would show such a revision; if it does not, this node has made its own revisions as the survivor of a
-        // pair.
-        var isOutdated = report.Stage == NodeStage.Removed && !(isComparableRemoval && context.IsStateCurrent)
-            && (report.Revision <= context.Revision || report.Revision < follower.NewestRevision);
+        // A sender that is not ahead of this node may have missed a revision that added this node again, so its report
+        // of a removal is normally ignored. But if this node's replicated state is up to date, such a revision would
+        // have been found above. This node is then ahead only because it has made revisions of its own, as the survivor
+        // of a pair, and the removal holds.
+        var maySenderBeBehind = report.Revision <= context.Revision || report.Revision < follower.NewestRevision;
+        var isRemovalConfirmed = isComparableRemoval && context.IsStateCurrent;
+        var isOutdatedRemoval = report.Stage == NodeStage.Removed && maySenderBeBehind && !isRemovalConfirmed;
         var isOlderThanLast =
             (report.Revision, report.Position).CompareTo((_latestStage.Revision, _latestStage.Position)) < 0;
-        if (isOutdated || isOlderThanLast) return;
+        if (isOutdatedRemoval || isOlderThanLast) return;
+        AdoptStage(report, effects);
+        if (report.Stage == NodeStage.Learner && !_hasStoodDown && !_isLeaving) AnswerAsLearner(from, report, effects);
+    }
+
+    /// <summary>Makes the reported stage the latest. It is persisted only if this node is or was removed.</summary>
+    private void AdoptStage(StageReport report, Effects effects)
+    {
         var previous = _latestStage;
         var wasRemoved = IsRemoved;
         _latestStage = new StageRecord(report.Stage, context.GenerationNumber, report.Revision, report.Position);
@@ -121,13 +152,19 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
             effects.Write(_latestStage);
             effects.Send(context.Self, new StageStored());
         }
+    }
 
-        if (report.Stage != NodeStage.Learner || _hasStoodDown || _isLeaving) return;
+    /// <summary>Reports the members with which this node has had a round trip.</summary>
+    private void AnswerAsLearner(NodeId from, StageReport report, Effects effects)
+    {
+        // Another position means another stage entry, for which the round trips are counted anew.
         var reachedBefore = _lastLearnerReport.Position == report.Position ? _lastLearnerReport.Members : NodeSet.Empty;
-        _lastLearnerReport = new LearnerReport(report.Position, report.IsHeard ? reachedBefore + from : reachedBefore);
+        // IsHeard means that the sender has received an earlier answer, which completes the round trip.
+        var reached = report.IsHeard ? reachedBefore + from : reachedBefore;
+        _lastLearnerReport = new LearnerReport(report.Position, reached);
         // Tell all reached members when the set has grown, and otherwise only answer the sender.
-        effects.Send(_lastLearnerReport.Members == reachedBefore ? NodeSet.Of(from) : _lastLearnerReport.Members,
-            _lastLearnerReport);
+        var receivers = reached == reachedBefore ? NodeSet.Of(from) : reached;
+        effects.Send(receivers, _lastLearnerReport);
     }
 
     /// <summary>

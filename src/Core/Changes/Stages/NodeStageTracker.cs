@@ -13,10 +13,16 @@ namespace Ocf.Changes;
 /// rewrites them to reflect whether the revision was committed.
 /// </summary>
 /// <remarks>
+/// A stage entry is written before the revision that adds or removes its node. <c>Awaits</c> then holds the number of
+/// that revision, and the entry is "unsettled". Settling sets <c>Awaits</c> to zero, and stores in <c>Revision</c> the
+/// revision that added or removed the node. The entry of a removed node is called its tombstone. An "outsider" is a
+/// learner or removed node: the configuration lacks it, but an entry has its address. A "stranger" has no entry either.
+/// <para>
 /// This folder follows each node from learner to voter to removed. <c>NodeStageTracker</c> tracks the other nodes, and
 /// <c>LocalStageTracker</c> tracks this one. <c>LearnerConnectivityCheck</c> tests a new node before it votes,
 /// <c>Tombstones</c> records removed nodes, and <c>ResourceStartHold</c> delays starts while a removed node may still
 /// run resources.
+/// </para>
 /// </remarks>
 internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower follower)
 {
@@ -28,7 +34,7 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
     private RemovedNodeKey[] _removedNodeKeys = [];
     private bool _acceptsStrangers;
 
-    // By member: the incarnation that has stored its own removal as it left.
+    // By node index: the incarnation that has stored its own removal as it left; zero for none.
     private readonly ulong[] _removalStoredByIncarnation = new ulong[NodeSet.Capacity];
 
     // Whether a write that settles an entry is in progress.
@@ -41,7 +47,10 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
     /// <summary>The node whose removal is under way, if any.</summary>
     public NodeId? NodeBeingRemoved { get; set; }
 
-    /// <summary>The entries of the removed nodes, each with its position in the log.</summary>
+    /// <summary>
+    /// The entries of the removed nodes, each with its position in the log. A removed node that is being added again
+    /// counts until it is in the configuration.
+    /// </summary>
     public IEnumerable<(StageEntry Entry, ulong Position)> Tombstones =>
         from each in _entries.Values
         where each.Entry.Stage == NodeStage.Removed || each.Entry is { Stage: NodeStage.Learner, WasRemoved: true }
@@ -76,25 +85,25 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
     {
         var previous = FindTrackedEntry(node)?.Entry;
         var wasRemoved = previous is { Stage: NodeStage.Removed } or { WasRemoved: true };
+        // The tombstone's fields are carried over, because the node is a removed one again if the addition fails.
         var entry = new StageEntry(
-            NodeStage.Learner, NodeContact.FromConfiguration(node, next.Nodes[node.Index]), context.Revision + 1,
-            context.Self,
-            wasRemoved, previous?.Revision ?? 0, previous?.KeyFile ?? "", previous?.Tombstone ?? TombstoneState.Open,
-            previous?.RetiredKey ?? default);
+            NodeStage.Learner,
+            NodeContact.FromConfiguration(node, next.Nodes[node.Index]),
+            Awaits: context.Revision + 1,
+            Sponsor: context.Self,
+            WasRemoved: wasRemoved,
+            Revision: previous?.Revision ?? 0,
+            KeyFile: previous?.KeyFile ?? "",
+            Tombstone: previous?.Tombstone ?? TombstoneState.Open,
+            RetiredKey: previous?.RetiredKey ?? default);
         return StateCommand.Of(EntryCodec.CreateWriteAction(entry.Key, entry), CreateClearAttributesAction(entry));
     }
 
     /// <summary>Returns the commands to write before a revision that removes nodes.</summary>
     public IEnumerable<StateCommand> GetPreparatoryCommands(ClusterConfiguration next, ulong revision) =>
         from node in context.Configuration.AllNodes - next.AllNodes
-        let contact = NodeContact.FromConfiguration(node, context.Configuration.Nodes[node.Index])
         where context.Level >= FeatureLevel.Stages
-        let hasStoredRemoval = _removalStoredByIncarnation[node.Index] > 0
-            && _removalStoredByIncarnation[node.Index] == context.View?.LastLifeOf(node)
-        let entry = new StageEntry(
-            NodeStage.Removed, contact, revision, context.Self, Revision: FindTrackedEntry(node)?.Entry.Revision ?? 0,
-            KeyFile: follower.RunningFile?.KeyFiles.FirstOrDefault() ?? "",
-            Tombstone: hasStoredRemoval ? TombstoneState.Acknowledged : TombstoneState.Open)
+        let entry = CreateRemovalEntry(node, revision)
         select StateCommand.Of(EntryCodec.CreateWriteAction(entry.Key, entry));
 
     public void Step(in Input input, Effects effects)
@@ -130,12 +139,32 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
     {
         var hasTimerFired = _hasTimerFired;
         _hasTimerFired = false;
-        if (_timerId != 0 || !context.IsStateCurrent || _entries.Values.All(each => each.Entry.Awaits == 0)) return;
+        if (_timerId != 0 || !context.IsStateCurrent) return;
+        var areAllSettled = _entries.Values.All(each => each.Entry.Awaits == 0);
+        if (areAllSettled) return;
         _timerId = context.NextId();
         effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timerId));
-        if (!hasTimerFired || isChanging || _isSettling || follower.NewestRevision != context.Revision) return;
+        // The configuration shows whether a change was committed only once that change has ended and is applied.
+        var isOutcomeOpen = isChanging || follower.NewestRevision != context.Revision;
+        if (!hasTimerFired || isOutcomeOpen || _isSettling) return;
         if (_entries.Values.FirstOrDefault(each => MustSettle(each.Entry)) is { } unsettled)
             SettleEntry(unsettled, effects);
+    }
+
+    /// <summary>Creates the unsettled entry for a node that the given revision is to remove.</summary>
+    private StageEntry CreateRemovalEntry(NodeId node, ulong revision)
+    {
+        // The node knows of its removal if its newest incarnation has stored it.
+        var storingIncarnation = _removalStoredByIncarnation[node.Index];
+        var hasStoredRemoval = storingIncarnation > 0 && storingIncarnation == context.View?.LastLifeOf(node);
+        return new StageEntry(
+            NodeStage.Removed,
+            NodeContact.FromConfiguration(node, context.Configuration.Nodes[node.Index]),
+            Awaits: revision,
+            Sponsor: context.Self,
+            Revision: FindTrackedEntry(node)?.Entry.Revision ?? 0,
+            KeyFile: follower.RunningFile?.KeyFiles.FirstOrDefault() ?? "",
+            Tombstone: hasStoredRemoval ? TombstoneState.Acknowledged : TombstoneState.Open);
     }
 
     private void OnTimer(Effects effects)
@@ -148,8 +177,9 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
     private Known? FindTrackedEntry(NodeId node) => _entries.GetValueOrDefault(StageEntry.KeyOf(node));
 
     /// <summary>
-    /// Whether the node is off and being removed. Such a node is not invited back, because its return would delay the
-    /// removal. Always false without quorum, because the members may then need it.
+    /// Whether the node is off and being removed. If such a node starts and asks for its stage, it is not answered that
+    /// it is a voter, because its return would delay the removal. Always false without quorum, because the members may
+    /// then need it.
     /// </summary>
     private bool IsBeingRemoved(NodeId node) => context.IsQuorate && context.KnownOff.Contains(node)
         && (node == NodeBeingRemoved || FindTrackedEntry(node)?.Entry is { Stage: NodeStage.Removed, Awaits: > 0 });
@@ -158,8 +188,13 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
     /// Whether the entry is unsettled and this node must settle it. That falls to the member that wrote the entry (its
     /// sponsor), or to the coordinator while that member is away.
     /// </summary>
-    private bool MustSettle(StageEntry entry) => entry.Awaits > 0
-        && context.Self == (context.PresentNodes.Contains(entry.Sponsor) ? entry.Sponsor : context.View?.Coordinator);
+    private bool MustSettle(StageEntry entry)
+    {
+        if (entry.Awaits == 0) return false;
+        return context.PresentNodes.Contains(entry.Sponsor)
+            ? context.Self == entry.Sponsor
+            : context.Self == context.View?.Coordinator;
+    }
 
     private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
     {
@@ -172,6 +207,7 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
             if (EntryCodec.Read<StageEntry>(value) is not { } entry || entry.Key != key) continue;
             if (entry.Node.Id == context.Self)
             {
+                // An entry that still shows this node as a learner awaits the revision that adds it.
                 AddedInRevision = entry.Stage == NodeStage.Learner ? entry.Awaits : GetAddingRevision(entry);
                 continue;
             }
@@ -227,17 +263,22 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         if (message is not LearnerReport report || report.Position != tracked.Position) return;
         var isFirstAnswer = tracked.ReachedMembers is null;
         tracked.ReachedMembers = report.Members | (tracked.ReachedMembers ?? NodeSet.Empty);
+        // Answer at once, so that the learner knows that the round trip is complete.
         if (isFirstAnswer) ProbeLearner(tracked, effects);
     }
 
-    private void SendStageReport(Known tracked, Effects effects) => effects.Send(
-        tracked.Entry.Node.Id,
-        CreateStageReport(
-            tracked.Entry.Stage, tracked.Entry.Node.Name, tracked.Position, tracked.ReachedMembers is not null) with
+    private void SendStageReport(Known tracked, Effects effects)
+    {
+        var entry = tracked.Entry;
+        var hasAnswered = tracked.ReachedMembers is not null;
+        var isSettledRemoval = entry is { Stage: NodeStage.Removed, Awaits: 0 };
+        var report = CreateStageReport(entry.Stage, entry.Node.Name, tracked.Position, isHeard: hasAnswered) with
         {
-            RemovedBy = tracked.Entry is { Stage: NodeStage.Removed, Awaits: 0 } ? tracked.Entry.Revision : 0,
+            RemovedBy = isSettledRemoval ? entry.Revision : 0,
             Generation = context.GenerationNumber,
-        });
+        };
+        effects.Send(entry.Node.Id, report);
+    }
 
     private StageReport CreateStageReport(NodeStage stage, string name, ulong position = 0, bool isHeard = false) =>
         new(stage, name, context.Cluster?.Id ?? 0, context.Revision, position, isHeard);
@@ -250,8 +291,11 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
     {
         var entry = tracked.Entry;
         var cluster = context.Configuration;
-        var stage = cluster.AllNodes.Contains(entry.Node.Id) ? NodeStage.Voter : NodeStage.Removed;
-        var isCommitted = (stage == NodeStage.Removed) == (entry.Stage == NodeStage.Removed);
+        var isConfigured = cluster.AllNodes.Contains(entry.Node.Id);
+        var stage = isConfigured ? NodeStage.Voter : NodeStage.Removed;
+        // A removal was committed if the configuration lacks the node, and an addition if it has the node.
+        var isRemoval = entry.Stage == NodeStage.Removed;
+        var isCommitted = isRemoval ? !isConfigured : isConfigured;
         var settled = new StageEntry(stage, entry.Node, Revision: isCommitted ? entry.Awaits : entry.Revision);
         if (stage == NodeStage.Removed)
             settled = settled with
@@ -269,12 +313,14 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         if (cluster.FindNode(entry.Node.Name) is null) actions.Add(CreateClearAttributesAction(entry));
         var nextRevisionKey = ConfigurationChanges.KeyOf(Math.Max(entry.Awaits, context.Revision + 1));
         _isSettling = true;
+        // The conditions: the entry is unchanged, and the next revision does not exist.
         var command = new StateCommand([new(entry.Key, tracked.Position), new(nextRevisionKey, Revision: 0)], actions);
         effects.Raise(context.RestrictToCurrentView(command, this));
     }
 
     /// <summary>
-    /// Returns the action that clears the node's permanent attributes. Transient attributes end with their boot anyway.
+    /// Returns the action that clears the node's permanent attributes. <c>Renew</c> with a new value removes every
+    /// entry below the key. Transient attributes end with their boot anyway.
     /// </summary>
     private StateAction CreateClearAttributesAction(StageEntry entry) => new(
         StateActionKind.Renew, AttributeName.PermanentKeyOf(entry.Node.Name),

@@ -13,6 +13,11 @@ namespace Ocf.Changes;
 /// reused (RemovedSurvivorTests). Second, a node that started with an outdated cluster file has not yet applied the
 /// revision that the stored commands refer to (a-restart-with-an-outdated-file-keeps-a-regrouped-ban).
 /// </summary>
+/// <remarks>
+/// A removed node counts as "active" from a heartbeat that shows it serving, until it reports that it has stopped its
+/// resources or stays silent for two grace periods. Its "tombstone" is its entry in the replicated state, which is
+/// <c>Open</c> while the node may not know of its removal.
+/// </remarks>
 internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower follower, NodeStageTracker stages)
 {
     private static readonly FindingKind RemovedNodeActiveFinding = new(
@@ -23,7 +28,7 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
     private readonly Instant[] _activeUntil = new Instant[NodeSet.Capacity];
     private NodeSet _activeRemovedNodes;
 
-    // Until when starts are held in case a removed node is about to be heard.
+    // Until when starts are held in case a removed node is about to be heard. The default is no wait.
     private Instant _listenDeadline;
 
     // The newest revision in the replicated state when it was loaded.
@@ -34,6 +39,8 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
 
     // Whether the node has applied the stored revision, or has got as far with it as it can.
     private bool _hasAppliedStoredRevision;
+
+    // Whether starts are held, as last reported.
     private bool _isHeld;
     private long _timerId;
 
@@ -84,33 +91,37 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
             || (follower.NewestRevision >= _storedRevision && follower.IsIdleOrAwaitingRemoval);
 
     /// <summary>
-    /// Notes the newest stored revision, and starts listening for removed nodes for one token. The network delivers a
-    /// removed node's packets only once its entry is loaded.
+    /// Notes the newest stored revision. If a tombstone is open, it also starts listening for removed nodes for one
+    /// token timeout. That wait begins only here, because the network delivers a removed node's packets only once its
+    /// entry is loaded.
     /// </summary>
     private void OnStateLoaded(Instant now, ClusterEntriesChanged changed)
     {
         _hasStateBeenCurrent = changed.IsCurrent;
         foreach (var entry in changed.Entries)
         {
+            // The value is null for a deleted entry, and NumberOf is zero for a key that is not that of a revision.
             if (entry.Value is not null)
                 _storedRevision = Math.Max(_storedRevision, ConfigurationChanges.NumberOf(entry.Key));
-            if (entry.Key.StartsWith(StageEntry.Prefix, StringComparison.Ordinal))
-                _listenDeadline = stages.Tombstones.Any(each => each.Entry.Tombstone == TombstoneState.Open)
-                    ? now + context.Configuration.Timing.Token
-                    : default;
+            if (!entry.Key.StartsWith(StageEntry.Prefix, StringComparison.Ordinal)) continue;
+            var hasOpenTombstone = stages.Tombstones.Any(each => each.Entry.Tombstone == TombstoneState.Open);
+            _listenDeadline = hasOpenTombstone ? now + context.Configuration.Timing.Token : default;
         }
     }
 
     /// <summary>Infers from a removed node's message whether it may still run resources.</summary>
     private void OnRemovedNodeMessage(Instant now, OutsiderHeard received, Effects effects)
     {
-        var isSuspected = _activeRemovedNodes.Contains(received.Node) || now < _listenDeadline;
+        var wasActive = _activeRemovedNodes.Contains(received.Node);
+        var isSuspected = wasActive || now < _listenDeadline;
         // Null if the message does not show whether the node runs resources.
         bool? isActive = received.Message switch
         {
+            // It has quorum by its old cluster file.
             Heartbeat { History.State: ServiceState.Serving } => true,
-            Heartbeat { History.State: not ServiceState.Yielded } when _activeRemovedNodes.Contains(received.Node) =>
-                true,
+            // It has lost that quorum, but has not stood down ("yielded"), so its resources may still run.
+            Heartbeat { History.State: not ServiceState.Yielded } when wasActive => true,
+            // It knows of its removal, and reports whether it is still stopping its resources.
             StageWanted stageRequest when isSuspected => stageRequest.IsStopping,
             _ => null,
         };
@@ -125,7 +136,7 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
     private void RecordActivity(Instant now, RemovedNodeActive update)
     {
         _activeRemovedNodes = update.IsActive ? _activeRemovedNodes + update.Node : _activeRemovedNodes - update.Node;
-        // Allow extra time, because the removed node is silent while it restarts to stand down.
+        // Allow two grace periods (Patience), because the removed node is silent while it restarts to stand down.
         _activeUntil[update.Node.Index] = now + 2 * context.Configuration.Timing.Patience;
     }
 }

@@ -10,6 +10,15 @@ namespace Ocf.Changes;
 /// know of its removal could be mistaken for a new node with its number, so the number is not reused until the removed
 /// node has stood down.
 /// </summary>
+/// <remarks>
+/// A tombstone is <c>Open</c> while the node may not know of its removal, <c>Acknowledged</c> once the node has stored
+/// the removal and runs nothing, and <c>Wiped</c> once an operator has confirmed that its key and data are deleted.
+/// <para>
+/// A tombstone names the file of the last cluster key that the node had. When a rotation replaces that key, an open
+/// tombstone gets a copy of it, the "retired key". Without the copy, the members could neither report the removal to
+/// the node nor notice that it is still active.
+/// </para>
+/// </remarks>
 internal sealed class Tombstones(ChangeContext context, RevisionFollower follower, NodeStageTracker stages)
 {
     private static readonly FindingKind RemovedNodeHasKeyFinding = new(
@@ -24,10 +33,14 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
 
     // By key file: the content of a replaced key as read on this machine; empty if it could not be read.
     private readonly SortedList<string, Payload> _retiredKeys = new(StringComparer.Ordinal);
+
+    // The read of a retired key that is in progress, or null.
     private ReadRetiredKey? _pendingKeyRead;
 
     // The removed nodes that have reported that they run nothing, and whose tombstones are to be acknowledged.
     private NodeSet _stoodDown;
+
+    // Whether a write by Advance is in progress.
     private bool _isWriting;
 
     /// <summary>
@@ -35,6 +48,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     /// </summary>
     public bool NeedsFile => UnwipedEntries.Any();
 
+    /// <summary>A notice for each removed node that may have a key in use. An empty key file means unknown.</summary>
     public IEnumerable<Finding> Notices =>
         from entry in UnwipedEntries
         where follower.RunningFile is { } running && (entry.KeyFile == "" || running.KeyFiles.Contains(entry.KeyFile))
@@ -42,10 +56,10 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         select (hasNamesake ? NamesakeHasKeyFinding : RemovedNodeHasKeyFinding).About(entry.Node.Name);
 
     /// <summary>
-    /// Whether a rotation must not delete the old key yet, because this node still has to store it in a tombstone.
+    /// Whether a rotation must not delete the old key yet, because this node still has to store it in a tombstone. A
+    /// key that this machine could not read holds nothing up.
     /// </summary>
-    public bool MustKeepOldKey => UnwipedEntries.Any(entry =>
-        LacksRetiredKey(entry) && !(_retiredKeys.TryGetValue(entry.KeyFile, out var key) && key.Bytes.IsEmpty));
+    public bool MustKeepOldKey => UnwipedEntries.Any(entry => LacksRetiredKey(entry) && !IsUnreadable(entry.KeyFile));
 
     private IEnumerable<StageEntry> UnwipedEntries => context.Level < FeatureLevel.Tombstones
         ? []
@@ -95,7 +109,8 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     }
 
     /// <summary>
-    /// Stores an acknowledgement, a replaced key, or the key file of a node that an earlier release removed.
+    /// Updates at most one tombstone. It may record that the node has stood down, store a retired key, or fill in the
+    /// key file of a node that an earlier release removed.
     /// </summary>
     public void Advance(Effects effects)
     {
@@ -106,10 +121,12 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         foreach (var file in follower.RunningFile?.KeyFiles ?? []) _retiredKeys.Remove(file);
         foreach (var (entry, position) in stages.Tombstones)
         {
-            // A rotation may follow a removal before its entry is settled.
-            var isSettled = entry is { Stage: NodeStage.Removed, Awaits: 0, Tombstone: not TombstoneState.Wiped };
-            if (!isSettled && !LacksRetiredKey(entry)) continue;
-            var updated = isSettled && stoodDown.Contains(entry.Node.Id)
+            // An entry is settled once its removal is known to be committed, and then awaits no revision. An unsettled
+            // one may get only its retired key, because a rotation may follow a removal before the entry is settled.
+            var isSettledAndUnwiped =
+                entry is { Stage: NodeStage.Removed, Awaits: 0, Tombstone: not TombstoneState.Wiped };
+            if (!isSettledAndUnwiped && !LacksRetiredKey(entry)) continue;
+            var updated = isSettledAndUnwiped && stoodDown.Contains(entry.Node.Id)
                 ? entry with { Tombstone = TombstoneState.Acknowledged, RetiredKey = default }
                 : entry;
             if (LacksRetiredKey(updated))
@@ -124,15 +141,22 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     }
 
     /// <summary>Whether the removed node's key has been replaced, and its open tombstone has no copy yet.</summary>
-    private bool LacksRetiredKey(StageEntry entry) =>
-        entry is { Stage: NodeStage.Removed, Tombstone: TombstoneState.Open, KeyFile: not "" }
-        && entry.RetiredKey.Bytes.IsEmpty && follower.RunningFile?.KeyFiles.Contains(entry.KeyFile) == false;
+    private bool LacksRetiredKey(StageEntry entry)
+    {
+        if (entry is not { Stage: NodeStage.Removed, Tombstone: TombstoneState.Open, KeyFile: not "" }) return false;
+        var isKeyReplaced = follower.RunningFile is { } running && !running.KeyFiles.Contains(entry.KeyFile);
+        return isKeyReplaced && entry.RetiredKey.Bytes.IsEmpty;
+    }
+
+    /// <summary>Whether this machine has tried to read the retired key, and failed.</summary>
+    private bool IsUnreadable(string keyFile) => _retiredKeys.TryGetValue(keyFile, out var key) && key.Bytes.IsEmpty;
 
     /// <summary>Returns the cached content of a replaced key, or starts reading it unless a read is running.</summary>
     /// <returns>Empty until the machine has read the key.</returns>
     private Payload FindRetiredKey(string file, Effects effects)
     {
-        if (_retiredKeys.TryGetValue(file, out var key) || _pendingKeyRead is not null) return key;
+        if (_retiredKeys.TryGetValue(file, out var key)) return key;
+        if (_pendingKeyRead is not null) return default;
         _pendingKeyRead = new ReadRetiredKey(context.NextId(), file);
         effects.Ask(_pendingKeyRead);
         return default;
@@ -144,8 +168,9 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         [.. entries.Select(each => EntryCodec.CreateWriteAction(each.Entry.Key, each.Entry))]);
 
     /// <summary>
-    /// Chooses the number of a new node. Records may still refer to a removed node, so its number is reused only when
-    /// no new one is left.
+    /// Chooses the number of a new node. Records may still refer to a removed node, so the first choice is a number
+    /// above all used ones. The second is that of a removed node whose tombstone is no longer open, and the last is a
+    /// lower number that is not in use.
     /// </summary>
     private NodeNumberTold ChooseNumber(int atLeast)
     {
@@ -154,7 +179,8 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         var used = removed.Aggregate(context.Configuration.AllNodes, (nodes, each) => nodes + each.Node.Id);
         var nextNumber = Math.Max(atLeast, used.IndexLimit);
         if (nextNumber < NodeSet.Capacity) return new(new NodeId((byte)nextNumber), Refusal: "");
-        // Prefer a wiped node's number to an acknowledged one's, and then the oldest removal.
+        // Prefer a wiped node's number to an acknowledged one's (Wiped is the greater enum value), and then the oldest
+        // removal.
         var reusable = removed.Where(each => each.Tombstone != TombstoneState.Open)
             .OrderByDescending(each => each.Tombstone).ThenBy(each => each.Revision).FirstOrDefault();
         if (reusable is not null) return new(reusable.Node.Id, Refusal: "");
