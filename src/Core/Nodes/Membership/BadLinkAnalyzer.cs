@@ -6,6 +6,11 @@ namespace Ocf.Nodes;
 /// Decides, for <see cref="ContactGraph"/>, which end of a bad link is at fault (paper 4.2.3). A bad link is one that
 /// loses many heartbeats, unlike a broken link, which carries none.
 /// </summary>
+/// <remarks>
+/// <c>connectivity.Said</c> holds the last heartbeat of each node, by node index. A narrow link is a bad link that
+/// loses large packets. An outright quorum is one that needs no tie-break. On a node set, <c>+</c> and <c>-</c> add and
+/// remove nodes, and <c>a.Contains(b)</c> means that all nodes of <c>b</c> are in <c>a</c>.
+/// </remarks>
 /// <param name="heardNodes">This node, and the nodes that it or its contacts hear.</param>
 internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet heardNodes, VoteCounter votes)
 {
@@ -23,8 +28,10 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
         var peers = members.IsEmpty ? heardNodes : members;
         var lossy = NodeSet.Empty;
         foreach (var node in heardNodes & AffectedNodes)
-            if (connectivity.BadLinksOf(node, peers, peers & connectivity.Reachable).Count > 1)
-                lossy += node;
+        {
+            var badPeers = connectivity.BadLinksOf(node, peers, peers & connectivity.Reachable);
+            if (badPeers.Count > 1) lossy += node;
+        }
         return lossy.IsEmpty || MayLeaveOut(lossy) ? lossy : NodeSet.Empty;
     }
 
@@ -38,7 +45,7 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
     /// <summary>
     /// Returns the nodes to exclude because their links to most members lose many heartbeats, in either direction. Such
     /// nodes would leave and rejoin with every burst of losses, and delay each agreement. A member stays as long as no
-    /// contact is lost and no delivery stalls. If the other members lack a majority, only
+    /// contact is lost and no delivery stalls. If the healthy members lack a majority, only
     /// <see cref="FindFaultyUsingJoiners"/> can exclude a node.
     /// </summary>
     /// <param name="hasLostContact">True if contact with a member was lost since the view was installed.</param>
@@ -56,6 +63,9 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
                 faulty += node;
         var healthy = (notRestarted & heardNodes) - faulty;
         if (!votes.HasOutrightQuorum(healthy)) return FindFaultyUsingJoiners(faulty & members, members);
+
+        // Spare a faulty node that is still in contact with all healthy members, in two cases: it is a member and no
+        // contact has been lost, or its links lose only large packets.
         foreach (var node in faulty)
         {
             var isTolerable = (members.Contains(node) && !hasLostContact) || LosesOnlyLargePackets(node, healthy);
@@ -90,8 +100,11 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
     /// </summary>
     private NodeSet FindFaultyUsingJoiners(NodeSet suspects, NodeSet members)
     {
-        var blamed = FindLossyNodes(NodeSet.Empty);
-        if (!suspects.Contains(blamed) || suspects == blamed) return NodeSet.Empty;
+        var blamed = FindLossyNodes(NodeSet.Empty); // The empty set stands for all heard nodes, joiners included.
+
+        // The joiners' links help only if they clear at least one suspect, and blame no other node.
+        var narrowsSuspects = suspects.Contains(blamed) && suspects != blamed;
+        if (!narrowsSuspects) return NodeSet.Empty;
         var rest = connectivity.Reachable - blamed;
         foreach (var node in rest)
             if (!connectivity.BadLinksOf(node, rest, rest).IsEmpty)
@@ -103,6 +116,7 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
     {
         Invariant.That(connectivity.Said.Length <= NodeSet.Capacity, connectivity.Said.Length);
         var ends = NodeSet.Empty;
+        // A heartbeat's Doubts are the peers from which its sender misses many heartbeats.
         foreach (var node in NodeSet.FirstNodes(connectivity.Said.Length))
             if (connectivity.Said[node.Index].Doubts is { IsEmpty: false } lossyPeers)
                 ends |= lossyPeers + node;
@@ -115,7 +129,8 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
         Invariant.That(members.Contains(notRestarted), members, notRestarted);
         var badPeers = connectivity.BadLinksOf(node, members, members & connectivity.Reachable);
         if (badPeers.IsEmpty) return false;
-        // Silence alone may be brief, but once a member reports losses, count those that hear nothing too.
+        // A member that does not hear the node at all is no evidence by itself, because silence may be brief. But
+        // losses have been reported here, so such members count as bad links too.
         badPeers |= connectivity.DeafTo(NodeSet.Of(node), notRestarted & (connectivity.Reachable - node));
         if (2 * badPeers.Count < members.Count) return false;
 
@@ -137,6 +152,7 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
         connectivity.NarrowLinksOf(node, peers) is { IsEmpty: false } narrow
         && narrow.Contains(connectivity.BadLinksOf(node, peers, peers & connectivity.Reachable));
 
+    /// <summary>Whether the node hears all the others, and each of them hears the node.</summary>
     private bool IsInContactWithAll(NodeId node, NodeSet others)
     {
         Invariant.That(!others.Contains(node), others, node);

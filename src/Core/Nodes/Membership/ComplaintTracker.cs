@@ -12,8 +12,15 @@ internal sealed partial record PeerAccused(NodeId Node, ulong Incarnation) : Mes
 /// a message, so a new view is requested in which they start over. The peer is excluded only if two nodes have found it
 /// at fault: healthy peers look faulty to a faulty node, and its accusation alone must not get them fenced.
 /// </summary>
+/// <remarks>
+/// Each faulty incarnation has one complaint, and the response escalates in three steps. First, this node requests a
+/// renewal, which is a new view of the same members. Second, if renewals do not help and this node is the only accuser,
+/// it gives up coordination (<see cref="DemotedNodes"/>). Third, once two nodes accuse the peer, it is excluded for a
+/// while (<see cref="ExcludedNodes"/>). The timer <c>LookDue</c> makes membership call <see cref="CheckTimeouts"/>.
+/// </remarks>
 internal sealed class ComplaintTracker(MembershipState state)
 {
+    /// <summary>How often the delay between renewals may double. It starts at the consensus timeout.</summary>
     private const int MaxDoublings = 5;
 
     private static readonly FindingKind InvalidMessage = new(
@@ -29,10 +36,13 @@ internal sealed class ComplaintTracker(MembershipState state)
 
     private readonly List<Complaint> _complaints = [];
 
-    // A renewal is a request for a new view. These fields hold the earliest time of the next one, the number so far,
-    // and whether one is pending.
+    // The earliest time at which the next renewal may be requested.
     private Instant _nextRenewalAt;
+
+    // How many renewals have been requested since there was last no complaint.
     private int _renewalCount;
+
+    // Whether a message was dropped after the last renewal was requested.
     private bool _isRenewalPending;
 
     public IEnumerable<Finding> Findings =>
@@ -48,7 +58,8 @@ internal sealed class ComplaintTracker(MembershipState state)
         get
         {
             var canHandOver = state.View is { Level: >= FeatureLevel.Complaints, Members.Count: > 2 };
-            if (_renewalCount <= 1 || !canHandOver) return NodeSet.Empty;
+            var hasRenewalFailed = _renewalCount > 1; // A second one was needed, so the first did not help.
+            if (!hasRenewalFailed || !canHandOver) return NodeSet.Empty;
             var isOnlyAccuser = _complaints.Exists(each => each.Accusers == NodeSet.Of(state.Self));
             return isOnlyAccuser ? NodeSet.Of(state.Self) : NodeSet.Empty;
         }
@@ -66,11 +77,13 @@ internal sealed class ComplaintTracker(MembershipState state)
                 return NodeSet.Empty;
             var nodes = NodeSet.Empty;
             foreach (var complaint in _complaints)
-                if (complaint.ExcludedUntil is not null && complaint.Incarnation == state.IncarnationOf(complaint.Node))
-                    nodes += complaint.Node;
-            return state.Contacts.HasOutrightQuorum((view.Nodes & connectivity.Reachable) - nodes)
-                ? nodes
-                : NodeSet.Empty;
+            {
+                var isExcluded = complaint.ExcludedUntil is not null;
+                if (isExcluded && complaint.Incarnation == state.IncarnationOf(complaint.Node)) nodes += complaint.Node;
+            }
+
+            var remainingMembers = (view.Nodes & connectivity.Reachable) - nodes;
+            return state.Contacts.HasOutrightQuorum(remainingMembers) ? nodes : NodeSet.Empty;
         }
     }
 
@@ -81,8 +94,8 @@ internal sealed class ComplaintTracker(MembershipState state)
     }
 
     /// <summary>
-    /// Records an invalid message that this node has dropped. If its sender is provably at fault, accuses the sender
-    /// before the other members, at most once per heartbeat.
+    /// Records an invalid message that this node has dropped. If its sender is provably at fault, sends an accusation
+    /// to the other members, at most once per heartbeat.
     /// </summary>
     public void Handle(Instant now, PeerMisbehaved misbehavior, Effects effects)
     {
@@ -100,7 +113,11 @@ internal sealed class ComplaintTracker(MembershipState state)
     /// <summary>Counts another member's accusation, if it concerns the current incarnation of a third node.</summary>
     public void Handle(Instant now, NodeId from, PeerAccused accusation, Effects effects)
     {
-        if (state.View?.Contains(from) != true || accusation.Node == from || accusation.Node == state.Self) return;
+        var isFromMember = state.View?.Contains(from) == true;
+        var accusesThirdNode = accusation.Node != from && accusation.Node != state.Self;
+        if (!isFromMember || !accusesThirdNode) return;
+
+        // Incarnation zero stands for a node that was never heard.
         if (accusation.Incarnation > 0 && accusation.Incarnation == state.IncarnationOf(accusation.Node))
             AddAccuser(now, GetOrAddComplaint(now, accusation.Node, effects), from, effects);
     }
@@ -126,6 +143,8 @@ internal sealed class ComplaintTracker(MembershipState state)
         {
             var complaint = _complaints[i];
             if (now >= complaint.ExcludedUntil) complaint.ExcludedUntil = null;
+
+            // A restart of the accused ends the complaint, but only after the pending renewal has been requested.
             var hasRestarted = complaint.Incarnation != state.IncarnationOf(complaint.Node);
             if (now >= complaint.ExpiresAt || (hasRestarted && !_isRenewalPending)) _complaints.RemoveAt(i);
             else if (now >= complaint.ExpiryTimerAt) ScheduleExpiry(now, complaint, effects);
@@ -163,6 +182,7 @@ internal sealed class ComplaintTracker(MembershipState state)
         effects.After(ExclusionTime, LookDue.Instance);
     }
 
+    /// <summary>What this node knows about the invalid messages of one incarnation of a peer.</summary>
     private sealed class Complaint(NodeId node, ulong incarnation)
     {
         public NodeId Node => node;
@@ -180,10 +200,15 @@ internal sealed class ComplaintTracker(MembershipState state)
         /// <summary>Null while the node is not excluded.</summary>
         public Instant? ExcludedUntil { get; set; }
 
+        /// <summary>The earliest time at which this node may send another accusation.</summary>
         public Instant NextAccusationAt { get; set; }
 
+        /// <summary>When the complaint is forgotten. Each new invalid message or accusation postpones this.</summary>
         public Instant ExpiresAt { get; set; }
 
+        /// <summary>
+        /// When the last expiry timer fires. If <see cref="ExpiresAt"/> has moved on by then, another timer is set.
+        /// </summary>
         public Instant ExpiryTimerAt { get; set; }
     }
 }

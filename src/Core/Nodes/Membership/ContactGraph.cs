@@ -9,13 +9,25 @@ namespace Ocf.Nodes;
 /// contact, after excluding those with bad links or that others refuse. Nodes with the same connectivity snapshot
 /// compute the same groups. <see cref="MembershipState"/> calls <see cref="Update"/> and then reads the results.
 /// </summary>
+/// <remarks>
+/// An update has four steps: rank the heard nodes and find the view that has quorum; exclude nodes; compute the
+/// contacts among the remaining candidates; and choose which nodes give way if links are broken or disks are slow.
+/// <para>
+/// A broken link carries no heartbeats, and a bad link loses many. A lossy node is one that is blamed for such links.
+/// An outright quorum needs no tie-break. <c>connectivity.Said</c> holds each node's last heartbeat, by node index.
+/// </para>
+/// </remarks>
 internal sealed class ContactGraph(NodeId self, ClusterConfiguration configuration)
 {
     // By node index: the nodes with which that node is in contact.
     private NodeSet[] _contactsOf = new NodeSet[configuration.AllNodes.IndexLimit];
+
+    // Orders the nodes by their right to lead, and knows which view each is in.
     private readonly LeaderRanking _precedence = new(configuration.AllNodes);
     private VoteCounter _votes = new(new Votes(configuration.Nodes), ZoneTree.GetZoneNodeSets(configuration.Nodes));
     private readonly BrokenLinkTracker _brokenLinks = new();
+
+    // The heard nodes that are neither excluded nor left out for a slow disk, and always this node.
     private NodeSet _candidates = NodeSet.Of(self);
 
     // This node, and every node that it or one of its contacts hears.
@@ -30,23 +42,31 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     // The nodes found to have a new disk since the view was installed. Their votes do not count yet.
     private NodeSet _newDisks;
 
-    // The nodes that only others hear, and the ends of bad links. Both are empty if there may be a quorum.
+    // The nodes that only others hear. Used by IsPreferred, and empty if some view may have quorum.
     private NodeSet _heardIndirectly;
+
+    // The ends of bad links. Used by IsPreferred, and empty if some view may have quorum.
     private NodeSet _withBadLinks;
 
-    // The installed view and when it was first seen, whether some node runs a release that predates the handling of
-    // bad links, and whether this node is excluded from the groups.
+    // The installed view, and when it was first seen.
     private (ViewId View, Instant Since) _currentView;
+
+    // Whether some heard node runs a release that predates the handling of bad links.
     private bool _hasEarlierRelease;
+
+    // Whether this node is excluded from the groups, and so is the only candidate.
     private bool _isExcluded;
 
-    // Since when a majority has been in a newer view without this node.
+    // Since when a majority has been in a newer view without this node; null while that is not so.
     private Instant? _replacedAt;
 
     // The nodes that are left out first if one of their links is broken.
     private NodeSet _lossy;
 
-    /// <summary>The members of the view with quorum, as far as they are heard and known to have it.</summary>
+    /// <summary>
+    /// The heard nodes that are known to be in a view with quorum, which need not be this node's view. Empty if no such
+    /// view is known.
+    /// </summary>
     public NodeSet QuorateMembers { get; private set; }
 
     /// <summary>All nodes that may be members of some view now.</summary>
@@ -96,29 +116,24 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         _heardNodes = _candidates;
         _candidates.MakeRoomIn(ref _contactsOf);
         SlowDisks = view?.Level >= FeatureLevel.BadLinks ? connectivity.SlowDisks : NodeSet.Empty;
-        var isViewRecent = TrackViewAge(now, view, effects);
-        _precedence.Update(_candidates, connectivity, view, isViewRecent, SlowDisks, GetRankingVotes(view));
-        var ownViewMembers = _precedence.GetNodesInSameView(self);
-        QuorateMembers = _votes.Quorum is not null && HasOutrightQuorum(ownViewMembers)
-            ? ownViewMembers
-            : _precedence.MajorityMembers;
+        RankNodes(now, connectivity, view, effects);
         var mayHaveQuorum = !QuorateMembers.IsEmpty || HasOutrightQuorum(view?.Nodes ?? NodeSet.Empty);
         _heardIndirectly = mayHaveQuorum ? NodeSet.Empty : _candidates - connectivity.Hears - self;
-        _hasEarlierRelease = false;
-        foreach (var node in _candidates)
-            _hasEarlierRelease |= connectivity.Said[node.Index].Newest is > 0 and < FeatureLevel.BadLinks;
+        _hasEarlierRelease = HasCandidateWithEarlierRelease(connectivity);
         var links = new BadLinkAnalyzer(connectivity, _heardNodes, _votes);
         _withBadLinks = mayHaveQuorum ? NodeSet.Empty : links.AffectedNodes;
 
-        // If a majority is in a view without this node, our view is obsolete and the members of that view decide.
+        // Exclude nodes for bad links, unless another view has the quorum. The members of that view decide then.
         var excluded = NodeSet.Empty;
-        if (view is { Level: >= FeatureLevel.BadLinks } && (QuorateMembers.IsEmpty || QuorateMembers.Contains(self)))
+        var isQuorumElsewhere = !QuorateMembers.IsEmpty && !QuorateMembers.Contains(self);
+        if (view is { Level: >= FeatureLevel.BadLinks } && !isQuorumElsewhere)
             excluded = links.FindNodesToExclude(view, hasLostContact);
 
         // Ignore the refusals of a non-member with a stalled disk, because it cannot withdraw them
         // (scenario a-deposed-coordinator-keeps-no-node-out).
         var slowOutsiders = SlowDisks - QuorateMembers - self;
-        excluded |= FindRefusedNodes(connectivity, refused, connectivity.Reachable - excluded - slowOutsiders);
+        var refusers = connectivity.Reachable - excluded - slowOutsiders;
+        excluded |= FindRefusedNodes(connectivity, refused, refusers);
         if (HasBeenReplaced(now, view, effects)) excluded += self;
         _isExcluded = excluded.Contains(self);
 
@@ -131,11 +146,42 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
             ? LossySelector.SelectNodesToDrop(
                 now, links, QuorateMembers, view.InSameLifeAs(connectivity), configuration.Timing.Token)
             : NodeSet.Empty;
-        var hasSuccessor = MembersWithPendingBreaks.IsEmpty && !(QuorateMembers - _lossy - SlowDisks).IsEmpty;
-        _losingLargePackets =
-            hasSuccessor && !_lossy.IsEmpty ? _lossy & connectivity.NarrowAmong(QuorateMembers) : NodeSet.Empty;
+        _losingLargePackets = FindMembersLosingLargePackets(connectivity);
         LeaveOutSlowDisks();
         Invariant.That(_candidates.Contains(self) && _heardNodes.Contains(_candidates), _candidates, self, _heardNodes);
+    }
+
+    /// <summary>Orders the candidates by their right to lead, and sets <see cref="QuorateMembers"/>.</summary>
+    private void RankNodes(Instant now, Connectivity connectivity, View? view, Effects effects)
+    {
+        var isViewRecent = TrackViewAge(now, view, effects);
+        _precedence.Update(_candidates, connectivity, view, isViewRecent, SlowDisks, GetRankingVotes(view));
+
+        // The ranking counts only the configured votes, but this node's own view may have quorum by its electorates.
+        var ownViewMembers = _precedence.GetNodesInSameView(self);
+        var hasQuorumByElectorates = _votes.Quorum is not null && HasOutrightQuorum(ownViewMembers);
+        QuorateMembers = hasQuorumByElectorates ? ownViewMembers : _precedence.MajorityMembers;
+    }
+
+    private bool HasCandidateWithEarlierRelease(Connectivity connectivity)
+    {
+        var isFound = false;
+        foreach (var node in _candidates)
+        {
+            var newestLevel = connectivity.Said[node.Index].Newest; // Zero if this node has never heard that node.
+            isFound |= newestLevel is > 0 and < FeatureLevel.BadLinks;
+        }
+
+        return isFound;
+    }
+
+    /// <summary>Returns the lossy members that lose large packets, or none if no other member can coordinate.</summary>
+    private NodeSet FindMembersLosingLargePackets(Connectivity connectivity)
+    {
+        var fitMembers = QuorateMembers - _lossy - SlowDisks;
+        var hasSuccessor = MembersWithPendingBreaks.IsEmpty && !fitMembers.IsEmpty;
+        if (!hasSuccessor || _lossy.IsEmpty) return NodeSet.Empty;
+        return _lossy & connectivity.NarrowAmong(QuorateMembers);
     }
 
     /// <summary>Computes each node's contacts: the nodes that it hears and that hear it.</summary>
@@ -208,20 +254,23 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         var oldest = FindHighestRanked(group);
         var connected = group & (_precedence.GetNodesInSameView(oldest) - MembersWithPendingBreaks);
 
-        // If the older end of a broken link is the lossy one, the other end may not have seen the evidence, and would
-        // never propose. So pass over both ends (scenario the-end-of-a-cut-that-stays-need-not-know-why). If this node
-        // is an end itself, it has seen the evidence, and the others may be waiting for it to lead
-        // (scenario the-end-of-a-cut-that-knows-why-leads).
+        // Of the two ends of a broken link, the older would normally lead. If that end is the lossy one, the younger
+        // end may not know that it is, and would wait for it instead of proposing. So pass over both ends
+        // (scenario the-end-of-a-cut-that-stays-need-not-know-why). This node never passes over itself: it does know
+        // which end is lossy, and the others may be waiting for it (scenario the-end-of-a-cut-that-knows-why-leads).
         if (_brokenLinks.IsOverdue && _lossy.Contains(FindHighestRanked(_brokenLinks.ExpiredEnds)))
             connected -= _brokenLinks.ExpiredEnds - self;
         return connected.IsEmpty ? oldest : FindHighestRanked(connected);
     }
 
     /// <summary>
-    /// Returns the votes by which nodes are ranked. Peers may already have a view under the new votes. If only the old
-    /// votes make that view a majority, a node that ranked by them would wait for that view to lead, while its members
-    /// wait for this node.
+    /// Returns the votes by which nodes are ranked: the pending new votes if this node's view lacks a majority, and
+    /// otherwise those in force.
     /// </summary>
+    /// <remarks>
+    /// Peers may already have a view under the new votes, which is a majority only under the old ones. By the old votes
+    /// this node would wait for that view to lead, while by the new votes its members wait for this node.
+    /// </remarks>
     private VoteCounter GetRankingVotes(View? view) =>
         PendingVotes is { } pending && !_votes.WithoutElectorates.HasOutrightQuorum(view?.Nodes ?? NodeSet.Empty)
             ? new VoteCounter(pending, _votes.Zones)
@@ -296,7 +345,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     public void UseVotes(ClusterConfiguration votes) => _votes = _votes with { Votes = new Votes(votes.Nodes) };
 
     /// <summary>Weighs nodes by the view's electorates from now on. Returns true if that is a change.</summary>
-    /// <param name="winners">See <see cref="VoteCounter.QuorateMembers"/>.</param>
+    /// <remarks>Electorates under which the view has lost are ignored, and the configured votes count.</remarks>
+    /// <param name="winners">The members of the view, once it is known to have quorum; otherwise null.</param>
     public bool UseVotes(ViewQuorum? quorum, NodeSet? winners)
     {
         var before = (_votes.Quorum, _votes.QuorateMembers);
@@ -313,6 +363,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     /// </summary>
     public bool CanFoundCluster(NodeSet nodes) => _votes.Votes.IsMajority(nodes);
 
+    /// <summary>Builds one group from these nodes. The members of the view with quorum are chosen first.</summary>
     private NodeSet FindBestGroup(NodeSet nodes)
     {
         var group = NodeSet.Empty;
@@ -336,7 +387,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
             var nonLossy = candidates - _lossy;
             foreach (var node in nonLossy.IsEmpty ? candidates : nonLossy)
             {
-                // The score compares the chance of quorum first, then the votes, then the number of nodes.
+                // The score compares the chance of quorum first, then the votes, then the number of nodes. Each factor
+                // is larger than anything that the later criteria can add.
                 var contacts = (_contactsOf[node.Index] & pool) + node;
                 long score = _votes.CountVotes(contacts) * (pool.Count + 1) + contacts.Count;
                 score += (long)_votes.RankQuorumChance(contacts | group) * int.MaxValue;
@@ -429,8 +481,9 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     }
 
     /// <summary>
-    /// Returns whether a peer's refusal of a node is obsolete: its last heartbeat predates the view that both share,
-    /// and that view ends its refusals. Otherwise a newcomer would depose the leader for which it has waited
+    /// Returns whether a peer's refusal of a node is obsolete. The peer is assumed to be in one view with the node, but
+    /// its last heartbeat still names another view, and installing the shared view ends the refusal. If the refusal
+    /// counted, a newcomer would depose the leader for which it has waited
     /// (scenario a-healed-node-does-not-depose-the-leader).
     /// </summary>
     private bool IsRefusalObsolete(Connectivity connectivity, NodeId peer, NodeId node) =>

@@ -9,8 +9,18 @@ namespace Ocf.Nodes;
 /// <see cref="ElectorateProposer"/> proposes an electorate, called an attempt, and each member stores it. Once all have
 /// stored it, it is established.
 /// </summary>
+/// <remarks>
+/// The steps on each member of a view:
+/// <list type="number">
+/// <item>Its log catches up, and it sends <c>VoterReady</c> with attempt zero (<see cref="OnCaughtUp"/>).</item>
+/// <item>It receives <c>ElectorateProposed</c>, stores the attempt, and sends <c>VoterReady</c> with its number.</item>
+/// <item>It receives <c>ElectorateCommitted</c>, and stores that the attempt is the only electorate in force.</item>
+/// </list>
+/// A handover is an attempt by which leaving members pass the deciding vote to those that stay (the heirs).
+/// </remarks>
 internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration configuration)
 {
+    // The persisted electorates; null if this node has stored none in the current generation.
     private ElectorateRecord? _stored;
     private ulong _generation;
 
@@ -18,11 +28,17 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
     private ViewId _promisedView;
     private NodeSet _promisedMembers;
     private int _promisedLevel;
+
+    // The installed view, which may be older than the promised one; null before the first.
     private View? _view;
+
+    // Null unless this node coordinates a view that has electorates.
     private ElectorateProposer? _proposer;
 
     // The last report sent to the coordinator in this view; null until the log has caught up.
     private VoterReady? _lastReady;
+
+    // The witness that this node reaches. Its identity is zero while there is none.
     private WitnessSeen _witness = new(0);
 
     /// <summary>
@@ -43,7 +59,10 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
     /// <summary>The current electorates of the installed view; null if it has none.</summary>
     public ViewQuorum? Quorum { get; private set; }
 
-    /// <summary>Whether the installed view has electorates, and is known to have quorum under them.</summary>
+    /// <summary>
+    /// Whether the installed view has electorates, and is known to have quorum under them: it has inherited quorum, has
+    /// got the only witness vote that it needs, or this node's log has caught up in it.
+    /// </summary>
     public bool HasWonQuorum { get; private set; }
 
     /// <summary>Whether the change in progress can continue only in a new view.</summary>
@@ -54,6 +73,7 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
 
     private ElectorateHistory History => _stored?.History ?? ElectorateHistory.Initial;
 
+    /// <summary>The newest view in which this node's log has caught up.</summary>
     private ViewId CaughtUpView => _stored?.Known ?? ViewId.None;
 
     public void Restore(Started started)
@@ -78,8 +98,9 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
     {
         if (ReferenceEquals(latest, configuration) || VoteChange.IsBetween(latest, configuration)) return false;
         if (!Electorate.IsNeededBy(latest) && !Electorate.IsNeededBy(configuration)) return false;
-        return Electorate.FromConfiguration(latest, _promisedMembers) != Electorate.FromConfiguration(
-            configuration, _promisedMembers);
+        var latestElectorate = Electorate.FromConfiguration(latest, _promisedMembers);
+        var promisedElectorate = Electorate.FromConfiguration(configuration, _promisedMembers);
+        return latestElectorate != promisedElectorate;
     }
 
     public void OnInstalled(View view)
@@ -89,7 +110,11 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
         _lastReady = null;
         NeedsNewView = false;
         _proposer = Quorum is not null && view.Coordinator == self ? new ElectorateProposer(view) : null;
-        HasWonQuorum = view.Electorates?.Inherits == true && Quorum?.Ruling.IsLost == false;
+
+        // A view inherits quorum if it directly follows a quorate view and has all its members. Any other view proves
+        // its quorum later, by a witness's vote or when the log catches up.
+        var inheritsQuorum = view.Electorates?.Inherits == true;
+        HasWonQuorum = inheritsQuorum && Quorum is { Ruling.IsLost: false };
     }
 
     public void Step(in Input input, Effects effects)
@@ -175,16 +200,21 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
         Quorum = Quorum?.WithEstablished(History.Newest);
         _proposer?.OnEstablished();
         effects.Raise(new ElectorateEstablished(committed.View, History.Newest));
-        if (History.Newest.HandedOverIn == committed.View.Packed)
+        var isHandoverOfThisView = History.Newest.HandedOverIn == committed.View.Packed;
+        if (isHandoverOfThisView)
             effects.Send(view.Coordinator, new HandoverStored(committed.View, committed.Attempt));
     }
 
     private void OnProposed(ElectorateProposed proposed, Effects effects)
     {
-        // If this node has promised a later view, that view is built on its earlier report and would not know this
-        // attempt. If an earlier attempt is still not established here, messages were lost.
+        // If this node has promised a later view, that view is built on the report that was sent with the promise, and
+        // would not know this attempt.
         var hasPromisedLaterView = _promisedView != proposed.View;
-        NeedsNewView |= hasPromisedLaterView || (proposed.Attempt > 1 && History.Attempts.Count > 1);
+
+        // The coordinator makes a second attempt only after committing the first, which leaves one electorate in the
+        // history. If this node still has several, it has missed that commit.
+        var hasMissedCommit = proposed.Attempt > 1 && History.Attempts.Count > 1;
+        NeedsNewView |= hasPromisedLaterView || hasMissedCommit;
         if (NeedsNewView) return;
         Store(History.WithAttempt(new(proposed.View.Packed, proposed.Attempt, proposed.Electorate)), CaughtUpView,
             effects);

@@ -7,6 +7,15 @@ namespace Ocf.Nodes;
 /// The coordinator's part of the protocol in <see cref="ElectorateParticipant"/>. It proposes one electorate (an
 /// attempt) at a time, and commits it when all members have stored it. Each view has its own instance.
 /// </summary>
+/// <remarks>
+/// An attempt starts once every member has sent <c>VoterReady</c>. The coordinator sends <c>ElectorateProposed</c>,
+/// awaits another <c>VoterReady</c> from each member, and then sends <c>ElectorateCommitted</c>.
+/// <para>
+/// A handover is an attempt by which leaving members pass the deciding vote to the members that stay (the heirs). It is
+/// sent to the heirs first, and to the leaving members once all heirs have stored it. After the commit each heir sends
+/// <c>HandoverStored</c>, and the last of these raises <c>HandoverDone</c>.
+/// </para>
+/// </remarks>
 internal sealed class ElectorateProposer(View view)
 {
     // By node index: the last report of each member.
@@ -24,10 +33,14 @@ internal sealed class ElectorateProposer(View view)
     // The heirs that may not know yet that the handover is established.
     private NodeSet _unconfirmedHeirs;
 
-    // A handover that has so far been sent only to the heirs, and the members that get it next.
+    // The current attempt if it is a handover, and the leaving members, which get it only after the heirs.
     private (ElectorateProposed Attempt, NodeSet To)? _withheldHandover;
+
+    // The number of the last attempt. Zero before the first, when members report only that they have caught up.
     private uint _attemptNumber;
     private bool _isAttemptInProgress;
+
+    // Whether the last-man-standing window has passed, so that the voters may shrink to the members.
     private bool _mayShrink;
 
     public void OnReady(NodeId from, VoterReady ready, Effects effects)
@@ -75,12 +88,17 @@ internal sealed class ElectorateProposer(View view)
     public void ProposeNextIfNeeded(
         ViewQuorum quorum, ElectorateHistory history, ClusterConfiguration cluster, Effects effects)
     {
+        // The target is the electorate that the members' configurations ask for. There is none while they differ.
         if (_isAttemptInProgress || !_awaitedMembers.IsEmpty || quorum.Target is not { } target) return;
         if (_mayShrink) target = target.ShrinkTo(view.Nodes);
         if (target.Witness != WitnessScope.None) target = WithWitnessIdentity(target, history.Newest);
         if (target.TryHandOverTo(_heirs, cluster) is { } handover)
             target = handover with { HandedOverIn = view.Id.Packed };
-        if (target.Decide(view.Nodes, cluster).IsLost || history.ChooseNextAttempt(target) is not { } next) return;
+
+        // Never propose an electorate under which these members would lose quorum.
+        if (target.Decide(view.Nodes, cluster).IsLost) return;
+        var next = history.ChooseNextAttempt(target);
+        if (next is null) return; // The target is already the only electorate in force.
         _isAttemptInProgress = true;
         _awaitedMembers = view.Nodes;
         _attemptNumber++;
@@ -88,14 +106,16 @@ internal sealed class ElectorateProposer(View view)
 
         // A node that has stored a handover can never have quorum without the heirs. So the heirs get it first, and
         // their answers prove that they are alive (scenario no-vote-is-handed-to-a-node-that-has-just-died).
-        _unconfirmedHeirs = next.HandedOverIn == view.Id.Packed ? _heirs : NodeSet.Empty;
+        var isHandover = next.HandedOverIn == view.Id.Packed;
+        _unconfirmedHeirs = isHandover ? _heirs : NodeSet.Empty;
         _withheldHandover = _unconfirmedHeirs.IsEmpty ? null : (attempt, view.Nodes - _heirs);
         effects.Send(_unconfirmedHeirs.IsEmpty ? view.Nodes : _heirs, attempt);
     }
 
     /// <summary>
-    /// Whether a member reaches the enrolled witness. A degraded node of release 0.2.0 does not report which quorum
-    /// disks it reaches, and counts as reaching it.
+    /// Whether a member reaches the enrolled witness. A degraded report comes from a member that reaches most quorum
+    /// disks but not all, and its identity packs one tag for each disk that it reaches. Release 0.2.0 sends zero
+    /// instead of the tags, and then counts as reaching the witness.
     /// </summary>
     private static bool ReachesWitness(VoterReady report, ulong enrolledIdentity) => report.IsDegraded
         ? report.Identity == 0 || DiskTags.AreMajority(DiskTags.Unpack(report.Identity), enrolledIdentity)
@@ -108,17 +128,20 @@ internal sealed class ElectorateProposer(View view)
     /// </summary>
     private Electorate WithWitnessIdentity(Electorate target, Electorate newest)
     {
+        // Use the reports of members that reach a witness. Degraded ones count only if there are no others.
         var witnessReports = _reports.OfType<VoterReady>().Where(report => report.Identity != 0).ToArray();
         if (witnessReports.Any(report => !report.IsDegraded))
             witnessReports = [.. witnessReports.Where(report => !report.IsDegraded)];
         if (witnessReports is not [var first, ..]) return target;
 
-        // Require one identity, or members that reach different stores would enrol them alternately.
+        // Enrol nothing (zero) unless all reports agree. Members that reach different witnesses would otherwise enrol
+        // them alternately.
         var identity = witnessReports.All(report => report.Identity == first.Identity) ? first.Identity : 0;
         if (first.IsDegraded)
         {
             var tags = witnessReports.SelectMany(report => DiskTags.Unpack(report.Identity)).ToArray();
-            identity = tags.All(DiskTags.Unpack(newest.Identity).Contains) ? newest.Identity : DiskTags.Pack(tags);
+            var areAllEnrolled = tags.All(DiskTags.Unpack(newest.Identity).Contains);
+            identity = areAllEnrolled ? newest.Identity : DiskTags.Pack(tags);
         }
 
         var address = view.Level >= FeatureLevel.WitnessAddress ? first.Address : "";

@@ -14,6 +14,13 @@ namespace Ocf.Nodes;
 /// both facts survive a crash. So two different member lists never share a view id, even if messages are lost, delayed
 /// or duplicated.
 /// <para>
+/// The founder of a view is the leader that proposed it. A node starts in the phase <c>Listening</c>, in which it only
+/// collects heartbeats. It is then <c>Stable</c>, except that it is <c>Promised</c> between accepting another node's
+/// proposal and installing that view. It ends as <c>Departed</c>. A node's group is the set of nodes with which it
+/// should be in a view, and its beacon is the view id that its heartbeats announce. To refuse a node is to keep it out
+/// of the group for a while.
+/// </para>
+/// <para>
 /// This folder turns connectivity into an agreed <c>View</c>. <see cref="ContactGraph"/> decides which nodes can form
 /// one, <see cref="ViewChangeGracePeriod"/> decides when, and <see cref="AgreementProtocol"/> runs the protocol with
 /// each node's <see cref="AcceptorState"/>. <c>BrokenLinkTracker</c>, <c>BadLinkAnalyzer</c> and
@@ -58,15 +65,18 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     };
 
     private readonly MembershipState _state;
+
+    // What this node has promised, which is persisted.
     private readonly AcceptorState _promise;
     private readonly AgreementProtocol _agreement;
     private readonly ViewChangeGracePeriod _gracePeriod;
     private readonly RollingRestartWindow _restartWindow = new();
 
-    // The leader whose proposal this node waits for, since when, and for how long. Null if it waits for none.
+    // The leader whose proposal this node waits for, since when, and the timeout for which the timer was set (a
+    // duration from Since). Null if it waits for none.
     private (NodeId Leader, Instant Since, TimeSpan Deadline)? _leaderWait;
 
-    // The joiners last reported with JoinersPromised.
+    // The value of AgreementProtocol.Joiners that was last reported with JoinersPromised.
     private NodeSet _joiners;
 
     public Membership(NodeId self, ClusterConfiguration configuration)
@@ -85,6 +95,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
 
     IEnumerable<Finding> IFindingSource.Findings => _state.Complaints.Findings.Concat(LevelFindings);
 
+    /// <summary>A warning if absent nodes keep the view below the newest protocol level of this release.</summary>
     private IEnumerable<Finding> LevelFindings
     {
         get
@@ -207,6 +218,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         }
     }
 
+    /// <summary>Records which nodes are being fenced. Returns true if that changes which nodes are kept out.</summary>
     private bool OnNodesBarred(NodesBarred barred)
     {
         var keptOut = _state.KeptOutNodes;
@@ -214,6 +226,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         return _state.KeptOutNodes != keptOut;
     }
 
+    /// <summary>Handles an event about quorum. Returns true if the node must reconsider which view it wants.</summary>
     private bool OnQuorumEvent(in Input input, Effects effects)
     {
         var needsView = StepQuorum(input, effects);
@@ -226,6 +239,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     {
         switch (input.Event)
         {
+            // PastIsKnown means that a view with new nodes (those with empty stores) has gained quorum.
             // In two cases a new node gets its vote as soon as its view has quorum, without waiting for its log. If all
             // members are new, they are founders and have nothing to catch up with. And below level 4 a new node stores
             // no evidence of its cluster, so without a vote it could help to found another one.
@@ -238,7 +252,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 if (done.View == _promise.PromisedView) _state.Pair.OnCaughtUp(View, effects);
                 if (View.Electorates is not null)
                 {
-                    // A later quorum may share no node with an earlier one, and learns its incarnations through this.
+                    // A later quorum may share no node with an earlier one. It learns which incarnations the earlier
+                    // one had only because each member in between persists them here.
                     _promise.Persist(effects);
                     _state.Electorates.OnCaughtUp(effects);
                 }
@@ -251,6 +266,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         }
     }
 
+    /// <summary>Handles a peer's message. Returns true if the node must reconsider which view it wants.</summary>
     private bool StepMessage(in Input input, Effects effects)
     {
         switch (input.Event)
@@ -266,7 +282,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
             case Reject reject:
                 return _agreement.OnReject(input.Now, input.From, reject, effects);
             case Install install when _agreement.ContradictsPromise(install.View):
-                // Any member repeats the view that it has installed, and the founder may have misled either node.
+                // Only the founder is provably at fault. Any other member merely repeats the view that it has
+                // installed, and the founder may have misled either that member or this node.
                 if (input.From == install.View.Id.Founder) effects.ReportInvalid(input.From, install);
                 else effects.ReportInconsistent(input.From, install);
                 return false;
@@ -280,6 +297,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
             case Withdraw withdraw:
                 return _agreement.OnWithdraw(input.From, withdraw);
             case Renew renew when renew.View == _state.Beacon:
+                // A member asks for the installed view to be replaced.
                 _state.HasLostMessages = true;
                 return true;
             default:
@@ -307,6 +325,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     private bool OnConnectivityChanged(ConnectivityChanged changed)
     {
         _state.UpdateConnectivity(changed.Connectivity);
+
+        // Note the epoch of the view in each peer's last heartbeat, so that the next proposal uses a higher one.
         foreach (var peer in changed.Connectivity.Reachable - _state.Self)
             _promise.ObserveEpoch(ViewId.FromPacked(changed.Connectivity.Said[peer.Index].Beacon).Epoch);
         return true;
@@ -319,8 +339,9 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         _state.SupportedLevels = started.Speaks;
         _promise.Restore(started, _state.Configuration.Properties.IsFounded);
 
-        // A new node that knows that its cluster exists needs this level to tell its peers not to found another one.
-        // Raising the level is safe, because the evidence of the cluster shows that the cluster already has it.
+        // A new node that has evidence that its cluster exists must tell its peers not to found another one, and can do
+        // so only from the level Identity on. Raising the level is safe, because that evidence also shows that the
+        // cluster already has the level.
         if (_promise is { MustNotFoundCluster: true, Level: < FeatureLevel.Identity }
             && started.Speaks.Contains(FeatureLevel.Identity))
         {
@@ -361,6 +382,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
             _state.Phase = MembershipPhase.Stable;
         }
 
+        // During a rolling restart, do not form a view that lacks quorum.
         if (!IsNewViewNeeded(group) || (_restartWindow.IsUnderWay(now) && !_state.Contacts.HasOutrightQuorum(group)))
         {
             _leaderWait = null;
@@ -368,11 +390,16 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         }
         else if (_gracePeriod.CheckExpired(now, group, isOutsideBestGroup, effects))
         {
-            var leader = _state.Contacts.ChooseLeader(group);
-            if (leader != _state.Self) AwaitLeader(leader, group, now, effects);
-            else if (_agreement.MayProposeAt(now) && !ShouldWaitForBrokenLink(group))
-                _agreement.BeginProposal(group & Reachable, effects);
+            ProposeOrAwaitLeader(now, group, effects);
         }
+    }
+
+    private void ProposeOrAwaitLeader(Instant now, NodeSet group, Effects effects)
+    {
+        var leader = _state.Contacts.ChooseLeader(group);
+        if (leader != _state.Self) AwaitLeader(leader, group, now, effects);
+        else if (_agreement.MayProposeAt(now) && !ShouldWaitForBrokenLink(group))
+            _agreement.BeginProposal(group & Reachable, effects);
     }
 
     /// <summary>Whether the view that this node has promised can still be expected from its founder.</summary>
@@ -383,10 +410,13 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
 
         // Do not wait for a founder whose links lose large packets, because its view would not arrive
         // (scenario a-node-that-loses-large-packets-stays-out-after-a-reboot).
-        isViewExpected &= isOutsideBestGroup || group.Contains(founder)
-            || _state.Connectivity?.NarrowAmong(group + founder).Contains(founder) != true;
+        isViewExpected &= isOutsideBestGroup || group.Contains(founder) || !LosesLargePackets(founder, group);
         return isViewExpected && _state.IncarnationOf(founder) == _promise.FounderIncarnation;
     }
+
+    /// <summary>Whether the node's links to most nodes of the group lose large packets.</summary>
+    private bool LosesLargePackets(NodeId node, NodeSet group) =>
+        _state.Connectivity is { } connectivity && connectivity.NarrowAmong(group + node).Contains(node);
 
     private NodeSet Reachable => (_state.Connectivity?.Reachable ?? NodeSet.Empty) + _state.Self;
 
@@ -414,7 +444,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         {
             if (View is not { } view) return false;
             var unfit = _state.Contacts.UnfitToLead;
-            return unfit.Contains(view.Coordinator) && !unfit.Contains(view.Nodes);
+            var hasFitMember = !unfit.Contains(view.Nodes);
+            return unfit.Contains(view.Coordinator) && hasFitMember;
         }
     }
 
@@ -425,13 +456,17 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     private void AwaitLeader(NodeId leader, NodeSet group, Instant now, Effects effects)
     {
         Invariant.That(leader != _state.Self && group.Contains(leader), leader, _state.Self, group);
-        // Allow extra time. The leader may wait for a broken link, and then spend its whole deadline on a proposal that
-        // fails (a-leader-that-waits-for-a-stalled-disk-is-not-refused). And behind such a link the leader may know of
-        // a member that this node considers gone.
+        // Add the grace period of a broken link (Timing.Patience) in two cases. If the agreement is not urgent, the
+        // leader may wait for such a link, and then spend its whole timeout on a proposal that fails
+        // (a-leader-that-waits-for-a-stalled-disk-is-not-refused). And if part of the group is behind a broken link,
+        // the leader may know of a member that this node considers gone.
         var timeout = _state.GetAgreementTimeout(group);
-        if (timeout > _state.Timing.Consensus || !Reachable.Contains(group)) timeout += _state.Timing.Patience;
+        var isUrgent = timeout <= _state.Timing.Consensus;
+        var reachesWholeGroup = Reachable.Contains(group);
+        if (!isUrgent || !reachesWholeGroup) timeout += _state.Timing.Patience;
 
-        // Restart the wait if the deadline shrinks, because the leader may have had no reason to propose before.
+        // Start the wait. Restart it for a new leader, or if the timeout has shrunk, because the leader may have had no
+        // reason to propose before.
         if (_leaderWait is not { } wait || wait.Leader != leader || timeout < wait.Deadline)
         {
             _leaderWait = (leader, now, timeout);
@@ -445,7 +480,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         }
         else if (now - wait.Since >= wait.Deadline)
         {
-            // The deadline has grown since its timer was set.
+            // The timer has fired, but the timeout has grown since it was set. Set another for the remainder.
             _leaderWait = wait with { Deadline = timeout };
             effects.After(wait.Since + timeout - now, LookDue.Instance);
         }

@@ -7,6 +7,16 @@ namespace Ocf.Nodes;
 /// The state shared by the parts of membership (paper 4.2.3): the installed view, the configuration, and this node's
 /// contacts, with the queries that decide whether a new view is needed.
 /// </summary>
+/// <remarks>
+/// A beacon is the packed view id that a node's heartbeats announce, and <c>Connectivity.Said</c> holds each node's
+/// last heartbeat by node index. A node stays out of this node's views for one of these reasons:
+/// <list type="bullet">
+/// <item>It is dismissed: about to be removed from the configuration.</item>
+/// <item>It is barred: a fence device is fencing it. A barred node that tries to join is kept out.</item>
+/// <item>It has not answered in time (<see cref="Refusals"/>), or has sent invalid messages
+/// (<see cref="Complaints"/>).</item>
+/// </list>
+/// </remarks>
 internal sealed class MembershipState(NodeId self, ClusterConfiguration configuration)
 {
     // The fields of the last BeaconSet that was raised.
@@ -18,12 +28,16 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     // The remote nodes that this node should include when it proposes a view.
     private NodeSet _requestedRemotes;
 
-    // A new configuration whose timeouts are not in force yet; see ApplyTimeouts.
+    // A new configuration whose timeouts are not in force yet, or null; see ApplyTimeouts.
     private ClusterConfiguration? _pendingConfiguration;
+
+    // The nodes of the latest configuration, other than remote nodes, whether or not they are in the view.
     private NodeSet _configuredMembers = configuration.MemberNodes;
 
-    // The nodes that are about to be removed from the configuration, and those added to it that have not joined yet.
+    // The nodes that are about to be removed from the configuration.
     private NodeSet _dismissed;
+
+    // The nodes that were added to the configuration, and have not joined yet.
     private NodeSet _added;
 
     // Whether the barred nodes are admitted after all, because there would be no majority without them.
@@ -34,6 +48,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public NodeId Self => self;
 
+    /// <summary>The configuration whose timeouts are in force. A newer one may be pending.</summary>
     public ClusterConfiguration Configuration => configuration;
 
     public VotesInForce Votes { get; } = new(configuration);
@@ -68,6 +83,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// <summary>The installed view; null until the first of this incarnation.</summary>
     public View? View { get; private set; }
 
+    /// <summary>Which nodes hear each other, among the eligible members; null until liveness first reports.</summary>
     public Connectivity? Connectivity { get; private set; }
 
     /// <summary>
@@ -114,7 +130,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         }
     }
 
-    /// <inheritdoc cref="RemotesWanted.Yielding"/>
+    /// <summary>The members that must not coordinate the next view, because they do not reach a remote node.</summary>
     public NodeSet DemotedNodes { get; private set; }
 
     public ContactGraph Contacts { get; } = new(self, configuration);
@@ -142,6 +158,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         // A remote node rejects a view with a member that it has not added yet, and would be fenced for that.
         var unknownToRemotes = _added & FindNodesUnknownTo(View?.Remotes ?? NodeSet.Empty);
         Connectivity = hasIneligibleNodes ? connectivity.Among(EligibleMembers - unknownToRemotes) : connectivity;
+
+        // A link drops its queued messages when contact breaks, so an unreachable member makes the view spent.
         HasLostMessages |= View is { } view && !Connectivity.Reachable.Contains(view.Nodes);
         _unreachedMembers -= Connectivity.Reachable;
         Refusals.UpdateConnectivity(Connectivity);
@@ -152,8 +170,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     private NodeSet FindNodesUnknownTo(NodeSet peers)
     {
         var unknown = _unfilteredConnectivity?.FindUnknownTo(peers, LatestConfiguration) ?? NodeSet.Empty;
-        var inView = (View?.Nodes | View?.Remotes) ?? NodeSet.Empty;
-        return unknown - inView;
+        if (View is not { } view) return unknown;
+        return unknown - (view.Nodes | view.Remotes);
     }
 
     /// <summary>The remote nodes that a view of these members could name.</summary>
@@ -175,6 +193,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         var previous = LatestConfiguration;
         Pair.OnReconfigured(previous, next);
         _added |= next.AllNodes - previous.AllNodes;
+
+        // Below the level ChangesInView, every change of the configuration needs a new view.
         IsOutdated |=
             View is { } view && (view.Level < FeatureLevel.ChangesInView || ChangesMembership(previous, next));
         _pendingConfiguration = next;
@@ -214,7 +234,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(wanted.Yielding.IsEmpty || wanted.Yielding.Contains(self), wanted.Yielding, self);
         _requestedRemotes = wanted.Nodes;
         DemotedNodes = wanted.Yielding;
-        HasLostMessages |= wanted.Outdated == View?.Id;
+        var requestsNewView = wanted.Outdated == View?.Id;
+        HasLostMessages |= requestsNewView;
     }
 
     /// <summary>
@@ -229,8 +250,10 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
             Invariant.That(incarnations[member.Index] > 0, member); // Zero stands for a node that is no member.
         }
 
+        // Only a view that may get quorum lists remote nodes: as half of a two-node cluster, by a majority, as the
+        // founders of a cluster, or under the electorates (possibly with a witness's vote).
         var mayHaveQuorum = PairRules.HalfHasQuorum(LatestConfiguration) || Contacts.HasOutrightQuorum(members)
-            || Contacts.CanFoundCluster(members) || Electorates.Quorum?.Decide(members).IsLost == false;
+            || Contacts.CanFoundCluster(members) || Electorates.Quorum?.Decide(members) is { IsLost: false };
         if (mayHaveQuorum)
             foreach (var remote in _requestedRemotes & FindEligibleRemotes(members))
                 incarnations[remote.Index] = _unfilteredConnectivity?.Said[remote.Index].Incarnation ?? 0;
@@ -291,20 +314,25 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public ulong IncarnationOf(NodeId node) => node == self ? Incarnation : Connectivity?.LifeOf(node) ?? 0;
 
     /// <summary>
-    /// Whether a proposal names the current incarnation of each member, no unknown node, and votes that each member can
-    /// accept. A newcomer may have skipped votes that have since been replaced. It would then not answer, and be
-    /// refused and fenced (scenario a-burst-of-changes-keeps-no-restarted-node-out).
+    /// Whether a proposal names the current incarnation of each member, votes that each member can accept, and only
+    /// remote nodes that are still eligible.
     /// </summary>
+    /// <remarks>
+    /// The votes matter if the proposal adds a node. After several quick changes, that node may never have had the
+    /// votes that the proposal names. It would then not answer, and be refused and fenced
+    /// (scenario a-burst-of-changes-keeps-no-restarted-node-out).
+    /// </remarks>
     public bool IsProposalCurrent(Propose propose)
     {
         foreach (var member in propose.Members)
             if (propose.LifeOf(member) != IncarnationOf(member))
                 return false;
-        var addsNodes = View?.Nodes.Contains(propose.Members) != true;
-        if (propose.Votes != 0 && addsNodes
-            && propose.Votes != Votes.GetHashToPropose(propose.Members - self, Connectivity))
+        var addsNodes = View is null || !View.Nodes.Contains(propose.Members);
+        var namesVotes = propose.Votes != 0; // A hash of the votes, which the oldest protocol level does not send.
+        if (namesVotes && addsNodes && propose.Votes != Votes.GetHashToPropose(propose.Members - self, Connectivity))
             return false;
-        return FindEligibleRemotes(propose.Members).Contains(propose.GetNodesWithRemotes() - propose.Members);
+        var proposedRemotes = propose.GetNodesWithRemotes() - propose.Members;
+        return FindEligibleRemotes(propose.Members).Contains(proposedRemotes);
     }
 
     /// <summary>Whether these are the nodes of the view, in their present incarnations.</summary>
@@ -319,21 +347,28 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     }
 
     /// <summary>
-    /// Returns how long others may take to agree on a view of the group: ten times longer if nothing is urgent. If
-    /// nodes are only being added, keeping a member whose disk stalls matters more than adding them. A node that
-    /// reports a slow disk is in the group only if it is needed, or if nothing is urgent.
+    /// Returns how long others may take to agree on a view of the group: the consensus timeout if the view is urgent,
+    /// and otherwise ten times that.
     /// </summary>
+    /// <remarks>
+    /// A view that only adds nodes is not urgent, because keeping a member whose disk stalls matters more than adding
+    /// them. A group with a slow disk also gets the long timeout, because it includes that node only if the node is
+    /// needed or nothing is urgent.
+    /// </remarks>
     public TimeSpan GetAgreementTimeout(NodeSet group)
     {
         var members = View?.Nodes ?? Contacts.QuorateMembers;
         var onlyAdds = !members.IsEmpty && group != members && group.Contains(members) && !HasLostMessages;
-        // While no member is gone nothing is urgent either: members notice a broken link one after the other, and the
-        // leader may be the last.
+        // A view is urgent only once some member is heard by no other. Members notice a mere broken link one after the
+        // other, and the leader may be the last.
         var isUrgent = !onlyAdds && !Contacts.SlowDisks.Overlaps(group) && Contacts.HasSilentMember;
         return isUrgent ? Timing.Consensus : 10 * Timing.Consensus;
     }
 
-    /// <summary>Whether a member reports a newer view, or reports that this one is spent.</summary>
+    /// <summary>
+    /// Whether a member reports a newer view, or reports that this one is spent. The spent flag is a bit of the beacon,
+    /// so both cases give a larger number.
+    /// </summary>
     private bool HasMemberAhead() => AnyMemberBeacon(static (peerBeacon, ownBeacon) => peerBeacon > ownBeacon);
 
     /// <summary>Whether a member reports an older view.</summary>
@@ -374,10 +409,12 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         var minLevel = LatestConfiguration.RemoteNodes.IsEmpty
             ? SupportedLevels.Oldest
             : Math.Max(SupportedLevels.Oldest, FeatureLevel.RemoteNodes);
-        if (!(members | neverJoined).Contains(_configuredMembers)) return Math.Min(minLevel, SupportedLevels.Newest);
+        var areAllPresent = (members | neverJoined).Contains(_configuredMembers);
+        if (!areAllPresent) return Math.Min(minLevel, SupportedLevels.Newest);
         var newest = SupportedLevels.Newest;
         foreach (var remote in LatestConfiguration.RemoteNodes - neverJoined)
         {
+            // A remote node that was never heard reports zero, and so holds the level at the minimum.
             var remoteNewest = _unfilteredConnectivity?.Said.ElementAtOrDefault(remote.Index)?.Newest ?? 0;
             newest = Math.Min(newest, Math.Max(minLevel, remoteNewest));
         }
@@ -397,8 +434,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         // Ask for no view while a link is broken. A leader that has not learned of the break would renew it in vain at
         // every round trip (scenario a-member-that-loses-packets-is-excluded-alone,
         // a-view-is-not-renewed-again-while-a-link-stays-broken).
-        var asksForView =
-            (HasLostMessages && (Contacts.MembersWithPendingBreaks | _unreachedMembers).IsEmpty) || IsOutdated;
+        var hasBrokenLink = !(Contacts.MembersWithPendingBreaks | _unreachedMembers).IsEmpty;
+        var asksForView = (HasLostMessages && !hasBrokenLink) || IsOutdated;
         var isMajority = View is not null && Contacts.HasOutrightQuorum(View.Nodes);
         var beacon = Beacon | (asksForView ? ViewId.Spent : 0);
         var announcement = (beacon, level, RefusedNodes, isMajority);

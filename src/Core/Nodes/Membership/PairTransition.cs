@@ -11,33 +11,49 @@ namespace Ocf.Nodes;
 /// node has everything that either committed alone.
 /// </summary>
 /// <remarks>
-/// There is a shortcut when the pair is dissolved. A node may already have those commits, because it caught up in a
-/// view of both (<see cref="LastPairView"/>) and neither has been in another view since. It is then enough that any
-/// member has installed a view of both under the new votes (scenario a-crash-as-two-node-ends-costs-no-quorum).
+/// The steps: <see cref="OnPromised"/> starts a transition, and <see cref="OnCaughtUp"/> ends it.
+/// <para>
+/// <see cref="OnInstalled"/> may end it sooner if the pair is being dissolved, for example by adding a third node. This
+/// node is in sync if it has caught up in a view of both nodes (<see cref="LastPairView"/>), and neither has been in
+/// another view since. It then already has everything that either committed alone. So it is enough that any member has
+/// installed a view of both under the new votes, directly after that one
+/// (scenario a-crash-as-two-node-ends-costs-no-quorum).
+/// </para>
 /// </remarks>
 internal sealed class PairTransition
 {
     private PairRecord _stored = new(NodeSet.Empty, NodeSet.Empty);
 
-    // Under the votes promised last: the two nodes if they are a pair, and whether one of them alone has quorum.
+    // The two nodes, if the votes promised last are those of a pair (see GetPairNodes); otherwise empty.
     private NodeSet _pair;
+
+    // Whether the configuration promised last has two-node, so that one node alone has quorum.
     private bool _halfHasQuorum;
 
     // Whether some revision of the configuration may have had two-node since this node last caught up in a view with
-    // its peer, and whether the latest revision has it.
+    // its peer. If not, neither node can have committed anything alone.
     private bool _mayHaveHadTwoNode = true;
+
+    // Whether the latest configuration has two-node. It may be newer than the promised one.
     private bool _latestHasTwoNode;
 
     // The packed id of the last view of both nodes in which this node had everything that either had committed alone.
+    // Zero if there is none, or once a transition has started.
     private ulong _lastSyncedView;
 
-    /// <inheritdoc cref="PairRecord.LastPairView"/>
+    /// <summary>
+    /// While the pair is being dissolved: the packed id of the last view of both nodes in which this node was in sync.
+    /// Zero if the shortcut does not apply.
+    /// </summary>
     public ulong LastPairView { get; private set; }
 
-    /// <inheritdoc cref="Accept.PairEndedAfter"/>
+    /// <summary>
+    /// This node's proof for the shortcut: the packed id of the view that was directly followed by a view of both nodes
+    /// under the new votes. Zero if there is none.
+    /// </summary>
     public ulong PairEndedAfterView { get; private set; }
 
-    /// <inheritdoc cref="PairRecord.Required"/>
+    /// <summary>The nodes without which no view of this node has quorum. Empty outside a transition.</summary>
     public NodeSet RequiredNodes { get; private set; }
 
     /// <summary>
@@ -49,9 +65,19 @@ internal sealed class PairTransition
         _stored = started.Records.OfType<PairRecord>().SingleOrDefault() ?? _stored;
         _halfHasQuorum = PairRules.HalfHasQuorum(configuration);
         _latestHasTwoNode = _halfHasQuorum;
+
+        // The text of the agreed revision is empty if there is none, or if the file was edited by hand.
         var hasNoAgreedRevision = configuration.Agreed.Text == "";
-        if (started.Level < FeatureLevel.PairTransitions || hasNoAgreedRevision) _pair = GetPairNodes(configuration);
-        else (_pair, RequiredNodes, LastPairView) = _stored;
+        if (started.Level < FeatureLevel.PairTransitions || hasNoAgreedRevision)
+        {
+            _pair = GetPairNodes(configuration);
+        }
+        else
+        {
+            _pair = _stored.Pair;
+            RequiredNodes = _stored.Required;
+            LastPairView = _stored.LastPairView;
+        }
 
         // A new generation requires all its founders in the same way, because any of them may have the longest log.
         if (started.Generation is { Role: GenerationRole.Founder } generation
@@ -68,7 +94,8 @@ internal sealed class PairTransition
         _latestHasTwoNode = PairRules.HalfHasQuorum(next);
 
         // A revision that this node has skipped may have had two-node.
-        _mayHaveHadTwoNode |= _latestHasTwoNode || next.Agreed.Number != previous.Agreed.Number + 1;
+        var hasSkippedRevision = next.Agreed.Number != previous.Agreed.Number + 1;
+        _mayHaveHadTwoNode |= _latestHasTwoNode || hasSkippedRevision;
     }
 
     /// <summary>Called when this node has promised a view under the votes of the given configuration.</summary>
@@ -76,18 +103,22 @@ internal sealed class PairTransition
     {
         if (level < FeatureLevel.PairTransitions) return;
         var halfHasQuorum = PairRules.HalfHasQuorum(votes);
-        // Two nodes that needed each other for a quorum have committed nothing alone
-        // (scenario a-survivor-with-most-of-the-new-votes-has-quorum).
-        var endsPairWithoutTwoNode = !_mayHaveHadTwoNode && GetPairNodes(votes).IsEmpty;
-        if (!endsPairWithoutTwoNode && (GetPairNodes(votes) != _pair || halfHasQuorum != _halfHasQuorum))
+        var nextPair = GetPairNodes(votes);
+        var hasPairChanged = nextPair != _pair || halfHasQuorum != _halfHasQuorum;
+
+        // Dissolving a pair that never had two-node needs no transition. Its nodes needed each other for a quorum, and
+        // so have committed nothing alone (scenario a-survivor-with-most-of-the-new-votes-has-quorum).
+        var endsPairWithoutTwoNode = !_mayHaveHadTwoNode && nextPair.IsEmpty;
+        if (hasPairChanged && !endsPairWithoutTwoNode)
         {
-            var endsPair = level >= FeatureLevel.PairProofs && RequiredNodes.IsEmpty && GetPairNodes(votes).IsEmpty;
-            LastPairView = endsPair ? _lastSyncedView : 0;
+            // The shortcut applies only if the pair is dissolved, and no earlier transition is still under way.
+            var mayUseShortcut = level >= FeatureLevel.PairProofs && RequiredNodes.IsEmpty && nextPair.IsEmpty;
+            LastPairView = mayUseShortcut ? _lastSyncedView : 0;
             _lastSyncedView = 0;
-            RequiredNodes |= _pair | GetPairNodes(votes);
+            RequiredNodes |= _pair | nextPair;
         }
 
-        _pair = GetPairNodes(votes);
+        _pair = nextPair;
         _halfHasQuorum = halfHasQuorum;
         RequiredNodes &= votes.MemberNodes;
         PersistIfChanged(effects);
@@ -100,20 +131,32 @@ internal sealed class PairTransition
     {
         if (view.Level < FeatureLevel.PairProofs) return;
 
-        // The pair stays in sync through a view of both that directly follows the last one.
-        if (view.After != 0 && view.After == _lastSyncedView && view.Nodes == _pair) _lastSyncedView = view.Id.Packed;
-        var hasBothUnderNewVotes = _pair.IsEmpty && !view.Required.IsEmpty && view.Nodes.Contains(view.Required);
-        if (hasBothUnderNewVotes && view.After != 0) PairEndedAfterView = view.After;
+        // The packed id of the view that this one directly follows; zero if another may have come in between.
+        var previousView = view.After;
+        var followsDirectly = previousView != 0;
 
-        // Without electorates, only another member's proof can have emptied the view's required nodes.
+        // The pair stays in sync through a view of both that directly follows the last one in which it was in sync.
+        if (followsDirectly && previousView == _lastSyncedView && view.Nodes == _pair) _lastSyncedView = view.Id.Packed;
+
+        // Record the proof that the pair has ended: these votes are not a pair's, and both former nodes are present.
+        var hasBothUnderNewVotes = _pair.IsEmpty && !view.Required.IsEmpty && view.Nodes.Contains(view.Required);
+        if (hasBothUnderNewVotes && followsDirectly) PairEndedAfterView = previousView;
+
+        var mayUseShortcut = LastPairView != 0;
+        var isProvedHere = LastPairView == PairEndedAfterView;
+
+        // The proposer drops this node's required nodes from the view if another member has the proof. Electorates can
+        // make it drop them too, so an empty set shows the proof only in a view without electorates.
         var isProvedByPeer = view is { Required.IsEmpty: true, Electorates: null };
-        if (LastPairView != 0 && (LastPairView == PairEndedAfterView || isProvedByPeer)) CompleteTransition(effects);
+        if (mayUseShortcut && (isProvedHere || isProvedByPeer)) CompleteTransition(effects);
     }
 
     /// <summary>Ends the transition, because the log has caught up in the view that this node promised last.</summary>
     public void OnCaughtUp(View view, Effects effects)
     {
         if (view.Nodes == _pair) _lastSyncedView = view.Id.Packed;
+
+        // Catching up with the peer clears this flag, unless two-node is in force or is about to be.
         _mayHaveHadTwoNode = view.Nodes != _pair || _halfHasQuorum || _latestHasTwoNode;
         CompleteTransition(effects);
     }

@@ -4,8 +4,14 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>Collects the acceptances of a proposal on the proposing node, and builds the view from them.</summary>
+/// <remarks>
+/// The proposing node is called the founder. An <c>Accept</c> names two views by their packed ids: <c>View</c> is its
+/// sender's installed view, and <c>Before</c> is the last one that it promised to another proposer. <c>Born</c> is the
+/// epoch in which a member joined, which gives its age. A member is new if its store was empty or rolled back.
+/// </remarks>
 internal sealed class Proposal(Propose propose)
 {
+    // By node index: the acceptance of each member; null until it has answered.
     private readonly Accept?[] _accepts = new Accept?[propose.Members.IndexLimit];
 
     public Propose Propose => propose;
@@ -43,13 +49,19 @@ internal sealed class Proposal(Propose propose)
     {
         Invariant.That(
             AwaitedMembers.IsEmpty && propose.Members.Contains(founder), AwaitedMembers, propose.Members, founder);
+
+        // The packed id of the view whose members keep their age. Zero stands for no view.
         var continuedView = _accepts[founder.Index]?.View ?? 0;
         if (continuedView == 0) continuedView = _accepts.Max(accept => accept?.View ?? 0);
 
         // Stays true if no member has promised another view since the one that this view continues.
         var followsDirectly = true;
+
+        // The nodes without which the view has no quorum, while 'two-node' changes (see PairTransition).
         var required = NodeSet.Empty;
         var rolledBack = FindRolledBackNodes();
+
+        // By node index: the newest incarnation with which any member has agreed to be in a view.
         var lastSeen = new ulong[_accepts[founder.Index]?.LastSeen.Count ?? 0];
         // A view that lacks the last incarnation of a node would let an old confirmation that it is off count again.
         Invariant.That(lastSeen.Length >= propose.Members.IndexLimit, lastSeen.Length, propose.Members.IndexLimit);
@@ -75,16 +87,19 @@ internal sealed class Proposal(Propose propose)
         if (propose.Level >= FeatureLevel.FoundingZones && (areAllNew || !required.IsEmpty))
             electorates = electorates?.WithInitialZones(id.Packed, propose.Members, votes);
 
-        // New members must not found a cluster if one of them shows that it already exists, unless no node is missing
-        // and so there is no absent data to wait for.
-        var onlyJoins = areAllNew && !propose.Members.Contains(votes.MemberNodes)
+        // New members must not found a cluster if there is evidence that it exists: a member's own evidence, or a
+        // rolled-back store that had a vote. They may if all configured nodes are present, because no absent node can
+        // then have the data.
+        var isNodeAbsent = !propose.Members.Contains(votes.MemberNodes);
+        var onlyJoins = areAllNew && isNodeAbsent
             && (rolledBack.Overlaps(FindVoters()) || _accepts.Any(accept => accept?.OnlyJoins == true));
 
-        // Where only electorates with rules are in force, no node of a pair can be a quorum by 'two-node'.
-        if (electorates?.History.HasMajorityOnlyElectorate == false) required = NodeSet.Empty;
+        // 'two-node' applies only under an electorate that has no rule but the majority. If none is in force, no node
+        // of a pair can be a quorum alone, and so no nodes need to be required.
+        if (electorates is { History.HasMajorityOnlyElectorate: false }) required = NodeSet.Empty;
+        var directPredecessor = followsDirectly ? continuedView : 0;
         return new View(
-            id, ordered, lastSeen, propose.Level, followsDirectly ? continuedView : 0, FindRemoteNodes(lastSeen),
-            propose.Votes, required,
+            id, ordered, lastSeen, propose.Level, directPredecessor, FindRemoteNodes(lastSeen), propose.Votes, required,
             electorates, rolledBack, onlyJoins);
     }
 
@@ -105,6 +120,9 @@ internal sealed class Proposal(Propose propose)
         foreach (var node in propose.Members)
         {
             if (_accepts[node.Index] is not { Memory: { } ownMemory }) continue;
+
+            // A peer's marks hold, by node index, the promise of each node that it remembers. Incarnation zero means
+            // that it remembers none.
             foreach (var peer in propose.Members - node)
                 if (_accepts[peer.Index]?.Memory?.Peers is { } marks && node.Index < marks.Count
                     && marks[node.Index].Incarnation > 0 && ownMemory.LacksPromise(marks[node.Index]))
@@ -121,21 +139,24 @@ internal sealed class Proposal(Propose propose)
 
         // The view inherits the quorum of the previous one if it has all its members, and none of them has promised
         // another view in between.
-        var inherits =
-            quorateView is not null && propose.Members.Contains(quorateView.Nodes) && quorateView.Members.All(member =>
-                _accepts[member.Node.Index] is { } accept && accept.View == quorateView.Id.Packed
-                    && accept.Before <= accept.View);
+        var inherits = quorateView is not null && propose.Members.Contains(quorateView.Nodes)
+            && quorateView.Members.All(member => ComesDirectlyFrom(member.Node, quorateView));
         return ViewElectorates.Combine(propose.Members, votes, ReportOf, inherits);
 
         ElectorateReport? ReportOf(NodeId node)
         {
             if (_accepts[node.Index] is not { Electorates: { } report } accept) return null;
 
-            // A rolled-back store may have lost what it had when it caught up.
+            // Known is the newest view in which the member's log has caught up. A rolled-back store may have lost that
+            // log, so it counts as never having caught up (zero).
             var mayHaveLostLog = rolledBack.Contains(node) || accept.OnlyJoins;
             return report with { Known = mayHaveLostLog ? 0 : report.Known };
         }
     }
+
+    /// <summary>Whether the node has accepted while in the given view, and has promised no later one.</summary>
+    private bool ComesDirectlyFrom(NodeId node, View view) =>
+        _accepts[node.Index] is { } accept && accept.View == view.Id.Packed && accept.Before <= accept.View;
 
     /// <summary>
     /// Returns the remote nodes of the view. A remote node may work only in the proposed incarnation, which every
@@ -145,6 +166,8 @@ internal sealed class Proposal(Propose propose)
     {
         Invariant.That(lastSeen.Length >= propose.Lives.Count, lastSeen.Length, propose.Lives.Count);
         var proposedNodes = NodeSet.Empty;
+
+        // Lives holds the proposed incarnation of each member and remote node by node index, and zero for other nodes.
         for (var i = 0; i < propose.Lives.Count && propose.Level >= FeatureLevel.RemoteNodes; i++)
             if (propose.Lives[i] > 0 && propose.Lives[i] == lastSeen[i])
                 proposedNodes += new NodeId((byte)i);

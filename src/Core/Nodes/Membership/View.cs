@@ -64,16 +64,22 @@ public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulo
 /// newer one, and never decreases.
 /// </param>
 /// <param name="After">
-/// The packed id of the founder's previous view, if no member has agreed to another in between; otherwise zero. If it
-/// is set, no other view with quorum can have come between the two.
+/// The packed id of the previous view of the founder (the node that proposed this one), if no member has agreed to
+/// another in between; otherwise zero. If it is set, no other view with quorum can have come between the two.
 /// </param>
 /// <param name="Remotes">
 /// The remote nodes that are to run resources in this view, each in its incarnation in <paramref name="LastSeen"/>.
 /// They are not members.
 /// </param>
-/// <param name="Votes">See <see cref="Propose.Votes"/>.</param>
-/// <param name="Required">The nodes without which it has no quorum, while <c>two-node</c> changes.</param>
-/// <param name="Electorates">Absent if no member has ever had a rule beyond the majority or <c>two-node</c>.</param>
+/// <param name="Votes">
+/// A hash of the configured nodes and their votes, by which all members count quorum. Zero at protocol level 1.
+/// </param>
+/// <param name="Required">
+/// The nodes without which the view has no quorum. Empty except while the option <c>two-node</c> is being changed.
+/// </param>
+/// <param name="Electorates">
+/// The voters and quorum rules in force. Null if no member has ever had a rule beyond the majority or <c>two-node</c>.
+/// </param>
 /// <param name="WentBack">
 /// The members whose stores were rolled back: they lack a promise that another member remembers.
 /// </param>
@@ -100,6 +106,7 @@ public sealed partial record View(
 
     public IReadOnlyList<Member> Members { get => _members; init => _members = [.. value]; }
 
+    /// <summary>The nodes in <see cref="Members"/>, as a set.</summary>
     public NodeSet Nodes { get; } = NodesOf(Members);
 
     /// <summary>
@@ -127,6 +134,7 @@ public sealed partial record View(
     /// </summary>
     public View WithRemotes()
     {
+        // Nothing to add if there are no remote nodes, or if they are listed as members already.
         if (Nodes.Contains(Remotes)) return this;
         var all = new List<Member>(Members);
         foreach (var node in Remotes - Nodes) all.Add(new Member(node, LastLifeOf(node), Id.Epoch));
@@ -144,7 +152,10 @@ public sealed partial record View(
         return 0;
     }
 
-    /// <summary>Returns the members that are not known to have restarted.</summary>
+    /// <summary>
+    /// Returns the members that are not known to have restarted: the snapshot shows no newer incarnation ("life") of
+    /// them than this view does.
+    /// </summary>
     public NodeSet InSameLifeAs(Connectivity picture)
     {
         Invariant.That(Contains(picture.Self), this, picture.Self);

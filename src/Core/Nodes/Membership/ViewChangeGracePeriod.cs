@@ -6,10 +6,18 @@ namespace Ocf.Nodes;
 /// Decides how long <see cref="Membership"/> waits after it finds that a new view is needed (paper 4.2.3). The wait
 /// lets connectivity settle, so that several changes lead to one view instead of many.
 /// </summary>
+/// <remarks>
+/// The group is the set of nodes with which this node should be in a view, and the best group is the best connected
+/// one among all heard nodes. The durations come from the timing options: <c>Join</c> is the short interval at which
+/// membership messages are repeated, <c>Consensus</c> is the timeout of an agreement, and <c>Patience</c> is the grace
+/// period of a lost node, a little over two tokens.
+/// </remarks>
 internal sealed class ViewChangeGracePeriod(MembershipState state)
 {
-    // When the period began (null while no view is needed), and when the last timer that was set fires.
+    // When the period began; null while no view is needed.
     private Instant? _startedAt;
+
+    // When the last timer that was set fires; null before the first.
     private Instant? _timerAt;
 
     // Whether, at the last check, better connected nodes formed a group without this node.
@@ -30,10 +38,11 @@ internal sealed class ViewChangeGracePeriod(MembershipState state)
     public bool CheckExpired(Instant now, NodeSet group, bool isOutsideBestGroup, Effects effects)
     {
         Invariant.That(group.Contains(state.Self), group, state.Self);
-        // Restart the period when this node drops out of the best group. That briefly happens to the first member that
-        // notices a dead node, however long a view has been needed
+        // Restart the period when this node drops out of the best group. The first member that notices a dead node
+        // drops out briefly. If a view had been needed for long by then, that member would form one of its own at once
         // (scenario the-first-member-to-miss-a-node-does-not-leave-the-majority).
-        if (_startedAt is null || (isOutsideBestGroup && !_wasOutsideBestGroup)) _startedAt = now;
+        var hasJustDroppedOut = isOutsideBestGroup && !_wasOutsideBestGroup;
+        if (_startedAt is null || hasJustDroppedOut) _startedAt = now;
         _wasOutsideBestGroup = isOutsideBestGroup;
         var remaining = GetDuration(group, isOutsideBestGroup) - (now - _startedAt.Value);
         if (remaining <= TimeSpan.Zero) return true;
@@ -54,27 +63,31 @@ internal sealed class ViewChangeGracePeriod(MembershipState state)
         var timing = state.Timing;
         var baseDelay = isOutsideBestGroup ? timing.Consensus : TimeSpan.Zero;
 
-        // If the members are unchanged and no renewal is due, one of them may still be about to install this view.
+        // The view already has the right members. Unless it must be renewed, a new one is probably wanted because a
+        // member still reports an older view. Wait, because that member may be about to install this one.
         if (state.MatchesView(group)) return state.NeedsViewRenewal ? baseDelay : timing.Consensus;
 
-        // A coordinator with a broken link may only be the first to notice a dead node. Another member's proposal would
-        // fail, and cost the coordinator its knowledge of what lost nodes run
-        // (scenario lost-large-packets-are-found-before-a-failover).
-        if (state is { View.Coordinator: var coordinator, Contacts: { HasLostMember: true, HasSilentMember: false } }
-            && state.Contacts.MembersWithPendingBreaks.Contains(coordinator))
-        {
-            return baseDelay + timing.Join;
-        }
+        // A coordinator with a broken link may only be the first to notice a dead node, so give the others time to
+        // notice too. A proposal by another member would fail, and cost the coordinator its knowledge of what lost
+        // nodes run (scenario lost-large-packets-are-found-before-a-failover).
+        var isLostMemberStillHeard = state.Contacts.HasLostMember && !state.Contacts.HasSilentMember;
+        if (isLostMemberStillHeard && IsCoordinatorAtBrokenLink()) return baseDelay + timing.Join;
 
-        // A restarted or lost member needs a new view without further delay.
-        if (group == state.View?.Nodes || state.Contacts.HasLostMember) return baseDelay;
+        // A restarted or lost member needs a new view without further delay. The same nodes fail to match the view only
+        // if one of them has a new incarnation.
+        var hasRestartedMember = group == state.View?.Nodes;
+        if (hasRestartedMember || state.Contacts.HasLostMember) return baseDelay;
 
         // Nodes that boot or reconnect get time to hear each other, so that they join in a single view. The wait is
         // longer if some heard node is not in contact with all others yet.
-        if (group == state.Contacts.Candidates) return baseDelay + timing.Join;
+        var areAllHeardNodesInGroup = group == state.Contacts.Candidates;
+        if (areAllHeardNodesInGroup) return baseDelay + timing.Join;
 
-        // A majority fences a node that has not joined within the timeout, so the agreement must begin before that.
+        // A majority fences a node that has not joined within Patience, so the agreement must begin a token earlier.
         var mayFence = state.View is { } view && state.Contacts.HasOutrightQuorum(view.Nodes);
         return baseDelay + (mayFence ? timing.Patience - timing.Token : timing.Patience);
     }
+
+    private bool IsCoordinatorAtBrokenLink() =>
+        state.View is { } view && state.Contacts.MembersWithPendingBreaks.Contains(view.Coordinator);
 }

@@ -8,9 +8,18 @@ namespace Ocf.Nodes;
 /// several are in force, and a set of nodes has quorum ("wins") only if it wins under each of them. A plain electorate
 /// has no rule but the majority. docs/internals/quorum.md has the proof.
 /// </summary>
+/// <remarks>
+/// An attempt is an electorate that some view has proposed. It is established once all members of that view have stored
+/// it. The target is the electorate that the members want next. A handover is an attempt by which leaving members pass
+/// the deciding vote to those that stay (the heirs). Outcomes are ordered from worst to best: <c>Lost</c>,
+/// <c>NeedsWitness</c>, <c>Won</c>.
+/// </remarks>
 internal sealed class ViewQuorum
 {
     private readonly View _view;
+
+    // The members' combined reports. Configured: the nodes that could be members. Known: the packed id of the newest
+    // view in which some member's log has caught up. Keepers: the members that have caught up on their present disks.
     private readonly ViewElectorates _electorates;
     private readonly ClusterConfiguration _cluster;
 
@@ -32,7 +41,9 @@ internal sealed class ViewQuorum
     /// The target, if the members would not lose under it; otherwise null. Members never establish an electorate under
     /// which they lose.
     /// </summary>
-    public Electorate? ReachableTarget => Target?.Decide(Members, _cluster).IsLost == false ? Target : null;
+    public Electorate? ReachableTarget => Target is { } target && !target.Decide(Members, _cluster).IsLost
+        ? target
+        : null;
 
     /// <summary>
     /// The nodes that may not have learnt that the plain majority is no longer in force, and may still count one.
@@ -49,19 +60,22 @@ internal sealed class ViewQuorum
     {
         get
         {
-            if (Members.Contains(_electorates.Configured))
-                return QuorumVerdict.FromResult(isWon: true, DecidingRule.Majority);
+            var areAllNodesPresent = Members.Contains(_electorates.Configured);
+            if (areAllNodesPresent) return QuorumVerdict.FromResult(isWon: true, DecidingRule.Majority);
 
             // A view founds a cluster if no member has data, and no earlier view has made an attempt.
-            var isFirst =
+            var hasNoEarlierAttempt =
                 InForce is [{ IsMajorityOnly: true }] || _electorates.History.Attempts[^1].View == _view.Id.Packed;
-            var isFounding = MembersWithData.IsEmpty && InForce[0].IsMajorityOnly && isFirst;
+            var isFounding = MembersWithData.IsEmpty && InForce[0].IsMajorityOnly && hasNoEarlierAttempt;
             var ruling = Decide(isFounding ? Members : MembersWithData);
             if (ruling.Outcome != QuorumOutcome.NeedsWitness) return ruling;
+
+            // A view that directly follows a quorate view, and has all its members, needs no new vote.
             if (_electorates.Inherits) return QuorumVerdict.FromResult(isWon: true, DecidingRule.Witness);
 
-            // Ask the witness only if some member has caught up in or after the view of each undecided attempt. The
-            // witness has no grant for the view that made an attempt, so it could not refuse an outdated half itself.
+            // The witness refuses outdated members by comparing them with the views to which it has granted its vote.
+            // It has no grant for the view that made an attempt, so that comparison is made here: for each attempt that
+            // needs the witness, some member must have caught up in the view of that attempt or in a later one.
             var isUpToDate = AttemptsNeedingWitness.All(attempt => attempt.View <= _electorates.Known);
             return isUpToDate ? ruling : QuorumVerdict.FromResult(isWon: false, DecidingRule.Witness);
         }
@@ -80,8 +94,9 @@ internal sealed class ViewQuorum
     }
 
     /// <summary>
-    /// The vote request of a view that has won by a handover instead of by the witness; otherwise null. The grant is
-    /// needed only to bar a node that has left and forgotten the handover
+    /// The vote request of a view that has won by a handover instead of by the witness; otherwise null. This view does
+    /// not need the vote. But once the witness has recorded it, the witness refuses a node that has left and has
+    /// forgotten the handover, for example because its disk was rolled back
     /// (scenario a-reverted-node-gets-no-vote-after-its-handover).
     /// </summary>
     public VoteWanted? VoteRequestAfterHandover
@@ -97,12 +112,19 @@ internal sealed class ViewQuorum
     }
 
     /// <summary>Whether the absent nodes can never win by themselves, wherever the tie-breaker or vote goes.</summary>
-    public bool OverlapsAllLaterQuorums => InForce.Append(Electorate.FromConfiguration(_cluster, Members))
-        .All(electorate =>
-            Members.Contains(electorate.Voters & _electorates.Configured) || OverlapsEveryQuorum(electorate, Members));
+    public bool OverlapsAllLaterQuorums
+    {
+        get
+        {
+            var configuredElectorate = Electorate.FromConfiguration(_cluster, Members);
+            return InForce.Append(configuredElectorate)
+                .All(electorate => AreAllVotersPresent(electorate) || OverlapsEveryQuorum(electorate, Members));
+        }
+    }
 
     private NodeSet Members => _view.Nodes - _view.Remotes;
 
+    /// <summary>The members whose stores were neither empty nor rolled back.</summary>
     private NodeSet MembersWithData => Members - _view.Newcomers;
 
     /// <summary>The attempts under which the members with data need the witness's vote.</summary>
@@ -121,6 +143,9 @@ internal sealed class ViewQuorum
     {
         var attempt = new ElectorateAttempt(_view.Id.Packed, Number: 0, established);
         var history = new ElectorateHistory([attempt], _electorates.History.Informed).MarkEstablished(Members);
+
+        // The established electorate fulfils the target if it differs only by the enrolled witness, by having shrunk to
+        // the members, or by this view's handover. It then becomes the target, so that no further change is awaited.
         var enrolledTarget = Target is null
             ? null
             : Target with { Identity = established.Identity, Address = established.Address };
@@ -168,8 +193,8 @@ internal sealed class ViewQuorum
     }
 
     /// <summary>
-    /// Whether one of the <paramref name="queried"/> members of a quorate view must have every write of earlier views.
-    /// <paramref name="behind"/> are those of them that may have forgotten some writes.
+    /// Whether the <paramref name="queried"/> members of a quorate view together must have every write of earlier
+    /// views. <paramref name="behind"/> are those of them that may have forgotten some writes.
     /// </summary>
     public bool IsReadQuorum(NodeSet queried, NodeSet behind)
     {
@@ -185,13 +210,20 @@ internal sealed class ViewQuorum
         });
     }
 
-    private static ViewQuorum? ForView(View view, ViewElectorates electorates, ClusterConfiguration cluster) =>
-        electorates
-            is { History.Attempts: [{ Electorate.IsMajorityOnly: true }], Target: null or { IsMajorityOnly: true } }
-            ? null
-            : new ViewQuorum(view, electorates, cluster);
+    private static ViewQuorum? ForView(View view, ViewElectorates electorates, ClusterConfiguration cluster)
+    {
+        var isOnlyMajorityInForce = electorates.History.Attempts is [{ Electorate.IsMajorityOnly: true }];
+        var isOnlyMajorityWanted = electorates.Target is null or { IsMajorityOnly: true };
+        return isOnlyMajorityInForce && isOnlyMajorityWanted ? null : new ViewQuorum(view, electorates, cluster);
+    }
 
-    /// <summary>Whether these nodes overlap every set that can win under the electorate.</summary>
+    private bool AreAllVotersPresent(Electorate electorate) =>
+        Members.Contains(electorate.Voters & _electorates.Configured);
+
+    /// <summary>
+    /// Whether these nodes overlap every set that can win under the electorate. A strict majority does, unless the
+    /// witness decides all views (<c>WitnessScope.All</c>), because a minority can then win too.
+    /// </summary>
     private static bool OverlapsEveryQuorum(Electorate electorate, NodeSet nodes) =>
         electorate.Witness != WitnessScope.All && electorate.CompareToHalf(nodes) > 0;
 

@@ -12,13 +12,19 @@ namespace Ocf.Nodes;
 /// The old and the new votes cannot give quorum to two disjoint partitions (<see cref="VoteChange.CanSplit"/>). A third
 /// set is refused until a view with quorum has the second, and the members of that view never agree to the first again.
 /// Adding or removing a node is such a change too, and a view contains only nodes that its votes know.
+/// <para>
+/// New votes pass through three stages: they are pending after <see cref="ApplyConfiguration"/>, promised after
+/// <see cref="RecordPromise"/>, and in force after <see cref="InstallPromised"/>. Proposals name votes by their hash.
+/// </para>
 /// </remarks>
 internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
 {
     private VoteSet _inForce = new(initialConfiguration, VoteChange.HashOf(initialConfiguration));
 
-    // Votes that this node has applied and that no view here has yet, and the votes of the last promised proposal.
+    // Votes that this node has applied, and that no view here has yet; null if the latest votes are in force.
     private VoteSet? _pending;
+
+    // The votes of the last proposal that this node promised; null before the first promise of this incarnation.
     private VoteSet? _promised;
 
     // Votes that were applied and replaced before the first promise of this incarnation. The members may still have
@@ -29,8 +35,9 @@ internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
     private bool _isTwoNode = PairRules.HalfHasQuorum(initialConfiguration);
 
     /// <summary>
-    /// Whether <c>two-node</c>, and nothing else, has changed since the last promise. The hash need not cover it,
-    /// because both rules agree on a view of both nodes, and any other view has one member.
+    /// Whether <c>two-node</c>, and nothing else, has changed since the last promise. The hash of the votes does not
+    /// cover that option, because members need not agree on it: a view of both nodes has quorum with or without it, and
+    /// any other view has only one member.
     /// </summary>
     public bool IsPromiseOutdated
     {
@@ -47,8 +54,9 @@ internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
         Invariant.That(next.MemberNodes.Overlaps(_inForce.Members), next.MemberNodes, _inForce.Members);
         var hash = VoteChange.HashOf(next);
         if (_promised is null && _pending is { } replaced && replaced.Hash != hash) _skipped = replaced;
-        _pending = hash == _inForce.Hash ? null : new VoteSet(next, hash);
-        if (_pending is null) _inForce = new VoteSet(next, hash);
+        var changesVotes = hash != _inForce.Hash;
+        _pending = changesVotes ? new VoteSet(next, hash) : null;
+        if (!changesVotes) _inForce = new VoteSet(next, hash);
     }
 
     /// <summary>
@@ -62,10 +70,14 @@ internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
         // The only node of a cluster keeps its votes while it is alone, if the new ones would cost it the quorum.
         var isOnlyNode = peers.IsEmpty && _inForce.Members.Count == 1;
         if (isOnlyNode && !new Votes(next.Configuration.Nodes).IsMajority(_inForce.Members)) return false;
+
+        // A peer has applied the votes if its last heartbeat shows the same vital settings, which include the votes.
         var settings = SettingList.Of(next.Configuration).Hash;
         foreach (var peer in peers)
-            if (!SettingList.AgreeOnVital(connectivity?.Said[peer.Index].Configuration ?? 0, settings))
-                return false;
+        {
+            var peerSettings = connectivity?.Said[peer.Index].Configuration ?? 0;
+            if (!SettingList.AgreeOnVital(peerSettings, settings)) return false;
+        }
         return true;
     }
 
@@ -89,8 +101,8 @@ internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
     }
 
     /// <summary>
-    /// Whether this node can agree to a proposal's votes. A proposal at protocol level 1 names none; votes cannot
-    /// change at that level, so nodes in contact have the same ones.
+    /// Whether this node can agree to a proposal's votes. A proposal at protocol level 1 names none (its hash is zero);
+    /// votes cannot change at that level, so nodes in contact have the same ones.
     /// </summary>
     public bool CanAccept(Propose propose)
     {
@@ -119,8 +131,12 @@ internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
         var wasTwoNode = _isTwoNode;
         _isTwoNode = promised.IsTwoNode;
         _skipped = null;
+
+        // With the same votes, only two-node can have changed.
         if (promised.Hash == before.Hash) return wasTwoNode == _isTwoNode ? null : promised.Configuration;
-        // The node may have gone back to the old votes since its promise.
+
+        // This node may have applied other votes since its promise, or gone back to the old ones. The promised votes
+        // come into force anyway, and the newest ones become pending.
         var newest = _pending ?? before;
         var isNewestPromised = newest.Hash == promised.Hash;
         _inForce = isNewestPromised ? newest : promised;
@@ -128,6 +144,7 @@ internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
         return promised.Configuration;
     }
 
+    /// <summary>Returns the skipped votes if the proposal names them, and otherwise the votes in force.</summary>
     private VoteSet FindEarlierVotes(Propose propose) =>
         _skipped is { } skipped && skipped.Hash == propose.Votes ? skipped : _inForce;
 

@@ -10,13 +10,17 @@ namespace Ocf.Nodes;
 /// the authority only once its peer is known to be off. Any other view holds it whenever it has quorum.
 /// </summary>
 /// <remarks>
-/// Each component that needs the answer has its own instance, and passes each event to <see cref="Handle"/> first. That
-/// way the component's actions wait for the write that records the fencing.
+/// Each component that needs the answer has its own instance, and passes each event to <see cref="Handle"/> first. A
+/// component receives an event only once the writes behind it are on disk, so it acts on a fencing only after the
+/// record of that fencing is durable.
 /// </remarks>
 internal sealed class Authority(ClusterConfiguration configuration)
 {
+    // Tracks what fencing has proved about the nodes outside the view.
     private readonly AbsentNodeTracker _standings = new();
     private MajorityRule _majority = new(configuration.Nodes);
+
+    // The current view, and whether it has quorum; null before the first view.
     private QuorumDecided? _lastDecision;
 
     // The nodes outside the view that are known to run no daemon.
@@ -37,12 +41,15 @@ internal sealed class Authority(ClusterConfiguration configuration)
 
     /// <summary>Whether the view holds the authority: it has quorum, and no other view can act.</summary>
     public bool IsHeld => _lastDecision is { Quorate: true, View.Nodes: var members }
-        && (ExcludesRivals || (members | _nodesWithoutDaemon).Contains(configuration.MemberNodes));
+        && (ExcludesRivals || AreAllAbsentNodesOff(members));
 
     /// <summary>Whether the view has quorum, but the other half of its pair may have it too.</summary>
     public bool IsContested => _lastDecision is { Quorate: true } && !IsHeld;
 
-    /// <summary>Whether the view's quorum rule guarantees that no disjoint view has quorum at the same time.</summary>
+    /// <summary>
+    /// Whether the view's quorum rule guarantees that no disjoint view has quorum at the same time. Electorates and a
+    /// majority both do. Only <c>two-node</c> does not.
+    /// </summary>
     public bool ExcludesRivals => _lastDecision is { View: var view } && (Quorum is not null || IsMajority(view.Nodes));
 
     /// <summary>Whether the coordinator of that view may fence.</summary>
@@ -51,7 +58,10 @@ internal sealed class Authority(ClusterConfiguration configuration)
     /// <summary>Whether the members of a view may start and stop resources.</summary>
     public static bool MayManage(bool isQuorate, ClusterConfiguration cluster) => isQuorate || IgnoresQuorum(cluster);
 
-    /// <summary>Whether a view of just those members could manage resources.</summary>
+    /// <summary>
+    /// Whether a view of just those members could manage resources. If quorum is ignored, any node that is not a remote
+    /// node is enough.
+    /// </summary>
     public static bool WouldManage(NodeSet members, QuorumForecast forecast, ClusterConfiguration cluster) =>
         IgnoresQuorum(cluster) ? members.Overlaps(cluster.MemberNodes) : forecast.WouldHaveQuorum(cluster, members);
 
@@ -76,8 +86,8 @@ internal sealed class Authority(ClusterConfiguration configuration)
             case NodesKnownOff report:
                 _standings.OnReport(report);
                 // A leaving node of a pair ignores new proof that its peer is off, and so does not gain the authority.
-                // The peer may know that this node has left, and would later continue without what this node committed
-                // alone.
+                // The peer may already know that this node has left. When it returns, it would then continue alone,
+                // without whatever this node had committed in the meantime. So the set may only shrink here.
                 var ignoresNewProof = IsLeaving && PairRules.SurvivorCommitsAlone(configuration);
                 _nodesWithoutDaemon = ignoresNewProof
                     ? _nodesWithoutDaemon & _standings.Current.WithoutDaemon
@@ -91,6 +101,9 @@ internal sealed class Authority(ClusterConfiguration configuration)
     }
 
     public bool IsMajority(NodeSet nodes) => _majority.IsQuorate(nodes);
+
+    private bool AreAllAbsentNodesOff(NodeSet members) =>
+        (members | _nodesWithoutDaemon).Contains(configuration.MemberNodes);
 
     private static bool IgnoresQuorum(ClusterConfiguration cluster) =>
         cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;

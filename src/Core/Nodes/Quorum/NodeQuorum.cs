@@ -16,6 +16,12 @@ namespace Ocf.Nodes;
 /// facts that end it early are persisted where they are decided: fencing stores which nodes are off, and membership
 /// which have been seen since.
 /// <para>
+/// A view has quorum if it has enough voters, has any witness votes that it needs, and wait-for-all has ended. Three
+/// things deny it quorum anyway: a required node is absent while <c>two-node</c> changes; all members have new disks
+/// and must not found a cluster; or this node hears a rival, or has stood down for one. A rival is a node with an
+/// unrelated history of this cluster.
+/// </para>
+/// <para>
 /// This folder decides whether a partition may act. <c>NodeQuorum</c> judges each view, by its electorates or by an
 /// <c>IQuorumRule</c> such as <c>MajorityRule</c>. <see cref="Standings"/> holds what fencing has proved of the absent
 /// nodes, and <c>Authority</c> says what the partition may do. <c>QuorumForecast</c> predicts quorum after a loss.
@@ -56,9 +62,17 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     // The identities of the witness stores whose votes the view still needs.
     private readonly List<ulong> _missingVotes = [];
     private readonly WitnessVoteWait _voteWait = new();
+
+    // The view's request for a witness's vote; null if it needs none, or once the request has been raised.
     private VoteWanted? _unsentVoteRequest;
+
+    // The configured nodes, other than remote nodes.
     private NodeSet _configured;
+
+    // Decides the views that have no electorates.
     private IQuorumRule _rule;
+
+    // Whether the option wait-for-all applies. IsWaiting tells whether the wait is still going on.
     private bool _waitForAll;
 
     // The newest view for which a member has announced that its wait-for-all has ended.
@@ -97,7 +111,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     /// <summary>The electorates as they are now; null where the majority or <c>two-node</c> alone applies.</summary>
     internal ViewQuorum? Quorum { get; private set; }
 
-    /// <summary>How the electorates judged the view when it was installed.</summary>
+    /// <summary>How the electorates judged the view when it was installed; null if it has none.</summary>
     internal QuorumVerdict? Ruling { get; private set; }
 
     /// <summary>
@@ -158,8 +172,11 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
         {
             if (IsWaiting) return [WaitsForAll.Of()];
             if (View is not { } view) return [];
-            if (!view.Nodes.Contains(view.Required)) return [PairHasNotMet.Of()];
-            if (IsQuorate || Ruling?.IsLost == false) return [];
+            var hasRequiredNodes = view.Nodes.Contains(view.Required);
+            if (!hasRequiredNodes) return [PairHasNotMet.Of()];
+            if (IsQuorate || Ruling is { IsLost: false }) return [];
+
+            // Blame the new disks only if the view would have quorum with their votes.
             var winsWithNewDisks = Quorum is null ? _rule.IsQuorate(view.Nodes) : !Quorum.Decide(view.Nodes).IsLost;
             return winsWithNewDisks ? [NewDiskHasNoVote.Of()] : [];
         }
@@ -309,8 +326,9 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     }
 
     /// <summary>
-    /// Applies new quorum options. A node that has already had a view without waiting does not start to wait. One that
-    /// merely started with an outdated file does, or it would end the wait of all others.
+    /// Applies new quorum options. If they turn wait-for-all on, a node that has already had a view does not start to
+    /// wait. A node without a view does, because it has merely started with an outdated file. If it did not wait, it
+    /// would announce <c>AllSeen</c> and so end the wait of all others.
     /// </summary>
     private void ApplyOptions(QuorumOptions options)
     {
@@ -331,14 +349,16 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
         // A node that has had quorum until now has every write. Otherwise, if the members with new disks are a quorum
         // by themselves, the last writes may have been only on their lost disks.
         _mayHaveLostWrites = !IsQuorate && view.Level >= FeatureLevel.NewDisks && view.Newcomers != view.Nodes
-            && (Quorum is null
-                ? _rule.IsQuorate(view.Newcomers)
-                : Quorum.Decide(view.Newcomers).Outcome == QuorumOutcome.Won);
+            && WinsWithoutWitness(view.Newcomers);
 
-        // In a pair this holds for every new disk, and only the peer knows whether it has had quorum until now.
+        // In a pair any node with a new disk is a quorum by itself. Only its peer knows whether the cluster has had
+        // quorum until now, so the node with the new disk does not warn.
         if (_rule is TwoNodeRule && _context is not null && view.Newcomers.Contains(_context.Self))
             _mayHaveLostWrites = false;
     }
+
+    private bool WinsWithoutWitness(NodeSet nodes) =>
+        Quorum is null ? _rule.IsQuorate(nodes) : Quorum.Decide(nodes).Outcome == QuorumOutcome.Won;
 
     /// <summary>
     /// Decides whether the view has quorum now, ends wait-for-all if possible, and raises whatever has changed.
@@ -356,25 +376,18 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
 
         // Quorums of unrelated histories need not overlap, so no side gains quorum while it sees a rival. A side that
         // already has quorum keeps it, but starts nothing.
-        var isContending = mayWin && _rivals.BarsQuorum && _lastDecision?.IsLost != false;
+        var lackedQuorum = _lastDecision is null || _lastDecision.IsLost;
+        var isContending = mayWin && _rivals.BarsQuorum && lackedQuorum;
         mayWin &= !isContending;
-        var hasVotes = mayWin && _missingVotes.Count == 0;
-        if (hasVotes && PairRules.MayStartAlone(_context?.Configuration.Quorum, View.Level)) IsWaiting = false;
-        // Known-off nodes end the wait only with enough votes. Fewer members may believe a node to be off that has
-        // worked since.
-        if (View.Id == _allSeenIn || (hasVotes && (View.Nodes | NodesWithoutDaemon).Contains(_configured)))
-            IsWaiting = false;
+        var hasAllVotes = mayWin && _missingVotes.Count == 0;
+        if (CanEndWaitForAll(View, hasAllVotes)) IsWaiting = false;
+
+        // The decision is pending while a node that has had quorum until now waits for the witness's vote.
+        var lacksOnlyWitnessVote = mayWin && !hasAllVotes;
         var witness = _context?.Configuration.Quorum.Witness;
-        var isPending = _voteWait.Update(View.Id, IsQuorate, mayWin && !hasVotes, witness, effects);
-        PublishDecision(new QuorumDecided(View, !IsWaiting && hasVotes) { IsPending = isPending }, effects);
-        var service = ServiceState.Idle;
-        if (IsQuorate || isPending) service = ServiceState.Serving;
-        else if (isContending && !MustWaitForAll(View)) service = ServiceState.Contending;
-        if (service != _reportedService)
-        {
-            _reportedService = service;
-            effects.Raise(new ServiceChanged(service));
-        }
+        var isPending = _voteWait.Update(View.Id, IsQuorate, lacksOnlyWitnessVote, witness, effects);
+        PublishDecision(new QuorumDecided(View, !IsWaiting && hasAllVotes) { IsPending = isPending }, effects);
+        PublishServiceState(View, isPending, isContending, effects);
 
         // Request the witness's vote only if this view can use it, because the grant bars the other side.
         if (_unsentVoteRequest is null || !mayWin || MustWaitForAll(View)) return;
@@ -382,8 +395,40 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
         _unsentVoteRequest = null;
     }
 
-    private bool MustWaitForAll(View view) => IsWaiting && !(view.Nodes | NodesWithoutDaemon).Contains(_configured)
-        && !PairRules.MayStartAlone(_context?.Configuration.Quorum, view.Level);
+    /// <summary>
+    /// Whether wait-for-all is over: a member has announced so for this view, or the view has all the votes that it
+    /// needs and no node to wait for.
+    /// </summary>
+    private bool CanEndWaitForAll(View view, bool hasAllVotes)
+    {
+        if (view.Id == _allSeenIn) return true;
+
+        // Known-off nodes end the wait only with enough votes. Fewer members may believe a node to be off that has
+        // worked since.
+        return hasAllVotes && (MayStartAlone(view) || AreAllNodesPresentOrOff(view));
+    }
+
+    /// <summary>Whether wait-for-all would go on even if the view got the witness's vote.</summary>
+    private bool MustWaitForAll(View view) => IsWaiting && !AreAllNodesPresentOrOff(view) && !MayStartAlone(view);
+
+    private bool AreAllNodesPresentOrOff(View view) => (view.Nodes | NodesWithoutDaemon).Contains(_configured);
+
+    /// <summary>Whether this is a two-node cluster in which a node need not wait for its peer.</summary>
+    private bool MayStartAlone(View view) => PairRules.MayStartAlone(_context?.Configuration.Quorum, view.Level);
+
+    /// <summary>
+    /// Raises any change of the state by which rivals decide which side runs. This node is contending if only a rival
+    /// keeps it from quorum.
+    /// </summary>
+    private void PublishServiceState(View view, bool isPending, bool isContending, Effects effects)
+    {
+        var service = ServiceState.Idle;
+        if (IsQuorate || isPending) service = ServiceState.Serving;
+        else if (isContending && !MustWaitForAll(view)) service = ServiceState.Contending;
+        if (service == _reportedService) return;
+        _reportedService = service;
+        effects.Raise(new ServiceChanged(service));
+    }
 
     private void PublishDecision(QuorumDecided decided, Effects effects)
     {
@@ -392,6 +437,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
         // Waiting only ends, and the rule is pure: within a view quorum is gained and never lost.
         Invariant.That(decided.Quorate || !IsQuorate || _lastDecision?.View.Id != View.Id, _lastDecision?.View, View);
         _lastDecision = decided;
+
+        // A quorate view knows all that earlier views agreed on. Its members with new disks need to be told so.
         if (decided.Quorate && !View.Newcomers.IsEmpty) effects.Raise(new PastIsKnown(View.Id));
         effects.Raise(decided);
     }

@@ -12,21 +12,34 @@ namespace Ocf.Nodes;
 /// <remarks>
 /// Each new view costs an agreement. In return every member has a remote node's incarnation on disk before that
 /// incarnation runs anything, so "known to be off" means the same for a remote node as for a member.
+/// <para>
+/// The steps: this component names the remote nodes to membership (<c>RemotesWanted</c>). Once a view that lists them
+/// has quorum, its coordinator sends them <c>Attach</c>. A remote node confirms by putting the view's id in the beacon
+/// of its heartbeats (<c>Connectivity.Said</c> holds each node's last heartbeat). A node that does not confirm within
+/// the consensus timeout is refused for a while, and so drops out of the next view.
+/// </para>
 /// </remarks>
 internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configuration) : IComponent, IDescribed
 {
+    /// <summary>After this many missed deadlines in a row, a remote node with a slow disk stays out.</summary>
     private const int MissesToGiveUp = 3;
 
     // By node index: how many views in a row a remote node has not accepted in time.
     private readonly int[] _missedDeadlines = new int[NodeSet.Capacity];
     private readonly RefusalTracker _refusals = new(configuration.AllNodes, configuration.Timing.Consensus);
     private readonly RemoteHandoverPolicy _handoverPolicy = new(configuration);
+
+    // Keeps the two halves of a split two-node cluster from attaching the same remote node alternately.
     private readonly RivalAttachments _rivals = new(configuration);
 
     // The last request raised for membership.
     private RemotesWanted _lastRequest = new(NodeSet.Empty, ViewId.None);
     private Connectivity? _connectivity;
+
+    // The current view, and whether it has quorum; null before the first view.
     private QuorumDecided? _lastDecision;
+
+    // The nodes that are about to be removed from the configuration.
     private NodeSet _dismissed;
 
     // Whether the view must be replaced, because contact with one of its remote nodes or messages to it were lost.
@@ -78,6 +91,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 break;
         }
 
+        // The last request must be updated even after the last remote node was removed from the configuration.
         if (_connectivity is { } connectivity && !(configuration.RemoteNodes | _lastRequest.Nodes).IsEmpty)
             UpdateRequest(input.Now, connectivity, effects);
     }
@@ -149,11 +163,12 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             _lastDecision is { Quorate: true, View: var view } && view.Coordinator == self ? view : null;
         if (coordinatedView is not null) CheckAttachments(now, connectivity, coordinatedView, effects);
         var nodes = FindAttachableNodes(connectivity, coordinatedView);
-        var request =
-            _lastRequest with { Nodes = nodes,
-                Yielding = _handoverPolicy.FindMembersToDemote(now, connectivity, coordinatedView, effects) };
+        var membersToDemote = _handoverPolicy.FindMembersToDemote(now, connectivity, coordinatedView, effects);
+        var request = _lastRequest with { Nodes = nodes, Yielding = membersToDemote };
         var isOutdated = coordinatedView is { Level: >= FeatureLevel.RemoteNodes }
-            && (_needsNewView || nodes != coordinatedView.Remotes || !request.Yielding.IsEmpty);
+            && (_needsNewView || nodes != coordinatedView.Remotes || !membersToDemote.IsEmpty);
+
+        // The view that membership must replace; null if there is none. Each view is named only once.
         var outdated = isOutdated ? coordinatedView : FindViewWithLostRemote(connectivity);
         if (outdated is not null && outdated.Id != _lastRequest.Outdated && now >= _nextViewRequestAt)
         {
@@ -182,11 +197,15 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
 
         // Add no remote node that some node of the view does not have in its configuration yet.
         if (_lastDecision?.View is { } currentView)
-            nodes -= connectivity.FindUnknownTo(
-                currentView.Nodes | currentView.Remotes, configuration) - currentView.Remotes;
+        {
+            var unknownNodes = connectivity.FindUnknownTo(currentView.Nodes | currentView.Remotes, configuration);
+            nodes -= unknownNodes - currentView.Remotes;
+        }
+
         if (coordinatedView is not null) nodes -= _rivals.FindAttachedToRival(nodes, connectivity, coordinatedView);
         foreach (var node in nodes)
         {
+            // LastLifeOf is the newest incarnation that the members know. Without a view the comparison is false.
             var isOldIncarnation = connectivity.Said[node.Index].Incarnation < _lastDecision?.View.LastLifeOf(node);
             if (isOldIncarnation || IsPersistentlySlow(node, connectivity)) nodes -= node;
         }
@@ -206,8 +225,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             : null;
 
     /// <summary>
-    /// Checks that each remote node is in the view. One that does not report it in time is refused, because no plan is
-    /// made until all have reported.
+    /// Checks that each remote node has confirmed the view. One that does not confirm in time is refused, because the
+    /// coordinator makes no plan until all nodes of the view have reported.
     /// </summary>
     private void CheckAttachments(Instant now, Connectivity connectivity, View view, Effects effects)
     {
@@ -218,16 +237,18 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             var hasLostContact =
                 !connectivity.Reachable.Contains(node) || heartbeat.Incarnation != view.LastLifeOf(node);
             var asksForNewView = heartbeat.Beacon == (view.Id.Packed | ViewId.Spent);
+            var hasConfirmed = heartbeat.Beacon == view.Id.Packed;
+            var isOverdue = _attachDeadline is { } deadline && now >= deadline;
             if (hasLostContact || asksForNewView || _rivals.HasNewerRivalView(heartbeat, view))
             {
                 _needsNewView = true;
             }
-            else if (heartbeat.Beacon == view.Id.Packed)
+            else if (hasConfirmed)
             {
                 _refusals.Reset(NodeSet.Of(node));
                 _missedDeadlines[node.Index] = 0;
             }
-            else if (now >= _attachDeadline && !_refusals.RefusedNodes.Contains(node))
+            else if (isOverdue && !_refusals.RefusedNodes.Contains(node))
             {
                 _refusals.Refuse(node, now, effects);
                 _missedDeadlines[node.Index]++;

@@ -10,8 +10,10 @@ namespace Ocf.Nodes;
 /// vote. <see cref="AttachedNodes"/> is the members' side.
 /// </summary>
 /// <remarks>
-/// Safety does not depend on the timeout after which a node without a coordinator stops its resources, because the
-/// members fence it.
+/// The node starts without quorum. It gains quorum when it accepts an <c>Attach</c>, and confirms that by putting the
+/// view's id in the beacon of its heartbeats. If it loses the coordinator, it starts the detach timer. Unless another
+/// <c>Attach</c> arrives first, it then gives up quorum and stops its resources. Safety does not depend on that timer,
+/// because the members fence the node.
 /// <para>
 /// This folder attaches remote nodes, which run resources without voting. <c>RemoteAttachment</c> runs on the remote
 /// node, and <c>AttachedNodes</c> on the members. <c>RemoteHandoverPolicy</c> looks for a coordinator that reaches them
@@ -28,7 +30,11 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
 
     private Started? _started;
     private Connectivity? _connectivity;
+
+    // The highest protocol level of any view that this node has accepted. It is persisted.
     private int _level;
+
+    // The nodes that are about to be removed from the configuration.
     private NodeSet _dismissed;
 
     // Whether this node needs a new view, which its heartbeats then report.
@@ -141,6 +147,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         CheckCoordinator(forcesNewView: View?.Level < FeatureLevel.ChangesInView, effects);
     }
 
+    /// <summary>Makes a test write, by which liveness measures the disk. The answer is held until it is done.</summary>
     private void OnDiskAsked(Effects effects)
     {
         if (_level >= FeatureLevel.RemoteNodes) effects.Write(new AttachedRecord(_level));
@@ -178,8 +185,12 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
             && !_dismissed.Overlaps(view.Nodes | view.Remotes)
             && configuration.RemoteNodes.Contains(view.Remotes);
         if (!hasOnlyKnownNodes || !view.Remotes.Contains(self)) return false;
+
+        // The view must list this incarnation of the node, and not an earlier one.
         if (_started is null || view.LastLifeOf(self) != _started.Incarnation) return false;
         var isLevelSupported = _started.Speaks.Contains(view.Level) && view.Level >= FeatureLevel.RemoteNodes;
+
+        // Epoch zero is not an agreed view, but a placeholder such as the one that OnStarted makes.
         return isLevelSupported && view.Id.Epoch > 0 && view.Id.CompareTo(LastViewId) > 0;
     }
 
@@ -199,19 +210,21 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     }
 
     /// <summary>
-    /// Starts the detach timeout if messages to the coordinator were lost, or if the coordinator has restarted or is in
-    /// a newer view.
+    /// Asks for a new view if the coordinator is unreachable, or if <paramref name="forcesNewView"/> is true. Starts
+    /// the detach timer in those cases, and also if the coordinator has restarted or is in a newer view.
     /// </summary>
     private void CheckCoordinator(bool forcesNewView, Effects effects)
     {
         if (View is not { } view) return;
         Invariant.That(view.Id == LastViewId);
-        if (!_needsNewView && (forcesNewView || _connectivity?.Reachable.Contains(view.Coordinator) != true))
-            PublishBeacon(needsNewView: true, effects);
+        var reachesCoordinator = _connectivity is not null && _connectivity.Reachable.Contains(view.Coordinator);
+        if (!_needsNewView && (forcesNewView || !reachesCoordinator)) PublishBeacon(needsNewView: true, effects);
+
         var heartbeat = _connectivity?.Said.ElementAtOrDefault(view.Coordinator.Index) ?? Heartbeat.None;
-        var hasMovedOn = heartbeat.Incarnation > view.IncarnationOf(view.Coordinator)
+        var hasCoordinatorMovedOn = heartbeat.Incarnation > view.IncarnationOf(view.Coordinator)
             || ViewId.FromPacked(heartbeat.Beacon).CompareTo(view.Id) > 0;
-        if (_isDetachTimerRunning || !(_needsNewView || hasMovedOn)) return;
+        var hasLostCoordinator = _needsNewView || hasCoordinatorMovedOn;
+        if (_isDetachTimerRunning || !hasLostCoordinator) return;
         _isDetachTimerRunning = true;
         effects.After(DetachTimeout, new DetachedTooLong(view.Id));
     }
@@ -221,8 +234,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     {
         Invariant.That(LastViewId != ViewId.None && (needsNewView || View?.Id == LastViewId));
         _needsNewView = needsNewView;
-        effects.Raise(
-            new BeaconSet(
-                LastViewId.Packed | (needsNewView ? ViewId.Spent : 0), _level, NodeSet.Empty, IsMajority: false));
+        var beacon = LastViewId.Packed | (needsNewView ? ViewId.Spent : 0);
+        effects.Raise(new BeaconSet(beacon, _level, Refuses: NodeSet.Empty, IsMajority: false));
     }
 }

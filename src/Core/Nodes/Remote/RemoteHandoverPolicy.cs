@@ -8,6 +8,10 @@ namespace Ocf.Nodes;
 /// is in contact with a majority of the members is healthy, and must not be fenced because of the coordinator's bad
 /// link (scenario a-coordinator-that-loses-a-remote-node-hands-over).
 /// </summary>
+/// <remarks>
+/// The oldest member coordinates. So the coordinator hands over by having itself, and every other unsuitable member,
+/// counted as the youngest in the next view. Such members are called demoted.
+/// </remarks>
 internal sealed class RemoteHandoverPolicy(ClusterConfiguration configuration)
 {
     /// <summary>
@@ -17,8 +21,10 @@ internal sealed class RemoteHandoverPolicy(ClusterConfiguration configuration)
     /// </summary>
     private const int TokensBetweenHandovers = 60;
 
-    // Since when a better coordinator has existed (null while none does), and when the next handover may begin.
+    // Since when a better coordinator has existed; null while none does.
     private Instant? _betterMemberSince;
+
+    // The earliest time at which the wait for another handover may begin.
     private Instant _nextHandoverAt;
 
     public void ApplyConfiguration(ClusterConfiguration next) => configuration = next;
@@ -59,23 +65,27 @@ internal sealed class RemoteHandoverPolicy(ClusterConfiguration configuration)
     {
         var members = coordinatedView.Nodes & connectivity.Reachable;
         Invariant.That(members.Contains(connectivity.Self));
-        if (connectivity.Reachable.Contains(configuration.RemoteNodes)) return NodeSet.Empty;
+        var reachesAllRemotes = connectivity.Reachable.Contains(configuration.RemoteNodes);
+        if (reachesAllRemotes) return NodeSet.Empty;
         var candidates = members;
         var votes = new Votes(configuration.Nodes);
-        var quorum = ViewQuorum.ForView(coordinatedView, configuration);
+        var quorum = ViewQuorum.ForView(coordinatedView, configuration); // Null if the plain majority applies.
         foreach (var remote in configuration.RemoteNodes)
         {
-            // If this node does not hear the remote node, assume that it hears all members.
+            // Find the members that the remote node hears, according to its last heartbeat. If this node does not get
+            // those heartbeats, assume that it hears all members. Then keep the members that hear it in return.
             var contacts = connectivity.Hears.Contains(remote)
                 ? members & connectivity.Said[remote.Index].Hears
                 : members;
-            contacts -= contacts.Where(member => !connectivity.Said[member.Index].Hears.Contains(remote));
-            var isHealthy = votes.IsMajority(contacts) || quorum?.Decide(contacts).IsLost == false;
+            contacts = contacts.Where(member => connectivity.Said[member.Index].Hears.Contains(remote));
+            var isHealthy = votes.IsMajority(contacts) || quorum?.Decide(contacts) is { IsLost: false };
             if (isHealthy) candidates &= contacts;
         }
 
-        return candidates.Contains(connectivity.Self)
-            ? NodeSet.Empty
-            : candidates - connectivity.SlowDisks - connectivity.NarrowAmong(members);
+        if (candidates.Contains(connectivity.Self)) return NodeSet.Empty;
+
+        // A member is unfit to coordinate if its disk is slow, or if its links lose large packets.
+        var losingLargePackets = connectivity.NarrowAmong(members);
+        return candidates - connectivity.SlowDisks - losingLargePackets;
     }
 }

@@ -10,6 +10,15 @@ namespace Ocf.Nodes;
 /// clients there is no delay. All clients of another member count as one watcher (<see cref="PeerLeaveRelay"/>).
 /// </summary>
 /// <remarks>
+/// The values of <c>LeaveStep</c>, in their order:
+/// <list type="number">
+/// <item><c>Staying</c>: no command to leave is pending.</item>
+/// <item><c>Validate</c>: the watchers are asked whether the node may leave. This step is skipped if the command cannot
+/// be vetoed. After a veto the watchers are sent <c>Aborted</c>, and the step is <c>Staying</c> again.</item>
+/// <item><c>Start</c>: the node will leave, and the watchers are asked to finish their work. Once they have,
+/// <c>LeaveDecided</c> is raised.</item>
+/// <item><c>Completed</c>: the node departs.</item>
+/// </list>
 /// The step timeouts are fractions of the command's timeout: a tenth for the question and a half for the work. So a
 /// hanging client leaves half of the time for the resources to move, before a stop is abandoned and the node is fenced.
 /// </remarks>
@@ -42,19 +51,21 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         Commands = [typeof(CallEnded)],
     };
 
-    // The client name of each watcher. A watcher on another member has the default call, and stands for all clients
-    // there.
+    // The client name of each watcher. A watcher is a local client's WatchLeave call, or all clients of another member
+    // together (see GetPeerWatcher).
     private readonly SortedDictionary<Watcher, string> _watchers = [];
 
     // The watchers that have not finished the current step.
     private readonly SortedSet<Watcher> _pendingWatchers = [];
 
-    // The last message of each kind from each peer that has installed a view before this node.
+    // The last message of each kind (Tag) from each peer that has installed a view before this node; null if none.
     private SortedDictionary<(NodeId From, int Tag), (ViewId View, Message Said)>? _earlyMessages;
 
     // Forwards the leave steps of other members; null until a local client asks for them.
     private PeerLeaveRelay? _peerLeaves;
     private View? _view;
+
+    // The current step. Its number grows with every step, so that late replies and timers can be recognised.
     private LeaveStepTold _currentStep = new(LeaveStep.Staying, Number: 0);
 
     // The shortest timeout of the pending commands; null while no command waits for clients.
@@ -70,6 +81,9 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         from watcher in _pendingWatchers.Take(MaxWarnings)
         let client = ToSingleLine(DescribeWatcher(watcher))
         select _currentStep.Step == LeaveStep.Validate ? AsksClientFinding.Of(client) : AwaitsClientFinding.Of(client);
+
+    /// <summary>Whether a command to leave is waiting for the watchers.</summary>
+    private bool IsConsulting => _timeout is not null;
 
     public void Step(in Input input, Effects effects)
     {
@@ -131,10 +145,12 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
 
     private void OnStepFinished(FinishLeaveStep finish, Effects effects)
     {
+        // The reply is a call of its own. It names the client's WatchLeave call on the same connection by its number.
         var call = finish.Call with { Number = finish.Watch };
+        var stepNumber = finish.Number;
 
         // An empty node name means that the step is one of this node's own leave.
-        if (finish.Node == "") MarkFinished((node.Self, call), finish.Number, finish.Veto, effects);
+        if (finish.Node == "") MarkFinished((node.Self, call), stepNumber, finish.Veto, effects);
         else _peerLeaves?.OnFinished(call, finish, effects);
         effects.Answer(finish.Call, _currentStep, isLast: true);
     }
@@ -151,18 +167,23 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     {
         if (decided.View.Id != _view?.Id) OnView(decided.View, effects);
 
-        // Without quorum a node may be powered off soon, unless it has left by then.
+        // Without quorum this node may be powered off soon, unless it has left by then. So stop waiting for the
+        // clients to finish their work.
         _lacksQuorum = decided.IsLost;
-        var awaitsClientWork = _timeout is not null && _currentStep.Step == LeaveStep.Start;
+        var awaitsClientWork = IsConsulting && _currentStep.Step == LeaveStep.Start;
         if (_lacksQuorum && awaitsClientWork) RaiseDecision(veto: "", effects);
     }
 
     private void OnProposed(LeaveProposed proposed, Effects effects)
     {
         Invariant.That(proposed.Patience > TimeSpan.Zero);
-        if (_timeout is null && _currentStep.Step != LeaveStep.Staying) return; // The node is already leaving.
-        var isShorter = _timeout is null || proposed.Patience < _timeout;
-        if (isShorter) _timeout = proposed.Patience;
+        var isAlreadyLeaving = !IsConsulting && _currentStep.Step != LeaveStep.Staying;
+        if (isAlreadyLeaving) return;
+        var commandTimeout = proposed.Patience;
+        var isShorter = _timeout is null || commandTimeout < _timeout;
+        if (isShorter) _timeout = commandTimeout;
+
+        // A further command can only move the consultation forward, from Validate to Start, or shorten its timeout.
         var step = proposed.MayBeVetoed ? LeaveStep.Validate : LeaveStep.Start;
         if (_currentStep.Step < step) BeginStep(step, effects);
         else if (isShorter) StartStepTimer(effects);
@@ -185,10 +206,10 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
             if (next.IncarnationOf(member.Node) != member.Incarnation)
                 departed += member.Node;
         _peerLeaves?.OnView(next, departed, effects);
-        foreach (var peer in departed) RemoveWatcher((peer, default), effects);
+        foreach (var peer in departed) RemoveWatcher(GetPeerWatcher(peer), effects);
         foreach (var peer in next.Nodes - node.Self)
-            if (_watchers.ContainsKey((peer, default)))
-                SendStep((peer, default), effects);
+            if (_watchers.ContainsKey(GetPeerWatcher(peer)))
+                SendCurrentStep(GetPeerWatcher(peer), effects);
         foreach (var ((from, _), (view, message)) in earlyMessages ?? [])
             ReceivePeerMessage(from, view, message, effects);
     }
@@ -212,14 +233,18 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
                 _peerLeaves?.OnProgress(from, progress, effects);
                 break;
             case LeaveWatched { IsWatched: true } watched:
-                AddWatcher((from, default), watched.Program, effects);
-                MarkFinished((from, default), watched.Finished, watched.Veto, effects);
+                AddWatcher(GetPeerWatcher(from), watched.Program, effects);
+                MarkFinished(GetPeerWatcher(from), number: watched.Finished, watched.Veto, effects);
                 break;
             default:
-                RemoveWatcher((from, default), effects);
+                // The message is a LeaveWatched which reports that no client of the peer watches any more.
+                RemoveWatcher(GetPeerWatcher(from), effects);
                 break;
         }
     }
+
+    /// <summary>Returns the watcher that stands for all clients of another member. It has no call.</summary>
+    private static Watcher GetPeerWatcher(NodeId peer) => (peer, default);
 
     private void AddWatcher(Watcher watcher, string client, Effects effects)
     {
@@ -227,8 +252,8 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         Invariant.That(!isKnown || watcher.Node != node.Self);
         _watchers[watcher] = client;
         if (isKnown) return;
-        if (_timeout is not null) _pendingWatchers.Add(watcher);
-        SendStep(watcher, effects);
+        if (IsConsulting) _pendingWatchers.Add(watcher);
+        SendCurrentStep(watcher, effects);
     }
 
     private void RemoveWatcher(Watcher watcher, Effects effects)
@@ -261,6 +286,8 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         Invariant.That(step > _currentStep.Step);
         SendStep(step, effects);
         _pendingWatchers.Clear();
+
+        // A node without quorum still asks whether it may leave, but does not wait for the clients' work.
         if (step == LeaveStep.Validate || !_lacksQuorum) _pendingWatchers.UnionWith(_watchers.Keys);
         foreach (var warning in Warnings) effects.Raise(new LeaveHeldUp(warning));
         if (_pendingWatchers.Count > 0) StartStepTimer(effects);
@@ -297,19 +324,19 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     {
         Invariant.That(_currentStep.Step != LeaveStep.Completed);
         _currentStep = new LeaveStepTold(step, _currentStep.Number + 1);
-        foreach (var watcher in _watchers.Keys) SendStep(watcher, effects);
+        foreach (var watcher in _watchers.Keys) SendCurrentStep(watcher, effects);
     }
 
     /// <summary>
-    /// Sends the current step to one watcher. Other members are not sent <c>Completed</c>, because the view without
-    /// this node tells them that.
+    /// Sends the current step to one watcher. Other members are not sent the initial <c>Staying</c> (number zero). Nor
+    /// are they sent <c>Completed</c>, because the view without this node tells them that.
     /// </summary>
-    private void SendStep(Watcher watcher, Effects effects)
+    private void SendCurrentStep(Watcher watcher, Effects effects)
     {
         Invariant.That(_watchers.ContainsKey(watcher));
+        var concernsPeers = _currentStep is { Number: > 0, Step: not LeaveStep.Completed };
         if (watcher.Node == node.Self) effects.Answer(watcher.Call, _currentStep, isLast: false);
-        else if (_currentStep is { Number: > 0, Step: not LeaveStep.Completed }
-            && _view?.Contains(watcher.Node) == true)
+        else if (concernsPeers && _view is not null && _view.Contains(watcher.Node))
             effects.Send(watcher.Node, new LeaveProgress(_view.Id, _currentStep.Step, _currentStep.Number));
     }
 

@@ -7,16 +7,23 @@ namespace Ocf.Nodes;
 /// Notifies local clients of the steps in which other members leave, and replies on behalf of all these clients (paper
 /// 4.2.3). Both ends resend their whole state in each view, so a message lost in a view change does not matter.
 /// </summary>
+/// <remarks>
+/// A leaving peer's <see cref="LeaveWatch"/> sends <c>LeaveProgress</c> for each step: <c>Validate</c> asks whether it
+/// may leave, and <c>Start</c> asks the clients to finish their work. This class passes the step on to each client,
+/// collects the replies, and answers with <c>LeaveWatched</c>. The leave ends as <c>Completed</c> or <c>Aborted</c>.
+/// </remarks>
 internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
 {
     // A client's reply is reported to the peer only once fewer than this many replies are outstanding.
     private const int ReportThreshold = 10;
 
-    // The names of the clients.
+    // The name of each client, by the call with which it watches.
     private readonly SortedDictionary<ClientCall, string> _clients = [];
 
     // The leave step that each peer is currently in.
     private readonly SortedDictionary<NodeId, OpenStep> _openSteps = [];
+
+    // The number of the last step sent to the local clients. The steps of all peers share this sequence.
     private ulong _lastStepNumber;
 
     /// <summary>The other members; none if the view's protocol level does not support leave watches.</summary>
@@ -34,6 +41,7 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
             effects.Answer(watch.Call, step.Notification, isLast: false);
         }
 
+        // Peers need to learn only that the first client has begun to watch.
         if (_clients.Count == 1) ReportToPeers(Peers, effects);
     }
 
@@ -75,7 +83,8 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
     {
         Invariant.That(progress.View == view?.Id);
         var last = _openSteps.GetValueOrDefault(from);
-        if (_clients.Count == 0 || last?.NumberAtPeer >= progress.Number) return;
+        var isAlreadyHandled = last is not null && last.NumberAtPeer >= progress.Number;
+        if (_clients.Count == 0 || isAlreadyHandled) return;
         _openSteps.Remove(from);
         if (last is not null && progress.Step != LeaveStep.Start)
             NotifyClients(LeaveStep.Aborted, last.Notification.Node, effects);
@@ -130,15 +139,19 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
         foreach (var peer in peers)
         {
             Invariant.That(view is not null);
-            var watched = new LeaveWatched(view.Id, _clients.Count > 0, _clients.Values.FirstOrDefault(""));
-            effects.Send(peer, _openSteps.GetValueOrDefault(peer) switch
+            var watched = new LeaveWatched(
+                view.Id, IsWatched: _clients.Count > 0, Program: _clients.Values.FirstOrDefault(""));
+
+            // Program is a client's name, and Finished is the peer's number of the step that is answered.
+            var report = _openSteps.GetValueOrDefault(peer) switch
             {
                 null => watched,
                 { Veto: var (client, reason) } step =>
                     watched with { Program = client, Finished = step.NumberAtPeer, Veto = reason },
                 { PendingClients.Count: 0 } step => watched with { Finished = step.NumberAtPeer },
                 var step => watched with { Program = _clients[step.PendingClients.Min] },
-            });
+            };
+            effects.Send(peer, report);
         }
     }
 
@@ -148,6 +161,7 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
     /// <param name="PendingClients">The clients that have not replied yet.</param>
     private sealed record OpenStep(LeaveStepTold Notification, ulong NumberAtPeer, SortedSet<ClientCall> PendingClients)
     {
+        /// <summary>The name of the first client that vetoed, and its reason; null if none has.</summary>
         public (string Program, string Why)? Veto { get; set; }
     }
 }

@@ -5,7 +5,8 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>Explains the last decision on quorum, and forecasts the next one by the same rules (paper 4.2.4).</summary>
-/// <param name="decided">Null before the first view.</param>
+/// <param name="stack">The components of this node.</param>
+/// <param name="decided">The last decision on quorum; null before the first view.</param>
 internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
 {
     private readonly ClusterConfiguration _cluster = stack.Context.Configuration;
@@ -17,15 +18,23 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
     private bool IsQuorate => decided?.Quorate == true;
 
     /// <summary>
-    /// Whether the quorum rules are still changing: the members' configurations differ, or an electorate other than
-    /// the reachable target is in force.
+    /// Whether the quorum rules are still changing. They are while the members' configurations differ, or while they
+    /// ask for an electorate that they can establish (the reachable target) and another one is still in force.
     /// </summary>
-    private bool IsChanging => IsQuorate && _builtInQuorum?.Quorum is { } quorum
-        && (quorum.Target is null || (quorum.ReachableTarget is { } next && quorum.InForce.Any(each => each != next)));
+    private bool IsChanging
+    {
+        get
+        {
+            if (!IsQuorate || _builtInQuorum?.Quorum is not { } quorum) return false;
+            var doConfigurationsDiffer = quorum.Target is null;
+            if (doConfigurationsDiffer) return true;
+            return quorum.ReachableTarget is { } next && quorum.InForce.Any(each => each != next);
+        }
+    }
 
     /// <summary>
     /// The electorate used in the explanation. Several are in force during a change, and the one that is worst for the
-    /// members explains most.
+    /// members explains most. Outcomes are ordered from worst to best. A view without electorates uses the majority.
     /// </summary>
     private Electorate DecidingElectorate => field ??=
         _builtInQuorum?.Quorum?.InForce.MinBy(each => each.Decide(_members, _cluster).Outcome)
@@ -34,20 +43,25 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
     /// <summary>The name of the rule or plug-in that made the last decision.</summary>
     private string DecidingRuleName => _builtInQuorum switch
     {
-        null => stack.Kinds.First(kind => kind.Role == NodeQuorum.Majority.Role).Name,
+        null => stack.Kinds.First(kind => kind.Role == NodeQuorum.Majority.Role).Name, // The plug-in's own name.
         { IsWaiting: true } => "wait-for-all",
         { Quorum: null } => PairRules.HalfHasQuorum(_cluster) && _members.Count == 1 ? "two-node" : "majority",
-        _ => DecidingElectorate.Decide(_members, _cluster).Rule switch
-        {
-            DecidingRule.PlugIn => DecidingElectorate.PlugIn,
-            DecidingRule.AutoTieBreaker => "auto-tie-breaker",
-            DecidingRule.Witness => _cluster.Quorum.Disk is null ? "device" : "disk",
-            _ when DecidingElectorate.Zones.Count > 0 => "zones",
-            _ when DecidingElectorate.Shrinks
-                && DecidingElectorate.Voters != Electorate.CreateMajorityOnly(_cluster).Voters => "last-man-standing",
-            _ => "majority",
-        },
+        _ => ElectorateRuleName,
     };
+
+    /// <summary>The name of the rule that decides a view with electorates.</summary>
+    private string ElectorateRuleName => DecidingElectorate.Decide(_members, _cluster).Rule switch
+    {
+        DecidingRule.PlugIn => DecidingElectorate.PlugIn,
+        DecidingRule.AutoTieBreaker => "auto-tie-breaker",
+        DecidingRule.Witness => _cluster.Quorum.Disk is null ? "device" : "disk",
+        _ when DecidingElectorate.Zones.Count > 0 => "zones",
+        _ when HaveVotersShrunk => "last-man-standing",
+        _ => "majority",
+    };
+
+    private bool HaveVotersShrunk =>
+        DecidingElectorate.Shrinks && DecidingElectorate.Voters != Electorate.CreateMajorityOnly(_cluster).Voters;
 
     public QuorumReport Build()
     {
@@ -75,6 +89,8 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
         if (stack.Components.OfType<WitnessClient>().FirstOrDefault()?.Link is not { } link) return null;
         var device = _cluster.Quorum.Device;
         var disk = _cluster.Quorum.Disk;
+
+        // The witness is enrolled if it has the identity that every electorate in force expects.
         var isEnrolled = _builtInQuorum?.Quorum?.InForce.All(each => link.CanVoteAs(each.Identity)) == true;
         var name = Truncate(device?.Arbiter.Host ?? string.Join(", ", disk?.Devices ?? []));
         var fault = Truncate(string.Join("; ", link.Findings.Select(each => each.Text)));
@@ -85,15 +101,21 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
     private LossEffect PredictLossEffect(NodeSet lost, WitnessReport? witness)
     {
         var remaining = _members - lost;
-        if (_builtInQuorum is null || !IsQuorate || remaining == _members) return LossEffect.Unknown;
+        var losesNoMember = remaining == _members;
+        if (_builtInQuorum is null || !IsQuorate || losesNoMember) return LossEffect.Unknown;
+
+        // Under two-node the survivor keeps quorum, but must first fence its peer if fencing is enabled.
         if (PairRules.HalfHasQuorum(_cluster) && _builtInQuorum.Quorum is null && !remaining.IsEmpty)
             return _cluster.Properties.FencingEnabled ? LossEffect.NeedsFencing : LossEffect.KeepsQuorum;
-        return (_builtInQuorum.Quorum?.PredictNextRuling(remaining)
-            ?? DecidingElectorate.Decide(remaining, _cluster)).Outcome switch
+        var ruling =
+            _builtInQuorum.Quorum?.PredictNextRuling(remaining) ?? DecidingElectorate.Decide(remaining, _cluster);
+
+        // A witness that this node does not reach may still vote, because another member may reach it.
+        var mayWitnessVote = witness is { IsEnrolled: true } or { IsReached: false };
+        return ruling.Outcome switch
         {
             QuorumOutcome.Won => LossEffect.KeepsQuorum,
-            // Another member may reach a witness that this node does not.
-            QuorumOutcome.NeedsWitness when witness is { IsEnrolled: true } or { IsReached: false } =>
+            QuorumOutcome.NeedsWitness when mayWitnessVote =>
                 LossEffect.NeedsWitness,
             _ => LossEffect.LosesQuorum,
         };

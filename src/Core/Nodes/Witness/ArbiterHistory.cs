@@ -6,6 +6,17 @@ namespace Ocf.Nodes;
 /// An arbiter's state for one generation of one cluster. It has its own ledger and its own identity, which the cluster
 /// enrols, so the claims of another history cannot block its votes.
 /// </summary>
+/// <remarks>
+/// Nodes poll the arbiter with a report of their partition, which may include a claim: a request for the vote. The
+/// ledger lists the votes granted so far. The record's <c>Standing</c> is <c>New</c> until a node reports quorum, and
+/// then <c>Served</c>. It becomes <c>Superseded</c> when the cluster is recovered into another generation, and such a
+/// history gets no vote.
+/// <para>
+/// The record has two identities. <c>Identity</c> names this history's store at the arbiter. <c>Owner</c> is the
+/// cluster's own identity, or zero if it had none yet. A cluster is original if it has had its identity since it was
+/// founded.
+/// </para>
+/// </remarks>
 internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord stored)
 {
     private readonly VoteContest _contest = new();
@@ -37,11 +48,15 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
         var report = poll.Report;
         var updated = Record;
         LastPollAt = now;
+
+        // The rival is the id of a younger process that polls as the same node, or zero.
         var (refusal, rival) = _cloneDetector.OnPoll(now, node, poll);
         if (refusal is { } outcome) return new VoteVerdict(report.View, updated.Identity, outcome);
 
         // A history without a cluster identity adopts that of the report.
         if (updated.Owner == 0 && Matches(report)) updated = updated with { Owner = report.Cluster };
+
+        // A report of quorum puts a new history in service, and may revive a superseded one.
         if (report.State == PartitionState.Quorate && (!IsSuperseded || IsRevivedBy(poll)))
             updated = updated with { Standing = VoteStanding.Served, Founders = NodeSet.Empty };
         _contest.OnReport(now, node, report, poll.Terms);
@@ -65,11 +80,13 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
     /// </summary>
     public void OnOtherHistoryFounded(PartitionReport other, Effects effects)
     {
-        var generation = Record.Ledger.Generation;
-        var parent = other.Provenance?.Parent;
         var isRecovery = IsRecoveryOfThisHistory(other);
         if (!isRecovery || IsSuperseded) return;
-        var founders = generation == parent ? other.Members : NodeSet.Empty;
+
+        // The parent is the generation from which the other history was recovered. Only the parent records the
+        // founders, which are the nodes that made the recovery.
+        var isParent = Record.Ledger.Generation == other.Provenance?.Parent;
+        var founders = isParent ? other.Members : NodeSet.Empty;
         Record = Record with { Standing = VoteStanding.Superseded, Founders = founders };
         effects.Write(Record);
     }
@@ -79,16 +96,25 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
         var generation = Record.Ledger.Generation;
 
         // Release 0.2.0 reports neither whether it is a restore or a recovery, nor which generation it recovered.
-        if (other.Provenance is not { } provenance) return Record.Owner == 0 && generation < other.Generation;
-        if (Record.Owner == 0) return generation == provenance.Parent && !provenance.IsOriginal;
-        return Record.Owner == other.Cluster && provenance.Parent is not null;
+        var hasClusterIdentity = Record.Owner != 0;
+        if (other.Provenance is not { } provenance) return !hasClusterIdentity && generation < other.Generation;
+
+        // Without an identity to compare, the other must have been recovered from this very generation. An original
+        // cluster has always had an identity, so it cannot descend from this history.
+        if (!hasClusterIdentity) return generation == provenance.Parent && !provenance.IsOriginal;
+        var isRecovered = provenance.Parent is not null;
+        return Record.Owner == other.Cluster && isRecovered;
     }
 
     /// <summary>
-    /// Whether a report of quorum revives this superseded history. The history must have quorum without the arbiter,
-    /// and the report must not be a delayed one. If the quorum includes a founder of the successor, the recovery was
-    /// made on a clone.
+    /// Whether a report of quorum revives this superseded history.
     /// </summary>
+    /// <remarks>
+    /// The node must already have been told that it is superseded (<c>WasSuperseded</c>). Its report is then not a
+    /// delayed one from before the recovery, and its quorum does not rest on the arbiter. If the founders of the
+    /// recovery are known, one of them must also be a member. A node cannot be in both generations, so the recovery was
+    /// then made on a clone of it.
+    /// </remarks>
     private bool IsRevivedBy(VotePoll poll) =>
         poll.WasSuperseded && (Record.Founders.IsEmpty || poll.Report.Members.Overlaps(Record.Founders));
 }

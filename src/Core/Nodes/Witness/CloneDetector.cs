@@ -7,6 +7,16 @@ namespace Ocf.Nodes;
 /// data, so it looks like a restart, except that the older process keeps polling. This state is volatile, and can only
 /// withhold a vote.
 /// </summary>
+/// <remarks>
+/// Suppose that an older process A and a younger process B poll as the same node:
+/// <list type="number">
+/// <item>While A's lease lasts, B's claims to the vote are deferred. Each poll renews the lease of its sender.</item>
+/// <item>If A polls again, its answer names B as its rival. That poll alone proves nothing, because it may have been
+/// sent before a restart and delayed.</item>
+/// <item>If a later poll of A repeats B's id, both have run at the same time. B is then marked as a clone, and gets the
+/// outcome <c>Copy</c> for as long as <see cref="IsStillClone"/> holds.</item>
+/// </list>
+/// </remarks>
 internal sealed class CloneDetector
 {
     /// <summary>Once the original has been silent for this long, the clone counts as its successor.</summary>
@@ -21,6 +31,7 @@ internal sealed class CloneDetector
     public NodeSet GetClonedNodes(Instant now) => _processes.Where(each => each.IsClone && now < each.ExpiresAt)
         .Aggregate(NodeSet.Empty, (all, each) => all + each.Node);
 
+    /// <summary>Ends the leases of the node's processes.</summary>
     public void OnDisconnected(NodeId node)
     {
         foreach (var each in _processes.Where(each => each.Node == node)) each.ExpiresAt = default;
@@ -46,16 +57,17 @@ internal sealed class CloneDetector
         if (others.Exists(each => each.StartedAt < sender.StartedAt && now < each.ExpiresAt))
             return (poll.Report.Claim is null ? VoteOutcome.Noted : VoteOutcome.Deferred, 0);
 
-        // A poll names the rival that an earlier verdict reported. This process has thus outlived the start of that
-        // younger one, which must be a clone.
+        // Only younger processes can be clones of the sender. If the poll repeats the id of one, which the sender has
+        // learnt from an earlier answer, the two have run at the same time, and the younger one is a clone.
         others.RemoveAll(each => each.StartedAt < sender.StartedAt);
         if (others.Find(each => each.Id == poll.Rival) is { } provenClone) provenClone.IsClone = true;
         return (null, others.Where(each => !each.IsClone).MaxBy(each => each.LastPollAt)?.Id ?? 0);
     }
 
     /// <summary>
-    /// Whether a process still counts as a clone. It was misjudged if its rival has ended and the other nodes have
-    /// quorum with it.
+    /// Whether a process that was marked as a clone still counts as one. The mark ends once all originals have been
+    /// silent for <see cref="SuccessionDelay"/>. It also ends if the original of this node has fallen silent and the
+    /// original of another node reports a quorate view shared with the sender, which shows a misjudgement.
     /// </summary>
     private bool IsStillClone(Instant now, Process sender, VoteTerms terms)
     {
@@ -64,7 +76,9 @@ internal sealed class CloneDetector
         if (originals.Count == 0) return false;
         var isOriginalAlive = originals.Exists(each => each.Node == sender.Node && now - each.LastPollAt < timeout);
         if (isOriginalAlive) return true;
-        return !originals.Exists(each => now < each.ExpiresAt && each.Report?.HasQuorumWith(sender.Report) == true);
+        var isAcceptedByOriginal =
+            originals.Exists(each => now < each.ExpiresAt && each.Report?.HasQuorumWith(sender.Report) == true);
+        return !isAcceptedByOriginal;
     }
 
     private Process AddProcess(Process next)
@@ -85,12 +99,15 @@ internal sealed class CloneDetector
 
         public Instant StartedAt => startedAt;
 
+        /// <summary>The report in the last poll.</summary>
         public PartitionReport? Report { get; set; }
 
         public Instant LastPollAt { get; set; }
 
+        /// <summary>When the lease of the last poll ends; the default instant once the node has disconnected.</summary>
         public Instant ExpiresAt { get; set; }
 
+        /// <summary>Whether the process is proven to have run alongside an older one of the same node.</summary>
         public bool IsClone { get; set; }
     }
 }

@@ -20,18 +20,27 @@ internal enum Tenant
 
 /// <summary>
 /// Decides from the sectors of one quorum disk whether this node may write to it. A restored backup, a clone and a
-/// reinstalled cluster have the same node numbers, and would overwrite the votes. A cluster with quorum erases a
-/// foreign disk that has fallen silent. That is as safe as any loss of the disk, because the previous tenant must enrol
-/// it again.
+/// reinstalled cluster have the same node numbers, and would overwrite the votes. The cluster that uses a disk is its
+/// tenant. A cluster with quorum erases a disk whose foreign tenant has fallen silent. That is as safe as any loss of
+/// the disk, because the previous tenant must enrol it again.
 /// </summary>
+/// <remarks>
+/// Each node owns one sector, and rewrites it with its report at every poll. The poll's <c>Terms</c> give two
+/// durations: the lease is the silence after which a writer counts as gone, and the timeout is the longest wait for a
+/// vote. A claim is a request for the vote. A report's <c>Provenance</c> identifies its cluster and its process.
+/// </remarks>
 internal sealed class DiskTenantTracker(NodeId self)
 {
     // The sectors of the previous read, by node index; null before the first.
     private QuorumSector?[]? _previousSectors;
 
-    // When this node's sector last changed, when any sector did, and when a foreign tenant was last active.
+    // When this node's sector last changed.
     private Instant _ownChangedAt;
+
+    // When any sector last changed.
     private Instant _anyChangedAt;
+
+    // When the foreign tenant was first seen or last active.
     private Instant _foreignUsedAt;
 
     public Tenant Tenant { get; private set; }
@@ -68,33 +77,41 @@ internal sealed class DiskTenantTracker(NodeId self)
         if (ownSector is null || ownSector.Report.Provenance?.Process == poll.Report.Provenance?.Process)
             return Tenant.Own;
 
-        // Another process wrote the sector last: an earlier incarnation, or the original of which this is a clone.
+        // Another process wrote the sector last: an earlier incarnation, or the original of which this is a clone. An
+        // earlier incarnation has stopped writing, so the sector becomes ours once it has been unchanged for a lease.
         if (isOwnChanged || (Tenant == Tenant.Original && IsStillClone(now, changed, poll))) return Tenant.Original;
-        return now - _ownChangedAt >= TimeSpan.FromMilliseconds(poll.Terms.LeaseMs) ? Tenant.Own : Tenant.Unsure;
+        var isWriterGone = now - _ownChangedAt >= TimeSpan.FromMilliseconds(poll.Terms.LeaseMs);
+        return isWriterGone ? Tenant.Own : Tenant.Unsure;
     }
 
-    /// <summary>
-    /// Returns the sectors that belong to another cluster or generation. A node that is still waiting for its cluster
-    /// identity writes only to a disk that its cluster has enrolled, so only its generation is compared. Sectors that
-    /// lost nodes left behind in a recovery by release 0.2.0 are not foreign.
-    /// </summary>
+    /// <summary>Returns the sectors that belong to another cluster or generation.</summary>
     private static QuorumSector[] FindForeignSectors(QuorumSector[] sectors, PartitionReport ownReport)
     {
         var hasOwnSector = sectors.Any(IsOwn);
-        return
-        [
-            .. sectors.Where(each =>
-                each.Register.Ledger.Generation > ownReport.Generation || !(IsOwn(each) || IsLeftByOldRecovery(each))),
-        ];
+        return [.. sectors.Where(IsForeign)];
 
+        bool IsForeign(QuorumSector sector)
+        {
+            var hasLedgerOfLaterGeneration = sector.Register.Ledger.Generation > ownReport.Generation;
+            if (hasLedgerOfLaterGeneration) return true;
+            return !IsOwn(sector) && !IsLeftByOldRecovery(sector);
+        }
+
+        // A recovery by release 0.2.0, which has no cluster identities, leaves the sectors of the lost nodes behind.
         bool IsLeftByOldRecovery(QuorumSector sector) =>
             hasOwnSector && sector.Report.Cluster == 0 && sector.Report.Generation < ownReport.Generation;
 
-        bool IsOwn(QuorumSector sector) =>
-            ownReport.Provenance is { IsAwaited: true } || sector.Report.Provenance is { IsAwaited: true }
-                ? sector.Report.Generation == ownReport.Generation
-                : sector.Report.BelongsToHistory(
-                    ownReport.Generation, ownReport.Cluster, ownReport.Provenance is { IsOriginal: true });
+        // Whether the sector was written by this node's cluster and generation.
+        bool IsOwn(QuorumSector sector)
+        {
+            // A node that still waits for its cluster identity writes only to a disk that its cluster has enrolled. So
+            // if either node waits, only the generations are compared.
+            var isIdentityAwaited =
+                ownReport.Provenance is { IsAwaited: true } || sector.Report.Provenance is { IsAwaited: true };
+            if (isIdentityAwaited) return sector.Report.Generation == ownReport.Generation;
+            return sector.Report.BelongsToHistory(
+                ownReport.Generation, ownReport.Cluster, ownReport.Provenance is { IsOriginal: true });
+        }
     }
 
     /// <summary>
@@ -108,22 +125,30 @@ internal sealed class DiskTenantTracker(NodeId self)
         // Whether all foreign sectors belong to the generation from which this cluster was recovered.
         var isParentGeneration = ownReport.Provenance is { Parent: { } parent } provenance
             && foreign.All(each => each.Report.BelongsToHistory(parent, provenance.Cluster, provenance.IsOriginal));
-        var isUsed = changed.Any(each => foreign.Contains(each)
-            && (each.Report.State != PartitionState.Inquorate
-                || (each.Report.Claim is not null && !isParentGeneration)));
-        if (isUsed || Tenant != Tenant.Foreign) _foreignUsedAt = now;
+        var isUsed = changed.Any(each => foreign.Contains(each) && ShowsActivity(each, isParentGeneration));
+        var isFirstSeen = Tenant != Tenant.Foreign;
+        if (isUsed || isFirstSeen) _foreignUsedAt = now;
 
         // Wait two leases, and one more for each member with a lower index, so that only one member erases the disk.
+        // Any tenant other than the parent generation is given the timeout as well.
         var leases = 2L + (ownReport.Members & NodeSet.FirstNodes(self.Index)).Count;
         var waitMs = leases * poll.Terms.LeaseMs + (isParentGeneration ? 0 : poll.Terms.TimeoutMs);
         return now - _foreignUsedAt >= TimeSpan.FromMilliseconds(waitMs);
     }
 
+    private static bool ShowsActivity(QuorumSector sector, bool isParentGeneration) =>
+        sector.Report.State != PartitionState.Inquorate || (sector.Report.Claim is not null && !isParentGeneration);
+
     /// <summary>
-    /// Whether this process still counts as a clone, by the same rule as in <see cref="CloneDetector"/>.
+    /// Whether this process still counts as a clone, by the same rule as in <see cref="CloneDetector"/>. It no longer
+    /// does if the whole disk has long been silent, or if the original has fallen silent and another node reports a
+    /// quorate view shared with this process.
     /// </summary>
-    private bool IsStillClone(Instant now, QuorumSector[] changed, VotePoll poll) =>
-        now - _anyChangedAt < CloneDetector.SuccessionDelay
-        && (now - _ownChangedAt < TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs)
-            || !changed.Any(each => each.Report.HasQuorumWith(poll.Report)));
+    private bool IsStillClone(Instant now, QuorumSector[] changed, VotePoll poll)
+    {
+        var isDiskInUse = now - _anyChangedAt < CloneDetector.SuccessionDelay;
+        if (!isDiskInUse) return false;
+        var isOriginalAlive = now - _ownChangedAt < TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs);
+        return isOriginalAlive || !changed.Any(each => each.Report.HasQuorumWith(poll.Report));
+    }
 }

@@ -7,6 +7,12 @@ namespace Ocf.Nodes;
 /// One device of <see cref="QuorumDiskLink"/>. Each I/O call reads all sectors, after writing this node's sector if
 /// that is allowed. At most one call is in progress.
 /// </summary>
+/// <remarks>
+/// A sector holds a node's report, its beat (a write counter), and its register (its Disk Paxos state). The first call
+/// only reads. The result shows the tenant, which is whoever uses the disk: this process (<c>Own</c>), possibly another
+/// process of this node (<c>Unsure</c>), the process of which this one is a clone (<c>Original</c>), or another cluster
+/// (<c>Foreign</c>). Later calls write the sector only if the tenant is <c>Own</c>.
+/// </remarks>
 internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> nextCallId)
 {
     // A call that is this many times slower than the previous one counts as a hang, and not as a round trip.
@@ -14,16 +20,22 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
 
     private readonly WireWriter _writer = new();
     private DiskTenantTracker _tenancy = new(self);
+
+    // The identity stored on the device, which changes when it is initialised again; zero until it has been read.
     private ulong _identity;
 
     // The call in progress; zero if there is none.
     private long _pendingCallId;
+
+    // Whether the last call that was started also writes this node's sector.
     private bool _isWriting;
     private Instant _callStartedAt;
     private Instant _lastReadAt;
 
     // The cluster identity that this node had at the last read.
     private ulong _clusterAtLastRead;
+
+    // How long the last successful call took; null before the first.
     private TimeSpan? _lastCallDuration;
 
     public string Path => path;
@@ -47,7 +59,7 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
 
     /// <summary>
     /// How long a call takes: as long as the last successful one, unless that was far slower than the one before. A
-    /// disk that has hung once is not slow, and a claim would wait for its rivals for twice the time of the hang.
+    /// single hang must not count, because a request for the vote waits two round trips for competing requests.
     /// </summary>
     public TimeSpan RoundTrip { get; private set; }
 
@@ -83,12 +95,15 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
         Codec.Encode(new QuorumSector(beat, poll.Report, RegisterToWrite), _writer);
         Invariant.That(_writer.Length <= QuorumDiskCall.MaxSectorBytes, _writer.Length);
 
-        // Write only after a recent read, because another tenant may have appeared. A node without an identity mistakes
-        // any disk for its own, so it rereads once it has one. See the scenario
-        // a-cluster-that-is-founded-late-inherits-no-vote.
+        // Write only after a recent read, because another tenant may have appeared.
         var isReadRecent = now - _lastReadAt <= TimeSpan.FromMilliseconds(2L * poll.Terms.LeaseMs);
-        var mayWrite =
-            isReadRecent && _clusterAtLastRead == poll.Report.Cluster && !poll.Report.IsAnonymous && !IsDuplicatePath;
+
+        // A node that does not know its cluster's identity mistakes any disk for its own. So it reads again once it
+        // knows the identity (scenario a-cluster-that-is-founded-late-inherits-no-vote).
+        var wasReadAsSameCluster = _clusterAtLastRead == poll.Report.Cluster;
+
+        // An anonymous report could come from any cluster of this name, and must leave no trace on the disk.
+        var mayWrite = isReadRecent && wasReadAsSameCluster && !poll.Report.IsAnonymous && !IsDuplicatePath;
         var shouldErase = mayWrite && _tenancy.IsAbandoned && poll.Report.State == PartitionState.Quorate;
         _isWriting = mayWrite && IsReached && _tenancy.Tenant == Tenant.Own;
         var identity = _isWriting || shouldErase ? _identity : 0; // Zero makes the call read only.
@@ -111,6 +126,7 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
 
         if (reply.Identity != _identity)
         {
+            // This is the first read, or the device was replaced or initialised again. Start over.
             _identity = reply.Identity;
             _tenancy = new(self);
             _isWriting = false;
@@ -133,6 +149,8 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
 
         // The call only read. Continue from the stored register, to keep what earlier incarnations have accepted.
         RegisterToWrite = StoredRegister;
+
+        // If this node may now write, do so at once instead of at the next poll.
         NeedsCall |= _tenancy.Tenant == Tenant.Own && !poll.Report.IsAnonymous && !IsDuplicatePath;
         return true;
     }

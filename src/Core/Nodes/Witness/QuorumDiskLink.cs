@@ -9,6 +9,18 @@ namespace Ocf.Nodes;
 /// own sector and then reads all others, on a majority of the devices, so at least one of two competing nodes sees the
 /// other.
 /// </summary>
+/// <remarks>
+/// A claim is a view's request for the vote, and the ledger lists the votes granted so far. A node's register is its
+/// Disk Paxos state in its sector. Each device has a tag, and an identity packs the tags of a set of devices. After
+/// each read, <see cref="AdvanceClaim"/> takes the next of these steps:
+/// <list type="number">
+/// <item>Check the claim against the latest ledger, and against the claims of other nodes.</item>
+/// <item>Phase one: write a ballot that is higher than all others (<c>Promised</c>).</item>
+/// <item>Phase two: once a majority of the devices has that ballot, write the ledger with the new grant.</item>
+/// <item>Once a majority of the devices has that ledger, the vote is granted.</item>
+/// </list>
+/// A higher ballot of another node ends the attempt, and this node starts over after a delay.
+/// </remarks>
 internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyList<string> paths, Func<long> nextCallId)
     : IWitnessLink
 {
@@ -22,16 +34,19 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
     // The configured devices, and then the former ones whose vote the view needs.
     private readonly List<QuorumDiskDevice> _devices =
         [.. paths.Select(path => new QuorumDiskDevice(self, path, nextCallId))];
+
+    // Chooses among competing claims, from the reports in the other nodes' sectors.
     private readonly VoteContest _contest = new();
 
     // For each node: the highest beat (write counter) read so far, and until when its beats are no sign of life.
     private readonly (ulong Beat, Instant IgnoredUntil)[] _peers = new (ulong, Instant)[NodeSet.Capacity];
 
-    // Starts above the beats of earlier incarnations, even on a disk that has lost them.
+    // This node's write counter. The incarnation in its high bits puts it above the beats of earlier incarnations, even
+    // on a disk that has lost them.
     private ulong _beat = incarnation << 24;
     private VotePoll? _lastPoll;
 
-    // The ballot in progress, and the earliest time at which this node may start another.
+    // The ballot in progress (null if there is none), and the earliest time at which this node may start another.
     private Attempt? _attempt;
     private Instant _nextBallotAt;
 
@@ -72,7 +87,8 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
     {
         if (poll.Report.View != _lastPoll?.Report.View || poll.Report.Claim != _lastPoll.Report.Claim)
         {
-            // Members of one view would outbid each other, so they take turns.
+            // The view or the claim has changed, so start over. Members of one view would outbid each other, so each
+            // waits one lease for every live member with a lower index.
             var precedingMembers = poll.Report.Members & _contest.GetLiveNodes(now) & NodeSet.FirstNodes(self.Index);
             _attempt = null;
             _nextBallotAt = now + TimeSpan.FromMilliseconds((long)precedingMembers.Count * poll.Terms.LeaseMs);
@@ -93,6 +109,8 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
             if (!isForDevice || !device.IsReached) continue;
             device.IsDuplicatePath =
                 _devices.Exists(other => other != device && !other.IsDuplicatePath && other.Tag == device.Tag);
+
+            // A node that does not know its cluster's identity yet, and claims nothing, only reads.
             if (poll.Report.IsAnonymous) continue;
             RecordReports(now, device, poll);
             verdict = AdvanceClaim(now, poll);
@@ -157,20 +175,26 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
     {
         var report = poll.Report;
         var identity = report.Claim?.Identity ?? Identity;
+
+        // Without a claim, the verdict only reports the state of the ledger.
         if (report.Claim is not { } claim)
             return FindLatestLedger([.. _devices], identity).CheckClaim(report, identity);
 
         var devices =
             _devices.Where(each => !each.IsDuplicatePath && DiskTags.Unpack(identity).Contains(each.Tag)).ToArray();
         if (!AreMajority(devices, identity))
-            return _devices.TrueForAll(each => each.IsReached)
-                ? new VoteVerdict(report.View, Identity, VoteOutcome.NotEnrolled)
-                : null;
+        {
+            // Too few of the enrolled devices were found. That is final only if every device has answered.
+            var haveAllAnswered = _devices.TrueForAll(each => each.IsReached);
+            return haveAllAnswered ? new VoteVerdict(report.View, Identity, VoteOutcome.NotEnrolled) : null;
+        }
 
         var highestBallot = GetRegisters(devices).Select(each => each.Promised).DefaultIfEmpty().Max();
-        if (highestBallot > _attempt?.Ballot)
+        var isOutbid = _attempt is not null && highestBallot > _attempt.Ballot;
+        if (isOutbid)
         {
-            // Back off long enough for both phases of the higher ballot, and by a different time on each outbid node.
+            // Back off for 3 to 10 round trips: long enough for both phases of the higher ballot, and by a different
+            // time on each outbid node.
             var roundTrip = devices.Max(device => device.RoundTrip.Ticks);
             _attempt = null;
             _nextBallotAt = now + new TimeSpan(roundTrip * (3 + self.Index % 8));
@@ -185,8 +209,7 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
                 : null;
         }
 
-        // A newer grant than the claim knows was overwritten for another set of devices, so the claim cannot be judged.
-        if (GetRegisters(devices).Any(each => each.Floor.Packed > claim.Known.Packed && each.Floor != report.View))
+        if (WasNewerGrantOverwritten(devices, claim.Known, report.View))
             return new VoteVerdict(report.View, identity, VoteOutcome.Behind);
         var ledger = FindLatestLedger(devices, identity);
         var verdict = _contest.JudgeClaim(now, self, ledger, identity, poll.Terms);
@@ -199,14 +222,35 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
         if (now < _nextBallotAt || !AreMajority(devices.Where(device => !device.IsOwnershipUncertain), identity))
             return verdict with { Outcome = VoteOutcome.Deferred };
 
-        // Phase one: once a majority of the devices has stored the ballot, propose the ledger with this claim.
-        _attempt ??=
-            new Attempt(NextBallotAbove(Math.Max(highestBallot, devices.Max(each => each.RegisterToWrite.Promised))));
-        var isPromised =
-            AreMajority(devices.Where(device => device.StoredRegister.Promised == _attempt.Ballot), identity);
+        AdvancePhaseOne(devices, identity, highestBallot, ledger, report);
+        return null;
+    }
+
+    /// <summary>
+    /// Whether a grant that is newer than the claimants' logs was overwritten, so that their claim cannot be judged.
+    /// When a register's ledger is replaced by that of another set of devices, only the view of its newest grant
+    /// remains, as the register's <c>Floor</c>. A grant to the claiming view itself does not count.
+    /// </summary>
+    private static bool WasNewerGrantOverwritten(QuorumDiskDevice[] devices, ViewId caughtUpView, ViewId claimView) =>
+        GetRegisters(devices).Any(each => each.Floor.Packed > caughtUpView.Packed && each.Floor != claimView);
+
+    /// <summary>
+    /// Starts a ballot if none is in progress. Once a majority of the devices has stored it, begins phase two by
+    /// proposing the ledger with a grant for this node's view.
+    /// </summary>
+    private void AdvancePhaseOne(
+        QuorumDiskDevice[] devices, ulong identity, ulong highestBallot, GrantLedger ledger, PartitionReport report)
+    {
+        if (_attempt is null)
+        {
+            var highestOwnBallot = devices.Max(each => each.RegisterToWrite.Promised);
+            _attempt = new Attempt(NextBallotAbove(Math.Max(highestBallot, highestOwnBallot)));
+        }
+
+        var ballot = _attempt.Ballot;
+        var isPromised = AreMajority(devices.Where(device => device.StoredRegister.Promised == ballot), identity);
         if (isPromised) _attempt = _attempt with { Proposal = ledger.WithGrant(report) };
         _attempt.QueueWrites(devices, identity);
-        return null;
     }
 
     /// <summary>
@@ -218,6 +262,7 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
     /// <param name="Proposal">Null in the first phase.</param>
     private sealed record Attempt(ulong Ballot, GrantLedger? Proposal = null)
     {
+        /// <summary>Makes each device write this ballot, and its proposal if any, unless it does so already.</summary>
         public void QueueWrites(QuorumDiskDevice[] devices, ulong identity)
         {
             foreach (var device in devices)

@@ -8,6 +8,11 @@ namespace Ocf.Nodes;
 /// A claim waits only while a live rival may still beat it. This state is volatile and depends on timing, so it can
 /// only defer what the <see cref="GrantLedger"/> allows.
 /// </summary>
+/// <remarks>
+/// A claim is a view's request for the witness's vote, and is eligible if the ledger of earlier grants allows it. A
+/// side is a partition, and a rival is another side that may claim the vote too. A node is live for one lease after
+/// each report. <c>VoteTerms</c> holds the cluster's settings: the lease, the timeout and the tie-breaker.
+/// </remarks>
 internal sealed class VoteContest
 {
     // What one connected member adds to the score of its side.
@@ -15,7 +20,10 @@ internal sealed class VoteContest
     private const int NeutralScore = 1;
     private const int PassedScore = 2;
 
+    // By node index: the last report of each node. An entry is valid only while its node is connected.
     private ReporterState[] _reporters = [];
+
+    // The nodes that have reported, and have not disconnected since.
     private NodeSet _connected;
 
     /// <summary>Returns the connected nodes whose lease has not expired.</summary>
@@ -29,8 +37,9 @@ internal sealed class VoteContest
         var isKnown = _connected.Contains(node);
         var isSameClaim = isKnown && last.Report.Claim is not null && last.Report.View == report.View;
 
-        // Trust a node only one lease after a silence. The cause may have silenced its rivals too, and a report that
-        // waited in a queue may come from a dead node.
+        // After a silence, a node is trusted only once it has reported for a whole lease. Whatever silenced it may have
+        // silenced its rivals too, and they need time to report. Also, a report that has waited in a queue may come
+        // from a node that has died since.
         var trustedAt = isKnown && now < last.ExpiresAt ? last.TrustedAt : expiresAt;
         _reporters[node.Index] = new ReporterState(report, expiresAt, trustedAt, isSameClaim ? last.ClaimedAt : now);
         _connected += node;
@@ -47,14 +56,19 @@ internal sealed class VoteContest
         Invariant.That(_connected.Contains(node), _connected, node);
         var (report, _, trustedAt, claimedAt) = _reporters[node.Index];
         var verdict = ledger.CheckClaim(report, identity);
-        if (verdict.Outcome != VoteOutcome.Granted || ledger.HasGranted(report)) return verdict;
+        var isEligible = verdict.Outcome == VoteOutcome.Granted;
+        if (!isEligible || ledger.HasGranted(report)) return verdict;
 
         var live = FilterNodes(GetLiveNodes(now), each => each.Report.Generation == report.Generation);
-        var isObsolete =
-            !FilterNodes(live & report.Members, each => each.Report.View.Packed > report.View.Packed).IsEmpty;
+        var membersInLaterView =
+            FilterNodes(live & report.Members, each => each.Report.View.Packed > report.View.Packed);
+        var isObsolete = !membersInLaterView.IsEmpty;
         var isOverdue = now - claimedAt >= TimeSpan.FromMilliseconds(terms.TimeoutMs);
-        var ownSide = BuildSide(
-            report.Members, FilterNodes(live, each => each.Report.View == report.View), pendingScore: FailedScore);
+
+        // Compare the claimant's worst case with each rival's best case: heuristics that are still running count as
+        // failed for the claimant, and as passed for a rival.
+        var liveInSameView = FilterNodes(live, each => each.Report.View == report.View);
+        var ownSide = BuildSide(report.Members, liveInSameView, pendingScore: FailedScore);
         var isBest = now >= trustedAt
             && EnumerateRivals(report, live, ledger, identity).All(rival => ownSide.Beats(rival, terms));
         return !isObsolete && (isBest || isOverdue) ? verdict : verdict with { Outcome = VoteOutcome.Deferred };
@@ -64,13 +78,15 @@ internal sealed class VoteContest
     private IEnumerable<Side> EnumerateRivals(
         PartitionReport claimant, NodeSet live, GrantLedger ledger, ulong identity)
     {
+        // The live nodes outside the claimant's view. A node that reports no members has no view yet, and is no rival.
         var others = FilterNodes(live - claimant.Members, each => !each.Report.Members.IsEmpty);
         foreach (var node in others)
         {
             var report = _reporters[node.Index].Report;
             if (report.State == PartitionState.Changing || report.Members.Overlaps(claimant.Members))
             {
-                // This rival's next view may contain all the other nodes, and will run the heuristics again.
+                // This node's view is about to be replaced: it has lost a member, or shares one with the claimant. Its
+                // next view may contain all the other nodes, and will run the heuristics again.
                 var bestScore = report.Heuristics == HeuristicsResult.Off ? NeutralScore : PassedScore;
                 yield return new Side(
                     (others | report.Members) - claimant.Members, others.Count, bestScore * others.Count,
@@ -121,8 +137,14 @@ internal sealed class VoteContest
         public bool Beats(Side rival, VoteTerms terms) => GetRank(terms).CompareTo(rival.GetRank(terms)) > 0;
 
         /// <summary>Returns the criteria in order of precedence. The higher tuple wins.</summary>
-        private (int, int, int, bool, long, int) GetRank(VoteTerms terms) => (
-            Score, terms.PrefersLarger ? Members.Count : 0, Connected, Members.Overlaps(terms.TieBreaker), Weight,
-            terms.PrefersHighest ? Members.IndexLimit : -Members.Lowest.Index);
+        private (int, int, int, bool, long, int) GetRank(VoteTerms terms)
+        {
+            var size = terms.PrefersLarger ? Members.Count : 0;
+            var hasTieBreakerNode = Members.Overlaps(terms.TieBreaker);
+
+            // As a last resort, the side with the highest node index wins, or the side with the lowest.
+            var indexRank = terms.PrefersHighest ? Members.IndexLimit : -Members.Lowest.Index;
+            return (Score, size, Connected, hasTieBreakerNode, Weight, indexRank);
+        }
     }
 }

@@ -15,6 +15,12 @@ internal sealed record ServedCluster(
 /// and a reinstalled cluster have the same ones. So each history under a name has its own record of bounded size, which
 /// is written only when the history first polls, has quorum, gets a vote or is superseded.
 /// </summary>
+/// <remarks>
+/// A history is one generation of one cluster. It has a random identity at this arbiter, which the cluster enrols and
+/// then names in each claim (request for the vote). Its standing is <c>New</c> until it reports quorum, then
+/// <c>Served</c>, and <c>Superseded</c> once the cluster has been recovered into another generation. The cluster's own
+/// identity is a different number, which is <c>Cluster</c> in a report and <c>Owner</c> in a record.
+/// </remarks>
 internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
 {
     public const int MaxClusters = 256;
@@ -24,6 +30,7 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
     /// </summary>
     public const int MaxHistories = 8;
 
+    // The histories under each cluster name.
     private readonly SortedDictionary<string, List<ArbiterHistory>> _clusters = new(StringComparer.Ordinal);
 
     public void Start(Instant now, IReadOnlyList<Record> records)
@@ -41,27 +48,38 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
         if (!poll.Report.Members.Contains(caller.Node)) poll = poll with { Report = poll.Report with { Claim = null } };
         var report = poll.Report;
         var histories = _clusters.GetValueOrDefault(caller.Cluster) ?? [];
+
+        // A claim names its history directly. A poll without a claim finds none here, and is matched below.
         var history = histories.Find(each => each.Record.Identity == report.Claim?.Identity);
 
         // A node that still waits for its cluster identity can neither be matched to a history nor create one.
         if (history is null && report.Provenance is { IsAwaited: true })
         {
+            // An anonymous report has no claim, and is only acknowledged.
             var outcome = report.IsAnonymous ? VoteOutcome.Noted : VoteOutcome.NotEnrolled;
             return new VoteVerdict(report.View, Identity: 0, outcome, Namesakes: Namesakes.None);
         }
 
-        history ??= histories.Where(each => each.Matches(report)).MaxBy(each => each.Record.Owner == report.Cluster)
-            ?? TryAddHistory(now, caller.Cluster, histories, poll, effects);
+        history ??= FindMatchingHistory(histories, report);
+        history ??= TryAddHistory(now, caller.Cluster, histories, poll, effects);
         if (history is null)
             return new VoteVerdict(report.View, Identity: 0, VoteOutcome.Full, Namesakes: Namesakes.None);
 
         var wasNew = history.Record.Standing == VoteStanding.New;
         var verdict = history.AnswerPoll(now, caller.Node, poll, effects);
-        if (wasNew && history.Record.Standing == VoteStanding.Served)
+        var hasReportedFirstQuorum = wasNew && history.Record.Standing == VoteStanding.Served;
+        if (hasReportedFirstQuorum)
             foreach (var other in histories.Where(each => each != history))
                 other.OnOtherHistoryFounded(report, effects);
         return verdict with { Namesakes = FindNamesakes(now, history, histories) };
     }
+
+    /// <summary>
+    /// Returns the history to which a report belongs, or null. Several can match if a cluster identity is missing, and
+    /// one with exactly the report's identity is then preferred (true sorts above false).
+    /// </summary>
+    private static ArbiterHistory? FindMatchingHistory(List<ArbiterHistory> histories, PartitionReport report) =>
+        histories.Where(each => each.Matches(report)).MaxBy(each => each.Record.Owner == report.Cluster);
 
     /// <summary>Reports whether clones, or else other clusters, poll under the same name as this history.</summary>
     private static Namesakes FindNamesakes(Instant now, ArbiterHistory history, List<ArbiterHistory> histories)

@@ -9,9 +9,19 @@ namespace Ocf.Nodes;
 /// lasts as long as its view, so the loss of the witness alone is only a warning.
 /// </summary>
 /// <remarks>
+/// The steps: this node polls the witness periodically with a report of its partition. When quorum raises
+/// <c>VoteWanted</c>, the polls also carry a claim, which is a request for the vote. The witness answers each poll with
+/// a verdict. A deferred claim is repeated soon. A granted vote is relayed to the other members, and each raises
+/// <c>VoteGranted</c>. A refusal or a timeout raises <c>VoteMissed</c>, but the claim stays open.
+/// <para>
+/// An identity names the store of a witness. During a change of witness a view may need the votes of several
+/// identities, and the voting link, which gets the claim, may lead to the previous witness.
+/// </para>
+/// <para>
 /// This folder holds both ends of the vote of a witness. On a node, <c>WitnessClient</c> claims the vote through an
 /// <c>IWitnessLink</c>, which is an <c>ArbiterLink</c> or <c>QuorumDiskLink</c>. On an arbiter, <c>VoteService</c>
 /// answers, and <c>VoteContest</c> chooses among the claims. <c>GrantLedger</c> decides whether a claim is safe.
+/// </para>
 /// </remarks>
 internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescribed, IFindingSource
 {
@@ -76,33 +86,57 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     // When the open request for a vote counts as missed; null if no deadline is running.
     private Instant? _voteDeadline;
 
-    // When this node first needed a vote since it last had quorum.
+    // When this node first needed a vote since it last had quorum; null if it has needed none.
     private Instant? _voteNeededSince;
+
+    // The last request from quorum. It may be for an earlier view.
     private VoteWanted? _voteRequest;
+
+    // The voting witness's last answer for the current view; null before the first.
     private VoteVerdict? _lastVerdict;
     private NodeSet _reachable;
     private Started _started = new(Incarnation: 0, Records: []);
     private Instant _startedAt;
+
+    // Null while this node does not know its cluster's identity.
     private ClusterIdentity? _cluster;
 
     // Whether the cluster has quorum at a protocol level that predates cluster identities.
     private bool _isLevelWithoutIdentities;
+
+    // The values last raised with WitnessSeen, WitnessWarningChanged and VoteOutlookChanged.
     private WitnessSeen _lastWitnessSeen = new(0);
     private string _warning = "";
     private bool _expectsRefusal;
+
     private long _lastCallId;
+
+    // The total weight of the services on this node. Of two equal sides, the witness prefers the heavier.
     private long _serviceWeight;
+
+    // Whether this node has a local fault, such as an unplugged network.
     private bool _isImpaired;
+
+    // Whether the timer for the periodic poll (WitnessPollDue) is running.
     private bool _isPollArmed;
+
+    // Whether the timer for an extra poll (ClaimRetryDue) is running.
     private bool _isRetryArmed;
 
     public IEnumerable<StatusValue> Status => Link is null ? [] : [new("reached", Flag: Link.IsReached)];
 
-    public IEnumerable<Finding> Findings => Links.VotingLink is not { } voter
-        ? []
-        : Links.All.SelectMany(link => link.Findings).Append(GetVerdictFinding(voter.Name))
-            .Append(Heuristics.Result == HeuristicsResult.Failed ? HeuristicsFailedFinding.Of(Heuristics.Fault) : null)
-            .OfType<Finding>();
+    public IEnumerable<Finding> Findings
+    {
+        get
+        {
+            if (Links.VotingLink is not { } voter) return [];
+            IEnumerable<Finding?> linkFindings = Links.All.SelectMany(link => link.Findings);
+            var verdictFinding = GetVerdictFinding(voter.Name);
+            var heuristicsFinding =
+                Heuristics.Result == HeuristicsResult.Failed ? HeuristicsFailedFinding.Of(Heuristics.Fault) : null;
+            return linkFindings.Append(verdictFinding).Append(heuristicsFinding).OfType<Finding>();
+        }
+    }
 
     /// <summary>The link to the configured witness, for inspection only; null without a witness.</summary>
     public IWitnessLink? Link => Links.ConfiguredLink;
@@ -272,6 +306,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         if (IsViewChanging != wasChanging) Poll(now, effects);
     }
 
+    /// <summary>Tells the quorum disks that a peer's daemon has ended, so that it stops counting as a rival.</summary>
     private void OnPortClosed(Instant now, PortClosed closed)
     {
         foreach (var disks in Links.All.OfType<QuorumDiskLink>()) disks.OnDaemonEnded(closed.Node, now + PollInterval);
@@ -312,7 +347,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 effects.Raise(new VoteGranted(vote.View, vote.Identity));
         if (Link is not null) Heuristics.Restart(effects);
 
-        // Poll in a later step, because a report without the claim that may follow would let a worse rival win.
+        // Poll in a later step, after quorum has had the chance to request a vote for this view. A report without the
+        // claim would let a worse rival win.
         PollAfter(TimeSpan.Zero, effects);
     }
 
@@ -384,6 +420,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private bool HasVoteOf(ulong identity) => _votes.Contains(new VoteRelayed(ViewId, identity));
 
+    /// <summary>Schedules an extra poll, unless one is scheduled already.</summary>
     private void PollAfter(TimeSpan delay, Effects effects)
     {
         if (_isRetryArmed || Links.VotingLink is null) return;
@@ -396,6 +433,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private VoteClaim? PrepareNextClaim()
     {
         var claim = FindNextClaim();
+
+        // The electorate that enrolled the claimed identity knows the address of that witness.
         var enrolled =
             claim is null ? null : _voteRequest?.InForce.LastOrDefault(each => each.Identity == claim.Identity);
         Links.SelectVoter(claim?.Identity ?? 0, enrolled?.Address ?? "");
@@ -405,10 +444,13 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private VoteClaim? FindNextClaim()
     {
         if (_voteRequest?.View != ViewId) return null;
+
+        // The first witness whose vote is still missing; zero if the view has them all.
         var identity = _voteRequest.Identities.FirstOrDefault(each => !HasVoteOf(each));
         if (identity == 0) return null;
 
-        // A claim "for the record" is made by a view that has quorum without the vote.
+        // A claim "for the record" is made by a view that has quorum without the vote, and goes only to the configured
+        // witness. Any other claim is made until the view has quorum.
         var shouldClaim = _voteRequest.IsForRecord ? Link?.CanVoteAs(identity) == true : !_isQuorate;
         return shouldClaim ? new VoteClaim(identity, _voteRequest.Known, _voteRequest.Keepers) : null;
     }
@@ -429,9 +471,12 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         // A node of an earlier release reports no services, and on a disk would rank the sides differently.
         var weight = _view is { Level: >= FeatureLevel.ServiceWeights } ? _serviceWeight : 0;
         var report = new PartitionReport(generation, ViewId, Members, state, health, Claim: null, Provenance, weight);
-        var poll = new VotePoll(report, terms, (now - _startedAt).Ticks / TimeSpan.TicksPerMillisecond);
+        var poll = new VotePoll(report, terms, AgeMs: (now - _startedAt).Ticks / TimeSpan.TicksPerMillisecond);
+
+        // During a change of witness the configured one is polled too, but only the voting one gets the claim.
         if (Link != voter) Link?.Poll(now, poll, effects);
-        voter.Poll(now, MayClaim(now) ? poll with { Report = report with { Claim = claim } } : poll, effects);
+        var pollForVoter = MayClaim(now) ? poll with { Report = report with { Claim = claim } } : poll;
+        voter.Poll(now, pollForVoter, effects);
     }
 
     private PartitionState GetPartitionState()
@@ -456,8 +501,13 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     /// as a last resort. Its vote could get a node fenced that is only restarting, and that the new rules wait for
     /// (a-majority-survives-a-restart-during-a-change-of-witness).
     /// </summary>
-    private bool MayClaim(Instant now) => !IsViewChanging && (!Links.TargetsPreviousWitness
-        || now >= _voteNeededSince + new TimeSpan(Math.Min(Timing.Token.Ticks, Timeout.Ticks / 2)));
+    private bool MayClaim(Instant now)
+    {
+        if (IsViewChanging) return false;
+        if (!Links.TargetsPreviousWitness) return true;
+        var delay = new TimeSpan(Math.Min(Timing.Token.Ticks, Timeout.Ticks / 2));
+        return _voteNeededSince is { } neededSince && now >= neededSince + delay;
+    }
 
     /// <summary>Returns the warning for the last verdict; null if it needs none.</summary>
     private Finding? GetVerdictFinding(string witness) => _lastVerdict?.Outcome switch
@@ -470,6 +520,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         VoteOutcome.NotEnrolled => NotEnrolledFinding.Of(witness),
         VoteOutcome.OlderGeneration => OlderGenerationFinding.Of(witness),
         VoteOutcome.Full => ArbiterFullFinding.Of(witness, $"{VoteService.MaxClusters}", $"{VoteService.MaxHistories}"),
+        // Nothing was claimed, but the witness has granted its vote to a later view than this stable, quorate one.
         VoteOutcome.Noted when _lastVerdict.Newest.Packed > ViewId.Packed && _isQuorate && !IsViewChanging =>
             LaterViewFinding.Of(
                 witness, Link is QuorumDiskLink ? "ocf quorum disk init --force" : "ocf arbiter remove"),

@@ -10,14 +10,18 @@ namespace Ocf.Nodes;
 internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<long> nextCallId)
 {
     private WitnessOptions? _options;
+
+    // The link to the previous witness while a claim needs it; otherwise null. Also null if both witnesses are quorum
+    // disks, because the configured link then serves the previous disks too.
     private (string Address, IWitnessLink Link)? _previous;
 
+    /// <summary>The link to the witness that the cluster file names; null if it names none.</summary>
     public IWitnessLink? ConfiguredLink { get; private set; }
 
     /// <summary>The address of the configured witness.</summary>
     public string Address { get; private set; } = "";
 
-    /// <summary>The link to which claims are sent.</summary>
+    /// <summary>The link to which claims (requests for the vote) are sent; null if there is no witness.</summary>
     public IWitnessLink? VotingLink => _previous?.Link ?? ConfiguredLink;
 
     /// <summary>Whether the claim is for a witness that the cluster file no longer names.</summary>
@@ -46,8 +50,8 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
     }
 
     /// <summary>
-    /// Selects the witness that receives the claim for a store. The configured witness is preferred, because it may be
-    /// the enrolled one at a new address.
+    /// Selects the witness that receives the claim for the enrolled store with the given identity. The configured
+    /// witness is preferred if it has that store, because it may be the enrolled one at a new address.
     /// </summary>
     /// <param name="address">
     /// The address at which the store was enrolled; empty if that is unknown, or nothing is claimed.
@@ -64,8 +68,14 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
             if (previous is QuorumDiskOptions) previous = null;
         }
 
-        if (previous is null || _previous?.Address != address)
-            _previous = CreateLink(previous) is { } link ? (address, link) : null;
+        if (previous is null)
+        {
+            _previous = null;
+            return;
+        }
+
+        var isAlreadyLinked = _previous?.Address == address;
+        if (!isAlreadyLinked) _previous = CreateLink(previous) is { } link ? (address, link) : null;
     }
 
     private IWitnessLink? CreateLink(WitnessOptions? witness) => witness switch

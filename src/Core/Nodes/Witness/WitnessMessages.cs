@@ -3,6 +3,12 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>What a node reports to a witness with every poll.</summary>
+/// <remarks>
+/// The types in this file form the witness protocol. A node sends a <see cref="VotePoll"/> periodically, and adds a
+/// claim if its view needs the vote. The witness answers with a <see cref="VoteVerdict"/>. A store is the state that a
+/// witness keeps for one history (one generation of one cluster), and its ledger lists the votes granted so far. A
+/// store has an identity, which the cluster enrols. The cluster's own identity is another number, in the provenance.
+/// </remarks>
 /// <param name="Generation">See <see cref="ClusterGeneration.Number"/>.</param>
 /// <param name="Members">Empty before the first view.</param>
 /// <param name="Claim">Null unless the view asks for the vote.</param>
@@ -18,7 +24,7 @@ internal sealed partial record PartitionReport(
     VoteClaim? Claim = null, [Since(FeatureLevel.Provenance)] Provenance? Provenance = null,
     [Since(FeatureLevel.ServiceWeights), Max(ServicesWeighed.MaxWeight)] long Weight = 0)
 {
-    /// <summary>Zero for a cluster without an identity.</summary>
+    /// <summary>The cluster's identity; zero if it has none, or the node does not know it.</summary>
     public ulong Cluster => Provenance?.Cluster ?? 0;
 
     /// <summary>
@@ -28,25 +34,33 @@ internal sealed partial record PartitionReport(
 
     /// <summary>Whether both reports come from the same quorate view.</summary>
     public bool HasQuorumWith(PartitionReport? other) =>
-        State == PartitionState.Quorate && (State, View, Members) == (other?.State, other?.View, other?.Members);
+        State == PartitionState.Quorate && other is { State: PartitionState.Quorate }
+        && other.View == View && other.Members == Members;
 
     /// <summary>
-    /// Whether this report belongs to the given history. A missing identity matches only a cluster that got its
-    /// identity after its founding.
+    /// Whether this report belongs to the history with the given generation and cluster identity. If only one of the
+    /// two has an identity, they match unless that one is original. An original cluster has had its identity since it
+    /// was founded, so it cannot be the same as a cluster without one.
     /// </summary>
     public bool BelongsToHistory(ulong generation, ulong cluster, bool isOriginal)
     {
         if (generation != Generation) return false;
         if (cluster == Cluster) return true;
-        if (cluster == 0) return Provenance is not { IsOriginal: true };
-        return Cluster == 0 && !isOriginal;
+        var historyLacksIdentity = cluster == 0;
+        if (historyLacksIdentity) return Provenance is not { IsOriginal: true };
+        var reportLacksIdentity = Cluster == 0;
+        return reportLacksIdentity && !isOriginal;
     }
 }
 
 /// <summary>Distinguishes the reporting node from nodes of other clusters that have the same name and key.</summary>
-/// <param name="Cluster">See <see cref="ClusterIdentity.Id"/>; zero while the node knows none.</param>
-/// <param name="IsOriginal">See <see cref="ClusterIdentity.IsOriginal"/>.</param>
-/// <param name="IsAwaited">The cluster may have an identity, or be about to get one, and the node lacks it.</param>
+/// <param name="Cluster">The cluster's random identity; zero while the node knows none.</param>
+/// <param name="IsOriginal">
+/// True if the cluster was founded with its identity, and did not get it later by an upgrade.
+/// </param>
+/// <param name="IsAwaited">
+/// True if the node does not know the identity yet, although the cluster may have one or be about to get one.
+/// </param>
 /// <param name="Parent">The generation from which this one was recovered; absent if it was not.</param>
 /// <param name="Process">Random for each incarnation, so a clone of the node's disk has another.</param>
 [Wire, Since(FeatureLevel.Provenance)]
@@ -79,11 +93,15 @@ internal enum HeuristicsResult
 [Wire, Since(3)]
 internal sealed partial record VoteClaim([Fixed64] ulong Identity, ViewId Known, NodeSet Keepers);
 
-/// <summary>How a witness chooses among eligible claims. Safety depends on none of it.</summary>
+/// <summary>
+/// The cluster's settings by which a witness chooses among the claims that its ledger allows (the eligible ones). A
+/// rival is a node of another partition that may claim the vote too. Safety depends on none of these settings.
+/// </summary>
 /// <param name="LeaseMs">The silence after which a node is no rival any more.</param>
 /// <param name="TimeoutMs">The longest that an eligible claim waits for rivals.</param>
 /// <param name="PrefersLarger">With equal scores the larger view wins, as under <c>lms</c>.</param>
 /// <param name="TieBreaker">The node whose view wins a draw; empty to go by the numbers of the nodes.</param>
+/// <param name="PrefersHighest">Whether the highest node number then wins, instead of the lowest.</param>
 [Wire, Since(3)]
 internal sealed partial record VoteTerms(
     [Max(int.MaxValue)] int LeaseMs, [Max(int.MaxValue)] int TimeoutMs, bool PrefersLarger, NodeSet TieBreaker,
@@ -108,7 +126,10 @@ internal enum VoteOutcome
     /// <summary>A recovery has superseded the sender's generation of the cluster.</summary>
     OlderGeneration,
 
-    /// <summary>The arbiter serves <see cref="VoteService.MaxClusters"/> other clusters.</summary>
+    /// <summary>
+    /// The arbiter has no room: it serves <see cref="VoteService.MaxClusters"/> other clusters, or
+    /// <see cref="VoteService.MaxHistories"/> histories of this name.
+    /// </summary>
     Full,
 
     /// <summary>
@@ -136,6 +157,7 @@ internal sealed partial record VotePoll(
 /// <param name="Needed">With <see cref="VoteOutcome.Behind"/>: the nodes of which the view needs at least one.</param>
 /// <param name="Newest">The last view that has got the vote.</param>
 /// <param name="Rival">A younger process that has reported as the same node; zero for none.</param>
+/// <param name="Namesakes">Who else polls the arbiter under the same cluster name.</param>
 [Wire(41, 1), Since(3)]
 internal sealed partial record VoteVerdict(
     ViewId View, [Fixed64] ulong Identity, VoteOutcome Outcome, NodeSet Needed = default, ViewId Newest = default,
@@ -164,7 +186,10 @@ internal sealed partial record VoteRelayed(ViewId View, [Fixed64] ulong Identity
 }
 
 /// <summary>What an arbiter stores for one generation of one cluster.</summary>
-/// <param name="Owner">See <see cref="Provenance.Cluster"/>.</param>
+/// <param name="Cluster">The cluster's name.</param>
+/// <param name="Identity">The identity of this store, which the cluster enrols.</param>
+/// <param name="Owner">The cluster's own identity (<see cref="Provenance.Cluster"/>); zero if it is not known.</param>
+/// <param name="IsOriginal">True if the cluster was founded with that identity.</param>
 /// <param name="Founders">The nodes that have recovered the cluster from this generation, if it is superseded.</param>
 [Wire(41, 32), Since(3)]
 internal sealed partial record ArbiterVotesRecord(
@@ -197,9 +222,11 @@ internal sealed partial record QuorumSector(ulong Beat, PartitionReport Report, 
 /// <summary>One node's Disk Paxos state for the ledger, on one quorum disk.</summary>
 /// <param name="Promised">The last ballot that the node has begun.</param>
 /// <param name="Accepted">The ballot in which it has proposed <paramref name="Ledger"/>.</param>
-/// <param name="Identity">The set of devices that the ledger belongs to.</param>
+/// <param name="Identity">The identity of the set of devices that the ledger belongs to.</param>
 /// <param name="Floor">
-/// The newest grant that was overwritten for another set of devices. A claim that knows less cannot be judged.
+/// A register holds one ledger, so a change of the set of devices overwrites the old ledger. This is the view of the
+/// newest grant that was lost in that way. A claim whose members have not caught up in that view is refused, because it
+/// cannot be checked against the lost grants.
 /// </param>
 [Wire, Since(3)]
 internal sealed partial record VoteRegister(
@@ -212,9 +239,13 @@ internal sealed partial record VoteRegister(
     /// Returns the register after it has accepted a ledger in the promised ballot. If that overwrites the ledger of
     /// another set of devices, the floor rises to the overwritten ledger's newest grant.
     /// </summary>
-    public VoteRegister Accept(ulong identity, GrantLedger ledger) => new(
-        Promised, Promised, identity, ledger,
-        identity != Identity && Ledger.Newest.View.Packed > Floor.Packed ? Ledger.Newest.View : Floor);
+    public VoteRegister Accept(ulong identity, GrantLedger ledger)
+    {
+        var overwritesOtherLedger = identity != Identity;
+        var raisesFloor = overwritesOtherLedger && Ledger.Newest.View.Packed > Floor.Packed;
+        var floor = raisesFloor ? Ledger.Newest.View : Floor;
+        return new VoteRegister(Promised, Accepted: Promised, identity, ledger, floor);
+    }
 }
 
 /// <summary>The timer for the periodic poll of the witness.</summary>
