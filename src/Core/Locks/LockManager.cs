@@ -15,6 +15,12 @@ namespace Ocf.Locks;
 /// it grants nothing before then. This one procedure recovers from the loss of a member, of a master and of the
 /// network.
 /// <para>
+/// In each view, a master starts closed. When a member first needs it, it collects the locks of all members, and then
+/// <i>opens</i>: it starts granting. Between nodes, a request is called an <i>order</i>, and the master's answer a
+/// <i>decision</i>. A master may <i>delegate</i> a name to the only node that uses it. That node then grants the name
+/// itself, until the master recalls it. Each name also has a <i>value</i>, a piece of data that its holders share.
+/// </para>
+/// <para>
 /// This folder holds the lock component, <c>LockManager</c>, and its state for one view, <c>LockViewState</c>. The
 /// subfolders have the side of the clients (<c>LockClients</c>), the side of the masters (<c>LockMaster</c>), and the
 /// protocol between them (<c>LockOutbox</c>).
@@ -116,6 +122,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
     {
         get
         {
+            // Explain why locks are not granted, but only if a client is waiting for one.
             if (WaitingCount == 0) return [];
             if (!AwaitedNodes.IsEmpty) return [AwaitsFencingFinding.Of(string.Join(' ', NamesOf(AwaitedNodes)))];
             return _lease.IsValid ? [] : [AwaitsLeaseFinding.Of()];
@@ -135,8 +142,11 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
             var awaited = NodeSet.Empty;
             if (_viewState is not { View: var view }) return awaited;
             foreach (var node in _context.Configuration.MemberNodes - view.Nodes)
-                if (view.LastLifeOf(node) > 0 && !_lease.HasOwnershipEnded(node))
-                    awaited += node;
+            {
+                var wasEverInView = view.LastLifeOf(node) > 0;
+                if (wasEverInView && !_lease.HasOwnershipEnded(node)) awaited += node;
+            }
+
             return awaited;
         }
     }
@@ -192,6 +202,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
                 break;
         }
 
+        // At such a level the other members cannot be asked for their locks.
         if (_isProtocolLevelTooLow) _lists.AnswerWithLocalLocks(_localLister, input.Now, effects);
 
         // This node opens as a master once it has every member's locks, and no other node can hold any.
@@ -222,6 +233,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
                 + $"{ownLock.Token}");
     }
 
+    /// <summary>Handles the quorum decision for a view whose protocol level supports locks.</summary>
     private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
     {
         _isQuorate = decided.Quorate;
@@ -266,8 +278,8 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         _releases.OnNewView(effects);
         _openMasters.StartView(view.Id, _context.Configuration.Timing.Join);
 
-        // A node that leaves, or whose lease has ended, passes on no values: the others may have granted locks without
-        // it.
+        // A node that leaves, or whose lease has ended, passes no lock values on to the new masters. The other nodes
+        // may have granted these locks without it, so its values may be outdated.
         var mustForgetValues = _clients.IsLeaving || !_lease.IsValid;
         var inheritedValues = mustForgetValues ? [] : _viewState?.ValuesForNextView ?? [];
         _delegated.Clear();
@@ -286,24 +298,35 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         foreach (var (from, message) in deferred) OnMessage(now, from, message, effects);
     }
 
+    private void DeferMessage(NodeId from, LockMessage message)
+    {
+        if (!_deferredMessages.Contains((from, message))) _deferredMessages.Add((from, message));
+    }
+
+    /// <summary>
+    /// Handles a member's message if it belongs to the current view, is in sequence and is valid. A message of an
+    /// earlier view is dropped.
+    /// </summary>
     private void OnMessage(Instant now, NodeId from, LockMessage message, Effects effects)
     {
         // If the sender has installed a newer view before this node, keep the message until this node installs it too.
         var isFromLaterView = message.View.CompareTo(_viewState?.View.Id ?? ViewId.None) > 0;
-        if (isFromLaterView && !_deferredMessages.Contains((from, message))) _deferredMessages.Add((from, message));
+        if (isFromLaterView) DeferMessage(from, message);
         if (_viewState is null || message.View != _viewState.View.Id) return;
-        // A message after a gap in the sequence is dropped unchecked, because it may well be inconsistent.
+        // Posted messages are numbered. One after a gap is dropped unchecked, because it may build on a lost message.
         if (message is PostedMessage next && !_outbox.IsNextInSequence(from, next)) return;
         if (!ValidateMessage(from, message, _viewState, effects)) return;
         if (message is PostedMessage posted)
         {
+            // Advance the sequence only now that the message has proved valid.
             var isAccepted = _outbox.TryAccept(from, posted);
             if (!isAccepted) return;
         }
         switch (message)
         {
             case LocksWanted when !_lease.IsConfirmed:
-                if (!_deferredMessages.Contains((from, message))) _deferredMessages.Add((from, message));
+                // Report no locks to a new master while it is unknown whether this node's clients still hold them.
+                DeferMessage(from, message);
                 break;
             case MasterOpen:
                 _openMasters.OnMasterOpened(from);
@@ -325,7 +348,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
                 _lists.OnAnswer(from, response, NamesOf(AwaitedNodes), effects);
                 break;
             case DeadlockFound found:
-                if (_pendingRequests.FindWaiting(found.Number, found.Turn) is not { } victim) break;
+                if (_pendingRequests.FindWaiting(found.Number, requestNumber: found.Turn) is not { } victim) break;
                 Invariant.That(from == _viewState.View.Coordinator);
                 _localLister.AddVictim(victim, found.Cycle, now);
                 effects.Raise(new DeadlockEnded(found.Cycle));
@@ -351,6 +374,9 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
     private bool ValidateMessage(NodeId from, LockMessage message, LockViewState viewState, Effects effects)
     {
         var view = viewState.View;
+
+        // Anything about a name must come from that name's master, or be addressed to it. An answer must have been
+        // asked for, and only the coordinator searches for deadlocks.
         var isWellFormed = view.Contains(from) && message switch
         {
             LocksOrdered ordered => ordered.Orders.All(order => LockMasterSelector.MasterOf(order.Name, view) == _self),
@@ -374,6 +400,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
             return false;
         }
 
+        // A deadlock's victim must be a request that this node has made. Turn is the number of that request.
         var isConsistent = viewState.IsConsistent(from, message)
             && (message is not DeadlockFound found || _pendingRequests.HasIssuedRequestNumber(found.Turn));
         if (!isConsistent) effects.ReportInconsistent(from, message);
@@ -387,8 +414,9 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
     {
         foreach (var decision in decided.News)
         {
-            if (!_pendingRequests.IsValidDecision(from, decision)
-                || (decision.Outcome == LockOutcome.Granted && !viewState.IsConsistent(decision)))
+            var isValid = _pendingRequests.IsValidDecision(from, decision)
+                && (decision.Outcome != LockOutcome.Granted || viewState.IsConsistent(decision));
+            if (!isValid)
             {
                 _outbox.Dispute(from, decided, effects);
                 return;
@@ -403,6 +431,8 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         Invariant.That(decision.Delegated == "" || decision.Outcome == LockOutcome.Granted);
         _pendingRequests.ApplyDecision(decision, effects);
         if (decision.Outcome == LockOutcome.Granted) viewState.OnGranted(decision, _locks, effects);
+
+        // Delegated is the name that a grant delegates to this node, or empty.
         if (decision.Delegated != "") _pendingRequests.OnDelegated(decision.Delegated, now, effects);
     }
 

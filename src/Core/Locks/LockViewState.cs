@@ -7,6 +7,17 @@ namespace Ocf.Locks;
 /// This node's lock state for one view. It acts as the master of the names that hash to this node, hands this node's
 /// locks and values to the other masters, and, on the coordinator, searches for deadlocks.
 /// </summary>
+/// <remarks>
+/// The master of a name is the member that grants its locks. It recovers on demand:
+/// <list type="number">
+/// <item>A member that has a request sends <c>MasterWanted</c>.</item>
+/// <item>The master's <c>LockCollector</c> asks all members for their locks with <c>LocksWanted</c>. Each member's
+/// <c>LockHandover</c> answers with <c>LocksBrought</c>, which also has the values (the data stored with each name)
+/// that the member knows as an earlier master.</item>
+/// <item>When all have answered, <c>LockManager</c> opens the master, which announces that with <c>MasterOpen</c>. From
+/// then on its <c>LockMaster</c> grants the requests that arrive in <c>LocksOrdered</c>.</item>
+/// </list>
+/// </remarks>
 /// <param name="inheritedValues">The lock values that this node knows as the master of names in earlier views.</param>
 internal sealed class LockViewState(
     View view, IReadOnlyList<BroughtValue> inheritedValues, LockOutbox outbox, DelegatedNames delegated,
@@ -32,10 +43,20 @@ internal sealed class LockViewState(
     /// </summary>
     public bool IsReadyToOpen => _collector is { HasStarted: true, AwaitedMembers.IsEmpty: true } && !IsOpen;
 
-    /// <summary>The lock values to pass on to the masters of the next view.</summary>
-    public IReadOnlyList<BroughtValue> ValuesForNextView =>
-        _master is null ? _handover?.UnfetchedValues
-            ?? inheritedValues : [.. Handover.UnfetchedValues, .. _master.ValuesForNextView];
+    /// <summary>
+    /// The lock values to pass on to the masters of the next view: the inherited values that no master of this view has
+    /// fetched, and the values of the names that this node masters now.
+    /// </summary>
+    public IReadOnlyList<BroughtValue> ValuesForNextView
+    {
+        get
+        {
+            if (_master is not null) return [.. Handover.UnfetchedValues, .. _master.ValuesForNextView];
+
+            // Without a handover, no master has fetched anything.
+            return _handover?.UnfetchedValues ?? inheritedValues;
+        }
+    }
 
     private LockMaster Master => _master ??= new LockMaster(view, outbox, delegated);
 
@@ -64,7 +85,10 @@ internal sealed class LockViewState(
     /// <summary>Handles a local client's request for a name that this node decides.</summary>
     public void OnOrder(LockOrder order, Effects effects) => Master.OnOrder(outbox.Self, order, effects);
 
-    /// <summary>Handles another master's grant to this node, which may also delegate the name to it.</summary>
+    /// <summary>
+    /// Handles another master's grant to this node. The grant may also delegate the name, which means that this node
+    /// grants it from now on, until that master recalls it.
+    /// </summary>
     public void OnGranted(LockNews grant, OwnLockTable locks, Effects effects)
     {
         Invariant.That(grant.Outcome == LockOutcome.Granted);
@@ -83,8 +107,12 @@ internal sealed class LockViewState(
     /// <summary>Whether a message is consistent with this master's state.</summary>
     public bool IsConsistent(NodeId from, LockMessage message) => message switch
     {
+        // Locks are reported only on request. A part that is not the expected one is ignored later, so needs no check.
         LocksBrought report =>
             Collector.HasStarted && (!Collector.IsExpectedPart(from, report) || Master.CanRestore(from, report)),
+
+        // Last is an upper bound on the fencing tokens that the sender knows. A member may release a lock at any time,
+        // but may ask for one only once this master is open.
         LocksOrdered ordered => Master.IsValidToken(ordered.Last)
             && (IsOpen || ordered.Orders.All(order => order.Kind != LockOrderKind.Ask)),
         NameReturned returned => Master.HasDelegated(from, returned) && Master.IsValidToken(returned.Last),
@@ -110,7 +138,7 @@ internal sealed class LockViewState(
                 else Collector.Start(effects);
                 break;
             case LocksWanted request:
-                effects.Send(from, Handover.CreatePart(from, request.From, locks));
+                effects.Send(from, Handover.CreatePart(from, startIndex: request.From, locks));
                 break;
             case LocksBrought report:
                 var isNewPart = Collector.TryAccept(from, report, effects);
@@ -146,7 +174,9 @@ internal sealed class LockViewState(
     private IReadOnlyList<LockWait> ListWaits() => [.. Master.Waits.Take(WaitsTold.MaxWaits)];
 
     /// <summary>
-    /// Describes this node's locks for the deadlock search. If not all fit, those that wait or block come first.
+    /// Describes this node's locks for the deadlock search. In case not all fit into the message, the waiting locks
+    /// come first, and then those that are known to block another request. A lock that does not wait has request number
+    /// zero.
     /// </summary>
     private static IReadOnlyList<OwnedLock> DescribeForDeadlockSearch(IEnumerable<OwnLock> locks, Instant now) =>
     [
@@ -161,6 +191,10 @@ internal sealed class LockViewState(
                 now - ownLock.RequestedAt)),
     ];
 
+    /// <summary>
+    /// Whether a lock can be the blocking side of a deadlock: it belongs to a transaction (its owner), a client still
+    /// holds it, and that client has not promised to give way.
+    /// </summary>
     private static bool CanBlockInDeadlock(OwnLock ownLock) =>
         ownLock.AcquireRequest.Owner != "" && !ownLock.IsOrphan && !ownLock.Flags.HasAny(LockFlags.NoDeadlockBlock);
 }

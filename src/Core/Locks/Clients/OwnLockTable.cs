@@ -2,7 +2,11 @@ using Ocf.Kernel;
 
 namespace Ocf.Locks;
 
-/// <summary>The locks that clients on this node have or want, by number, by key and by call.</summary>
+/// <summary>
+/// The locks that clients on this node hold or wait for. A lock can be found by its number, which is unique within this
+/// incarnation, by its key (its full name, see <see cref="LockKey"/>), or by the client call that acquires or converts
+/// it. The table also keeps the statistics of each lockspace, that is, of each separate namespace of locks.
+/// </summary>
 internal sealed class OwnLockTable
 {
     private static readonly Comparer<(string? Key, ulong Number)> KeyOrder =
@@ -15,6 +19,9 @@ internal sealed class OwnLockTable
 
     private readonly SortedDictionary<ulong, OwnLock> _byNumber = [];
     private readonly SortedDictionary<(ulong Session, ulong Number), OwnLock> _byCall = [];
+
+    // Several locks can have the same key, so each entry also has the lock's number. The locks of one key thus form the
+    // range from (key, 0) to (key, ulong.MaxValue). No entry has a null key; null is only used as the end of a range.
     private readonly SortedSet<(string? Key, ulong Number)> _byKey = new(KeyOrder);
     private readonly SortedDictionary<string, LockspaceCounters> _countersByLockspace = new(StringComparer.Ordinal);
     private readonly LockspaceCounters _defaultLockspaceCounters = new(name: "");
@@ -28,8 +35,9 @@ internal sealed class OwnLockTable
     public IEnumerable<OwnLock> All => _byNumber.Values;
 
     /// <summary>
-    /// The highest number of a lock that was passed to <see cref="RecordUncleanRelease"/>. It is reported to new
-    /// masters as <see cref="LocksBrought.LastSpoilt"/>.
+    /// The highest number of a lock that was passed to <see cref="RecordUncleanRelease"/>; zero if there was none. It
+    /// is reported to new masters as <see cref="LocksBrought.LastSpoilt"/>. From it they conclude that any ended lock
+    /// with a higher number was released cleanly.
     /// </summary>
     public ulong LastUncleanNumber { get; private set; }
 
@@ -38,10 +46,16 @@ internal sealed class OwnLockTable
     /// <summary>Returns the lock that a call has acquired or is converting; null if there is none.</summary>
     public OwnLock? Find(ClientCall call) => _byCall.GetValueOrDefault((call.Session, call.Number));
 
-    /// <summary>Returns the lock that an earlier call of the requesting client has acquired, or null.</summary>
-    public OwnLock? FindAcquiredBy(ClientRequest request, ulong callNumber) =>
-        Find(request.Call with { Number = callNumber }) is { } ownLock
-            && ownLock.AcquireRequest.Call.Number == callNumber ? ownLock : null;
+    /// <summary>
+    /// Returns the lock that an earlier call of the requesting client has acquired, or null. A call that only converts
+    /// a lock does not count, although it is bound to that lock too.
+    /// </summary>
+    public OwnLock? FindAcquiredBy(ClientRequest request, ulong callNumber)
+    {
+        var ownLock = Find(request.Call with { Number = callNumber });
+        if (ownLock is null) return null;
+        return ownLock.AcquireRequest.Call.Number == callNumber ? ownLock : null;
+    }
 
     public OwnLock[] FindAll(string key) => [.. EnumerateRange((key, 0), (key, ulong.MaxValue))];
 
@@ -62,8 +76,10 @@ internal sealed class OwnLockTable
         Invariant.That(
             Count < LockLimits.OnNode && (parent is null || LockKey.IsDescendant(key, parent.ChildKeyPrefix)));
         _lastNumber++;
-        var ownLock =
-            new OwnLock(_lastNumber, key, acquireRequest, now) { Counters = parent?.Counters ?? GetOrAddCounters(key) };
+
+        // A child lock is in the same lockspace as its parent.
+        var counters = parent?.Counters ?? GetOrAddCounters(key);
+        var ownLock = new OwnLock(_lastNumber, key, acquireRequest, now) { Counters = counters };
         ownLock.SetParent(parent);
         _byNumber.Add(ownLock.Number, ownLock);
         _byKey.Add((key, ownLock.Number));
@@ -71,6 +87,7 @@ internal sealed class OwnLockTable
         return ownLock;
     }
 
+    /// <summary>Removes a lock that has no children, and that no client holds any more (an orphan).</summary>
     public void Remove(OwnLock ownLock)
     {
         var wasRemoved = _byNumber.Remove(ownLock.Number) && _byKey.Remove((ownLock.Key, ownLock.Number));
@@ -78,7 +95,8 @@ internal sealed class OwnLockTable
         ownLock.SetParent(parent: null);
         ownLock.IsRemoved = true;
 
-        // The counters of a named lockspace are removed with its last lock.
+        // The counters of a named lockspace are removed with its last lock. Entries still includes this lock, until
+        // setting Counters to null subtracts it.
         if (ownLock.Counters is { Entries: 1, Name: not "" } counters) _countersByLockspace.Remove(counters.Name);
         ownLock.Counters = null;
     }
@@ -107,8 +125,8 @@ internal sealed class OwnLockTable
 
     private LockspaceCounters GetOrAddCounters(string key)
     {
-        // The empty prefix stands for the default lockspace.
-        if (LockKey.IsDescendant(key, parentPrefix: "")) return _defaultLockspaceCounters;
+        var isInDefaultLockspace = LockKey.IsDescendant(key, parentPrefix: "");
+        if (isInDefaultLockspace) return _defaultLockspaceCounters;
         var name = LockKey.Split(key).Space;
         if (_countersByLockspace.TryGetValue(name, out var existing)) return existing;
         var counters = new LockspaceCounters(name);
@@ -120,6 +138,10 @@ internal sealed class OwnLockTable
         _byKey.GetViewBetween(first, last).Select(each => _byNumber[each.Number]);
 
     /// <summary>Compares keys ordinally. Null sorts after all keys, and serves as the open end of a range.</summary>
-    private static int CompareKeys(string? left, string? right) =>
-        left is null || right is null ? string.CompareOrdinal(right, left) : string.CompareOrdinal(left, right);
+    private static int CompareKeys(string? left, string? right)
+    {
+        // CompareOrdinal sorts null first, so swap the arguments to sort it last.
+        if (left is null || right is null) return string.CompareOrdinal(right, left);
+        return string.CompareOrdinal(left, right);
+    }
 }

@@ -7,6 +7,19 @@ namespace Ocf.Locks;
 /// Sends the pending lock requests of this node's clients to the masters, and delivers the masters'
 /// decisions to the clients (paper 4.5). After a view change, unanswered requests are sent again to the new masters.
 /// </summary>
+/// <remarks>
+/// A request either acquires a new lock, whose <c>Mode</c> is still null, or <i>converts</i> a granted lock to another
+/// mode. It passes through these steps:
+/// <list type="number">
+/// <item>It is submitted, and stays unsent until there is a view, this node has its lease, and the master is
+/// <i>open</i>. The master is the member that grants the lock's name. It opens once it has collected the existing locks
+/// of all members. If it has <i>delegated</i> the name to this node, this node acts as the master itself.</item>
+/// <item>It is sent. From then on only the master can confirm a withdrawal. If the request writes the lock's value (the
+/// data that is stored with the name), it is <i>irrevocable</i>, because other clients may read that value.</item>
+/// <item>The master's decision completes it, and the client is answered.</item>
+/// </list>
+/// A lock that no client holds any more is an <i>orphan</i>. A persistent lock can stay in the table as one.
+/// </remarks>
 /// <param name="tryLockTimeout">How long a try-lock waits for its master.</param>
 internal sealed class PendingLockRequests(
     OwnLockTable locks, LockOutbox outbox, OpenMasterTracker masters, DelegatedNames delegated, Tenure lease,
@@ -15,8 +28,11 @@ internal sealed class PendingLockRequests(
     /// <summary>The wait after which a transaction is suspected of being deadlocked.</summary>
     public static readonly TimeSpan DeadlockSuspicionDelay = TimeSpan.FromSeconds(1);
 
+    // The current view; null before the first.
     private View? _view;
     private ulong _lastRequestNumber;
+
+    // The earliest time at which this node may next ask the coordinator to search for a deadlock.
     private Instant _nextDeadlockReportAt;
 
     /// <summary>The number of grants to clients on this node in this incarnation.</summary>
@@ -64,7 +80,8 @@ internal sealed class PendingLockRequests(
         locks.UnbindCall(ownLock.AcquireRequest.Call);
         if (outcome is { } finalOutcome) effects.Answer(ownLock.AcquireRequest.Call, ownLock.ToAnswer(finalOutcome));
 
-        // A pending conversion is a call of its own, which needs its own final answer.
+        // A pending conversion is a call of its own, which needs its own final answer. If the pending request is the
+        // acquisition itself, its call has been dealt with above.
         if (ownLock.Pending is not { Call: { } call } request) return;
         request.Call = null;
         if (call == ownLock.AcquireRequest.Call) return;
@@ -77,10 +94,12 @@ internal sealed class PendingLockRequests(
     public void Release(OwnLock ownLock, bool isClean, Effects effects)
     {
         foreach (var child in ownLock.CopyChildren()) Release(child, isClean && !child.IsOrphan, effects);
-        if (ownLock.IsRemoved) return; // It was kept only for its children.
+        // Releasing the last child of an orphaned parent has released the parent too; see ReleaseIfUnneeded.
+        if (ownLock.IsRemoved) return;
         Invariant.That(!ownLock.HasChildren);
         var uncleanOutcome = ownLock.Mode is null ? LockOutcome.Unavailable : LockOutcome.Lost;
         Detach(ownLock, isClean ? LockOutcome.Released : uncleanOutcome, effects);
+        // A client holds a special lock for as long as it has a lockspace open, so this release closes the lockspace.
         if (ownLock is { IsLockspace: true, Mode: not null })
             effects.Raise(new LockspaceUsed(ownLock.AcquireRequest.Name, IsOpen: false));
         var parent = ownLock.Parent;
@@ -107,17 +126,21 @@ internal sealed class PendingLockRequests(
     {
         if (FindUnanswered(timer) is not { Pending: { } request } ownLock) return;
         Invariant.That(request.ComputeDeadline() is not null);
-        if (request.ComputeDeadline() != timer.Deadline) return; // A recovery has moved the deadline.
+        // The time that a request spends without a master moves its deadline, and another timer is then set.
+        if (request.ComputeDeadline() != timer.Deadline) return;
         if (timer.IsAfterGrace)
         {
-            // The master may be dead, which takes a token timeout to detect. The release undoes any grant in flight.
+            // Do not wait any longer: the master may be dead, which takes a token timeout to detect. If it is alive and
+            // has just granted the lock, the release undoes that grant.
             Detach(ownLock, LockOutcome.TimedOut, effects);
             Release(ownLock, isClean: true, effects);
         }
         else if (request.WithdrawalReason is null)
         {
-            // A conversion must wait for the master's answer, because its client must know which mode it holds.
-            if (request.IsSent && ownLock.Mode is null)
+            // Only a new lock is given up after the grace period. A conversion must wait for the master's answer,
+            // because its client must know which mode it holds.
+            var isNewLock = ownLock.Mode is null;
+            if (request.IsSent && isNewLock)
                 effects.After(PendingLockRequest.Grace, timer with { IsAfterGrace = true });
             Withdraw(ownLock, request.IsSent ? LockOutcome.TimedOut : LockOutcome.Unavailable, effects);
         }
@@ -131,11 +154,11 @@ internal sealed class PendingLockRequests(
     /// </summary>
     public void OnLongWaitTimer(LongWaitDue timer, Instant now, Effects effects)
     {
-        if (FindWaiting(timer.Number, timer.Turn) is not { } ownLock) return;
+        if (FindWaiting(timer.Number, requestNumber: timer.Turn) is not { } ownLock) return;
         Invariant.That(ownLock.AcquireRequest.Owner != "");
         effects.After(DeadlockSuspicionDelay, timer);
         if (_view is null || now < _nextDeadlockReportAt) return;
-        // One search serves all locks, of which thousands may wait.
+        // One search serves all locks, of which thousands may wait, so ask at most ten times per suspicion delay.
         _nextDeadlockReportAt = now + DeadlockSuspicionDelay / 10;
         effects.Send(_view.Coordinator, new DeadlockSuspected(_view.Id));
     }
@@ -186,7 +209,8 @@ internal sealed class PendingLockRequests(
     {
         var waiting = candidates.Where(ownLock => ownLock.Pending is { IsSent: false });
 
-        // Conversions go first, and then new locks, each in the order of their requests.
+        // Conversions go first (they have a mode, and false sorts before true), and then new locks. Both are sent in
+        // the order of their requests.
         foreach (var ownLock in waiting.OrderBy(ownLock => (ownLock.Mode is null, ownLock.Pending?.RequestNumber)))
             SendToMaster(ownLock, now, effects);
     }
@@ -198,8 +222,10 @@ internal sealed class PendingLockRequests(
     {
         Invariant.That(!lease.IsValid);
         foreach (var ownLock in locks.All.ToArray())
-            if (ownLock is not { Mode: null, Pending.IsSent: false })
-                Release(ownLock, isClean: false, effects);
+        {
+            var isUnsentNewLock = ownLock is { Mode: null, Pending.IsSent: false };
+            if (!isUnsentNewLock) Release(ownLock, isClean: false, effects);
+        }
     }
 
     public bool HasIssuedRequestNumber(ulong requestNumber) => requestNumber <= _lastRequestNumber;
@@ -207,14 +233,19 @@ internal sealed class PendingLockRequests(
     /// <summary>Whether a decision from another node is a valid answer to what this node has asked of it.</summary>
     public bool IsValidDecision(NodeId master, LockNews decision)
     {
+        // The lock may have been released while the decision was on its way. ApplyDecision then ignores the decision.
         if (locks.Find(decision.Number) is not { } ownLock) return true;
         if (ownLock.Master != master || delegated.Contains(ownLock.Key)) return false;
         return (decision.Outcome, ownLock.Pending) switch
         {
-            // Wanted: the lock blocks another request. Appointed, Dismissed: it starts or stops keeping a copy of the
-            // value.
+            // The lock blocks another request, which only a granted lock can do.
             (LockOutcome.Wanted, _) => ownLock.Mode is not null,
+
+            // The lock is to keep a copy of the value (see ValueWitnesses). Only a lock that is granted in one of the
+            // two weakest modes, Null and ConcurrentRead, is asked to.
             (LockOutcome.Appointed, _) => ownLock.Mode <= LockMode.ConcurrentRead,
+
+            // The master may end that duty, or declare the lock lost, at any time.
             (LockOutcome.Dismissed or LockOutcome.Lost, _) => true,
 
             // All other outcomes answer a request, so the master must have been sent one.
@@ -227,13 +258,23 @@ internal sealed class PendingLockRequests(
         };
     }
 
+    /// <summary>
+    /// Whether a grant has a newer fencing token than the lock, and matches the lock and its pending request.
+    /// </summary>
     private static bool IsValidGrant(OwnLock ownLock, PendingLockRequest request, LockNews grant)
     {
         if (grant.Token <= ownLock.Token) return false;
-        if (grant.Delegated != "" && grant.Delegated != ownLock.Key) return false;
-        if (grant.Mode != request.Mode && grant.Mode != request.Flags.GetAlternativeMode(request.Mode)) return false;
+        var delegatesAnotherName = grant.Delegated != "" && grant.Delegated != ownLock.Key;
+        if (delegatesAnotherName) return false;
+        var isAcceptableMode =
+            grant.Mode == request.Mode || grant.Mode == request.Flags.GetAlternativeMode(request.Mode);
+        if (!isAcceptableMode) return false;
+
+        // A witness keeps a copy of the value. It must cover the whole name, in mode Null or ConcurrentRead.
         var canWitness = ownLock.AcquireRequest.Range is null && grant.Mode <= LockMode.ConcurrentRead;
         if (grant.IsWitness && !canWitness) return false;
+
+        // The value of a lockspace's own lock holds the rules of that lockspace.
         return !ownLock.IsLockspace || new EncodedLockspaceRules(grant.Value.Content).IsPlausible;
     }
 
@@ -245,6 +286,7 @@ internal sealed class PendingLockRequests(
         {
             case LockOutcome.Granted when ownLock is { IsLockspace: true, IsPrivileged: false }
                 && new EncodedLockspaceRules(decision.Value.Content).IsRestricted:
+                // Only the grant shows that the lockspace is restricted to privileged clients, so give the lock back.
                 Detach(ownLock, LockOutcome.Forbidden, effects);
                 Release(ownLock, isClean: true, effects);
                 break;
@@ -256,10 +298,12 @@ internal sealed class PendingLockRequests(
                 CompleteRequest(ownLock, LockOutcome.Granted, effects);
                 break;
             case LockOutcome.Wanted:
+                // Another client waits for a mode that this lock blocks.
                 ownLock.BlockedMode = decision.Mode;
                 NotifyIfBlocking(ownLock, effects, decision.Signal);
                 break;
             case LockOutcome.Appointed:
+                // The master has made this lock a witness: its copy of the value stays the newest until dismissal.
                 Invariant.That(ownLock.Mode <= LockMode.ConcurrentRead);
                 ownLock.WitnessedValue = decision.Value;
                 break;
@@ -268,6 +312,7 @@ internal sealed class PendingLockRequests(
                 QueueOrder(ownLock, new LockOrder(LockOrderKind.Resign, ownLock.Number, ownLock.Key), effects);
                 break;
             case LockOutcome.Demoted:
+                // The conversion has given up its mode to avoid a deadlock, and goes on waiting.
                 Invariant.That(ownLock.Pending?.Flags.HasAny(LockFlags.DemoteOnDeadlock) == true);
                 ownLock.Demote(LockMode.Null);
                 break;
@@ -275,6 +320,7 @@ internal sealed class PendingLockRequests(
                 Release(ownLock, isClean: false, effects);
                 break;
             default:
+                // The request has failed. If it was withdrawn, the client gets the reason for that, such as a timeout.
                 Invariant.That(
                     decision.Outcome != LockOutcome.Cancelled || ownLock.Pending?.WithdrawalReason is not null);
                 Invariant.That(decision.Outcome != LockOutcome.Busy || ownLock.Pending?.IsTry == true);
@@ -300,21 +346,33 @@ internal sealed class PendingLockRequests(
     {
         Invariant.That(ownLock.IsRemoved);
         var writesValue = ownLock is { IsLockspace: false, Pending.ChangesValue: true };
+
+        // If the request that writes the value is still unsent, the master never gets that write.
         if (writesValue && ownLock.Pending is { IsSent: false }) isClean = false;
 
         // An unclean end of a writer may leave a half-finished change, which makes the value stale.
         var isUncleanWriter = !isClean && ownLock.Mode?.IsSoleWriter() == true;
         if (isUncleanWriter || writesValue) locks.RecordUncleanRelease(ownLock);
-        var newest =
-            ownLock.Master is { } master && !masters.IsOpen(master) && lease.IsValid ? ownLock.NewestValue : null;
+
+        // Without a lease no value is sent, because others may have been granted the lock and have changed the value.
+        var isMasterClosed = ownLock.Master is { } master && !masters.IsOpen(master);
+        var newest = isMasterClosed && lease.IsValid ? ownLock.NewestValue : null;
         if (isUncleanWriter && newest is { } value) newest = value with { IsStale = true };
         var kind = isClean ? LockOrderKind.Release : LockOrderKind.Abandon;
         QueueOrder(ownLock, new LockOrder(kind, ownLock.Number, ownLock.Key, Newest: newest), effects);
     }
 
+    /// <summary>
+    /// Returns the timer's lock if the request for which the timer was set (<c>Turn</c>) is still pending, even if it
+    /// is being withdrawn; otherwise null.
+    /// </summary>
     private OwnLock? FindUnanswered(LockPatienceOver timer) =>
         locks.Find(timer.Number) is { } ownLock && ownLock.Pending?.RequestNumber == timer.Turn ? ownLock : null;
 
+    /// <summary>
+    /// Sends a pending request again, because another node now decides it. A withdrawn request is completed instead:
+    /// that node has never seen it, so there is nothing to confirm.
+    /// </summary>
     private void Resend(OwnLock ownLock, Instant now, Effects effects)
     {
         if (ownLock.Pending is not { } request) return;
@@ -325,7 +383,8 @@ internal sealed class PendingLockRequests(
     }
 
     /// <summary>
-    /// Sends a request to its master, or first asks the master to open, and sets the request's timer.
+    /// Sends a request to its master, or first asks the master to open, and sets the request's timer. Without a view
+    /// (the lock has no master then) or without a lease, the request stays unsent.
     /// </summary>
     private void SendToMaster(OwnLock ownLock, Instant now, Effects effects)
     {
@@ -370,11 +429,13 @@ internal sealed class PendingLockRequests(
         ownLock.Pending = null;
         if (ownLock.Mode is null)
         {
+            // A new lock was not granted, so nothing is left of it.
             Detach(ownLock, outcome, effects);
             locks.Remove(ownLock);
         }
         else if (request.Call == ownLock.AcquireRequest.Call)
         {
+            // A new lock was granted. The acquiring call stays open for as long as the client holds the lock.
             effects.Answer(ownLock.AcquireRequest.Call, ownLock.ToAnswer(outcome), isLast: false);
         }
         else if (request.Call is { } conversion)

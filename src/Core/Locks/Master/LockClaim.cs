@@ -6,11 +6,17 @@ namespace Ocf.Locks;
 /// <summary>
 /// One lock of one client, as the master of its name sees it: the mode that it holds, and the mode that it waits for.
 /// </summary>
+/// <remarks>
+/// A new claim only waits, a granted one only holds, and a claim that is being converted to another mode does both.
+/// Modes are declared from the weakest, <c>LockMode.Null</c> (no access), to the strongest, <c>Exclusive</c>. Note that
+/// <c>LockMode.Null</c> is a mode that can be held, whereas a null <see cref="Mode"/> means that none is.
+/// </remarks>
 /// <param name="id">The client's node, that node's incarnation, and the lock's number there.</param>
 /// <param name="range">The part of the name that the lock covers; null for all of it.</param>
 internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
 {
-    // A bit for each mode that the holder has been notified of since the grant, and for each weaker mode within those.
+    // A bit for each mode, indexed by its value. The bit is set once the holder has been notified that it blocks a
+    // request for that mode or for a stronger one. Each grant clears all bits.
     private int _notifiedModes;
 
     public ProgramCall Id => id;
@@ -37,15 +43,19 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     /// <summary>The sequence number of the claim's last request, which grows with each request for the name.</summary>
     public ulong RequestNumber { get; set; }
 
+    /// <summary>Whether the holder is notified of every request that it blocks, instead of once per mode.</summary>
     public bool IsNotifiedOfEachRequest => Flags.HasAny(LockFlags.NotifyOfEach);
 
     /// <summary>
-    /// The highest <see cref="RequestNumber"/> number up to which the holder has been notified of waiters since its
-    /// grant.
+    /// For a holder that is notified of each request: the highest <see cref="RequestNumber"/> among the waiters that
+    /// have been checked for it since its grant. Only waiters with a higher number are new to it.
     /// </summary>
     public ulong LastNotifiedRequest { get; set; }
 
-    /// <summary>Whether the claim covers the whole name in a mode that allows a concurrent writer.</summary>
+    /// <summary>
+    /// Whether the claim holds the whole name in mode <c>Null</c> or <c>ConcurrentRead</c>. Only these modes allow
+    /// another client to change the name's value, so only they need <see cref="IsWitness"/> to vouch for their copy.
+    /// </summary>
     public bool CanBeWitness => range is null && Mode <= LockMode.ConcurrentRead;
 
     /// <summary>
@@ -59,7 +69,10 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     /// </summary>
     public bool MayBypassQueue => range is not null || Flags.HasAny(LockFlags.NoOrder | LockFlags.Expedite);
 
-    /// <summary>Rebuilds a claim that another node has managed until now.</summary>
+    /// <summary>
+    /// Rebuilds a claim that another node has managed until now, when a name moves between its master and the node to
+    /// which it is delegated.
+    /// </summary>
     public static LockClaim FromReturnedLock(ProgramCall id, ReturnedLock returned) => new(id, returned.Range)
     {
         Mode = returned.Mode, Token = returned.Token, RequestedMode = returned.Wanted,
@@ -74,19 +87,22 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
             LastNotifiedRequest);
 
     /// <summary>Whether this claim's granted mode keeps another claim from getting a mode.</summary>
-    public bool Blocks(LockClaim other, LockMode? mode) =>
-        other != this && Mode is { } heldMode && mode is { } requestedMode && !heldMode.Allows(requestedMode)
-        && LockRange.Compete(range, other.Range);
+    public bool Blocks(LockClaim other, LockMode? mode)
+    {
+        if (other == this || Mode is not { } heldMode || mode is not { } requestedMode) return false;
+        return !heldMode.Allows(requestedMode) && LockRange.Compete(range, other.Range);
+    }
 
     /// <summary>
     /// Whether the request is valid for this claim. A lock has one request at a time, and a conversion to a weaker mode
-    /// is never queued.
+    /// (or the same one) is never queued, so it must not have the flag that asks for queueing.
     /// </summary>
     public bool IsValidRequest(LockOrder order)
     {
         if (RequestedMode is not null) return false;
         var isDownConversion = Mode is { } heldMode && order.Mode.IsNoStrongerThan(heldMode);
-        return !isDownConversion || !((LockFlags)order.Flags).HasAny(LockFlags.QueueConversion);
+        var asksToBeQueued = ((LockFlags)order.Flags).HasAny(LockFlags.QueueConversion);
+        return !(isDownConversion && asksToBeQueued);
     }
 
     public void Grant(LockMode mode, ulong token)
@@ -99,6 +115,9 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
         LastNotifiedRequest = 0;
     }
 
+    /// <summary>
+    /// Gives up the held mode while a conversion waits, which resolves a deadlock between conversions.
+    /// </summary>
     public void Demote()
     {
         Invariant.That(Mode > LockMode.Null && RequestedMode is not null);
@@ -111,6 +130,9 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     {
         Invariant.That(Mode?.Allows(requestedMode) == false);
         var previouslyNotified = _notifiedModes;
+
+        // Mark the mode and all weaker ones. An earlier enum value is not always weaker: neither of ConcurrentWrite and
+        // ProtectedRead includes the other.
         for (var mode = LockMode.Null; mode <= requestedMode; mode++)
             if (mode.IsNoStrongerThan(requestedMode))
                 _notifiedModes |= 1 << (int)mode;

@@ -11,6 +11,12 @@ namespace Ocf.Locks;
 /// what was granted, and the next master learns it from them.
 /// </summary>
 /// <remarks>
+/// <para>
+/// An <i>order</i> is a request, cancellation or release from a client's node, and a <i>claim</i> is this master's
+/// record of one lock. A name's <i>value</i> is data that its writers store with it. The value is <i>stale</i> if a
+/// write may have been lost. A <i>witness</i> is a lock whose copy of the value is guaranteed to be the newest (see
+/// <see cref="ValueWitnesses"/>). A <i>token</i> is always a fencing token here.
+/// </para>
 /// This folder holds the master's side of locking. <c>LockMaster</c> keeps a <c>MasteredName</c> for each name, grants
 /// by the rules of <c>LockQueue</c>, and answers through <c>LockNotifier</c>. <c>LockCollector</c> restores the locks
 /// after a new view, and <c>Delegations</c> tracks the names handed to other nodes. <c>DeadlockDetector</c> finds
@@ -24,7 +30,10 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     /// </summary>
     private const int CounterBits = 40;
 
+    // The names in use that this node decides: those that it masters and has not delegated, and those delegated to it.
     private readonly SortedDictionary<string, MasteredName> _names = new(StringComparer.Ordinal);
+
+    // The names that this master has delegated to other nodes. The parameter "delegated" is the opposite direction.
     private readonly Delegations _delegations = new(view);
     private readonly LockNotifier _notifier = new(outbox);
 
@@ -55,14 +64,19 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     /// <summary>
     /// Whether the token belongs to this view, and leaves room for later ones: the top bit of its counter is zero.
     /// </summary>
+    /// <remarks>The shift keeps the epoch and that one bit, which gives twice the epoch if the bit is zero.</remarks>
     public bool IsValidToken(ulong token) => token >> (CounterBits - 1) == 2 * view.Id.Epoch;
 
     public bool HasDelegated(NodeId to, NameReturned returned) => IsOpen && _delegations.IsCurrent(to, returned);
 
     /// <summary>Whether the reported locks were granted in earlier views, and have not been restored already.</summary>
     public bool CanRestore(NodeId from, LocksBrought report) => report.Locks.All(reported =>
-        reported.Token >> CounterBits < view.Id.Epoch
-        && _names.GetValueOrDefault(reported.Name)?.Queue.Find(MakeLockId(from, reported.Number)) is null);
+    {
+        var grantEpoch = reported.Token >> CounterBits;
+        if (grantEpoch >= view.Id.Epoch) return false;
+        var entry = _names.GetValueOrDefault(reported.Name);
+        return entry is null || entry.Queue.Find(MakeLockId(from, reported.Number)) is null;
+    });
 
     /// <summary>Restores the locks and values that a member has reported.</summary>
     public void Restore(NodeId from, LocksBrought report, Effects effects)
@@ -79,8 +93,8 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
             claim.Grant(reported.Mode, reported.Token);
             claim.IsWitness = reported.IsWitness;
             claim.Flags = (LockFlags)reported.Flags & LockFlags.NotifyOfEach;
-            foreach (var lost in GetOrAddEntry(reported.Name).Restore(claim, reported.Value))
-                _notifier.ReportOutcome(lost, LockOutcome.Lost, effects);
+            var lostClaims = GetOrAddEntry(reported.Name).Restore(claim, reported.Value);
+            foreach (var lost in lostClaims) _notifier.ReportOutcome(lost, LockOutcome.Lost, effects);
         }
     }
 
@@ -108,6 +122,8 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     public void OnOrder(NodeId from, LockOrder order, Effects effects)
     {
         Invariant.That(view.Contains(from));
+
+        // If the name is delegated, the order waits until the delegate has returned it.
         if (_delegations.TryDefer(from, order, outbox, effects)) return;
         var mayGrant = MayGrant(order.Name);
 
@@ -117,6 +133,8 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         var isModeRequest = order.Kind == LockOrderKind.Ask;
         Invariant.That(mayGrant || !isModeRequest);
         var entry = isModeRequest ? GetOrAddEntry(order.Name) : _names.GetValueOrDefault(order.Name);
+
+        // A writer's request, and the requests behind it, wait until the name's witnesses have resigned.
         if (entry is null || Witnesses.TryDefer(entry, from, order, effects)) return;
         var id = MakeLockId(from, order.Number);
         var claim = entry.Queue.Find(id);
@@ -128,6 +146,8 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
 
         if (isModeRequest) HandleModeRequest(entry, claim ?? new LockClaim(id, order.Range), order, effects);
         else if (claim is not null) HandleEndingOrder(entry, claim, order.Kind, effects);
+
+        // The entry is gone if the request has caused the name to be delegated.
         if (mayGrant && _names.ContainsKey(order.Name)) GrantWaiters(entry, effects);
     }
 
@@ -136,7 +156,8 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     public void AcceptDelegation(LockNews grant, OwnLock? ownLock, Effects effects)
     {
         Invariant.That(!_names.ContainsKey(grant.Delegated));
-        // Drop unsent requests for the name. If it were recalled before they left, the master would get each twice.
+        // Drop the unsent orders for the name, because this node now handles them itself. If they stayed queued and the
+        // name were recalled, the master would get each request twice: as an order, and as part of the returned name.
         outbox.DropOrders(LockMasterSelector.MasterOf(grant.Delegated, view), grant.Delegated);
         Invariant.That(ownLock is null || ownLock.Key == grant.Delegated && ownLock.Pending is null);
         delegated.Add(grant.Delegated, grant.Token);
@@ -162,8 +183,8 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         var token = delegated.Remove(name);
         _names.Remove(name, out var entry);
         var master = LockMasterSelector.MasterOf(name, view);
-        Invariant.That(
-            entry?.DeferredOrders is null && entry?.Queue.All.All(each => each.Id.Node == outbox.Self) != false);
+        Invariant.That(entry is null
+            || (entry.DeferredOrders is null && entry.Queue.All.All(each => each.Id.Node == outbox.Self)));
         ReturnedLock[][] parts =
             [.. (entry?.Queue.All ?? []).Select(each => each.ToReturnedLock()).Chunk(LockLimits.Parts)];
         var value = entry?.Value ?? LockValue.None;
@@ -187,8 +208,8 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         var entry = GetOrAddEntry(returned.Name);
         foreach (var returnedLock in returned.Locks)
         {
-            if (!entry.Queue
-                .CanRestore(LockClaim.FromReturnedLock(MakeLockId(from, returnedLock.Number), returnedLock)))
+            var claim = LockClaim.FromReturnedLock(MakeLockId(from, returnedLock.Number), returnedLock);
+            if (!entry.Queue.CanRestore(claim))
             {
                 outbox.Dispute(from, returned, effects);
                 return;
@@ -197,9 +218,10 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
             Restore(entry, from, returnedLock);
         }
 
+        // A name with many locks is returned in several messages, and the return takes effect with the last.
         if (!returned.IsLast) return;
         entry.AcceptValue(returned.Value);
-        AdvanceTokenCounter(returned.Last);
+        AdvanceTokenCounter(token: returned.Last);
         var deferredOrders = _delegations.Remove(returned.Name, effects);
         GrantWaiters(entry, effects);
         foreach (var (node, order) in deferredOrders) OnOrder(node, order, effects);
@@ -208,8 +230,14 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     public void OnTimer(MasterAlarm timer, Effects effects)
     {
         Invariant.That(timer.View == view.Id);
-        if (timer is not WitnessesDue witnessTimer) _delegations.OnSharingTimer(effects);
-        else if (_names.TryGetValue(witnessTimer.Name, out var entry) && entry.WitnessTimerId == witnessTimer.Turn)
+        if (timer is not WitnessesDue witnessTimer)
+        {
+            _delegations.OnSharingTimer(effects);
+            return;
+        }
+
+        // Turn identifies the timer. Only the one that was set last for the name counts.
+        if (_names.TryGetValue(witnessTimer.Name, out var entry) && entry.WitnessTimerId == witnessTimer.Turn)
             Witnesses.OnTimer(entry, effects);
     }
 
@@ -222,12 +250,13 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         _tokenCounter = Math.Max(_tokenCounter, token & ((1UL << CounterBits) - 1));
     }
 
+    /// <summary>Handles a request to acquire a new lock, or to convert a granted one to another mode.</summary>
     private void HandleModeRequest(MasteredName entry, LockClaim claim, LockOrder order, Effects effects)
     {
         Invariant.That(claim.RequestedMode is null && entry.DeferredOrders is null);
         claim.Flags = (LockFlags)order.Flags;
         claim.Signal = order.Signal;
-        claim.RequestNumber = IssueToken();
+        claim.RequestNumber = IssueToken(); // The token counter also serves to number the requests.
 
         // The name may represent a lockspace, whose rules can refuse the client.
         if (LockKey.IsLockspace(entry.Name) && entry.AdmitToLockspace(order, claim.RequestNumber) is { } refusal)
@@ -236,6 +265,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
             return;
         }
 
+        // A conversion can carry the value that the holder has written.
         if (claim.Mode is not null) entry.WriteValue(claim, order.Value);
         switch (entry.Queue.Request(claim, order.Mode, order.IsTry, IssueToken()))
         {
@@ -265,10 +295,23 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     private void HandleEndingOrder(MasteredName entry, LockClaim claim, LockOrderKind kind, Effects effects)
     {
         Invariant.That(kind != LockOrderKind.Ask);
-        if (kind == LockOrderKind.Abandon) entry.Abandon(claim);
-        else if (kind == LockOrderKind.Release) entry.Queue.Release(claim);
-        else if (kind == LockOrderKind.Resign) claim.IsWitness = false;
-        else if (entry.Queue.Cancel(claim)) _notifier.ReportOutcome(claim, LockOutcome.Cancelled, effects);
+        switch (kind)
+        {
+            case LockOrderKind.Abandon:
+                entry.Abandon(claim);
+                break;
+            case LockOrderKind.Release:
+                entry.Queue.Release(claim);
+                break;
+            case LockOrderKind.Resign:
+                claim.IsWitness = false;
+                break;
+            default:
+                // The order is a cancellation. It needs no answer if the request has been granted meanwhile.
+                var wasWaiting = entry.Queue.Cancel(claim);
+                if (wasWaiting) _notifier.ReportOutcome(claim, LockOutcome.Cancelled, effects);
+                break;
+        }
     }
 
     /// <summary>
@@ -289,19 +332,23 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     }
 
     /// <summary>
-    /// Whether the name can be delegated to the claim's node, until a client on another node wants it.
+    /// Whether the name can be delegated to the claim's node, until a client on another node wants it. That node must
+    /// be the name's only user, and the name must not be in a lockspace that lists the nodes that may be its masters.
     /// </summary>
     private bool CanDelegate(MasteredName entry, LockClaim claim) =>
         claim.Id.Node != outbox.Self && entry.Queue.HasSingleClaim && _delegations.MayDelegate(entry.Name)
         && LockKey.GetMasters(entry.Name).IsEmpty;
 
     /// <summary>
-    /// Whether a writer that no member has reported was released with all its changes known to its master.
+    /// Whether a writer that no member has reported was released with all its changes known to its master. That is so
+    /// if its node is a member in the same incarnation (<c>Life</c>), and all locks that ended uncleanly there have
+    /// lower numbers.
     /// </summary>
     private bool WasReleasedCleanly(ProgramCall writer) =>
         view.Contains(writer.Node) && view.IncarnationOf(writer.Node) == writer.Life
         && writer.Number > _lastUncleanNumbers[writer.Node.Index];
 
+    /// <summary>Adds a lock that arrives with a name when the name is delegated or returned.</summary>
     private void Restore(MasteredName entry, NodeId node, ReturnedLock reported)
     {
         Invariant.That(MayGrant(entry.Name));
@@ -321,6 +368,9 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         return added;
     }
 
+    /// <summary>
+    /// Returns the cluster-wide id of a lock: its node, that node's incarnation, and its number there.
+    /// </summary>
     private ProgramCall MakeLockId(NodeId node, ulong number) => new(node, view.IncarnationOf(node), number);
 
     private ulong IssueToken()

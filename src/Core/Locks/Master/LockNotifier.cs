@@ -6,8 +6,16 @@ namespace Ocf.Locks;
 /// Sends a master's notifications to the clients' nodes (paper 4.5): its decisions, and notices that a lock blocks
 /// others.
 /// </summary>
+/// <remarks>
+/// A notice that a lock blocks others has the outcome <c>Wanted</c>, and invites the holder to give way. Each message
+/// is a <c>LockNews</c>, and is addressed by the node and number in the claim's id.
+/// </remarks>
 internal sealed class LockNotifier(LockOutbox outbox)
 {
+    /// <summary>
+    /// Reports any outcome other than a grant or a blocking notice. Such an outcome names no mode, so it is sent with
+    /// <c>LockMode.Null</c>.
+    /// </summary>
     public void ReportOutcome(LockClaim claim, LockOutcome outcome, Effects effects, LockValue value = default)
     {
         Invariant.That(outcome is not (LockOutcome.Granted or LockOutcome.Wanted));
@@ -15,16 +23,21 @@ internal sealed class LockNotifier(LockOutbox outbox)
     }
 
     /// <summary>
-    /// Reports a grant to the claim's node. The claim becomes a witness of the value if its mode allows that and the
-    /// name has had no recent writer. With <paramref name="isDelegated"/>, the grant also delegates the name.
+    /// Reports a grant to the claim's node. The claim becomes a witness, whose copy of the value is guaranteed to be
+    /// the newest (see <see cref="ValueWitnesses"/>), if its mode allows that and the name has had no recent writer.
+    /// With <paramref name="isDelegated"/>, the grant also delegates the name: that node then grants the name itself.
     /// </summary>
     public void ReportGranted(MasteredName entry, LockClaim claim, Effects effects, bool isDelegated = false)
     {
         Invariant.That(claim is { Mode: not null, RequestedMode: null });
-        var isWitness = claim.CanBeWitness && entry.WriterActivity == WriterActivity.Calm;
+        var hasNoRecentWriter = entry.WriterActivity == WriterActivity.Calm;
+        var isWitness = claim.CanBeWitness && hasNoRecentWriter;
         Invariant.That(!isWitness || !entry.Queue.HasWriter);
-        // A witness that is being dismissed counts until it has resigned.
-        claim.IsWitness = isWitness || (claim.IsWitness && claim.CanBeWitness);
+
+        // A witness that is being dismissed is not appointed again by this grant. But the master must count it as a
+        // witness until its node confirms the dismissal, unless its new mode rules that out.
+        var remainsWitness = claim.IsWitness && claim.CanBeWitness;
+        claim.IsWitness = isWitness || remainsWitness;
         var decision = new LockNews(
             claim.Id.Number, LockOutcome.Granted, claim.Mode.Value, claim.Token, entry.Value,
             isDelegated ? entry.Name : "", isWitness);
@@ -60,8 +73,8 @@ internal sealed class LockNotifier(LockOutbox outbox)
         {
             foreach (var holder in queue.Granted)
             {
-                if (waiter.RequestedMode is not { } mode || holder.IsNotifiedOfEachRequest
-                    || !holder.Blocks(waiter, mode)) continue;
+                if (holder.IsNotifiedOfEachRequest) continue;
+                if (waiter.RequestedMode is not { } mode || !holder.Blocks(waiter, mode)) continue;
                 var isNewMode = holder.TryMarkNotified(mode);
                 if (isNewMode) NotifyHolder(holder, waiter, mode, effects);
             }
@@ -73,14 +86,16 @@ internal sealed class LockNotifier(LockOutbox outbox)
     /// </summary>
     private void NotifyOfEachRequest(LockQueue queue, Effects effects)
     {
+        // The waiters are sorted only if there is such a holder, and then only once.
         LockClaim[]? newestFirst = null;
         foreach (var holder in queue.Granted)
         {
             if (!holder.IsNotifiedOfEachRequest) continue;
             newestFirst ??= [.. queue.Waiters.OrderByDescending(each => each.RequestNumber)];
             Invariant.That(newestFirst[^1].RequestNumber > 0);
-            foreach (var waiter in newestFirst.TakeWhile(each => each.RequestNumber > holder.LastNotifiedRequest)
-                .Reverse())
+            var newWaitersOldestFirst =
+                newestFirst.TakeWhile(each => each.RequestNumber > holder.LastNotifiedRequest).Reverse();
+            foreach (var waiter in newWaitersOldestFirst)
                 if (waiter.RequestedMode is { } mode && holder.Blocks(waiter, mode))
                     NotifyHolder(holder, waiter, mode, effects);
             holder.LastNotifiedRequest = Math.Max(holder.LastNotifiedRequest, newestFirst[0].RequestNumber);

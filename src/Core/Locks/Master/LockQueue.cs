@@ -8,10 +8,20 @@ namespace Ocf.Locks;
 /// wait for a conversion, and new requests that wait behind the conversions. It knows nothing of nodes, messages or
 /// time.
 /// </summary>
+/// <remarks>
+/// A claim is one client's lock. Its <c>Mode</c> is what it holds, and its <c>RequestedMode</c> what it waits for;
+/// either can be null. A conversion is a request for another mode by a claim that already holds one. A request's flags
+/// may name an alternative mode, which it accepts if the holders do not allow the requested one.
+/// </remarks>
 internal sealed class LockQueue
 {
+    // All claims that hold a mode, including the converting ones.
     private readonly List<LockClaim> _granted = new(1);
+
+    // The claims of _granted that also wait for another mode, in queue order.
     private readonly List<LockClaim> _converting = [];
+
+    // The new claims, which hold no mode yet, in queue order.
     private readonly List<LockClaim> _waiting = [];
 
     public bool IsEmpty => _granted.Count + _waiting.Count == 0;
@@ -43,8 +53,10 @@ internal sealed class LockQueue
             var claimsAhead = new List<LockClaim>();
             foreach (var claim in Waiters)
             {
+                // With NoDeadlockWait, the client goes on while its request waits, so the claim gets no edges.
                 if (claim.RequestedMode is { } requestedMode && !claim.Flags.HasAny(LockFlags.NoDeadlockWait))
                 {
+                    // A holder is waited for only if it blocks both the requested mode and its alternative.
                     foreach (var holder in _granted)
                         if (holder.Blocks(claim, requestedMode)
                             && holder.Blocks(claim, claim.Flags.GetAlternativeMode(requestedMode)))
@@ -52,7 +64,8 @@ internal sealed class LockQueue
                     if (!claim.MayBypassQueue)
                     {
                         foreach (var earlier in claimsAhead) yield return new LockWait(claim.Id, earlier.Id);
-                        claimsAhead.Clear(); // Later claims wait for them through this one.
+                        // Later claims need only an edge to this claim, which has edges to all those ahead of it.
+                        claimsAhead.Clear();
                     }
                 }
 
@@ -136,11 +149,15 @@ internal sealed class LockQueue
     }
 
     /// <summary>
-    /// Whether a claim from another node is new, is a witness only in a mode that allows that, and conflicts with no
-    /// holder.
+    /// Whether a claim from another node may be added: it is not here yet, it is marked as a witness of the value (see
+    /// <see cref="ValueWitnesses"/>) only if it can be one, and the mode that it holds conflicts with no holder.
     /// </summary>
-    public bool CanRestore(LockClaim claim) => Find(claim.Id) is null && (claim.CanBeWitness || !claim.IsWitness)
-        && (claim.Mode is not { } mode || IsCompatibleWithHolders(claim, mode));
+    public bool CanRestore(LockClaim claim)
+    {
+        if (Find(claim.Id) is not null) return false;
+        if (claim.IsWitness && !claim.CanBeWitness) return false;
+        return claim.Mode is not { } mode || IsCompatibleWithHolders(claim, mode);
+    }
 
     /// <summary>Adds a claim from a previous master. Its mode must be compatible with all granted ones.</summary>
     public void Restore(LockClaim claim)
@@ -154,29 +171,37 @@ internal sealed class LockQueue
     }
 
     /// <summary>
-    /// Returns the waiting claims, the strongest mode first. New claims for the whole name in the same mode count as
-    /// one.
+    /// Returns the waiting claims, the strongest mode first. Of the new claims that want the whole name in the same
+    /// mode, only the first is returned, because the same holders block them all.
     /// </summary>
-    public IEnumerable<LockClaim> GetDistinctWaiters() =>
-        _converting.Concat(_waiting.DistinctBy(each => (each.RequestedMode, each.Range is null ? default : each.Id)))
-            .OrderByDescending(each => each.RequestedMode);
+    public IEnumerable<LockClaim> GetDistinctWaiters()
+    {
+        // A claim for a range has its own id in the key, so it is never dropped as a duplicate.
+        var distinctNewClaims =
+            _waiting.DistinctBy(each => (each.RequestedMode, each.Range is null ? default : each.Id));
+        return _converting.Concat(distinctNewClaims).OrderByDescending(each => each.RequestedMode);
+    }
 
     /// <summary>
-    /// Queues a claim. A conversion that would wait behind one that it blocks is a deadlock, so it is refused or
-    /// demoted unless its flags allow the wait.
+    /// Queues a claim. If it holds a mode that blocks a conversion ahead of it, each would wait for the other. Such a
+    /// deadlock is refused, unless the claim's flags let it give up its mode (<c>DemoteOnDeadlock</c>) or wait anyway
+    /// (<c>NoDeadlockWait</c>).
     /// </summary>
     private LockRequestResult Enqueue(LockClaim claim, LockMode mode)
     {
         var queue = claim.Mode is null ? _waiting : _converting;
         Invariant.That(!queue.Contains(claim) && _granted.Count > 0);
         Invariant.That(claim.Mode is not { } heldMode || !mode.IsNoStrongerThan(heldMode));
+
+        // A claim does not go ahead of a conversion whose held mode blocks it, because they would wait for each other.
         var goesToHead = claim.Flags.HasAny(LockFlags.HeadOfQueue) && !queue.Exists(each => each.Blocks(claim, mode));
         var isDeadlock = !goesToHead && _converting.Exists(each => claim.Blocks(each, each.RequestedMode));
         if (isDeadlock && !claim.Flags.HasAny(LockFlags.DemoteOnDeadlock | LockFlags.NoDeadlockWait))
             return LockRequestResult.Deadlock;
         claim.RequestedMode = mode;
         queue.Insert(goesToHead ? 0 : queue.Count, claim);
-        if (!isDeadlock || !claim.Flags.HasAny(LockFlags.DemoteOnDeadlock)) return LockRequestResult.Waiting;
+        var mustDemote = isDeadlock && claim.Flags.HasAny(LockFlags.DemoteOnDeadlock);
+        if (!mustDemote) return LockRequestResult.Waiting;
         claim.Demote();
         return LockRequestResult.Demoted;
     }
@@ -198,7 +223,8 @@ internal sealed class LockQueue
     /// <summary>The mode, or else its alternative, that the holders allow; null if they allow neither.</summary>
     private LockMode? FindGrantableMode(LockClaim claim, LockMode? requestedMode)
     {
-        if (requestedMode is not { } mode || IsCompatibleWithHolders(claim, mode)) return requestedMode;
+        if (requestedMode is not { } mode) return null;
+        if (IsCompatibleWithHolders(claim, mode)) return mode;
         var alternative = claim.Flags.GetAlternativeMode(mode);
         return alternative != mode && IsCompatibleWithHolders(claim, alternative) ? alternative : null;
     }

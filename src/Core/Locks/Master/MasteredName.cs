@@ -7,9 +7,16 @@ namespace Ocf.Locks;
 /// A master's state for one lock name (paper 4.5): the claims that hold it or wait for it, its value, and its
 /// witnesses. <see cref="LockMaster"/> keeps one for each name in use.
 /// </summary>
+/// <remarks>
+/// The master is the member that grants the name's locks, and a claim is one client's lock. The <i>value</i> is data
+/// that is stored with the name. Only a <i>writer</i>, a claim in mode <c>ProtectedWrite</c> or <c>Exclusive</c>, may
+/// change it, and it is marked <i>stale</i> if a change may have been lost. A <i>witness</i> is a claim whose copy of
+/// the value is guaranteed to be the newest; see <see cref="ValueWitnesses"/>.
+/// </remarks>
 internal sealed class MasteredName(string name)
 {
-    // What the master of an earlier view has reported about the name.
+    // The value and writer that were reported from an earlier view; null if nothing was. A default Writer means that
+    // there was no writer.
     private BroughtValue? _inherited;
 
     // Whether clients held the name before this view, even if they have released it since.
@@ -57,7 +64,8 @@ internal sealed class MasteredName(string name)
     {
         Invariant.That(inherited.Name == name);
         Value = LockValue.PickNewer(Value, inherited.Value);
-        // A report without a writer wins: a lock that has since ended knows more than its previous master.
+        // Once any report has named no writer, that stands. Such a report can come from a lock that has ended since the
+        // previous master listed it as the writer, and is then the more recent one.
         var hasNoWriter = _inherited is { } earlier && earlier.Writer == default;
         _inherited = new BroughtValue(name, Value, hasNoWriter ? default : inherited.Writer);
     }
@@ -84,8 +92,8 @@ internal sealed class MasteredName(string name)
     {
         Invariant.That(DeferredOrders is null && (claim.CanBeWitness || !claim.IsWitness));
         Queue.Restore(claim);
-        if (claim.Mode?.IsSoleWriter() == true || claim.RequestedMode?.IsSoleWriter() == true)
-            WriterActivity = WriterActivity.Stirred;
+        var isWriter = claim.Mode?.IsSoleWriter() == true || claim.RequestedMode?.IsSoleWriter() == true;
+        if (isWriter) WriterActivity = WriterActivity.Stirred; // A recent writer keeps witnesses from being appointed.
     }
 
     /// <summary>Removes and returns the deferred orders once all witnesses have resigned; until then, none.</summary>
@@ -109,10 +117,15 @@ internal sealed class MasteredName(string name)
     public bool FinishRecovery(Func<ProgramCall, bool> wasReleasedCleanly)
     {
         Invariant.That(!Queue.HasWaiter && WitnessTimerId == 0);
-        var isKnownCurrent = Queue.Granted.Any(claim => claim.Mode > LockMode.ConcurrentRead)
-            || IsLastWriteKnown(wasReleasedCleanly);
-        if (!isKnownCurrent && !HasWitness) Value = Value with { IsStale = true };
-        return !isKnownCurrent && Value is { IsStale: false, Version: > 0 } && !LockKey.IsLockspace(name);
+
+        // Every mode above ConcurrentRead keeps other clients from changing the value.
+        var hasHolderThatExcludesWriters = Queue.Granted.Any(claim => claim.Mode > LockMode.ConcurrentRead);
+        var isCurrentWithoutWitness = hasHolderThatExcludesWriters || IsLastWriteKnown(wasReleasedCleanly);
+        if (isCurrentWithoutWitness) return false;
+        if (!HasWitness) Value = Value with { IsStale = true };
+
+        // Version zero means that the value was never written. The value of a lockspace only holds its rules.
+        return Value is { IsStale: false, Version: > 0 } && !LockKey.IsLockspace(name);
     }
 
     /// <summary>
@@ -122,7 +135,8 @@ internal sealed class MasteredName(string name)
     private bool IsLastWriteKnown(Func<ProgramCall, bool> wasReleasedCleanly)
     {
         if (_inherited is not { Writer: var writer }) return !_hadHolders;
-        return writer == default || Queue.Find(writer) is not null || wasReleasedCleanly(writer);
+        var hadNoWriter = writer == default;
+        return hadNoWriter || Queue.Find(writer) is not null || wasReleasedCleanly(writer);
     }
 
     /// <summary>Adopts the value reported by the node that has managed the name until now.</summary>
@@ -132,7 +146,8 @@ internal sealed class MasteredName(string name)
     public void WriteValue(LockClaim claim, Payload? content)
     {
         Invariant.That(Queue.Find(claim.Id) == claim);
-        // After a recovery the holder may have a weaker mode, but then its value has been restored already.
+        // A view change during a conversion can leave a former writer with a weaker mode. Its resent request then
+        // writes nothing here, because its node has already reported the new value with the restored lock.
         if (claim.Mode?.IsSoleWriter() == true) Value = Value.AfterConversion(content, claim.Flags, claim.Token);
     }
 
@@ -148,7 +163,8 @@ internal sealed class MasteredName(string name)
     }
 
     /// <summary>
-    /// Checks a client's request to open the lockspace that this name represents. The first client sets the rules.
+    /// Checks a client's request to open the lockspace (a separate namespace of locks) that this name represents. Each
+    /// client that has the lockspace open holds a claim here. The first one sets the rules, which become the value.
     /// </summary>
     /// <returns>The reason for a refusal; null if the client may open it.</returns>
     public LockOutcome? AdmitToLockspace(LockOrder order, ulong token)
@@ -156,11 +172,14 @@ internal sealed class MasteredName(string name)
         Invariant.That(LockKey.IsLockspace(name) && order.Mode == LockMode.Null);
         if (!Queue.IsEmpty)
         {
-            // For a lockspace, IsTry means that it must be new, and the value holds its rules.
+            // The lockspace exists. In such an order, IsTry demands a new lockspace, and Value has the rules that the
+            // client expects, or is null if it accepts any.
             if (order.IsTry) return LockOutcome.Exists;
             var hasSameRules = (order.Value ?? Value.Content) == Value.Content;
             return hasSameRules ? null : LockOutcome.Mismatch;
         }
+
+        // The lockspace does not exist, and only a client that supplies rules can create it.
         if (order.Value is not { } rules) return LockOutcome.NotFound;
         Invariant.That(new EncodedLockspaceRules(rules).ValueLength is >= 0 and <= LockLimits.Value);
         Value = new LockValue(rules, token, IsStale: false);

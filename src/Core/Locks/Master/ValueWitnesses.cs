@@ -9,6 +9,17 @@ namespace Ocf.Locks;
 /// (unrelated to quorum witnesses). The master admits no writer until it has dismissed all witnesses and their nodes
 /// have confirmed by resigning. That costs a round trip, so a name has witnesses only if it has had no writer recently.
 /// </summary>
+/// <remarks>
+/// The value is the data that writers store with a lock's name, and the master is the member that grants the name. The
+/// name's <see cref="WriterActivity"/> goes through this cycle:
+/// <list type="number">
+/// <item>A writer asks for the name, which becomes <c>Stirred</c>. Any witnesses are dismissed, and requests wait in
+/// the name's <c>DeferredOrders</c> until all witnesses have resigned.</item>
+/// <item>When no writer is left, a timer is set, and the name is <c>Settling</c>.</item>
+/// <item>If no writer has asked by the time the timer fires, the name is <c>Calm</c>, and witnesses are
+/// appointed.</item>
+/// </list>
+/// </remarks>
 internal sealed class ValueWitnesses(ViewId view, LockNotifier notifier)
 {
     /// <summary>How long a name must have had no writer before witnesses are appointed.</summary>
@@ -22,7 +33,8 @@ internal sealed class ValueWitnesses(ViewId view, LockNotifier notifier)
     /// <returns>False if the order can be carried out now.</returns>
     public bool TryDefer(MasteredName entry, NodeId from, LockOrder order, Effects effects)
     {
-        // A released lock cannot resign, so a release bypasses the queue and drops that lock's queued requests.
+        // A release must not wait for the resignations, because the released lock may be a witness that will never send
+        // its own. The release takes effect at once, so that lock's deferred requests are obsolete.
         if (order.Kind is LockOrderKind.Release or LockOrderKind.Abandon)
             entry.DeferredOrders?.RemoveAll(each => each.From == from && each.Order.Number == order.Number);
         if (order.Kind is not (LockOrderKind.Ask or LockOrderKind.Cancel)) return false;
@@ -30,7 +42,8 @@ internal sealed class ValueWitnesses(ViewId view, LockNotifier notifier)
         // Unless a dismissal is already under way, only a request to write starts one.
         if (entry.DeferredOrders is null)
         {
-            if (order.Kind != LockOrderKind.Ask || !order.Mode.IsSoleWriter()) return false;
+            var isWriteRequest = order.Kind == LockOrderKind.Ask && order.Mode.IsSoleWriter();
+            if (!isWriteRequest) return false;
             entry.WriterActivity = WriterActivity.Stirred;
             if (!entry.HasWitness) return false;
             foreach (var claim in entry.Queue.Granted.Where(each => each.IsWitness))
@@ -46,10 +59,12 @@ internal sealed class ValueWitnesses(ViewId view, LockNotifier notifier)
     /// <summary>Sets a timer if the name has lost its last writer, or has locks that could be witnesses.</summary>
     public void ScheduleAppointment(MasteredName entry, Effects effects)
     {
-        if (entry.WitnessTimerId != 0 || entry.DeferredOrders is not null || entry.Queue.IsEmpty
-            || entry.Queue.HasWriter) return;
-        if (entry.WriterActivity != WriterActivity.Stirred && !entry.LacksWitness) return;
-        if (entry.WriterActivity == WriterActivity.Stirred) entry.WriterActivity = WriterActivity.Settling;
+        var isTimerSet = entry.WitnessTimerId != 0;
+        var isDismissingWitnesses = entry.DeferredOrders is not null;
+        if (isTimerSet || isDismissingWitnesses || entry.Queue.IsEmpty || entry.Queue.HasWriter) return;
+        var hadRecentWriter = entry.WriterActivity == WriterActivity.Stirred;
+        if (!hadRecentWriter && !entry.LacksWitness) return;
+        if (hadRecentWriter) entry.WriterActivity = WriterActivity.Settling;
         Invariant.That(entry.Queue.Granted.Count > 0);
         _lastTimerId++;
         entry.WitnessTimerId = _lastTimerId;
@@ -63,6 +78,7 @@ internal sealed class ValueWitnesses(ViewId view, LockNotifier notifier)
         entry.WitnessTimerId = 0;
         if (entry.WriterActivity == WriterActivity.Stirred)
         {
+            // A writer has asked meanwhile, so the quiet period starts over.
             ScheduleAppointment(entry, effects);
             return;
         }

@@ -9,13 +9,18 @@ namespace Ocf.Locks;
 /// </summary>
 internal static class LockKey
 {
-    // A key in a lockspace is: the lockspace, the terminator, one character for each master, and then each name after a
-    // separator. In the default lockspace a key is just the names, with separators between them.
+    // A key has one of these forms, where T is the terminator and S the separator:
+    //   parent S child                          a lock in the default lockspace
+    //   lockspace T                             the lock that stands for an open lockspace
+    //   lockspace T masters S parent S child    a lock in that lockspace
+    // A lock can have any number of parents, including none. "masters" has one character for each node that may be the
+    // master of (that is, grant) the lockspace's locks, and is empty if any member may.
     private const char LockspaceTerminator = '\u0001';
     private const char NameSeparator = '\u0002';
 
     /// <summary>
-    /// Whether the text is a valid name: not empty, not too long, and without the characters 0, 1 and 2.
+    /// Whether the text is a valid name: not empty, not too long, and without the control characters U+0000 to U+0002,
+    /// which include the terminator and the separator.
     /// </summary>
     public static bool IsValidName(string name, int maxBytes) =>
         name != "" && Encoding.UTF8.GetByteCount(name) <= maxBytes
@@ -32,12 +37,15 @@ internal static class LockKey
         parentPrefix is null ? name : $"{parentPrefix}{NameSeparator}{name}";
 
     /// <summary>
-    /// Whether the key is that of a descendant. For an empty prefix: whether it is in the default lockspace.
+    /// Whether the key is that of a lock below the parent with this prefix. The empty prefix stands for the default
+    /// lockspace, and so matches every key in it.
     /// </summary>
-    public static bool IsDescendant(string key, string parentPrefix) => parentPrefix == ""
-        ? !key.Contains(LockspaceTerminator)
-        : key.Length > parentPrefix.Length && key[parentPrefix.Length] == NameSeparator
-            && key.StartsWith(parentPrefix, StringComparison.Ordinal);
+    public static bool IsDescendant(string key, string parentPrefix)
+    {
+        if (parentPrefix == "") return !key.Contains(LockspaceTerminator);
+        var hasSeparatorAfterPrefix = key.Length > parentPrefix.Length && key[parentPrefix.Length] == NameSeparator;
+        return hasSeparatorAfterPrefix && key.StartsWith(parentPrefix, StringComparison.Ordinal);
+    }
 
     /// <summary>
     /// Returns the masters encoded in a key, as in <see cref="EncodedLockspaceRules.Masters"/>; empty if any member may
@@ -48,9 +56,10 @@ internal static class LockKey
         var mastersStart = key.IndexOf(LockspaceTerminator) + 1;
 
         // A key in the default lockspace has no terminator, and a lockspace's own key ends with it.
-        return mastersStart == 0 || mastersStart == key.Length
-            ? []
-            : key.AsSpan(mastersStart, key.IndexOf(NameSeparator) - mastersStart);
+        var hasNoMasterList = mastersStart == 0 || mastersStart == key.Length;
+        if (hasNoMasterList) return [];
+        var mastersEnd = key.IndexOf(NameSeparator);
+        return key.AsSpan(mastersStart, mastersEnd - mastersStart);
     }
 
     /// <summary>Returns a key's lockspace (empty for the default one) and its names, topmost parent first.</summary>
@@ -58,7 +67,10 @@ internal static class LockKey
     {
         var lockspaceEnd = key.IndexOf(LockspaceTerminator);
         var parts = key.Split(NameSeparator);
-        return lockspaceEnd < 0 ? ("", parts) : (key[..lockspaceEnd], parts[1..]);
+        if (lockspaceEnd < 0) return ("", parts);
+
+        // The first part is the lockspace with its masters, and not a name.
+        return (key[..lockspaceEnd], parts[1..]);
     }
 
     /// <summary>Whether a key received from another node is well formed.</summary>
@@ -66,6 +78,8 @@ internal static class LockKey
     {
         if (key == "") return false;
         var mastersStart = key.IndexOf(LockspaceTerminator) + 1;
+
+        // If anything follows the terminator, the first separator must come after it, and so end the list of masters.
         var hasNoMasterList = mastersStart == 0 || mastersStart == key.Length;
         var isNameAfterMasters = key.IndexOf(NameSeparator) >= mastersStart;
         return (hasNoMasterList || isNameAfterMasters) && EncodedLockspaceRules.AreValidMasters(GetMasters(key));

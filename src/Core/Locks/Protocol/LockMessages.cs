@@ -5,6 +5,18 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>A message about locks between the members of one view. It has no effect in any other view.</summary>
+/// <remarks>
+/// Each lock name has a <i>master</i>, the member that grants it. In a new view, the messages follow in this order:
+/// <list type="number">
+/// <item>A member that needs a master sends it <c>MasterWanted</c>.</item>
+/// <item>The master asks all members for their locks with <c>LocksWanted</c>, and gets <c>LocksBrought</c>.</item>
+/// <item>The master announces with <c>MasterOpen</c> that it grants locks from now on.</item>
+/// <item>Members send requests in <c>LocksOrdered</c>, and the master answers with <c>LocksDecided</c>.</item>
+/// </list>
+/// A name's <i>value</i> is data that its writers store with it. A <i>witness</i> is a lock whose copy of the value is
+/// guaranteed to be the newest. A <i>lockspace</i> is a separate namespace of locks, and a <i>token</i> is the fencing
+/// token of a grant.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record LockMessage : Message
 {
@@ -69,6 +81,7 @@ public sealed partial record LocksBrought(
     [Max(LockLimits.Parts)] IReadOnlyList<BroughtValue> Values,
     ulong LastSpoilt) : LockMessage
 {
+    // Every part but the last must make progress, and no lock may be listed twice.
     internal override bool IsPlausible => (IsLast || Next > From) && Values.All(each => LockKey.IsValidKey(each.Name))
         && Locks.All(each => each.IsPlausible) && Locks.DistinctBy(each => each.Number).Count() == Locks.Count;
 }
@@ -90,6 +103,7 @@ public readonly partial record struct BroughtLock(
     bool IsWitness,
     [Max(LockLimits.Flags)] uint Flags)
 {
+    // A witness must cover the whole name (no range), in one of the two weakest modes: Null or ConcurrentRead.
     internal bool IsPlausible => LockKey.IsValidKey(Name) && Token > 0
         && (!IsWitness || (Range is null && Mode <= LockMode.ConcurrentRead));
 }
@@ -137,6 +151,9 @@ public enum LockOrderKind
 
 /// <summary>One request from a client's node to the master of a lock.</summary>
 /// <param name="Name">The lock's key, which includes its lockspace and parents, like all names between nodes.</param>
+/// <param name="Number">Identifies the lock within the sending node.</param>
+/// <param name="Range">The part of the name that the lock covers; null for all of it.</param>
+/// <param name="Signal">A number from the client, which is passed to the holders that block this request.</param>
 /// <param name="IsTry">The request must not wait. For a lockspace: no client may have it open yet.</param>
 /// <param name="Value">The value that a writer stores, or the rules of a lockspace; null for no change.</param>
 /// <param name="Newest">The newest value, if the lock knows it and ends before its master is open.</param>
@@ -161,7 +178,9 @@ public readonly partial record struct LockOrder(
             if (!LockKey.IsValidKey(Name)) return false;
             var opensLockspace = Kind == LockOrderKind.Ask && LockKey.IsLockspace(Name);
             if (!opensLockspace) return true;
-            return Mode == LockMode.Null && (Value is not { } terms || new EncodedLockspaceRules(terms).IsPlausible);
+
+            // A lockspace is opened by locking its key in mode Null, with its rules as the optional value.
+            return Mode == LockMode.Null && (Value is not { } rules || new EncodedLockspaceRules(rules).IsPlausible);
         }
     }
 }
@@ -172,6 +191,7 @@ public readonly partial record struct LockOrder(
 public sealed partial record LocksDecided(
     ViewId View, [Max(LockLimits.Parts)] IReadOnlyList<LockNews> News, ulong Serial = 0) : PostedMessage
 {
+    // Only a grant can delegate a name.
     internal override bool IsPlausible => base.IsPlausible && News.All(
         each => each.Delegated == "" || (each.Outcome == LockOutcome.Granted && LockKey.IsValidKey(each.Delegated)));
 }
@@ -180,10 +200,11 @@ public sealed partial record LocksDecided(
 /// <param name="Number">Identifies the lock within the receiving node.</param>
 /// <param name="Mode">In a grant, the granted mode. In a notification, the mode that another lock waits for.</param>
 /// <param name="Delegated">
-/// The name of the lock if it is delegated to the receiver with this grant; otherwise empty.
+/// The name of the lock if it is delegated with this grant, so that the receiver grants that name itself from now on;
+/// otherwise empty.
 /// </param>
 /// <param name="IsWitness">Whether the granted value stays the newest until the master dismisses the lock.</param>
-/// <param name="Signal">The signal of the blocked request.</param>
+/// <param name="Signal">In a notification, the <c>Signal</c> of the order that this lock blocks.</param>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct LockNews(

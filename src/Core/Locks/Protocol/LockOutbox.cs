@@ -9,6 +9,13 @@ namespace Ocf.Locks;
 /// many locks does not overflow the link to a master. Items for this node itself are handled before any other event.
 /// </summary>
 /// <remarks>
+/// <para>
+/// An item is an <i>order</i> (a request to the master that grants a name), a master's <i>decision</i>, or a message
+/// that recalls or returns a delegated name. Items wait in a list for each node until <see cref="Flush"/> packs them
+/// into messages. These wait in the node's backlog until the window has room, and get their serial number when they are
+/// sent. A <i>receipt</i> acknowledges all messages up to a serial, which makes room in the window, and also proves
+/// that a master has received a release. This class also checks the serials of incoming messages.
+/// </para>
 /// This folder holds the requests, messages and values that the clients and masters of locks share. <c>LockKey</c>
 /// identifies a lock, <c>LockMasterSelector</c> chooses its master, and <c>LockOutbox</c> sends the messages.
 /// <c>LockMode</c>, <c>LockFlags</c> and <c>LockRange</c> describe what a request asks for.
@@ -27,6 +34,8 @@ internal sealed class LockOutbox(NodeId self)
     // The nodes for which items are queued.
     private NodeSet _destinations;
     private bool _isFlushScheduled;
+
+    // The view of the last flush, which requests for receipts name.
     private ViewId _view;
 
     // The masters that have given no receipt for the last release that was sent to them.
@@ -102,6 +111,7 @@ internal sealed class LockOutbox(NodeId self)
                 peer.Backlog.Enqueue(new LocksOrdered(view, orders, lastToken));
             if (peer.Orders.Exists(order => order.Kind is LockOrderKind.Release or LockOrderKind.Abandon))
             {
+                // Orders were queued last, so this is the serial that the last message with orders will get.
                 peer.LastReleaseSerial = peer.SentSerial + (ulong)peer.Backlog.Count;
                 _unconfirmed += node;
             }
@@ -131,8 +141,9 @@ internal sealed class LockOutbox(NodeId self)
         message.Serial == GetPeer(from).AcceptedSerial + 1;
 
     /// <summary>
-    /// Disputes a message that was accepted, and drops its remainder. That leaves a gap, so later messages are dropped
-    /// too.
+    /// Reports an accepted message that turns out to contradict this node's state; the caller drops the rest of it.
+    /// Resetting the accepted serial makes all later messages from that node in this view look out of sequence, so they
+    /// are dropped too.
     /// </summary>
     public void Dispute(NodeId from, PostedMessage message, Effects effects)
     {
@@ -140,6 +151,7 @@ internal sealed class LockOutbox(NodeId self)
         effects.ReportInconsistent(from, message);
     }
 
+    /// <summary>Whether a receipt acknowledges something new, and no more than this node has asked for.</summary>
     public bool IsExpectedReceipt(NodeId from, LockReceipt receipt) =>
         receipt.Count > GetPeer(from).AcknowledgedSerial && receipt.Count <= GetPeer(from).ReceiptRequestedSerial;
 
@@ -180,9 +192,11 @@ internal sealed class LockOutbox(NodeId self)
             if (peer.SentSerial % ReceiptInterval == 0) RequestReceipt(node, peer, effects);
         }
 
-        // One extra request at a time, so that many releases do not double the messages on the link.
-        if (peer.AwaitedSerial > peer.AcknowledgedSerial && peer.ReceiptRequestedSerial == peer.AcknowledgedSerial)
-            RequestReceipt(node, peer, effects);
+        // A client that waits for a release needs a receipt before the next regular one. Only one such request is in
+        // flight at a time, so that many releases do not double the messages on the link.
+        var isReceiptAwaited = peer.AwaitedSerial > peer.AcknowledgedSerial;
+        var isRequestInFlight = peer.ReceiptRequestedSerial != peer.AcknowledgedSerial;
+        if (isReceiptAwaited && !isRequestInFlight) RequestReceipt(node, peer, effects);
         Invariant.That(peer.SentSerial - peer.AcknowledgedSerial <= WindowSize);
     }
 
@@ -196,8 +210,14 @@ internal sealed class LockOutbox(NodeId self)
     private PeerQueue ScheduleFlush(NodeId to, Effects effects)
     {
         _destinations += to;
-        if (!_isFlushScheduled && to != self) effects.After(TimeSpan.Zero, LockPostDue.Instance);
-        _isFlushScheduled |= to != self;
+
+        // Items for this node itself need no flush, because TryDequeueLocal collects them.
+        if (to != self && !_isFlushScheduled)
+        {
+            effects.After(TimeSpan.Zero, LockPostDue.Instance);
+            _isFlushScheduled = true;
+        }
+
         return GetPeer(to);
     }
 
@@ -214,6 +234,7 @@ internal sealed class LockOutbox(NodeId self)
 
         public List<LockNews> Decisions { get; } = [];
 
+        /// <summary>The messages that recall or return a delegated name.</summary>
         public List<PostedMessage> NameMessages { get; } = [];
 
         /// <summary>Messages of earlier batches that wait for room in the window.</summary>
@@ -238,6 +259,7 @@ internal sealed class LockOutbox(NodeId self)
         /// <summary>The serial of the last message that has arrived from the node without a gap.</summary>
         public ulong AcceptedSerial { get; set; }
 
+        /// <summary>Clears the items of the current batch. The backlog and the serials are kept.</summary>
         public void Clear()
         {
             Orders.Clear();

@@ -18,6 +18,9 @@ namespace Ocf.Monitoring;
 /// </remarks>
 internal sealed class ChangeRecorder : IHostObserver
 {
+    /// <summary>
+    /// The age at which a transaction is reported if it is in doubt, that is, if a store still waits for its outcome.
+    /// </summary>
     private const int InDoubtReportAgeSeconds = 60;
 
     private readonly Stack _stack;
@@ -29,9 +32,13 @@ internal sealed class ChangeRecorder : IHostObserver
     // The names of the transactions that have already been reported as in doubt for too long.
     private SortedSet<string> _reportedInDoubt = new(StringComparer.Ordinal);
 
-    // Whether the previous step was the manager's. OnStep reads the node modes only after such a step.
+    // Whether the previous step was that of the resource manager.
     private bool _hasManagerStepped;
+
+    // The revision of the configuration that was recorded last.
     private ulong _revision;
+
+    // The time of the current step, which is also that of the events that it raises.
     private Instant _now;
 
     /// <param name="nextObserver">Receives all events too.</param>
@@ -66,15 +73,20 @@ internal sealed class ChangeRecorder : IHostObserver
     /// <summary>When this incarnation started, in milliseconds since 1970.</summary>
     public long StartedAt { get; private set; }
 
+    /// <summary>Records the input that a component is about to handle.</summary>
     public void OnStep(NodeId node, int component, in Input input)
     {
         _nextObserver?.OnStep(node, component, input);
+
+        // The manager's step may have changed which nodes are in standby or maintenance. This method runs before a
+        // step, so that change can only be read now, at the start of the following one.
         if (_hasManagerStepped) _attributes.OnNodeModes(_manager.Standby, _manager.Decisions.Maintenance);
         _now = input.Now;
         _hasManagerStepped = ReferenceEquals(_stack.Components[component], _manager);
         switch (input.Event)
         {
             case Started started when History.Incarnation == 0:
+                // Each component gets Started. Only the first is recorded, while the incarnation is still unset.
                 History.Incarnation = started.Incarnation;
                 StartedAt = History.WallClockMilliseconds;
                 Views.StartedAt = _now;
@@ -125,6 +137,7 @@ internal sealed class ChangeRecorder : IHostObserver
                 Actions.OnEntriesWritten(mirrored.Written);
                 break;
             case StateCurrent:
+                // The replicated state is up to date, so the topics' entries are new events from now on.
                 Actions.Topic.HasCaughtUp = true;
                 Fencing.Topic.HasCaughtUp = true;
                 break;
@@ -148,12 +161,16 @@ internal sealed class ChangeRecorder : IHostObserver
     public IEnumerable<TransactionSummary> ListInDoubtTransactions() =>
         from monitor in _stack.Components.OfType<TransactionMonitor>()
         from transaction in monitor.InDoubt.Take(Inventory.MaxRows)
-        let beganAtSeconds = transaction.BeganAt is null
-            ? null
-            : Resources.Scheduling.DateConditionSyntax.ParseDateTime(transaction.BeganAt)
-        select new TransactionSummary(
-            transaction.Name, transaction.IsPrepared,
-            beganAtSeconds is { } at ? Math.Max(0, History.WallClockMilliseconds / 1000 - at) : null);
+        select new TransactionSummary(transaction.Name, transaction.IsPrepared, GetAgeSeconds(transaction.BeganAt));
+
+    /// <summary>Returns the seconds since a date and time; null if that is absent or cannot be parsed.</summary>
+    private long? GetAgeSeconds(string? beganAt)
+    {
+        if (beganAt is null) return null;
+        if (Resources.Scheduling.DateConditionSyntax.ParseDateTime(beganAt) is not { } beganAtSeconds) return null;
+        var nowSeconds = History.WallClockMilliseconds / 1000;
+        return Math.Max(0, nowSeconds - beganAtSeconds);
+    }
 
     /// <summary>
     /// Records the changes that result from elapsed time alone: no first quorum yet, and transactions that stay in
@@ -166,7 +183,8 @@ internal sealed class ChangeRecorder : IHostObserver
         foreach (var (name, isPrepared, seconds) in ListInDoubtTransactions())
         {
             if (seconds is not { } age || age < InDoubtReportAgeSeconds) continue;
-            if (!overdue.Add(name) || _reportedInDoubt.Contains(name)) continue; // Already reported.
+            var isFirstListing = overdue.Add(name);
+            if (!isFirstListing || _reportedInDoubt.Contains(name)) continue;
             History.Add(new(
                 ChangeKind.TransactionAged, History.SelfName, name, isPrepared ? "prepared" : "committed",
                 $"transaction {name} is in doubt, {age} s after it began", Count: age));

@@ -16,22 +16,32 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
     // Stopped resources are omitted, because most resources are stopped on any one node.
     private readonly SortedDictionary<string, ResourceState> _states = new(StringComparer.Ordinal);
 
-    // By resource and interval: the last result of each recurring monitor in the present state.
+    // By resource, and then by monitor interval: the last outcome and exit code of each recurring monitor since the
+    // resource last changed its state.
     private readonly SortedDictionary<string, SortedDictionary<TimeSpan, (AgentOutcome, int)>> _lastMonitorResults =
         new(StringComparer.Ordinal);
 
+    /// <summary>Passes a call on to the real agent runner, and remembers it until its reply arrives.</summary>
     public void Ask(int component, AgentCall call)
     {
-        // A monitor is expected to confirm the resource's last known state, and any other action to succeed.
-        var expectedExitCode =
-            call.Action != AgentAction.Monitor ? AgentVerdict.Success : GetState(call.Definition.Id) switch
-            {
-                ResourceState.Started => AgentVerdict.Success,
-                ResourceState.Promoted => AgentVerdict.RunningPromoted,
-                _ => AgentVerdict.NotRunning,
-            };
+        var expectedExitCode = GetExpectedExitCode(call);
         _runningCalls[call.Id] = (call, clock.Now, expectedExitCode);
         agents.Ask(component, call);
+    }
+
+    /// <summary>
+    /// Returns the exit code that means that all is well. A monitor is expected to confirm the resource's last known
+    /// state, and any other action to succeed.
+    /// </summary>
+    private int GetExpectedExitCode(AgentCall call)
+    {
+        if (call.Action != AgentAction.Monitor) return AgentVerdict.Success;
+        return GetState(call.Definition.Id) switch
+        {
+            ResourceState.Started => AgentVerdict.Success,
+            ResourceState.Promoted => AgentVerdict.RunningPromoted,
+            _ => AgentVerdict.NotRunning,
+        };
     }
 
     public void OnReply(AgentReply reply)
@@ -41,6 +51,9 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
         if (!shouldRecord) return;
         var (call, startedAt, expectedExitCode) = runningCall;
         var id = call.Definition.Id;
+
+        // A probe is a monitor without an interval. It only finds out the state, so finding the resource running is no
+        // failure, whatever was expected.
         var isProbe = call is { Action: AgentAction.Monitor, Interval.Ticks: 0 };
         var isOk = AgentVerdict.Exited(reply, expectedExitCode) || (isProbe && AgentVerdict.IsRunning(reply));
         var result = DescribeResult(call.Action, reply, isOk, isProbe);
@@ -70,6 +83,7 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
         history.Add(new(ChangeKind.ResourceChanged, history.SelfName, id, stateName, text, Count: failures));
     }
 
+    /// <summary>Forgets the monitor results of the resources that are no longer configured.</summary>
     public void OnReconfigured()
     {
         foreach (var id in _lastMonitorResults.Keys.Where(id => history.Configuration.FindResource(id) < 0).ToArray())
@@ -79,6 +93,9 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
     private static string DescribeResult(AgentAction action, AgentReply reply, bool isOk, bool isProbe)
     {
         if (isOk && !isProbe) return $"{action.Word()} succeeded";
+
+        // Either a probe has found the resource running, or a monitor has reported "running" (the exit code for
+        // success) where another state was expected.
         if (isOk || AgentVerdict.Exited(reply, AgentVerdict.Success)) return "monitor found it running";
         return AgentVerdict.Describe(action, reply);
     }
@@ -92,11 +109,12 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
     /// </summary>
     private bool ShouldRecordResult(AgentCall call, AgentReply reply, int expectedExitCode)
     {
-        // A call with a previous definition is a reload. "Unimplemented" means that the node refused it without running
-        // the agent.
+        // A reload, which is a call that carries the previous definition. The result "unimplemented" means that the
+        // node has refused it without running the agent, so there is nothing to record.
         if (call.Former is not null) return !AgentVerdict.Exited(reply, AgentVerdict.Unimplemented);
         if (call.Action is not (AgentAction.Monitor or AgentAction.Notify)) return true;
-        if (call.Interval == TimeSpan.Zero) return !AgentVerdict.Exited(reply, expectedExitCode);
+        var isRecurring = call.Interval != TimeSpan.Zero;
+        if (!isRecurring) return !AgentVerdict.Exited(reply, expectedExitCode);
         if (!_lastMonitorResults.TryGetValue(call.Definition.Id, out var results))
         {
             results = [];

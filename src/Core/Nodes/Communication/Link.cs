@@ -11,7 +11,9 @@ namespace Ocf.Nodes;
 /// the next view.
 /// </summary>
 /// <remarks>
-/// The next stream can begin before that view. A component that must not act across the gap numbers its own messages.
+/// A stream is the sequence of messages in one direction between two incarnations. When a stream ends, its undelivered
+/// messages are lost. If contact returns, the next stream can begin before a new view is installed, so a component can
+/// see a gap in a peer's messages within one view. A component that cannot tolerate that numbers its own messages.
 /// <para>
 /// This folder holds the reliable transport between nodes. <c>Link</c> sends <c>Data</c> until an <c>Acknowledge</c>
 /// confirms it, and reports a peer that makes no progress with <c>DeliveryStalled</c> and <c>PeerStuck</c>.
@@ -41,9 +43,12 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
     /// <summary>The number of retransmissions without progress at which <c>DeliveryStalled</c> is raised.</summary>
     private const int AttemptsToStall = 3;
 
+    // The sending and the receiving side of the streams, both by node index.
     private Outbox[] _outboxes = GrowToFit<Outbox>(boxes: [], members);
     private Inbox[] _inboxes = GrowToFit<Inbox>(boxes: [], members);
     private ulong _incarnation;
+
+    // The nodes with which this node is in contact, as liveness last reported them.
     private NodeSet _reachable;
 
     public void Step(in Input input, Effects effects)
@@ -120,6 +125,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
             if (outgoing.Message.Channel == Channel.Repeated && outbox.HasUnsentCopyOf(outgoing.Message)) continue;
             if (outbox.Unacknowledged.Count >= MaxQueued)
             {
+                // Give up the queued messages, and start a new stream to the same incarnation.
                 outbox.Reset(outbox.PeerIncarnation);
                 effects.Raise(new PeerStuck(peer));
                 continue;
@@ -136,16 +142,19 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
 
     private void OnData(NodeId from, Data data, Effects effects)
     {
-        if (data.To != _incarnation || !members.Contains(from)) return; // For an earlier incarnation of this node.
+        // In Data and Acknowledge, From and To are the incarnations of the sender and the receiver. Drop a message that
+        // is meant for an earlier incarnation of this node.
+        if (data.To != _incarnation || !members.Contains(from)) return;
         var inbox = _inboxes[from.Index];
         var isFromOldStream =
             data.From < inbox.PeerIncarnation || (data.From == inbox.PeerIncarnation && data.Stream < inbox.Stream);
         if (isFromOldStream) return;
-        if (data.From > inbox.PeerIncarnation || data.Stream > inbox.Stream) inbox.StartStream(data.From, data.Stream);
+        var startsNewStream = data.From > inbox.PeerIncarnation || data.Stream > inbox.Stream;
+        if (startsNewStream) inbox.StartStream(data.From, data.Stream);
         Invariant.That(inbox.PeerIncarnation == data.From && inbox.Stream == data.Stream);
 
-        if (data.Sequence > inbox.NextSequence && data.Sequence - inbox.NextSequence < WindowSize)
-            inbox.BufferOutOfOrder(data.Sequence, data.Payload);
+        var isEarlyButInWindow = data.Sequence > inbox.NextSequence && data.Sequence - inbox.NextSequence < WindowSize;
+        if (isEarlyButInWindow) inbox.BufferOutOfOrder(data.Sequence, data.Payload);
 
         // If this is the expected message, deliver it and then the buffered messages that directly follow it.
         var next = data.Sequence == inbox.NextSequence ? data.Payload : null;
@@ -156,6 +165,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
             next = inbox.DequeueBuffered();
         }
 
+        // Acknowledge even a duplicate, because the earlier acknowledgement may have been lost.
         effects.Send(from, new Acknowledge(_incarnation, data.From, data.Stream, inbox.NextSequence - 1));
     }
 
@@ -163,10 +173,14 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
     {
         if (!members.Contains(from)) return;
         var outbox = _outboxes[from.Index];
+
+        // Ignore an acknowledgement that belongs to another stream, or that confirms nothing new.
         if (acknowledge.To != _incarnation || acknowledge.From != outbox.PeerIncarnation
             || acknowledge.Stream != outbox.Stream) return;
         if (acknowledge.Sequence < outbox.FirstSequence) return;
         Invariant.That(outbox.IsTimerSet || outbox.Unacknowledged.Count == 0);
+
+        // An acknowledgement covers all messages up to its sequence number.
         var acknowledgedCount =
             (int)Math.Min(acknowledge.Sequence - outbox.FirstSequence + 1, (ulong)outbox.Unacknowledged.Count);
         outbox.Unacknowledged.RemoveRange(0, acknowledgedCount);
@@ -183,15 +197,17 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
     {
         Invariant.That(timer.Peer != self);
         var outbox = _outboxes[timer.Peer.Index];
-        // Otherwise the timer of an ended stream would become valid again.
+        // Stream numbers never go back. If they did, the timer of an ended stream could match a later stream.
         Invariant.That(timer.Stream <= outbox.Stream);
         if (timer.Stream != outbox.Stream) return;
         outbox.IsTimerSet = outbox.Unacknowledged.Count > 0;
         if (!outbox.IsTimerSet) return;
         Invariant.That(outbox.FirstSequenceAtLastTimer <= outbox.FirstSequence);
 
-        // Only what has waited for a whole period is sent again; an acknowledgement in between restarts the count.
-        if (outbox.FirstSequenceAtLastTimer == outbox.FirstSequence)
+        // Retransmit only if nothing was acknowledged for a whole timer period, that is, if the oldest unacknowledged
+        // message is the same as when the timer last fired.
+        var hasMadeNoProgress = outbox.FirstSequenceAtLastTimer == outbox.FirstSequence;
+        if (hasMadeNoProgress)
         {
             outbox.RetryCount = Math.Min(outbox.RetryCount + 1, MaxBackoffExponent);
             if (outbox.RetryCount >= AttemptsToStall) effects.Raise(new DeliveryStalled(NodeSet.Of(timer.Peer)));
@@ -203,6 +219,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         effects.After(ResendDelay(outbox.RetryCount), timer);
     }
 
+    /// <summary>Starts a new outgoing stream to each peer that has restarted or with which contact was lost.</summary>
     private void OnContactsChanged(ContactsChanged contacts)
     {
         foreach (var peer in members - self)
@@ -229,6 +246,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
             new Data(_incarnation, outbox.PeerIncarnation, outbox.Stream, sequence, outbox.Unacknowledged[position]));
     }
 
+    /// <summary>Returns the retransmission delay: the <c>join</c> interval, doubled for each attempt.</summary>
     private TimeSpan ResendDelay(int attempt)
     {
         Invariant.That(attempt is >= 0 and <= MaxBackoffExponent);
@@ -252,6 +270,8 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
 
         /// <summary>The peer's incarnation; zero until the peer has been heard.</summary>
         public ulong PeerIncarnation;
+
+        /// <summary>The number of the current stream, which grows with each <see cref="Reset"/>.</summary>
         public ulong Stream;
 
         /// <summary>The sequence number of the oldest unacknowledged message.</summary>
@@ -265,6 +285,8 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
 
         /// <summary>The number of retransmissions since the last progress.</summary>
         public int RetryCount;
+
+        /// <summary>Whether a <c>ResendDue</c> timer is running for the current stream.</summary>
         public bool IsTimerSet;
 
         /// <summary>
@@ -273,6 +295,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         public bool HasUnsentCopyOf(Message message) =>
             Unacknowledged.Count > WindowSize && Unacknowledged.IndexOf(message, WindowSize) >= 0;
 
+        /// <summary>Drops all queued messages, and starts a new stream to the given incarnation.</summary>
         public void Reset(ulong peerIncarnation)
         {
             Invariant.That(peerIncarnation >= PeerIncarnation);
@@ -289,9 +312,12 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
     /// <summary>The receiving side of the stream from one peer.</summary>
     private sealed class Inbox
     {
+        // The messages that have arrived early, each at its sequence number modulo the window size. Created on demand.
         private Message?[]? _outOfOrder;
         public ulong PeerIncarnation;
         public ulong Stream;
+
+        /// <summary>The sequence number of the next message to deliver.</summary>
         public ulong NextSequence = 1;
 
         public void StartStream(ulong peerIncarnation, ulong stream)

@@ -7,7 +7,7 @@ namespace Ocf.Nodes;
 /// <summary>
 /// Finds the first setting in which another node's configuration differs (paper 4.7), so that the administrator can fix
 /// it. A hash shows only that there is a difference. The comparison works without established contact, because nodes
-/// that differ in vital settings exclude each other.
+/// that differ in vital settings, those on which all nodes must agree, exclude each other.
 /// </summary>
 /// <remarks>
 /// A node fetches the other's settings page by page until it finds the first difference. It asks again with each of the
@@ -31,6 +31,7 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         HearsLate = true,
     };
 
+    // By node index: the comparison with that peer; null if the peer is not known to differ.
     private Comparison?[] _comparisons = new Comparison?[configuration.AllNodes.IndexLimit];
 
     public IEnumerable<ConfigurationDiffers> Differences =>
@@ -44,7 +45,8 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
     {
         switch (input.Event)
         {
-            // Liveness gets events late, so it may still report a node that has been removed.
+            // A passing difference is one that ends when both nodes have applied a change, so it is not compared.
+            // Liveness gets a new configuration only once that is on disk, so it may still report a removed node.
             case PeerDiffers { IsPassing: false } differs when configuration.AllNodes.Contains(differs.Node):
                 OnPeerDiffers(differs, effects);
                 break;
@@ -84,6 +86,10 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         configuration.AllNodes.MakeRoomIn(ref _comparisons);
     }
 
+    /// <summary>
+    /// Handles a heartbeat that shows a difference. The first one from an incarnation starts a comparison, and each one
+    /// asks for the next page until the difference is known.
+    /// </summary>
     private void OnPeerDiffers(PeerDiffers differs, Effects effects)
     {
         Invariant.That(differs.Node.Index < _comparisons.Length);
@@ -91,14 +97,16 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         ref var comparison = ref _comparisons[differs.Node.Index];
         if (comparison?.Incarnation != differs.Incarnation)
         {
+            // If the peer runs an incompatible release, Release explains that, and is the whole difference. Otherwise
+            // it is empty, which as a Difference means "not known yet".
             var result = new ConfigurationDiffers(
-                differs.Node, differs.IsKeptOut, differs.Release, differs.Release != "");
+                differs.Node, differs.IsKeptOut, Difference: differs.Release, IsRelease: differs.Release != "");
             comparison = new Comparison(differs.Incarnation, ComparedCount: 0, result);
             effects.Raise(result);
         }
 
-        if (comparison.Result.Difference == "")
-            effects.Send(differs.Node, new SettingsWanted(comparison.ComparedCount));
+        var isDifferenceKnown = comparison.Result.Difference != "";
+        if (!isDifferenceKnown) effects.Send(differs.Node, new SettingsWanted(comparison.ComparedCount));
     }
 
     private void OnSettingsWanted(NodeId from, SettingsWanted request, Effects effects)
@@ -109,17 +117,17 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
 
     private void OnSettingsReceived(NodeId from, SettingsTold response, Effects effects)
     {
+        // Go on only if there is a comparison with the sender whose difference is not known yet.
         if (_comparisons[from.Index] is not { Result.Difference: "" } comparison) return;
         Invariant.That(comparison.Result.Node == from);
         Invariant.That(!comparison.Result.IsRelease); // A differing release is known as the difference from the start.
         if (response.First != comparison.ComparedCount) return; // An answer that came twice.
 
-        // Count the settings at the start of the page that equal ours.
-        var equalCount = 0;
-        while (equalCount < response.Settings.Count && response.First + equalCount < Settings.Count
-            && response.Settings[equalCount] == Settings[response.First + equalCount]) equalCount++;
+        var equalCount = CountEqualSettings(response);
         var comparedCount = response.First + equalCount;
         Invariant.That(comparedCount <= Settings.Count);
+
+        // The next setting on each side; null at the end of this node's list, or at the end of the page.
         Setting? localSetting = comparedCount < Settings.Count ? Settings[comparedCount] : null;
         Setting? remoteSetting = equalCount < response.Settings.Count ? response.Settings[equalCount] : null;
         var needsNextPage = remoteSetting is null && comparedCount < response.Total;
@@ -140,6 +148,19 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         var result = comparison.Result with { Difference = difference };
         _comparisons[from.Index] = comparison with { Result = result };
         effects.Raise(result);
+    }
+
+    /// <summary>Counts the settings at the start of a page that equal this node's at the same positions.</summary>
+    private int CountEqualSettings(SettingsTold page)
+    {
+        var count = 0;
+        while (count < page.Settings.Count && page.First + count < Settings.Count)
+        {
+            if (page.Settings[count] != Settings[page.First + count]) break;
+            count++;
+        }
+
+        return count;
     }
 
     /// <summary>

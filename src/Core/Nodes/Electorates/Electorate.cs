@@ -6,8 +6,9 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// The voters, and the chain of rules that decides whether a set of nodes has quorum (paper 4.2.4): majority, plug-in,
-/// automatic tie-breaker, and witness. A set that wins intersects every other set that does not lose. Members store and
-/// exchange the electorate, so their decisions do not depend on which cluster file each one has.
+/// automatic tie-breaker, and witness. A set that wins shares a node with every other set that wins or may win with the
+/// witness's vote, so two separate partitions never both have quorum. Members store and exchange the electorate, so
+/// their decisions do not depend on which cluster file each one has.
 /// </summary>
 /// <param name="Votes">The number of votes of each node, by node index; empty if each voter has one.</param>
 /// <param name="Zones">The nodes of each zone, the largest first.</param>
@@ -20,7 +21,8 @@ namespace Ocf.Nodes;
 /// The address of that witness. A view may need its vote when the cluster file already names another witness.
 /// </param>
 /// <param name="HandedOverIn">
-/// The view in which leaving members passed the deciding vote on through this electorate; otherwise zero.
+/// The view in which a handover created this electorate; otherwise zero. In a handover, members that are about to leave
+/// pass the deciding vote (that of the tie-breaker or the witness) to the members that stay, so that those keep quorum.
 /// </param>
 [Wire, Since(FeatureLevel.Electorates), ReleasedAt(3)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -80,6 +82,7 @@ public sealed partial record Electorate(
     internal static bool IsNeededBy(ClusterConfiguration cluster) =>
         cluster.Quorum.HasRules || cluster.Nodes.Any(node => node.Zone != "") || FindPlugIn(cluster) is not null;
 
+    /// <summary>Returns the sum of the votes of the voters among these nodes.</summary>
     internal int CountVotes(NodeSet nodes)
     {
         var votes = 0;
@@ -87,7 +90,10 @@ public sealed partial record Electorate(
         return votes;
     }
 
-    /// <summary>Returns 1 if the nodes are a strict majority, 0 for a tie, and -1 for a minority.</summary>
+    /// <summary>
+    /// Returns 1 if the nodes are a strict majority, 0 for a tie, and -1 for a minority. With zones, the tree of zones
+    /// decides that, instead of the plain sum of votes.
+    /// </summary>
     internal int CompareToHalf(NodeSet nodes)
     {
         if (!nodes.Overlaps(Voters)) return -1;
@@ -101,7 +107,8 @@ public sealed partial record Electorate(
     {
         // An enrolled witness with the scope All decides whenever some voters are absent, even against a majority.
         var lacksSomeVoters = nodes.Overlaps(Voters) && !nodes.Contains(Voters);
-        if (Witness == WitnessScope.All && Identity != 0 && lacksSomeVoters)
+        var isWitnessEnrolled = Identity != 0;
+        if (Witness == WitnessScope.All && isWitnessEnrolled && lacksSomeVoters)
             return new QuorumVerdict(QuorumOutcome.NeedsWitness, DecidingRule.Witness);
         var comparison = CompareToHalf(nodes);
         if (comparison != 0) return QuorumVerdict.FromResult(comparison > 0, DecidingRule.Majority);
@@ -111,14 +118,14 @@ public sealed partial record Electorate(
         if (preference != 0) return QuorumVerdict.FromResult(preference > 0, DecidingRule.PlugIn);
         if (!TieBreaker.IsEmpty)
             return QuorumVerdict.FromResult(nodes.Contains(TieBreaker), DecidingRule.AutoTieBreaker);
-        return Witness == WitnessScope.None
-            ? QuorumVerdict.FromResult(isWon: false, DecidingRule.Majority)
-            : new QuorumVerdict(Identity == 0 ? QuorumOutcome.Lost : QuorumOutcome.NeedsWitness, DecidingRule.Witness);
+        if (Witness == WitnessScope.None) return QuorumVerdict.FromResult(isWon: false, DecidingRule.Majority);
+        var outcome = isWitnessEnrolled ? QuorumOutcome.NeedsWitness : QuorumOutcome.Lost;
+        return new QuorumVerdict(outcome, DecidingRule.Witness);
     }
 
     /// <summary>
-    /// Adapts this electorate to succeed the previous one: current members vote at once, and the witness stays
-    /// enrolled.
+    /// Adapts this electorate, which comes from the cluster file, to succeed the previous one. If voters shrink, a node
+    /// that was dropped earlier votes again only if it is a member now. An enrolled witness stays enrolled.
     /// </summary>
     internal Electorate AsSuccessorOf(Electorate previous, NodeSet members)
     {
@@ -129,30 +136,40 @@ public sealed partial record Electorate(
             Address = Witness == WitnessScope.None ? "" : previous.Address,
         };
 
-        // Keep the handed-over tie-breaker while the file names only nodes that have left. The remaining members would
-        // lose the tie under the file's rule, and so be refused every change.
+        // After a handover, the cluster file may still yield a tie-breaker that has left. If the remaining members have
+        // exactly half of the votes, they would lose that tie, and so could never adopt the new electorate or any later
+        // change. In that case the handed-over tie-breaker is kept, provided that nothing else has changed.
         var withHandover = next with { TieBreaker = previous.TieBreaker, HandedOverIn = previous.HandedOverIn };
-        var isOtherwiseUnchanged = previous.HandedOverIn != 0 && withHandover == previous;
-        var keepsHandover = isOtherwiseUnchanged && !members.Contains(TieBreaker) && next.CompareToHalf(members) == 0;
+        var differsOnlyByHandover = previous.HandedOverIn != 0 && withHandover == previous;
+        var isFileTieBreakerAbsent = !members.Contains(TieBreaker);
+        var keepsHandover = differsOnlyByHandover && isFileTieBreakerAbsent && next.CompareToHalf(members) == 0;
         return keepsHandover ? withHandover : next;
     }
 
     /// <summary>
-    /// Returns the electorate with its voters reduced to the members (<c>last-man-standing</c>). Without a tie-breaker
-    /// it never shrinks to two or fewer: two voters survive no loss, so keeping a third can only help.
+    /// Returns the electorate with its voters reduced to the members (<c>last-man-standing</c>). Without a rule that
+    /// breaks ties it never shrinks to two or fewer: two voters lose quorum with either one, so keeping an absent third
+    /// voter costs nothing, and helps if that node returns.
     /// </summary>
-    internal Electorate ShrinkTo(NodeSet members) =>
-        Shrinks && (BreaksTies || (Voters & members).Count > 2) ? this with { Voters = Voters & members } : this;
+    internal Electorate ShrinkTo(NodeSet members)
+    {
+        var remainingVoters = Voters & members;
+        var mayShrink = Shrinks && (BreaksTies || remainingVoters.Count > 2);
+        return mayShrink ? this with { Voters = remainingVoters } : this;
+    }
 
     /// <summary>
-    /// Returns the electorate with the deciding vote passed to the members that stay. Its write quorums are unchanged:
-    /// a tie-breaker changes no majority, and under <c>lms</c> all members write, whoever votes.
+    /// Returns the electorate with the deciding vote passed to the members that stay. If the witness decides every view
+    /// (the algorithm <c>lms</c>), they become the only voters. Otherwise one of them becomes the tie-breaker. Neither
+    /// changes which nodes must store a commit: a tie-breaker changes no majority, and under <c>lms</c> all members
+    /// store it, whoever votes.
     /// </summary>
     /// <returns>Null if there is no deciding vote, or if it would not give these members quorum.</returns>
     internal Electorate? TryHandOverTo(NodeSet remainingMembers, ClusterConfiguration cluster)
     {
         var voters = remainingMembers & Voters;
-        if (voters.IsEmpty || (TieBreaker.IsEmpty && Witness == WitnessScope.None)) return null;
+        var hasDecidingVote = !TieBreaker.IsEmpty || Witness != WitnessScope.None;
+        if (voters.IsEmpty || !hasDecidingVote) return null;
         var newTieBreaker = cluster.Quorum.AutoTieBreaker?.SelectNode(voters, cluster) ?? voters.Lowest;
         var next = Witness == WitnessScope.All
             ? this with { Voters = voters }
@@ -174,10 +191,15 @@ public sealed partial record Electorate(
     /// Asks the plug-in about both halves of a tie. The result is positive if it prefers these nodes, negative if it
     /// prefers the others or this node lacks the plug-in, and zero if it has no preference.
     /// </summary>
-    private int AskPlugIn(NodeSet nodes, ClusterConfiguration cluster) =>
-        FindPlugIn(cluster) is { TieBreaker: { } rule } kind && kind.Name == PlugIn
-            ? rule.Decide(nodes & Voters, Voters - nodes) - rule.Decide(Voters - nodes, nodes & Voters)
-            : -1;
+    private int AskPlugIn(NodeSet nodes, ClusterConfiguration cluster)
+    {
+        if (FindPlugIn(cluster) is not { TieBreaker: { } rule } kind || kind.Name != PlugIn) return -1;
+        var thisHalf = nodes & Voters;
+        var otherHalf = Voters - nodes;
+
+        // The answers are enum values that are ordered from the worst to the best.
+        return rule.Decide(thisHalf, otherHalf) - rule.Decide(otherHalf, thisHalf);
+    }
 }
 
 /// <summary>Which views an arbiter or a quorum disk decides.</summary>

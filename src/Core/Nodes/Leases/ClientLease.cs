@@ -10,9 +10,17 @@ namespace Ocf.Nodes;
 /// write quorum shares a node with the one that last renewed it, and so knows when a lost node's lease has expired.
 /// </summary>
 /// <remarks>
+/// A write quorum is a set of members that suffices to commit, usually a majority. Each node plays two roles:
+/// <list type="number">
+/// <item>As a holder, it sends <c>ClientLeaseWanted</c> to the members several times per lease. Its lease is renewed
+/// when a write quorum has answered with <c>ClientLeaseGranted</c>.</item>
+/// <item>As a grantor, it makes a <i>promise</i> with each grant: it will not report that lease as expired before a
+/// certain time. Once the holder has dropped out of the view and that time has passed, the grantor lists the holder as
+/// expired in its own requests. When a write quorum has done so, <c>PeerLeasesExpired</c> is raised.</item>
+/// </list>
 /// The holder measures the lease from its request. A grantor measures it from its grant, and adds a quarter, which
-/// covers clock drift and gives a client time to stop. In other clusters a node requests no lease but still grants
-/// them, because a change of the fencing configuration reaches the nodes at different moments.
+/// covers clock drift and gives a client time to stop. Where fencing powers a lost node off, a node requests no lease
+/// but still grants them, because a change of the fencing configuration reaches the nodes at different moments.
 /// <para>
 /// This folder limits how long clients may hold something on a node that has lost the cluster. <c>ClientLease</c>
 /// renews the node's lease, and other components ask <see cref="Tenure"/> what follows from leases and fencing.
@@ -23,8 +31,11 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private const int LeaseLengthInTokens = 3;
     private const int RequestsPerLease = 8;
 
+    // By node index, including this node.
     private readonly Peer[] _peers = new Peer[NodeSet.Capacity];
     private readonly Authority _authority = new(configuration);
+
+    // The current view with its quorum, and the current contacts; each is null until it is first reported.
     private QuorumDecided? _quorumDecision;
     private ConnectivityChanged? _contacts;
 
@@ -40,11 +51,14 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     // Whether the current configuration needs leases.
     private bool _isNeeded = IsNeededIn(configuration);
 
-    // The lease stays in use after it is no longer needed, until a majority waits for fencing instead.
+    // Whether this node requests leases. It goes on after the configuration has stopped needing them, until a write
+    // quorum has applied that configuration too, and so waits for fencing instead of for the end of a lease.
     private bool _isInUse;
 
     // The members whose grants say that they wait for fencing before they reassign anything.
     private NodeSet _waitingForFencing;
+
+    // Whether a LeaseRenewalDue timer is running.
     private bool _isTimerSet;
 
     public static ComponentKind Kind { get; } = new("client-lease", "majority", Family: 37)
@@ -59,11 +73,14 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         ],
     };
 
+    /// <summary>All nodes that are configured as members, whether or not they are in the view.</summary>
     private NodeSet Members => _authority.Votes.MemberNodes;
 
     private TimeSpan LeaseLength => new(configuration.Timing.Token.Ticks * LeaseLengthInTokens);
 
-    /// <summary>Whether a lost member may keep running.</summary>
+    /// <summary>
+    /// Whether a lost member may keep running, because fencing is off or a device fences it without powering it off.
+    /// </summary>
     public static bool IsNeededIn(ClusterConfiguration cluster) => !cluster.Properties.FencingEnabled
         || cluster.Fencing.Any(device => device.LeavesPower && device.Targets.Overlaps(cluster.MemberNodes));
 
@@ -72,7 +89,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         var now = input.Now;
         var wasContested = _authority.IsContested;
         _authority.Handle(input.Event);
-        if (now >= _lease?.Until) EndLease(effects);
+        var hasLeaseExpired = now >= _lease?.Until; // False without a lease.
+        if (hasLeaseExpired) EndLease(effects);
         switch (input.Event)
         {
             case ClientLeaseWanted request when request.View.CompareTo(_quorumDecision?.View.Id ?? ViewId.None) >= 0:
@@ -91,6 +109,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
                 _contacts = contacts;
                 break;
             case NodesKnownOff when wasContested && _authority.IsHeld:
+                // In a split two-node cluster both halves have quorum. The other half is now off, so renewal can
+                // resume.
                 RequestRenewal(now, effects);
                 break;
             case VotesChanged:
@@ -124,8 +144,10 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
 
     private void OnLeaseGranted(Instant now, NodeId from, ClientLeaseGranted granted, Effects effects)
     {
-        // End the lease if others saw it expire, which the clock of a suspended machine would have missed.
-        if (granted.ExpiredIn.CompareTo(_lastConfirmedView) > 0) EndLease(effects);
+        // The grantor may have reported this node's lease as expired in a view after the last one that renewed it. The
+        // lease is then over, even if this node's clock says otherwise, as it does after the machine was suspended.
+        var wasReportedExpired = granted.ExpiredIn.CompareTo(_lastConfirmedView) > 0;
+        if (wasReportedExpired) EndLease(effects);
         if (granted.WaitsForFencing) _waitingForFencing += from;
         RecordGrant(now, from, new Instant(granted.Until), effects);
     }
@@ -152,6 +174,9 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         // after a configuration change each node starts with one.
         foreach (var node in Members) RecordPromise(now, node, LeaseLength);
         if (_isInUse) return;
+
+        // With quorum, the first lease is taken without asking, so that the clients keep what they hold. Without
+        // quorum, announce that this node has no lease.
         if (_quorumDecision is { Quorate: true, View.Id: var view })
         {
             _lastConfirmedView = view;
@@ -177,7 +202,9 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             _expiredNodes = NodeSet.Empty;
             _waitingForFencing = NodeSet.Empty;
             foreach (var node in view.Nodes) _peers[node.Index].GrantedUntil = null;
-            // In these cases a lost node may have renewed its lease without this node's grant.
+
+            // A node that has just been lost may have renewed its lease without this node's grant: if the previous view
+            // exchanged no grants, or if another partition can have quorum too. Assume that it has a full lease.
             if (previousView is not null && (IsBelowLeaseLevel(previousView) || !_authority.ExcludesRivals))
                 foreach (var node in previousView.Nodes - view.Nodes)
                     RecordPromise(now, node, LeaseLength);
@@ -190,14 +217,17 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     }
 
     /// <summary>
-    /// Assumes a full new lease for each absent node whose lease the members cannot account for. With electorates, only
-    /// successive quorums share a member, so they can account for a lease only if it was renewed in the directly
-    /// preceding view, or had expired there (a-long-absence-does-not-shorten-the-wait-for-a-lock).
+    /// Assumes a full new lease for each absent node whose lease the members cannot account for. With electorates, the
+    /// voters can change, so a quorum is only certain to share a member with the quorum directly before it. An absent
+    /// node may thus have renewed its lease in a view that no present member was in. Its lease is accounted for only if
+    /// it was requested in the directly preceding view, or had expired there
+    /// (scenario a-long-absence-does-not-shorten-the-wait-for-a-lock).
     /// </summary>
     private void PromiseUnknownLeases(Instant now, View view, View? previousView)
     {
         foreach (var node in Members - view.Nodes)
         {
+            // After is the view that this one directly follows.
             var isAccountedFor = previousView is not null && view.After == previousView.Id.Packed
                 && (_expiredNodes.Contains(node) || _peers[node.Index].LastRequest?.View == previousView.Id);
             if (!isAccountedFor) RecordPromise(now, node, LeaseLength);
@@ -212,7 +242,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     {
         if (!_isInUse || _quorumDecision is not { Quorate: true, View: var view }) return;
 
-        // Wait while the halves of a pair compete, unless fencing is off: then nothing would ever decide between them.
+        // Both halves of a split two-node cluster have quorum ("contested"). Renew nothing until one has fenced the
+        // other, unless fencing is off: then nothing would ever decide between them.
         if (_authority.IsContested && configuration.Properties.FencingEnabled) return;
         if (IsBelowLeaseLevel(view) && !IsBackedByContacts(view)) return;
         if (!_isNeeded && IsWriteQuorum(_waitingForFencing + self, view))
@@ -226,7 +257,9 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         var expired = NodeSet.Empty;
         foreach (var node in Members - view.Nodes)
         {
-            if (!_isNeeded || now < _peers[node.Index].PromisedUntil) continue;
+            // Nothing is reported once this node waits for fencing instead, or while its promise to that node lasts.
+            var isPromiseRunning = now < _peers[node.Index].PromisedUntil;
+            if (!_isNeeded || isPromiseRunning) continue;
             expired += node;
             _peers[node.Index].ExpiredIn = view.Id;
         }
@@ -239,17 +272,23 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     }
 
     /// <summary>
-    /// Whether the whole view or a majority still backs this view. A stalled disk keeps an outdated view installed, so
-    /// a member counts only if it is in contact and its heartbeats name no later view
-    /// (an-excluded-node-in-contact-loses-its-locks-during-an-upgrade).
+    /// Whether all members of the view, or a majority, are still in it, judged by their heartbeats. This stands in for
+    /// grants at protocol levels without leases. A node with a stalled disk cannot install a new view, and so keeps an
+    /// outdated one. A member therefore counts only if it is in contact and its heartbeats name no later view
+    /// (scenario an-excluded-node-in-contact-loses-its-locks-during-an-upgrade).
     /// </summary>
     private bool IsBackedByContacts(View view)
     {
         var backers = view.Nodes & ((_contacts?.Reachable ?? NodeSet.Empty) + self);
         if (_contacts is { Connectivity.Said: var heartbeats })
+        {
             foreach (var node in backers - self)
-                if (ViewId.FromPacked(heartbeats[node.Index].Beacon).CompareTo(view.Id) > 0)
-                    backers -= node;
+            {
+                var announcedView = ViewId.FromPacked(heartbeats[node.Index].Beacon);
+                if (announcedView.CompareTo(view.Id) > 0) backers -= node;
+            }
+        }
+
         return backers == view.Nodes || _authority.IsMajority(backers);
     }
 
@@ -257,10 +296,12 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private void GrantRequestedLease(Instant now, NodeId to, Effects effects)
     {
         if (_peers[to.Index].LastRequest is not { } request || request.View != _quorumDecision?.View.Id) return;
-        // After starting on an empty disk, this node may reuse the id of a view that the peer is still in.
+        // Equal view ids do not prove that the requester is a member: after starting on an empty disk, this node may
+        // reuse the id of an old view that the requester is still in.
         if (!_quorumDecision.View.Contains(to)) return;
         RecordPromise(now, to, request.Length);
-        effects.Send(to, new ClientLeaseGranted(request.View, request.Until, _peers[to.Index].ExpiredIn, !_isNeeded));
+        effects.Send(to, new ClientLeaseGranted(
+            request.View, request.Until, _peers[to.Index].ExpiredIn, WaitsForFencing: !_isNeeded));
         ReportExpired(_quorumDecision.View, effects);
     }
 
@@ -272,8 +313,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     {
         var until = now + new TimeSpan(length.Ticks + length.Ticks / 4);
 
-        // The negated comparison is also true if there is no earlier promise.
-        if (!(_peers[to.Index].PromisedUntil > until)) _peers[to.Index].PromisedUntil = until;
+        var hasLongerPromise = _peers[to.Index].PromisedUntil > until; // False without an earlier promise.
+        if (!hasLongerPromise) _peers[to.Index].PromisedUntil = until;
     }
 
     /// <summary>
@@ -283,10 +324,12 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     {
         Invariant.That(_quorumDecision is not null);
         var view = _quorumDecision.View;
-        var grantors = NodeSet.Empty;
-        if (until <= now || until <= _peers[grantor.Index].GrantedUntil) return;
+        var isSuperseded = until <= _peers[grantor.Index].GrantedUntil; // False for the first grant in this view.
+        if (until <= now || isSuperseded) return;
         _peers[grantor.Index].GrantedUntil = until;
-        if (_lease?.View == view.Id && until <= _lease.Until) return;
+        var isAlreadyRenewed = _lease?.View == view.Id && until <= _lease.Until;
+        if (isAlreadyRenewed) return;
+        var grantors = NodeSet.Empty;
         foreach (var node in view.Nodes)
             if (_peers[node.Index].GrantedUntil >= until)
                 grantors += node;
@@ -325,10 +368,16 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         _lease = null;
     }
 
+    /// <summary>Whether the grants or reports of these nodes suffice.</summary>
     private bool IsWriteQuorum(NodeSet nodes, View view)
     {
+        // A view with an electorate brings its own rule.
         if (_authority.Quorum is { } quorum) return quorum.IsWriteQuorum(nodes);
+
+        // No grants are exchanged at such a level, so this node's own word must do.
         if (IsBelowLeaseLevel(view)) return nodes.Contains(self);
+
+        // The whole view suffices too, for one half of a two-node cluster, which has quorum without a majority.
         return nodes == view.Nodes || _authority.IsMajority(nodes);
     }
 
@@ -338,10 +387,10 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private static bool IsBelowLeaseLevel(View view) => view.Level < FeatureLevel.ClientLeases;
 
     /// <summary>The lease state of one node.</summary>
-    /// <param name="LastRequest">That node's last request for a lease.</param>
-    /// <param name="GrantedUntil">The end of the lease that it has granted to this node in this view.</param>
-    /// <param name="PromisedUntil">The time until which it may rely on a grant from this node.</param>
-    /// <param name="ExpiredIn">See <see cref="ClientLeaseGranted.ExpiredIn"/>.</param>
+    /// <param name="LastRequest">That node's last request for a lease; null if it has made none.</param>
+    /// <param name="GrantedUntil">The end of the lease that it has granted to this node in this view, or null.</param>
+    /// <param name="PromisedUntil">The time until which it may rely on a grant from this node, or null.</param>
+    /// <param name="ExpiredIn">The last view in which this node has reported that node's lease as expired.</param>
     private record struct Peer(
         ClientLeaseWanted? LastRequest, Instant? GrantedUntil, Instant? PromisedUntil, ViewId ExpiredIn);
 }

@@ -8,14 +8,24 @@ namespace Ocf.Nodes;
 /// whether the clients of a lost node may still hold it (paper 4.5). Every component that grants exclusive ownership
 /// passes each input to this class first.
 /// </summary>
+/// <remarks>
+/// Where a lost node may keep running, its clients hold things only under a lease (see <see cref="ClientLease"/>), and
+/// the other nodes wait for that lease to expire. Where fencing powers a lost node off, no lease is needed.
+/// </remarks>
 internal sealed class Tenure(ComponentContext context)
 {
+    // Knows which nodes outside the view are fenced, have left, or have no daemon any more.
     private readonly AbsentNodeTracker _standings = new();
 
-    // In a cluster that starts with leases, this is set before the first view.
+    // Whether this node's clients depend on a lease. The first report of a renewed or ended lease sets it, which in a
+    // cluster that starts with leases comes before the first view. It is cleared when fencing replaces leases.
     private bool _needsLease;
+
+    // This node's current lease; null while it has none.
     private ClientLeaseRenewed? _lease;
     private ViewId _view;
+
+    // The nodes outside the current view whose leases are known to have expired.
     private NodeSet _expiredNodes;
 
     /// <summary>The event types that a component using this class must subscribe to.</summary>
@@ -30,7 +40,7 @@ internal sealed class Tenure(ComponentContext context)
 
     /// <summary>
     /// Whether it is confirmed that the members of the current view have reassigned nothing that this node's clients
-    /// hold.
+    /// hold. A lease from an earlier view does not show that; it must have been renewed in the current one.
     /// </summary>
     public bool IsConfirmed => !_needsLease || _lease?.View == _view;
 
@@ -43,17 +53,22 @@ internal sealed class Tenure(ComponentContext context)
     /// </summary>
     public bool HasOwnershipEnded(NodeId node)
     {
-        // A node revokes everything before it leaves, and is removed only when it is off.
+        // A node that leaves by itself first revokes what its clients hold. A node is removed from the configuration
+        // only when it is off.
         var leftCleanly = _standings.Current.WithoutDaemon - _standings.Current.Fenced;
         if (leftCleanly.Contains(node) || !context.Configuration.MemberNodes.Contains(node)) return true;
+
+        // Any other node was lost. Each safeguard that the configuration uses must have taken effect.
         var isFencedIfRequired = Fenced.Contains(node) || !context.Configuration.Properties.FencingEnabled;
-        return isFencedIfRequired && (_expiredNodes.Contains(node) || !ClientLease.IsNeededIn(context.Configuration));
+        if (!isFencedIfRequired) return false;
+        return _expiredNodes.Contains(node) || !ClientLease.IsNeededIn(context.Configuration);
     }
 
     /// <summary>Updates the state from an input, and returns how that affects what this node's clients hold.</summary>
     public ClientLeaseChange Handle(in Input input)
     {
-        // After the process was frozen, other inputs can arrive before the lease timer fires.
+        // Check the lease's end at every input: after the process was frozen, other inputs can arrive before the lease
+        // timer fires. Without a lease, the comparison is false.
         var hasExpired = input.Now >= _lease?.Until;
         if (hasExpired) _lease = null;
         switch (input.Event)
@@ -74,16 +89,20 @@ internal sealed class Tenure(ComponentContext context)
                 _expiredNodes = expired.Nodes;
                 break;
             case ClientLeaseWaived:
+                // Fencing has replaced leases, so there is no longer a renewal to wait for.
                 var wasConfirmed = IsConfirmed;
                 _lease = null;
                 _needsLease = false;
                 if (!hasExpired && !wasConfirmed) return ClientLeaseChange.Confirmed;
                 break;
             case ClientLeaseRenewed firstLease when !_needsLease:
+                // Leases have just come into use. The clients keep what they held without one.
                 _lease = firstLease;
                 _needsLease = true;
                 break;
             case ClientLeaseRenewed renewed when !hasExpired && input.Now < renewed.Until:
+                // A renewal is ignored if it is already over. It is also ignored if the previous lease has expired at
+                // this very input, because the caller must first learn of that end.
                 var isFirstInView = renewed.View != _lease?.View;
                 _lease = renewed;
                 return isFirstInView ? ClientLeaseChange.Confirmed : ClientLeaseChange.None;

@@ -8,14 +8,23 @@ namespace Ocf.Nodes;
 /// dead after a token, and lossy if many heartbeats are missing. An optional per-link detector may shorten these
 /// timeouts.
 /// </summary>
+/// <remarks>
+/// A peer's <i>base timeout</i> is a token, or less if its link detector has learned that the link is regular. With
+/// fast detection, a <i>hint</i> that the peer is gone (a closed port or a lost carrier) cuts the timeout to the
+/// minimum. A <i>keep-alive</i> is a small message between two heartbeats, which shortens the measured silence.
+/// </remarks>
 internal sealed class FailureDetector(
     NodeSet others, TimingOptions timing, Func<NodeId, ILinkDetector?>? createLinkDetector)
 {
+    // By node index.
     private PeerState[] _peers = new PeerState[others.IndexLimit];
 
+    /// <summary>The heartbeat interval and the token timeout that are in force.</summary>
     public HeartbeatTiming Pace { get; } = new(timing);
 
-    /// <summary>The peers that count as heard.</summary>
+    /// <summary>
+    /// The peers that count as heard, that is, as alive. <see cref="HeartbeatLiveness"/> adds and removes them.
+    /// </summary>
     public NodeSet Hears { get; set; }
 
     /// <summary>The peers that were silent and are heard again, but not yet for long enough to count.</summary>
@@ -46,6 +55,9 @@ internal sealed class FailureDetector(
     /// <inheritdoc cref="TimingOptions.UsesFastDetection"/>
     public bool IsFast { get; set; } = timing.UsesFastDetection;
 
+    /// <summary>
+    /// Tracks whether this node's own timers fire late, which shows that its processor is overloaded.
+    /// </summary>
     public ProcessorMonitor Processor { get; } = new(timing);
 
     /// <summary>The shortest timeout that any peer can have: 1.25 heartbeat intervals.</summary>
@@ -71,8 +83,11 @@ internal sealed class FailureDetector(
     /// Returns how long a peer may be silent before it counts as dead. With fast detection, this is only 1.25 heartbeat
     /// intervals after a hint that no more heartbeats will come.
     /// </summary>
-    public TimeSpan GetTimeout(NodeId peer) =>
-        IsFast && (this[peer].IsPortClosed || this[peer].IsCutOffByCarrierLoss) ? MinimumTimeout : GetBaseTimeout(peer);
+    public TimeSpan GetTimeout(NodeId peer)
+    {
+        var hasFastFailureHint = IsFast && (this[peer].IsPortClosed || this[peer].IsCutOffByCarrierLoss);
+        return hasFastFailureHint ? MinimumTimeout : GetBaseTimeout(peer);
+    }
 
     /// <summary>Records a heartbeat. Returns false if it is stale, because a later one has already arrived.</summary>
     public bool Receive(Instant now, NodeId from, Heartbeat heartbeat)
@@ -82,8 +97,12 @@ internal sealed class FailureDetector(
         var wasHeard = peer.WasEverHeard;
         var previousHeardAt = peer.LastHeard;
         Invariant.That(wasHeard || peer.Detector is null); // Each incarnation of a peer gets a new detector.
-        if (!peer.Receive(now, heartbeat.Round, Pace.Token, forgivesOutage: !IsFast)) return false;
+        var isFresh = peer.Receive(now, heartbeat.Round, Pace.Token, forgivesOutage: !IsFast);
+        if (!isFresh) return false;
         peer.HasSlowProcessor = heartbeat.HasSlowProcessor;
+
+        // The first heartbeat creates the link detector, and each later one gives it the time since the previous one.
+        // After DiscountStall, the previous time can lie in the future.
         if (wasHeard) peer.Detector?.Hear(previousHeardAt < now ? now - previousHeardAt : TimeSpan.Zero);
         else peer.Detector = createLinkDetector?.Invoke(from);
         return true;
@@ -94,23 +113,28 @@ internal sealed class FailureDetector(
     {
         if (!Hears.Contains(from) || this[from].Incarnation != keepAlive.Incarnation) return;
 
-        // While keep-alives arrive, the link detector does not shorten the timeout.
+        // Keep-alives may extend the deadline by as much as the link detector has taken off the token, so a peer that
+        // still sends them gets the full token. They may always extend it by the minimum timeout.
         var shortening = Pace.Token - GetBaseTimeout(from);
-        this[from].RecordKeepAlive(now, shortening > MinimumTimeout ? shortening : MinimumTimeout);
+        var maxExtension = shortening > MinimumTimeout ? shortening : MinimumTimeout;
+        this[from].RecordKeepAlive(now, maxExtension);
     }
 
     /// <summary>
-    /// Returns the peers that have missed a heartbeat, and that their link detector would declare dead in less than a
-    /// token.
+    /// Returns the peers to ask for a keep-alive: those whose heartbeat is overdue, and that their link detector would
+    /// declare dead in less than a token.
     /// </summary>
     public NodeSet FindKeepAliveTargets(Instant now)
     {
         var peers = NodeSet.Empty;
+        if (createLinkDetector is null) return peers;
+        foreach (var peer in Hears)
+        {
+            // A heartbeat counts as missed once it is an eighth of an interval overdue.
+            var hasMissedHeartbeat = now - this[peer].LastHeard > Pace.Heartbeat + Pace.Heartbeat / 8;
+            if (hasMissedHeartbeat && GetBaseTimeout(peer) < Pace.Token) peers += peer;
+        }
 
-        // A heartbeat counts as missed once it is an eighth of an interval overdue.
-        foreach (var peer in createLinkDetector is null ? NodeSet.Empty : Hears)
-            if (now - this[peer].LastHeard > Pace.Heartbeat + Pace.Heartbeat / 8 && GetBaseTimeout(peer) < Pace.Token)
-                peers += peer;
         return peers;
     }
 
@@ -189,9 +213,15 @@ internal sealed class FailureDetector(
         _ => Returning.Contains(peer) ? PeerCondition.Returning : PeerCondition.Dead,
     };
 
-    /// <summary>How much of the time between a missed heartbeat and the limit has passed, in percent.</summary>
-    public int GetSuspicionPercent(NodeId peer, TimeSpan silence) => (int)Math.Clamp(
-        100 * (silence - Pace.Heartbeat).Ticks / (GetTimeout(peer) - Pace.Heartbeat).Ticks, 0, 100);
+    /// <summary>
+    /// Returns how far a silence has progressed, from 0 after one heartbeat interval to 100 at the peer's timeout.
+    /// </summary>
+    public int GetSuspicionPercent(NodeId peer, TimeSpan silence)
+    {
+        var overdue = silence - Pace.Heartbeat;
+        var maxOverdue = GetTimeout(peer) - Pace.Heartbeat;
+        return (int)Math.Clamp(100 * overdue.Ticks / maxOverdue.Ticks, 0, 100);
+    }
 
     /// <summary>
     /// Discards the link statistics while the heartbeat interval is changing, because they were learned at the old
@@ -206,6 +236,8 @@ internal sealed class FailureDetector(
         foreach (var peer in others)
         {
             this[peer].ForgetLosses();
+
+            // AdvanceTransition may just have ended the transition. Only then do the links get new detectors.
             this[peer].Detector =
                 !Pace.IsInTransition && this[peer].WasEverHeard ? createLinkDetector?.Invoke(peer) : null;
         }
@@ -215,8 +247,11 @@ internal sealed class FailureDetector(
     /// Returns the link detector's timeout for a peer. Returns a full token if there is no detector, or if either end
     /// is under load, because the link's history then predicts little.
     /// </summary>
-    private TimeSpan GetBaseTimeout(NodeId peer) =>
-        this[peer].Detector is { } detector && !this[peer].HasSlowProcessor && !Processor.WasRecentlyLate
-            ? new TimeSpan(Math.Clamp(detector.Limit.Ticks, MinimumTimeout.Ticks, Pace.Token.Ticks))
-            : Pace.Token;
+    private TimeSpan GetBaseTimeout(NodeId peer)
+    {
+        if (this[peer].Detector is not { } detector) return Pace.Token;
+        var isEitherEndUnderLoad = this[peer].HasSlowProcessor || Processor.WasRecentlyLate;
+        if (isEitherEndUnderLoad) return Pace.Token;
+        return new TimeSpan(Math.Clamp(detector.Limit.Ticks, MinimumTimeout.Ticks, Pace.Token.Ticks));
+    }
 }

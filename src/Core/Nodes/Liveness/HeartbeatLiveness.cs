@@ -11,6 +11,12 @@ namespace Ocf.Nodes;
 /// lossy.
 /// </summary>
 /// <remarks>
+/// <para>
+/// A heartbeat also carries the <i>beacon</i>, the id of its sender's view, and a <i>round</i> number, which grows with
+/// every fifth heartbeat. A link is <i>narrow</i> if it loses large packets. A peer is <i>returning</i> if its
+/// heartbeats arrive again, but it does not count as heard yet. Once this node's <i>departure</i> has begun, it sends
+/// goodbyes instead of heartbeats, until each peer has noticed.
+/// </para>
 /// This folder finds out which nodes hear each other. <c>HeartbeatLiveness</c> exchanges the heartbeats,
 /// <c>FailureDetector</c> judges each peer, and <c>Connectivity</c> is the result that membership reads.
 /// <see cref="PeerCompatibility"/>, <c>HistoryFilter</c> and <c>IncarnationFilter</c> reject peers that must not join.
@@ -40,10 +46,14 @@ public sealed class HeartbeatLiveness(
     private NodeSet _others = members - self;
     private ulong _incarnation;
 
-    // What membership wants the heartbeats to announce, and the value from which the current heartbeat was built.
-    // Setting the latter to null forces a new heartbeat to be built.
+    // What membership wants the heartbeats to announce.
     private BeaconSet _beacon = new(0, Level: 0, NodeSet.Empty, IsMajority: false);
+
+    // The value of _beacon from which the current heartbeat was built. Null forces a new heartbeat to be built.
     private BeaconSet? _sentBeacon;
+
+    // The peers with which no new contact is made, because this node is on probation: it was fenced for bad links or a
+    // slow processor, and stays out until it has been healthy for a while. Null until a probation is first reported.
     private PeersIgnored? _ignored;
     private Instant _nextHeartbeatAt;
     private ulong _heartbeatCount;
@@ -201,6 +211,7 @@ public sealed class HeartbeatLiveness(
         switch (input.Event)
         {
             case IncarnationTooLow low when low.Incarnation == _incarnation && low.Last > _incarnation:
+                // A peer remembers a later incarnation of this node (Last), so restart with a higher number.
                 if (_departure.HasBegun || !_compatibility.SupportedLevels.Contains(FeatureLevel.IncarnationFloors))
                     break;
                 effects.Raise(new IncarnationRefused(
@@ -247,6 +258,7 @@ public sealed class HeartbeatLiveness(
         if (!_others.Contains(from)) return;
         if (_departure.HasBegun)
         {
+            // A peer that no longer hears this node has noticed its departure.
             if (!heartbeat.Hears.Contains(self)) _departure.StopWaitingFor(from, now, effects);
             return;
         }
@@ -256,14 +268,11 @@ public sealed class HeartbeatLiveness(
         // Check the history first: the incarnations that we remember do not apply to a node from another history.
         var hasSameHistory = _historyFilter.TryAdmit(now, from, heartbeat, _lastHeartbeats[self.Index], effects);
         _historyFilter.UpdateRivals(now, _others, _peers.Pace.Token, effects);
-        if (!hasSameHistory
-            || !_incarnationFilter.TryAdmit(from, heartbeat, peer.Incarnation, Hears.Contains(from), effects)) return;
+        if (!hasSameHistory) return;
+        if (!_incarnationFilter.TryAdmit(from, heartbeat, peer.Incarnation, Hears.Contains(from), effects)) return;
         if (!_compatibility.CheckCompatible(now, from, heartbeat, _lastHeartbeats[from.Index], _beacon.Level, effects))
         {
-            // Answer at once: a starting peer listens for little more than one heartbeat, and then serves alone.
-            var isPeerStarting = heartbeat is { Beacon: 0, History.State: ServiceState.Contending };
-            var isServing = _lastHeartbeats[self.Index].History?.State == ServiceState.Serving;
-            if (MayActAlone && isPeerStarting && isServing) effects.Send(from, _lastHeartbeats[self.Index]);
+            AnswerStartingPeer(from, heartbeat, effects);
             return;
         }
 
@@ -281,13 +290,35 @@ public sealed class HeartbeatLiveness(
 
         if (heartbeat.Echo is { } echo) _roundTrips.Receive(now, from, heartbeat.Round, echo);
         if (peer.HasDeparted || !_peers.Receive(now, from, heartbeat)) return;
+        ApplyAcceptedHeartbeat(now, from, heartbeat, effects);
+    }
 
+    /// <summary>
+    /// Answers an incompatible peer at once if it is starting while this node has quorum. Where a node may act alone, a
+    /// starting one listens for little more than one heartbeat interval, and then runs the resources by itself.
+    /// </summary>
+    private void AnswerStartingPeer(NodeId from, Heartbeat heartbeat, Effects effects)
+    {
+        // The beacon is zero until the peer has its first view.
+        var isPeerStarting = heartbeat is { Beacon: 0, History.State: ServiceState.Contending };
+        var isServing = _lastHeartbeats[self.Index].History?.State == ServiceState.Serving;
+        if (MayActAlone && isPeerStarting && isServing) effects.Send(from, _lastHeartbeats[self.Index]);
+    }
+
+    /// <summary>
+    /// Stores a heartbeat that has passed all checks, and reports what it changes about the contacts.
+    /// </summary>
+    private void ApplyAcceptedHeartbeat(Instant now, NodeId from, Heartbeat heartbeat, Effects effects)
+    {
         var isUnchanged = _lastHeartbeats[from.Index].SaysTheSameAs(heartbeat);
         var noLongerHeard = (_lastHeartbeats[from.Index].Hears - heartbeat.Hears) & Hears;
         if (!isUnchanged) _lastHeartbeats[from.Index] = heartbeat;
 
-        // Probe the nodes that this peer has stopped hearing: if a daemon has ended, its machine reports a closed port.
+        // Send an extra heartbeat to the nodes that this node still hears, but the peer has stopped hearing. If such a
+        // node's daemon has ended, its machine answers that the port is closed, which speeds up the detection.
         effects.Send(noLongerHeard, _lastHeartbeats[self.Index]);
+
+        // An ignored peer is reported as returning once, and then stays in that state.
         var isIgnored = _ignored?.AppliesTo(from, heartbeat) == true;
         var isReportedAndIgnored = isIgnored && _peers.Returning.Contains(from);
         if (!Hears.Contains(from) && !isReportedAndIgnored) OnPeerReturning(now, from, isIgnored, effects);
@@ -301,7 +332,9 @@ public sealed class HeartbeatLiveness(
     private void OnPeerReturning(Instant now, NodeId from, bool isIgnored, Effects effects)
     {
         Invariant.That(!Hears.Contains(from));
-        if (isIgnored || !_peers[from].HasStabilized(now, _peers.Pace.Token, !_beacon.IsMajority))
+        var mayCountAsHeard =
+            !isIgnored && _peers[from].HasStabilized(now, _peers.Pace.Token, isNeededForMajority: !_beacon.IsMajority);
+        if (!mayCountAsHeard)
         {
             if (_peers.Returning.Contains(from)) return;
             _peers.Returning += from;
@@ -341,15 +374,17 @@ public sealed class HeartbeatLiveness(
         _peers.UpdateLossyLinks(now);
         _historyFilter.UpdateRivals(now, _others, _peers.Pace.Token, effects);
         if (_disk.TryStartTestWrite(now)) effects.Raise(DiskAsked.Instance);
-        Doubts = (_disk.IsSlow ? _peers.Lossy + self : _peers.Lossy) | (_sizeProbes.NarrowPeers & _others);
+        Doubts = _peers.Lossy | (_sizeProbes.NarrowPeers & _others);
+        if (_disk.IsSlow) Doubts += self;
         var hasDroppedPeers = DropSilentPeers(now, effects);
         if (!hasDroppedPeers) SendHeartbeat(now, effects); // Dropping peers already sends a heartbeat.
         if (!previousHeartbeat.ReportsSameFaultsAs(_lastHeartbeats[self.Index])) RaiseConnectivityChanged(effects);
 
-        // Also probe ignored peers. Otherwise their links would stay narrow, and the probation would never end.
-        var probed = Hears | (_peers.Returning & (_ignored?.Peers ?? NodeSet.Empty));
-        _sizeProbes.OnHeartbeatTimer(_peers.Processor.IsSlow ? NodeSet.Empty : probed, _lastHeartbeats, _roundTrips,
-            _peers.Pace.Heartbeat, effects);
+        // Probe the packet sizes of ignored peers too. Otherwise their links would count as narrow for ever, and this
+        // node's probation would never end. A node with a slow processor probes no peer.
+        var ignoredReturning = _peers.Returning & (_ignored?.Peers ?? NodeSet.Empty);
+        var probed = _peers.Processor.IsSlow ? NodeSet.Empty : Hears | ignoredReturning;
+        _sizeProbes.OnHeartbeatTimer(probed, _lastHeartbeats, _roundTrips, _peers.Pace.Heartbeat, effects);
         if (_beacon.Level >= FeatureLevel.NetworkBeats)
             Reports.Networks?.SendBeats(Hears, _incarnation, _heartbeatCount, effects);
         if (_compatibility.SupportedLevels.Contains(FeatureLevel.KeepAlives))
@@ -384,6 +419,8 @@ public sealed class HeartbeatLiveness(
         Invariant.That(_peers[node].WasEverHeard);
         if (!_peers.IsFast) return;
         var deadline = _peers[node].SilentSince + _peers.GetTimeout(node);
+
+        // The timer gets one extra tick, because a silence must exceed the timeout to count.
         if (deadline < now) DropSilentPeers(now, effects);
         else effects.After(deadline - now + new TimeSpan(1), new SilenceDue(deadline));
     }
@@ -413,6 +450,8 @@ public sealed class HeartbeatLiveness(
         Invariant.That(incarnation > 0);
         _peers[from].HasDeparted = true;
         Reports.HasUpdates = true;
+
+        // After a DetachGoodbye the node's resources keep running, so it must not be reported as having left.
         if (goodbye is Goodbye) effects.Raise(new PeerLeft(from, incarnation));
         if (!Hears.Contains(from)) return;
         _peers.Hears -= from;
@@ -439,18 +478,22 @@ public sealed class HeartbeatLiveness(
         var isSlow = _peers.Processor.IsSlow;
         var narrow = _sizeProbes.StableNarrowPeers & Doubts;
         var history = _beacon.Level >= FeatureLevel.Identity ? _historyFilter.OwnReport : null;
+
+        // The previous heartbeat is reused if none of its fields that can change would differ.
         var isUpToDate = ReferenceEquals(previousHeartbeat.History, history) && previousHeartbeat.Round == round
             && previousHeartbeat.Hears == Hears && previousHeartbeat.Doubts == Doubts
             && previousHeartbeat.HasSlowProcessor == isSlow
             && previousHeartbeat.Narrow == narrow && previousHeartbeat.HasStalled == _sizeProbes.HasStalled
             && ReferenceEquals(_sentBeacon, _beacon);
         if (!isUpToDate)
+        {
+            var levels = _compatibility.SupportedLevels;
             _lastHeartbeats[self.Index] = new Heartbeat(
-                _incarnation, _compatibility.ConfigurationHash, Hears, _beacon.Value,
-                _compatibility.SupportedLevels.Oldest,
-                _compatibility.SupportedLevels.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow,
-                Echo: null, narrow,
-                _sizeProbes.HasStalled, _historyFilter.Generation, history, history is null ? 0 : Watchdog);
+                _incarnation, _compatibility.ConfigurationHash, Hears, _beacon.Value, levels.Oldest, levels.Newest,
+                _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, Echo: null, narrow, _sizeProbes.HasStalled,
+                _historyFilter.Generation, history, Watchdog: history is null ? 0 : Watchdog);
+        }
+
         _sentBeacon = _beacon;
         var outgoing = _lastHeartbeats[self.Index];
 

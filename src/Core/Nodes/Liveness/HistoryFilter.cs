@@ -7,6 +7,12 @@ namespace Ocf.Nodes;
 /// down. It also tracks the rivals: peers with an unrelated history, whose quorums need not overlap with this node's.
 /// <see cref="HeartbeatLiveness"/> passes each heartbeat to this filter first.
 /// </summary>
+/// <remarks>
+/// A history is the line of committed state that began when the cluster was founded, recovered or restored. Each node's
+/// heartbeats report its <see cref="ServiceState"/>: <c>Serving</c> if it has quorum, <c>Contending</c> if it has no
+/// view yet or only a rival keeps it from quorum, <c>Idle</c> if it lacks the votes, and <c>Yielded</c> if it has stood
+/// down for a rival.
+/// </remarks>
 internal sealed class HistoryFilter
 {
     /// <summary>The remedy where two unrelated histories are both in use.</summary>
@@ -40,7 +46,10 @@ internal sealed class HistoryFilter
         "peer-before-recovery", "keeps {peer} out, whose data are from before a recovery or restore: {remedy}",
         WipeDataRemedy);
 
+    // By node index; null for a node from which no heartbeat has arrived.
     private Peer?[] _peers = [];
+
+    // The rivals that were announced last.
     private RivalsChanged _rivals = RivalsChanged.None;
 
     // The nodes for whose history this node has stood down.
@@ -48,12 +57,15 @@ internal sealed class HistoryFilter
 
     // The peers whose history is neither the same as this node's, nor its ancestor or descendant.
     private NodeSet _unrelatedPeers;
+
+    // Whether this incarnation has started in the stood-down state. It then admits no peer at all.
     private bool _hasStoodDown;
 
-    // True if the store has had quorum below protocol level 4, which introduced cluster identities. Such a node cannot
-    // belong to a cluster that was founded with an identity (ClusterIdentity.IsOriginal).
+    // True if this node's store has had quorum below protocol level 4, which introduced cluster identities. Its cluster
+    // is then older than identities, so a peer whose cluster was founded with one (IsOriginal) is of another cluster.
     private bool _predatesIdentities;
 
+    /// <summary>This node's generation; null if the cluster was never recovered or restored.</summary>
     public ClusterGeneration? Generation { get; private set; }
 
     /// <summary>What this node's heartbeats report about its own history.</summary>
@@ -85,7 +97,8 @@ internal sealed class HistoryFilter
     }
 
     /// <summary>
-    /// Records that a peer has rejected our heartbeat as foreign. The peer's own heartbeats cannot show this.
+    /// Records that a peer has rejected this node's heartbeat as coming from another cluster. Such a peer is below
+    /// protocol level 4, so its own heartbeats carry no cluster identity from which this node could see that.
     /// </summary>
     public void Handle(NodeId from, HistoryDiffers differs)
     {
@@ -105,23 +118,27 @@ internal sealed class HistoryFilter
         // A node that predates cluster identities sends none in its heartbeats, so it must reject the peer explicitly.
         var isRefused = _predatesIdentities && peerHeartbeat.History is { IsOriginal: true };
         if (isRefused) effects.Send(from, new HistoryDiffers(ownHeartbeat.Incarnation));
-        peer.Relation = isRefused || peer.ForeignIncarnation == peerHeartbeat.Incarnation
+        var hasRefusedThisNode = peer.ForeignIncarnation == peerHeartbeat.Incarnation;
+        var ownLineage = new Lineage(OwnReport.Cluster, Generation, ownHeartbeat.Level);
+        peer.Relation = isRefused || hasRefusedThisNode
             ? HistoryRelation.Foreign
-            : new Lineage(OwnReport.Cluster, Generation, ownHeartbeat.Level)
-                .GetRelationOf(Lineage.FromHeartbeat(peerHeartbeat));
+            : ownLineage.GetRelationOf(Lineage.FromHeartbeat(peerHeartbeat));
         peer.LastHeardAt = now;
         peer.Generation = peerHeartbeat.Generation;
         peer.State = peerHeartbeat.History?.State ?? ServiceState.Idle;
 
-        // A node that a recovery left out stores the survivors' generation, but its data do not belong to that history.
+        // If a recovery has left this node out (the role StoodDown), it stores the survivors' generation, although its
+        // data do not belong to that history. It is then unrelated to every peer, whatever the generations suggest.
         var isUnrelated = peer.Relation is HistoryRelation.Sibling or HistoryRelation.Foreign
             || Generation?.Role == GenerationRole.StoodDown;
         _unrelatedPeers = isUnrelated ? _unrelatedPeers + from : _unrelatedPeers - from;
 
+        // A descendant's history comes from a recovery or restore of this node's, so this node's data are outdated.
         if (peer is { Relation: HistoryRelation.Descendant, State: not ServiceState.Yielded, Generation: { } newer })
             effects.Raise(new NewerGenerationSeen(newer));
 
-        // Answer an outdated or contending peer at once, before it has listened long enough to form a view and fence.
+        // Answer at once a peer whose history is outdated (an ancestor), or that is about to compete with this serving
+        // node. It must learn of this node before it has listened for long enough to form its own view and fence.
         var isAboutToBecomeRival = _unrelatedPeers.Contains(from)
             && peer.State == ServiceState.Contending && ownHeartbeat.History?.State == ServiceState.Serving;
         if (peer.Relation == HistoryRelation.Ancestor || isAboutToBecomeRival) effects.Send(from, ownHeartbeat);
@@ -134,7 +151,11 @@ internal sealed class HistoryFilter
     /// </summary>
     public void UpdateRivals(Instant now, NodeSet others, TimeSpan timeout, Effects effects)
     {
-        if (_unrelatedPeers.IsEmpty && _stoodDownFor.IsEmpty && ReferenceEquals(_rivals, RivalsChanged.None)) return;
+        var hasNothingToTrack =
+            _unrelatedPeers.IsEmpty && _stoodDownFor.IsEmpty && ReferenceEquals(_rivals, RivalsChanged.None);
+        if (hasNothingToTrack) return;
+
+        // Sort the recently heard peers. An idle rival is in none of the sets: it does not compete now, but may later.
         var serving = NodeSet.Empty;
         var contending = NodeSet.Empty;
         var nonRivals = NodeSet.Empty;
@@ -148,6 +169,8 @@ internal sealed class HistoryFilter
             else if (peer.State == ServiceState.Contending) contending += node;
         }
 
+        // This node may return once a peer serves its own history, or once no rival serves and every configured node
+        // for which it stood down has been heard to be no rival any more.
         var haveRivalsGivenUp = serving.IsEmpty && nonRivals.Contains(_stoodDownFor & others);
         if (!_stoodDownFor.IsEmpty && (isOwnHistoryServed || haveRivalsGivenUp))
         {
@@ -173,7 +196,8 @@ internal sealed class HistoryFilter
         .Select(node => _peers.ElementAtOrDefault(node.Index) is { } peer ? ExplainRejection(peer, nameOf(node)) : null)
         .OfType<Finding>();
 
-    // Returns null for a peer that is admitted. A generation that names no lost nodes comes from a restore.
+    /// <summary>Returns the warning that explains why a peer is rejected; null if it is admitted.</summary>
+    /// <remarks>A recovery names the nodes that were lost. So a generation without any comes from a restore.</remarks>
     private Finding? ExplainRejection(Peer peer, string name) => peer switch
     {
         { Relation: HistoryRelation.Same, HasStoodDown: false } => null,
@@ -181,6 +205,8 @@ internal sealed class HistoryFilter
             PeerRestored.About(name),
         { Relation: HistoryRelation.Foreign } =>
             PeerOfOtherCluster.About(name, peer.HasStoodDown ? WipeDataRemedy : ChooseSideRemedy),
+
+        // Both nodes come from recoveries. If this node was restored instead, the peer counts as outdated below.
         { Relation: HistoryRelation.Sibling } when Generation is not { Lost.IsEmpty: true } =>
             PeerOfOtherRecovery.About(name, peer.HasStoodDown ? WipeDataRemedy : ChooseSideRemedy),
         { Relation: HistoryRelation.Descendant } => PeerRecovered.About(name),
@@ -188,6 +214,7 @@ internal sealed class HistoryFilter
         _ => PeerOutdated.About(name),
     };
 
+    /// <summary>What a peer's last heartbeat has shown about its history.</summary>
     private sealed class Peer
     {
         public HistoryRelation Relation { get; set; }

@@ -6,7 +6,11 @@ namespace Ocf.Nodes;
 internal enum HistoryRelation
 {
     Same,
+
+    /// <summary>The other history is older: this node's comes from a recovery or restore of it.</summary>
     Ancestor,
+
+    /// <summary>The other history is newer: it comes from a recovery or restore of this node's.</summary>
     Descendant,
 
     /// <summary>The history comes from another recovery or restore of the same cluster, as far as is known.</summary>
@@ -26,6 +30,7 @@ internal enum HistoryRelation
 /// <param name="Level">The protocol level in force at the node.</param>
 internal readonly record struct Lineage(ulong ClusterId, ClusterGeneration? Generation, int Level)
 {
+    /// <summary>The generation's number; zero for the history that began with the cluster's founding.</summary>
     private ulong GenerationNumber => Generation?.Number ?? 0;
 
     /// <summary>
@@ -44,13 +49,16 @@ internal readonly record struct Lineage(ulong ClusterId, ClusterGeneration? Gene
         if (ClusterId != 0 && other.ClusterId != 0 && ClusterId != other.ClusterId) return HistoryRelation.Foreign;
         if (GenerationNumber == other.GenerationNumber) return HistoryRelation.Same;
 
-        // Twins come from the same recovery command, run on two survivors. The one with the higher number wins.
+        // The same recovery command may have been run on two survivors, which each numbered the new generation by their
+        // own clock. Neither is the other's ancestor, so the higher number wins, as it does if the ancestry is unknown.
         var comparesByNumber =
             !HasAncestry || !other.HasAncestry || Generation?.IsFromSameRecoveryAs(other.Generation) == true;
         if (comparesByNumber)
             return other.GenerationNumber > GenerationNumber ? HistoryRelation.Descendant : HistoryRelation.Ancestor;
-        if (other.Generation?.Ancestors.Contains(GenerationNumber) == true) return HistoryRelation.Descendant;
-        if (Generation?.Ancestors.Contains(other.GenerationNumber) == true) return HistoryRelation.Ancestor;
+        var descendsFromThis = other.Generation?.Ancestors.Contains(GenerationNumber) == true;
+        if (descendsFromThis) return HistoryRelation.Descendant;
+        var isAncestorOfThis = Generation?.Ancestors.Contains(other.GenerationNumber) == true;
+        if (isAncestorOfThis) return HistoryRelation.Ancestor;
         return HistoryRelation.Sibling;
     }
 }

@@ -11,18 +11,19 @@ namespace Ocf.Nodes;
 /// <param name="Configuration">The hash of the sender's settings, by which peers detect differences.</param>
 /// <param name="Hears">The peers whose heartbeats the sender receives.</param>
 /// <param name="Beacon">
-/// The sender's view as <see cref="ViewId.Packed"/>, possibly with the flag <see cref="ViewId.Spent"/>. Zero before its
-/// first view.
+/// The id of the sender's view, as <see cref="ViewId.Packed"/>; zero before its first view. The flag
+/// <see cref="ViewId.Spent"/> is added if the sender needs a new view, typically because it has lost messages.
 /// </param>
 /// <param name="Oldest">The oldest protocol level that the sender speaks.</param>
 /// <param name="Newest">The newest protocol level that the sender speaks.</param>
 /// <param name="Level">The protocol level in force at the sender.</param>
 /// <param name="Round">Grows with every fifth heartbeat of an incarnation, so late and lost ones are noticed.</param>
 /// <param name="Doubts">
-/// The nodes from which the sender misses many heartbeats, plus the sender itself if its disk is slow.
+/// The nodes whose links to the sender are bad, because they lose many heartbeats or lose large packets, plus the
+/// sender itself if its disk is slow.
 /// </param>
 /// <param name="Refuses">The nodes with which the sender does not want to be in a view.</param>
-/// <param name="HasSlowProcessor">Many timers of the sender are late.</param>
+/// <param name="HasSlowProcessor">True if many timers of the sender fire late.</param>
 /// <param name="Echo">Measures round-trip times. Present only in the first heartbeat of a round.</param>
 /// <param name="Narrow">
 /// The nodes in <c>Doubts</c> from which the sender has received no large packets for a long time. Such a link is
@@ -30,7 +31,9 @@ namespace Ocf.Nodes;
 /// </param>
 /// <param name="HasStalled">True if a message could not be delivered over one of those narrow links.</param>
 /// <param name="Generation">Absent until the cluster is recovered or restored.</param>
-/// <param name="History">Absent below protocol level 4.</param>
+/// <param name="History">
+/// The sender's cluster identity, and whether it has quorum there. Absent below protocol level 4.
+/// </param>
 /// <param name="Watchdog">
 /// Encodes the kind and the timeout of the sender's watchdog. Zero if it has none, and below protocol level 4.
 /// </param>
@@ -71,7 +74,10 @@ public sealed partial record Heartbeat(
     /// <summary>Returns this heartbeat with <see cref="Hears"/> restricted to the given nodes.</summary>
     internal Heartbeat RestrictTo(NodeSet nodes) => nodes.Contains(Hears) ? this : this with { Hears = Hears & nodes };
 
-    /// <summary>Returns whether another heartbeat reports the same state, ignoring its round and echo.</summary>
+    /// <summary>
+    /// Returns whether another heartbeat reports the same state, as far as membership depends on it. The round and the
+    /// echo, among others, are ignored.
+    /// </summary>
     public bool SaysTheSameAs(Heartbeat other) => Incarnation == other.Incarnation && Hears == other.Hears
         && Beacon == other.Beacon && Newest == other.Newest && Refuses == other.Refuses && ReportsSameFaultsAs(other)
         && Configuration == other.Configuration;
@@ -156,9 +162,9 @@ public abstract record Departing : Event
     internal bool Detaches { get; init; }
 
     /// <summary>
-    /// Whether nothing runs here any more, so that the next incarnation gets a new <see cref="Started.Boot"/>. This is
-    /// stricter than counting as off: a node that is fenced from its storage counts as off while it still has resource
-    /// instances to stop.
+    /// Whether nothing runs here any more, so that the next incarnation gets a new <see cref="Started.Boot"/>, the id
+    /// that stays the same while processes of an earlier incarnation may still run. This is stricter than counting as
+    /// off: a node that is fenced from its storage counts as off while it still has resource instances to stop.
     /// </summary>
     internal bool EndsBoot { get; init; } = true;
 
@@ -171,14 +177,15 @@ public abstract record Departing : Event
     internal bool Restarts { get; init; }
 
     /// <summary>
-    /// Whether the new incarnation must wait until <see cref="Hosting.DiskMeasured.AllowsReturn"/> is true.
+    /// Whether the node leaves for lack of disk space, so that the new incarnation must wait until there is space again
+    /// (<see cref="Hosting.DiskMeasured.AllowsReturn"/>).
     /// </summary>
     internal bool AwaitsSpace { get; init; }
 }
 
 /// <summary>
-/// Lists the peers that are fenced but may still be running. They get no goodbye, because they would treat it as
-/// permission to continue alone.
+/// Lists the peers that are fenced but may still be running, as after fencing from storage. When this node leaves, it
+/// sends them no goodbye, because they would treat that as permission to continue alone.
 /// </summary>
 internal sealed record PeersFenced(NodeSet Nodes) : Event;
 
@@ -215,10 +222,16 @@ public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut,
     /// </summary>
     public bool IsPassing { get; init; }
 
-    /// <summary>The protocol level in force at the peer if it also speaks a newer one; otherwise zero.</summary>
+    /// <summary>
+    /// The same as <see cref="Level"/> if the peer could speak a newer level than the one in force there; otherwise
+    /// zero.
+    /// </summary>
     public int LowLevel { get; init; }
 
-    /// <summary>The level in this node's heartbeats. A failed proposal can leave it above that of the view.</summary>
+    /// <summary>
+    /// The protocol level in this node's heartbeats. It can be above that of the current view, because this node keeps
+    /// the level of a proposal that it has accepted, even if that proposal then fails.
+    /// </summary>
     internal int OwnLevel { get; init; }
 
     /// <summary>The protocol level in force on the peer.</summary>
@@ -231,7 +244,8 @@ public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut,
     internal ulong Watchdog { get; init; }
 
     /// <summary>
-    /// Whether the peer cannot report its watchdog yet, so that this heartbeat does not establish contact.
+    /// Whether the peer is a new node whose protocol level is still too low to report its watchdog. Its heartbeats
+    /// establish no contact until it has adopted this node's level.
     /// </summary>
     internal bool IsPremature { get; init; }
 
@@ -247,14 +261,17 @@ public sealed record PeerReconfigured(NodeId Node) : Event;
 public sealed record PeerLeft(NodeId Node, ulong Life) : Event;
 
 /// <summary>
-/// Asks liveness to tolerate configuration differences for a while. A member is handing over because its configuration
-/// differs, and must stay in contact meanwhile.
+/// Asks liveness to tolerate configuration differences for a while. A member whose configuration differs from the
+/// others' is handing its work over to them, and must stay in contact meanwhile.
 /// </summary>
 internal sealed record DifferencesExpected : Event;
 
-/// <summary>Makes liveness establish no new contact with these peers, because this node is on probation.</summary>
+/// <summary>
+/// Makes liveness establish no new contact with these peers, because this node is on probation: it was fenced for bad
+/// links or a slow processor, and stays out of the cluster until it has been healthy for a while.
+/// </summary>
 /// <param name="OnlyWithQuorum">
-/// If true, only peers that have quorum are ignored, because the others may need this node's vote.
+/// If true, only peers that have quorum are ignored, because peers without quorum may need this node's vote to gain it.
 /// </param>
 internal sealed record PeersIgnored(NodeSet Peers, bool OnlyWithQuorum) : Event
 {

@@ -8,14 +8,19 @@ namespace Ocf.Nodes;
 /// </summary>
 /// <remarks>
 /// Nodes apply a configuration change at different moments and must stay in contact meanwhile, so differences are
-/// tolerated for a while. An incarnation that was once compatible still has the same components and node numbers,
-/// because these cannot change within an incarnation. Safety does not depend on how long other differences are
-/// tolerated: a view requires equal members and votes, and a plan requires equal resources.
+/// tolerated for a while, but only in a peer whose current incarnation was compatible before. That is safe: the
+/// components and the node numbers cannot change within an incarnation, so they still match. Other differences do no
+/// harm however long they last, because a view requires equal members and votes, and a plan requires equal resources.
+/// Outside that period, a peer is excluded if it differs in a <i>vital</i> setting, one on which all nodes must agree.
+/// The upper bits of the configuration hash cover just those settings.
 /// </remarks>
 /// <param name="configurationHash">The hash of the <see cref="SettingList"/> of this node.</param>
 internal sealed class PeerCompatibility(ulong configurationHash, TimingOptions timing)
 {
+    // The end of the period in which even vital differences are tolerated.
     private Instant _tolerateUntil;
+
+    // The peers that were rejected for a vital difference, and whose configuration has not been accepted since.
     private NodeSet _excludedPeers;
 
     /// <summary>The protocol levels that this node speaks.</summary>
@@ -28,6 +33,7 @@ internal sealed class PeerCompatibility(ulong configurationHash, TimingOptions t
     /// <returns>The time by which the other nodes must have applied it too.</returns>
     public Instant ApplyConfiguration(Instant now, ClusterConfiguration next)
     {
+        // The period is extended under both the old and the new timing, so that the longer of the two applies.
         TolerateDifferences(now);
         configurationHash = SettingList.Of(next).Hash;
         timing = next.Timing;
@@ -40,7 +46,8 @@ internal sealed class PeerCompatibility(ulong configurationHash, TimingOptions t
     public void TolerateDifferences(Instant now)
     {
         Invariant.That(timing.Token > TimeSpan.Zero);
-        if (now + timing.TakeUp > _tolerateUntil) _tolerateUntil = now + timing.TakeUp;
+        var deadline = now + timing.TakeUp;
+        if (deadline > _tolerateUntil) _tolerateUntil = deadline;
     }
 
     /// <summary>
@@ -57,6 +64,7 @@ internal sealed class PeerCompatibility(ulong configurationHash, TimingOptions t
         var wasCompatible = lastCompatible.Incarnation == heartbeat.Incarnation;
         if (wasCompatible && heartbeat.Configuration != lastCompatible.Configuration)
         {
+            // The peer has applied a change, which this node is probably about to apply too.
             TolerateDifferences(now);
             effects.Raise(new PeerReconfigured(from));
         }
@@ -66,17 +74,24 @@ internal sealed class PeerCompatibility(ulong configurationHash, TimingOptions t
             var isTemporary = wasCompatible && now < _tolerateUntil;
             var isExcluded = !isTemporary && !SettingList.AgreeOnVital(heartbeat.Configuration, configurationHash);
             var mustAdoptLevelFirst = MustAdoptLevelFirst(heartbeat, level);
-            effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, isExcluded)
+            var speaksNewerLevel = heartbeat.Newest > heartbeat.Level;
+            effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, IsKeptOut: isExcluded)
             {
-                IsPassing = isTemporary, LowLevel = heartbeat.Newest > heartbeat.Level ? heartbeat.Level : 0,
-                OwnLevel = level, Level = heartbeat.Level, Cluster = heartbeat.History?.Cluster ?? 0,
-                Watchdog = heartbeat.Watchdog, IsPremature = mustAdoptLevelFirst,
+                IsPassing = isTemporary,
+                LowLevel = speaksNewerLevel ? heartbeat.Level : 0,
+                OwnLevel = level,
+                Level = heartbeat.Level,
+                Cluster = heartbeat.History?.Cluster ?? 0,
+                Watchdog = heartbeat.Watchdog,
+                IsPremature = mustAdoptLevelFirst,
                 IsServing = heartbeat.History?.State == ServiceState.Serving,
             });
             if (isExcluded) _excludedPeers += from;
             if (isExcluded || mustAdoptLevelFirst) return false;
         }
 
+        // The configuration is acceptable. If the peer was excluded before, what is known of its differences is
+        // outdated.
         if (_excludedPeers.Contains(from))
         {
             _excludedPeers -= from;
@@ -93,11 +108,17 @@ internal sealed class PeerCompatibility(ulong configurationHash, TimingOptions t
     /// Returns whether a new node must adopt our protocol level before it is accepted. A node with an empty store
     /// starts at the oldest level, which cannot report its watchdog, and adopts ours when it hears this node. A view
     /// agreed before that would leave its watchdog unknown and the node impossible to fence
-    /// (a-new-node-with-an-old-file-is-reset-by-its-pill). A node that already has a view is exempt, because it may
-    /// never adopt a level.
+    /// (scenario a-new-node-with-an-old-file-is-reset-by-its-pill). A node that already has a view is exempt, because
+    /// it may never adopt a level.
     /// </summary>
-    private static bool MustAdoptLevelFirst(Heartbeat heartbeat, int level) => level >= FeatureLevel.Identity
-        && heartbeat is { Level: < FeatureLevel.Identity, Beacon: 0 } && heartbeat.Newest >= level;
+    private static bool MustAdoptLevelFirst(Heartbeat heartbeat, int level)
+    {
+        // Heartbeats report the watchdog from the level Identity on.
+        var isBelowWatchdogLevel = level >= FeatureLevel.Identity && heartbeat.Level < FeatureLevel.Identity;
+        var hasNoView = heartbeat.Beacon == 0;
+        var speaksOwnLevel = heartbeat.Newest >= level;
+        return isBelowWatchdogLevel && hasNoView && speaksOwnLevel;
+    }
 
     /// <summary>
     /// Returns why the protocol levels are incompatible, or an empty string if they are not. A node that does not speak

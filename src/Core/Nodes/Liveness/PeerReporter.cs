@@ -27,8 +27,10 @@ internal sealed class PeerReporter(
         "large-packets-lost", "gets no large packets from {peers}; {remedy}",
         "raise the MTU of the path to at least 1280");
 
-    // What was last reported: the assessment of each peer by node index, and the failure detector's two sets.
+    // By node index: the assessment that was last reported for each peer.
     private Assessment[] _reported = new Assessment[lastHeartbeats.Length];
+
+    // The failure detector's sets at the last report. They can change without anyone setting HasUpdates.
     private (NodeSet Suspects, NodeSet Returning) _reportedSets;
 
     // The peers for which the condition of a network has changed since the last report.
@@ -47,11 +49,14 @@ internal sealed class PeerReporter(
             Invariant.That(!probes.NarrowPeers.Contains(self));
             foreach (var finding in NetworkFindings) yield return finding;
             if (disk.IsSlow) yield return SlowDisk.Of();
+
+            // A narrow peer is one from which large packets get lost.
             var narrow = probes.NarrowPeers & detector.Hears;
             if (!narrow.IsEmpty) yield return LowMtu.Of(NamesOf(narrow));
         }
     }
 
+    /// <summary>A finding for each redundant network that is lossy or down to a peer that is still heard.</summary>
     private IEnumerable<Finding> NetworkFindings =>
         from network in (Networks?.Names ?? []).Index()
         let peers = Networks?.FindImpairedPeers(network.Index, detector.Hears) ?? NodeSet.Empty
@@ -72,6 +77,7 @@ internal sealed class PeerReporter(
         _peersWithNetworkChanges = detector.Hears;
     }
 
+    /// <summary>Records a beat, the message by which a peer tests one of several redundant networks.</summary>
     public void Receive(Instant now, NodeId from, NetworkBeat beat)
     {
         Invariant.That(others.Contains(detector.Hears));
@@ -88,7 +94,8 @@ internal sealed class PeerReporter(
     /// </summary>
     public void ReportChanges(Instant now, Effects effects)
     {
-        if (!HasUpdates && _reportedSets == (detector.Suspects, detector.Returning)) return;
+        var haveSetsChanged = _reportedSets != (detector.Suspects, detector.Returning);
+        if (!HasUpdates && !haveSetsChanged) return;
         Invariant.That(others.Contains(detector.Suspects | detector.Returning));
         HasUpdates = false;
         _reportedSets = (detector.Suspects, detector.Returning);
@@ -117,6 +124,8 @@ internal sealed class PeerReporter(
         Invariant.That(others.Contains(detector.Hears));
         var values = new List<StatusValue>();
         if (detector.Processor.IsSlow) values.Add(new("slow processor", Flag: true));
+
+        // With redundant networks, each network to each peer counts as a link. Otherwise each lossy peer counts as one.
         if (Networks is { } watch)
         {
             var impairedPerNetwork = watch.Names.Select((_, i) => watch.FindImpairedPeers(i, detector.Hears).Count);
@@ -150,6 +159,7 @@ internal sealed class PeerReporter(
         return string.Join(", ", peers.Select(nameOf));
     }
 
+    /// <summary>Returns the assessment of a peer, with the measurements behind it.</summary>
     private PeerEvidence GetEvidence(NodeId peer, Instant now)
     {
         var state = detector[peer];
@@ -157,12 +167,12 @@ internal sealed class PeerReporter(
         var isHeard = detector.Hears.Contains(peer);
         Invariant.That(state.WasEverHeard == (assessment.Condition != PeerCondition.Unknown));
         var silence = state.WasEverHeard && state.SilentSince < now ? now - state.SilentSince : TimeSpan.Zero;
+        var suspicionPercent = detector.GetSuspicionPercent(peer, silence);
+        TimeSpan? roundTrip = isHeard ? roundTrips.GetLastRoundTrip(peer) : null;
         return new PeerEvidence(
-            nameOf(peer), assessment.Condition, silence, detector.GetSuspicionPercent(peer, silence),
-            state.MissedHeartbeats, state.IsPortClosed,
+            nameOf(peer), assessment.Condition, silence, suspicionPercent, state.MissedHeartbeats, state.IsPortClosed,
             assessment.IsLossy, assessment.IsLossyThere, assessment.IsOneWay, assessment.HasSlowDisk,
-            assessment.HasSlowProcessor,
-            isHeard ? roundTrips.GetLastRoundTrip(peer) : null, assessment.LacksCarrier,
+            assessment.HasSlowProcessor, roundTrip, assessment.LacksCarrier,
             isHeard && Networks is not null ? Networks.GetEvidence(peer, now) : []);
     }
 
@@ -174,17 +184,27 @@ internal sealed class PeerReporter(
         Invariant.That(others.Contains(peer));
         var heartbeat = lastHeartbeats[peer.Index];
         var isHeard = detector.Hears.Contains(peer);
+
+        // A heartbeat's Doubts lists the nodes from which its sender has a bad link, and the sender if its disk is
+        // slow.
         return new Assessment(
             Condition: detector.GetCondition(peer),
             IsLossy: detector.Lossy.Contains(peer),
             IsLossyThere: isHeard && heartbeat.Doubts.Contains(self),
             IsOneWay: isHeard && !heartbeat.Hears.Contains(self),
-            HasSlowDisk: isHeard && heartbeat.Doubts.Contains(peer), // A node with a slow disk lists itself.
+            HasSlowDisk: isHeard && heartbeat.Doubts.Contains(peer),
             HasSlowProcessor: isHeard && heartbeat.HasSlowProcessor,
             LacksCarrier: !isHeard && !detector.HasCarrier);
     }
 
     /// <summary>The fields of <see cref="PeerEvidence"/> whose change causes a report.</summary>
+    /// <param name="Condition">Whether the peer is alive, suspect, dead and so on.</param>
+    /// <param name="IsLossy">This node misses many of the peer's heartbeats.</param>
+    /// <param name="IsLossyThere">The peer reports that the link from this node is bad.</param>
+    /// <param name="IsOneWay">This node hears the peer, but the peer does not hear this node.</param>
+    /// <param name="HasSlowDisk">The peer reports that its disk is slow.</param>
+    /// <param name="HasSlowProcessor">The peer reports that its timers fire late.</param>
+    /// <param name="LacksCarrier">The peer is silent, and this node's own network interface has no carrier.</param>
     private readonly record struct Assessment(
         PeerCondition Condition, bool IsLossy, bool IsLossyThere, bool IsOneWay, bool HasSlowDisk,
         bool HasSlowProcessor, bool LacksCarrier);

@@ -6,31 +6,41 @@ namespace Ocf.Nodes;
 /// The <see cref="FailureDetector"/>'s record of one incarnation of a peer: when it was last heard, and how good the
 /// link from it is. Durations are counted in tokens, that is, in multiples of the token timeout.
 /// </summary>
+/// <remarks>
+/// A <i>flap</i> is a silence of more than a token after which the peer is heard again. A link is <i>lossy</i> if it
+/// stays up, but loses many heartbeats. An <i>outage</i> is an unbroken run of lost heartbeats.
+/// </remarks>
 internal struct PeerState
 {
-    // A flapping link must stay up exponentially longer before it counts again, up to 2^3 tokens, so that not every
-    // flap causes a view change. With a higher limit, a node that has long been healthy would be fenced before it may
-    // join.
+    // After a flap, a link must stay up for a while before the peer counts as heard, so that not every flap causes a
+    // view change. That time doubles with each flap: 1, 2, 4 and, at this limit, 8 tokens. With a higher limit, a node
+    // whose link has long been good again would be fenced before it may rejoin.
     private const int MaxFlaps = 4;
 
     // After this many tokens without a flap, the flap count is reset.
     private const int TokensToResetFlaps = 60;
+
+    // The most flaps that are carried over to the peer's next incarnation.
     private const int MaxFlapsAfterRestart = 2;
 
     // A link becomes lossy at five of the last twenty heartbeats missed, and good again at one or none.
     private const int MissedToBecomeLossy = 5;
     private const int MissedToRecover = 1;
 
-    // An outage is forgiven only if the previous one has left the window of twenty heartbeats.
+    // An outage is forgiven only if the previous one is no longer among the last twenty heartbeats, which span 4
+    // tokens.
     private const int TokensBetweenOutages = 4;
 
+    // Which of the peer's recent heartbeats have arrived.
     private HeartbeatHistory _beats;
 
     // The time from the last heartbeat to the last keep-alive.
     private TimeSpan _keepAliveExtension;
 
-    // When the losses of an outage were last discounted, and since when the link has been up without a flap.
+    // When an outage was last removed from the loss statistics; null if none was.
     private Instant? _outageForgivenAt;
+
+    // When the peer was first heard, or first heard again after the last flap.
     private Instant _upSince;
     private int _flapCount;
 
@@ -50,6 +60,7 @@ internal struct PeerState
     /// <summary>Whether this node has lost its carrier, and has heard nothing from the peer since.</summary>
     public bool IsCutOffByCarrierLoss { get; set; }
 
+    /// <summary>Whether this incarnation has said goodbye.</summary>
     public bool HasDeparted { get; set; }
 
     /// <summary>Whether the peer's last heartbeat reported a slow processor.</summary>
@@ -87,8 +98,10 @@ internal struct PeerState
     {
         Invariant.That(Incarnation > 0 && !HasDeparted);
         if (forgivesOutage && WasEverHeard && IsLate(now, token)) ForgiveOutage(now, token);
-        if (!_beats.TryRecord(round)) return false;
-        if (!WasEverHeard || now - SilentSince > token)
+        var isFresh = _beats.TryRecord(round);
+        if (!isFresh) return false;
+        var isLinkComingUp = !WasEverHeard || now - SilentSince > token;
+        if (isLinkComingUp)
         {
             _upSince = now;
             if (WasEverHeard) _flapCount = Math.Min(_flapCount + 1, MaxFlaps);
@@ -113,14 +126,15 @@ internal struct PeerState
     public void ForgetLosses() => _beats.ForgetLosses();
 
     /// <summary>
-    /// Whether the peer has been silent for more than half of the limit. Two heartbeats are due in half a token.
+    /// Whether the peer's last heartbeat is older than half of the limit. If the limit is a token, which has five
+    /// heartbeats, that means that two in a row are missing.
     /// </summary>
     public readonly bool IsLate(Instant now, TimeSpan limit) => 2 * (now - LastHeard).Ticks > limit.Ticks;
 
     /// <summary>
     /// Whether the link has been up for long enough since it last flapped. The required time doubles with each flap.
-    /// If <paramref name="isNeededForMajority"/> is true, because the members are not a majority, one token is always
-    /// enough.
+    /// <paramref name="isNeededForMajority"/> is true if the members of this node's view are not a majority. They need
+    /// the peer urgently then, so one token is enough however often the link has flapped.
     /// </summary>
     public readonly bool HasStabilized(Instant now, TimeSpan token, bool isNeededForMajority)
     {
@@ -138,6 +152,7 @@ internal struct PeerState
         if (!WasEverHeard) return null;
         if (now - LastHeard > token)
         {
+            // The link is down, and a complete outage is not packet loss.
             _beats.ForgetSilence();
             return null;
         }
@@ -145,9 +160,12 @@ internal struct PeerState
         if ((now - _upSince).Ticks > token.Ticks * TokensToResetFlaps) _flapCount = 0;
         _beats.AdvanceInterval();
         if (_beats.MissedCount <= MissedToRecover) return false;
-        // The first heartbeats lost to a partition say nothing about the link's quality. Counting them would exclude a
-        // member as lossy at the start of a partition (scenario a-node-that-reaches-both-partitions-is-not-fenced).
-        return _beats.MissedCount >= MissedToBecomeLossy && !IsLate(now, token) ? true : null;
+
+        // While the peer is late, the missing heartbeats may be the start of a partition, and say nothing about the
+        // link's quality. Counting them would exclude a member as lossy at the start of a partition
+        // (scenario a-node-that-reaches-both-partitions-is-not-fenced).
+        if (_beats.MissedCount >= MissedToBecomeLossy && !IsLate(now, token)) return true;
+        return null;
     }
 
     /// <summary>
@@ -155,10 +173,11 @@ internal struct PeerState
     /// </summary>
     private void ForgiveOutage(Instant now, TimeSpan token)
     {
-        var withoutOutage = _beats;
+        var withoutOutage = _beats; // A copy, because HeartbeatHistory is a struct.
         withoutOutage.ForgetSilence();
-        if (withoutOutage.MissedCount > MissedToRecover || now - _outageForgivenAt < TokensBetweenOutages * token)
-            return;
+        var hasOtherLosses = withoutOutage.MissedCount > MissedToRecover;
+        var hadRecentOutage = now - _outageForgivenAt < TokensBetweenOutages * token; // False if there was none.
+        if (hasOtherLosses || hadRecentOutage) return;
         _beats = withoutOutage;
         _outageForgivenAt = now;
     }

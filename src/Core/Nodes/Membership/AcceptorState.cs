@@ -7,8 +7,14 @@ namespace Ocf.Nodes;
 /// which it promised to take part, and for each node the newest incarnation with which it agreed to be in a view. Both
 /// are written before they are sent, and never decrease, even across crashes.
 /// </summary>
+/// <remarks>
+/// The <i>founder</i> of a view is the node that has proposed it. That is unrelated to founding the cluster, which is
+/// to form its very first quorum. A node whose store is empty, or was rolled back to an older state, may have forgotten
+/// promises. It takes part as a <i>newcomer</i>, without a vote, until it has caught up (<see cref="HasNewStore"/>).
+/// </remarks>
 internal sealed class AcceptorState(NodeSet configured)
 {
+    // By node index: the newest known incarnation. The snapshot is the copy that LastSeen has handed out last.
     private ulong[] _lastSeen = new ulong[configured.IndexLimit];
     private ulong[] _lastSeenSnapshot = [];
     private ulong _incarnation;
@@ -16,9 +22,10 @@ internal sealed class AcceptorState(NodeSet configured)
     // The number that distinguishes this node's store from those on its earlier disks.
     private ulong _storeId;
 
-    // Two kinds of evidence that the cluster exists: what was found at the start, and a view with a node that has a
-    // vote.
+    // Whether the cluster file, the machine's records or the store showed at the start that the cluster exists.
     private bool _hasEvidence;
+
+    // Whether this node, as a newcomer, has been in a view with a member that is not one, which shows the same.
     private bool _hasMetCluster;
 
     /// <summary>
@@ -30,9 +37,13 @@ internal sealed class AcceptorState(NodeSet configured)
     /// <summary>Whether this node is new and knows that the cluster exists, so that it must not found one.</summary>
     public bool MustNotFoundCluster => HasNewStore && (_hasEvidence || _hasMetCluster);
 
-    /// <summary>The evidence for detecting rolled-back stores. Null below protocol level 4.</summary>
+    /// <summary>
+    /// The recent promises of this node and of its peers. A proposer compares the members' memories: if a peer
+    /// remembers a promise that a node has forgotten, that node's store was rolled back. Null below protocol level 4.
+    /// </summary>
     public PromiseMemory? Memory { get; private set; }
 
+    /// <summary>The epoch of this node's last promise; zero before the first.</summary>
     public ulong Epoch { get; private set; }
 
     /// <summary>The highest epoch that was ever heard of; the next proposal lies above it.</summary>
@@ -84,7 +95,8 @@ internal sealed class AcceptorState(NodeSet configured)
         _incarnation = started.Incarnation;
         _storeId = started.Store;
 
-        // After a recovery or restore the evidence is not used, because a generation's first quorum needs all founders.
+        // After a recovery or restore (there is a generation) the evidence is not used. It is not needed then, because
+        // the first quorum of a generation must include all the nodes with which that generation was started.
         _hasEvidence = started.Generation is null
             && (isFounded || started.Evidence.Cluster != 0 || started.Cluster is not null);
         foreach (var record in started.Records)
@@ -99,10 +111,12 @@ internal sealed class AcceptorState(NodeSet configured)
             IncarnationList.Merge(_lastSeen, stored.LastSeen);
         }
 
+        // The views of a generation must have higher epochs than the one at which it began.
         ObserveEpoch(EpochGaps.FirstEpochOf(started.Generation));
 
         // The survivors of a recovery bring the cluster's state, so their votes count.
-        HasNewStore &= started.GetPendingRecovery() is null;
+        var isRecoverySurvivor = started.GetPendingRecovery() is not null;
+        if (isRecoverySurvivor) HasNewStore = false;
     }
 
     /// <summary>
@@ -122,6 +136,7 @@ internal sealed class AcceptorState(NodeSet configured)
 
     public void ObserveLevel(int level) => HighestSeenLevel = Math.Max(HighestSeenLevel, level);
 
+    /// <summary>Promises to speak this protocol level, and persists that, unless it is no newer than before.</summary>
     public void RaiseLevel(int level, Effects effects)
     {
         ObserveLevel(level);
@@ -136,16 +151,21 @@ internal sealed class AcceptorState(NodeSet configured)
         Invariant.That(propose.Epoch > Epoch, propose.Epoch, Epoch);
         Invariant.That(
             configured.Contains(founder) && configured.Contains(propose.Members), configured, founder, propose.Members);
-        if (founder != Founder || propose.LifeOf(founder) != FounderIncarnation) PreviousPromisedView = PromisedView;
+        var hasFounderChanged = founder != Founder || propose.LifeOf(founder) != FounderIncarnation;
+        if (hasFounderChanged) PreviousPromisedView = PromisedView;
         Epoch = propose.Epoch;
         Founder = founder;
         FounderIncarnation = propose.LifeOf(founder);
         IncarnationList.Merge(_lastSeen, propose.Lives);
         RaiseLevel(propose.Level, effects);
+
+        // A new store does not answer for the promises that this node made on its earlier disks.
         if (Level >= FeatureLevel.NewDisks) Memory ??= PromiseMemory.ForNewStore(HasNewStore ? _storeId : 0);
+
+        // A view without other members is not recorded, because no peer can remember it.
         if (propose.Members.Count > 1) Memory = Memory?.With(new PromiseMark(_incarnation, Epoch));
         Invariant.That(PreviousPromisedView.Epoch < Epoch, PreviousPromisedView.Epoch, Epoch);
-        // Else the next proposal could be below what this node promised.
+        // The next proposal uses at least HighestSeenLevel, and must not be below the level that this node promised.
         Invariant.That(Level <= HighestSeenLevel, Level, HighestSeenLevel);
         Persist(effects);
     }
@@ -161,7 +181,9 @@ internal sealed class AcceptorState(NodeSet configured)
         Persist(effects);
     }
 
-    /// <summary>Rewrites the promise unchanged, so that liveness can measure how long the next one may take.</summary>
+    /// <summary>
+    /// Rewrites the promise unchanged, as a test write. Liveness measures its duration to detect a slow disk.
+    /// </summary>
     public void WriteDiskProbe(Effects effects)
     {
         Invariant.That(Level <= HighestSeenLevel, Level, HighestSeenLevel);
@@ -170,25 +192,29 @@ internal sealed class AcceptorState(NodeSet configured)
     }
 
     /// <summary>
-    /// Records what an installed view shows. Facts about this node are written at once. A peer's new incarnation is
-    /// written in a separate step, and the rest with the next write, so that no failover waits for it.
+    /// Records what an installed view shows about this node and its peers. A change to this node's own status is
+    /// written at once. A peer's new incarnation is written in a separate step (<c>MemoryDue</c>), and everything else
+    /// with the next write, so that the failover that follows the view does not wait for the disk.
     /// </summary>
     public void MergeFrom(View view, NodeId self, Effects effects)
     {
         Invariant.That(view.Id.Epoch <= Epoch, view.Id.Epoch, Epoch);
         MergeFrom(view.LastSeen);
         if (view.Level < FeatureLevel.NewDisks) return;
-        if (Memory?.KnowsIncarnationsOf(view, self) == false) effects.After(TimeSpan.Zero, new MemoryDue());
+        var hasUnrecordedIncarnation = Memory is not null && !Memory.KnowsIncarnationsOf(view, self);
+        if (hasUnrecordedIncarnation) effects.After(TimeSpan.Zero, new MemoryDue());
         Memory = Memory?.With(view);
-        var before = (HasNewStore, _hasMetCluster);
+        var statusBefore = (HasNewStore, _hasMetCluster);
         var wasRolledBack = view.WentBack.Contains(self);
         if (wasRolledBack)
         {
             HasNewStore = true;
             Memory = Memory?.ResetTo(new PromiseMark(_incarnation, Epoch));
         }
-        _hasMetCluster |= HasNewStore && view.Newcomers != view.Nodes;
-        if (wasRolledBack || (HasNewStore, _hasMetCluster) != before) Persist(effects);
+
+        var hasOnlyNewcomers = view.Newcomers == view.Nodes;
+        if (HasNewStore && !hasOnlyNewcomers) _hasMetCluster = true;
+        if (wasRolledBack || (HasNewStore, _hasMetCluster) != statusBefore) Persist(effects);
     }
 
     public void MergeFrom(IReadOnlyList<ulong> lastSeen) => IncarnationList.Merge(_lastSeen, lastSeen);

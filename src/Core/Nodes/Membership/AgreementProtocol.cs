@@ -8,6 +8,18 @@ namespace Ocf.Nodes;
 /// <c>Accept</c>. When all have accepted, the founder sends <c>Install</c>. This class implements both roles. A handler
 /// returns true if the node must reconsider which view it wants.
 /// </summary>
+/// <remarks>
+/// <list type="number">
+/// <item>The founder promises its own proposal, and sends it. It stays in the phase <c>Stable</c>, and has a
+/// <see cref="Proposal"/>.</item>
+/// <item>A member that accepts enters the phase <c>Promised</c>. One that has already promised this epoch or a later
+/// one answers <c>Reject</c>. The founder then sends <c>Withdraw</c>, which returns the others to <c>Stable</c>.</item>
+/// <item>With the last <c>Accept</c>, the founder builds the view, enters <c>Promised</c> too, and sends <c>Install</c>
+/// to all members, including itself.</item>
+/// </list>
+/// The timer <c>RepeatDue</c> retransmits lost messages, and <c>LookDue</c> makes membership check its timeouts. A
+/// node's <i>group</i> is the set of nodes with which, judging by its contacts, it should be in a view.
+/// </remarks>
 internal sealed class AgreementProtocol(MembershipState state, AcceptorState promise)
 {
     // The members of the proposal that this node promised last, and all nodes that it names, including remote nodes.
@@ -15,7 +27,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     private NodeSet _promisedNodesWithRemotes;
     private Instant _promisedAt;
 
-    // The last moment at which no peer was known to have installed the promised view. It counts as late from then on.
+    // The last moment at which no peer was known to have installed the promised view. Once a peer has it, the time by
+    // which it is late on this node is counted from here.
     private Instant _viewLateSince;
 
     // How long after its promise this node waits for the founder's Install.
@@ -34,11 +47,14 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     public Proposal? Proposal { get; private set; }
 
     /// <summary>
-    /// Whether this node would install the promised view. False once any node of that view has been dismissed.
+    /// Whether this node would install the promised view. False once any node of that view has been barred from further
+    /// views, because it is being removed from the configuration.
     /// </summary>
     public bool CanInstall => state.EligibleNodes.Contains(_promisedNodesWithRemotes);
 
-    /// <inheritdoc cref="JoinersPromised"/>
+    /// <summary>
+    /// The nodes that are in the promised view but not in the installed one; empty unless a promised view is awaited.
+    /// </summary>
     public NodeSet Joiners => state is { Phase: MembershipPhase.Promised, View: { } view }
         ? _promisedNodesWithRemotes - view.Nodes - view.Remotes
         : NodeSet.Empty;
@@ -62,6 +78,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         Invariant.That(members.Contains(state.Self), members, state.Self);
         Invariant.That(Proposal is null && !state.IsListeningOrDeparted, Proposal?.Epoch, state.Phase);
         var level = Math.Max(promise.HighestSeenLevel, state.GetCommonLevel(members));
+
+        // A proposal names the votes that it assumes by their hash. Older levels cannot change votes, and send zero.
         var votes = level < FeatureLevel.VoteChanges
             ? 0
             : state.Votes.GetHashToPropose(members - state.Self, state.Connectivity);
@@ -70,6 +88,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         _promisedMembers = members;
         GivePromise(Proposal.Propose, state.Self, effects);
         state.PublishBeacon(promise.Level, effects);
+
+        // The founder's own Accept is a message too, so that it arrives only when its promise is on disk.
         SendAccept(NodeSet.Of(state.Self), effects);
         effects.Send(members - state.Self, Proposal.Propose);
         effects.After(state.Timing.Repetition, new RepeatDue(promise.Epoch));
@@ -85,6 +105,9 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         if (timer.Epoch != promise.Epoch || state.View?.Id == promise.PromisedView || state.IsListeningOrDeparted)
             return;
         Invariant.That(state.Phase != MembershipPhase.Promised || Proposal is null, state.Phase, Proposal?.Epoch);
+
+        // A founder waits for the members that have not accepted. Any other node waits for an Install, which it can get
+        // from each peer whose heartbeats show the promised view.
         var awaited =
             Proposal is null ? state.FindPeersInView(promise.PromisedView) : Proposal.AwaitedMembers - state.Self;
         if (Proposal is not null)
@@ -107,10 +130,10 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     }
 
     /// <summary>
-    /// Returns whether an overdue proposal must be repeated without dropping anyone. That is so if only members with
-    /// stalled disks have not answered, and the proposal only adds nodes that cannot replace their votes. Continuing
-    /// without them would trade a view with quorum for one without
-    /// (scenario a-first-start-beside-a-stalled-disk-keeps-quorum).
+    /// Returns whether an overdue proposal must be repeated with the same nodes, instead of dropping those that have
+    /// not answered. That is so if the proposal only adds nodes to a view with quorum, only present members with
+    /// stalled disks have not answered, and the other nodes would lack quorum without them. Dropping those members
+    /// would trade a view with quorum for one without (scenario a-first-start-beside-a-stalled-disk-keeps-quorum).
     /// </summary>
     public bool MustProposeAgain(Instant now)
     {
@@ -119,6 +142,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         var onlyAddsNodes = members != currentMembers && members.Contains(currentMembers);
         if (!onlyAddsNodes || now - proposal.SentAt < state.GetAgreementTimeout(members)) return false;
         var onlySlowDisksAreMissing = (currentMembers & state.Contacts.SlowDisks).Contains(proposal.AwaitedMembers);
+
+        // Outright quorum is quorum without having to win a tie.
         if (!onlySlowDisksAreMissing || !state.Contacts.HasOutrightQuorum(currentMembers)) return false;
         var voters = proposal.FindVoters();
         if (state.Electorates.Quorum is { } quorum) return quorum.Decide(voters).IsLost;
@@ -131,29 +156,41 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     /// </summary>
     public NodeSet FindOverdueNodes(Instant now)
     {
-        if (Proposal is { } proposal)
-        {
-            Invariant.That(!proposal.AwaitedMembers.IsEmpty, proposal.Epoch);
-            var elapsed = now - proposal.SentAt;
-            if (elapsed >= state.GetAgreementTimeout(proposal.Propose.Members))
-                return proposal.AwaitedMembers - state.Self;
-            var members = state.View?.Nodes ?? NodeSet.Empty;
-            var newcomers = proposal.AwaitedMembers - members - state.Self;
-            // A newcomer with a slow disk gets more time, unless another newcomer has accepted or appeared since, and
-            // would be fenced while it waits (scenario a-newcomer-does-not-wait-for-another-with-a-stalled-disk).
-            if (newcomers.Overlaps(state.Contacts.SlowDisks)
-                && members.Contains(
-                    (proposal.Propose.Members | state.Contacts.FindOwnGroup(out _)) - proposal.AwaitedMembers))
-                newcomers -= state.Contacts.SlowDisks;
-            return elapsed >= state.Timing.Consensus ? newcomers : NodeSet.Empty;
-        }
+        if (Proposal is { } proposal) return FindOverdueAcceptors(now, proposal);
 
         if (state.Phase != MembershipPhase.Promised || promise.Founder == state.Self) return NodeSet.Empty;
-        // Wait longer than the founder, which gives up first and proposes again. Its deadline grows when a lost member
-        // is back (scenario a-proposer-that-waits-longer-is-not-refused).
+
+        // Wait a heartbeat longer than the founder does, so that it gives up first and proposes again. The founder's
+        // timeout grows when a lost member is back, so this node's timeout is recomputed, and may only grow too
+        // (scenario a-proposer-that-waits-longer-is-not-refused).
         var timeout = state.GetAgreementTimeout(_promisedMembers) + state.Timing.Heartbeat;
         if (timeout > _installTimeout) _installTimeout = timeout;
         return now - _promisedAt >= _installTimeout ? NodeSet.Of(promise.Founder) : NodeSet.Empty;
+    }
+
+    /// <summary>
+    /// Returns the nodes whose answer to this node's proposal is overdue. Present members get the full agreement
+    /// timeout. Newcomers, the nodes that are not in the current view, get only the <c>consensus</c> time.
+    /// </summary>
+    private NodeSet FindOverdueAcceptors(Instant now, Proposal proposal)
+    {
+        Invariant.That(!proposal.AwaitedMembers.IsEmpty, proposal.Epoch);
+        var elapsed = now - proposal.SentAt;
+        if (elapsed >= state.GetAgreementTimeout(proposal.Propose.Members)) return proposal.AwaitedMembers - state.Self;
+        var members = state.View?.Nodes ?? NodeSet.Empty;
+        var newcomers = proposal.AwaitedMembers - members - state.Self;
+
+        // A newcomer with a slow disk gets the full timeout too, unless that holds up another newcomer, which has
+        // accepted already or has appeared in this node's group since. That one would be fenced while it waits
+        // (scenario a-newcomer-does-not-wait-for-another-with-a-stalled-disk).
+        if (newcomers.Overlaps(state.Contacts.SlowDisks))
+        {
+            var readyNodes = (proposal.Propose.Members | state.Contacts.FindOwnGroup(out _)) - proposal.AwaitedMembers;
+            var isAnotherNewcomerWaiting = !members.Contains(readyNodes);
+            if (!isAnotherNewcomerWaiting) newcomers -= state.Contacts.SlowDisks;
+        }
+
+        return elapsed >= state.Timing.Consensus ? newcomers : NodeSet.Empty;
     }
 
     /// <summary>Ignores or rejects another node's proposal, or persists a promise and accepts it.</summary>
@@ -162,34 +199,40 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         if (state.IsListeningOrDeparted) return;
         if (!propose.Members.Contains(state.Self) || !propose.Members.Contains(from)) return;
         if (!state.EligibleMembers.Contains(propose.Members) || !state.SupportedLevels.Contains(propose.Level)) return;
-        // One of the two nodes is about to apply a configuration change. The proposer will retry soon.
+        // If the votes or the nodes differ, one of the two nodes is about to apply a configuration change. The proposer
+        // will retry soon.
         if (!state.Votes.CanAccept(propose) || !state.EligibleNodes.Contains(propose.GetNodesWithRemotes())) return;
         Invariant.That(from != state.Self, from, state.Self);
         promise.ObserveEpoch(propose.Epoch);
         if (promise.IsPromisedTo(propose, from) && state.Phase == MembershipPhase.Promised)
         {
+            // This is a retransmission, so the first Accept may have been lost.
             SendAccept(NodeSet.Of(from), effects);
             return;
         }
 
-        // Ignore the proposal if this node sees a better partition, because it would not stay for long.
+        // Ignore a proposer outside this node's group, because this node would soon leave that view again. The
+        // exception is a node that the best connected group leaves out, which has no better view to wait for.
         var group = state.ComputeGroup(now, effects, out var isOutsideBestGroup);
         if (!group.Contains(from) && !isOutsideBestGroup) return;
 
-        // The promised view may be on its way, and a node that it leaves out must not draw its members away.
+        // If this node has just promised a view with quorum, that view's Install may be on its way. A proposer that the
+        // view leaves out must not break it up by drawing this node into a newer epoch.
         var hasJustPromised = state.Phase == MembershipPhase.Promised && now - _promisedAt < state.Timing.Heartbeat;
         if (hasJustPromised && !_promisedMembers.Contains(from) && state.Contacts.HasOutrightQuorum(_promisedMembers))
             return;
-        // Links drop messages between nodes that are not yet in contact, so wait. The proposer will retry soon.
+        // Wait until this node is in contact with every node that the view would add, because the links would drop its
+        // messages to them. The proposer will retry soon.
         var newcomers = propose.Members - (state.View?.Nodes ?? NodeSet.Empty) - state.Self;
-        if (state.Connectivity?.Reachable.Contains(newcomers) == false) return;
+        if (state.Connectivity is { } connectivity && !connectivity.Reachable.Contains(newcomers)) return;
         if (propose.Epoch <= promise.Epoch)
         {
             effects.Send(from, new Reject(propose.Epoch, promise.Epoch));
             return;
         }
 
-        // The proposer is responding after all. Refusing it would break up the view that this node is about to join.
+        // This node may have been refusing views with the proposer because it did not respond. It responds after all,
+        // and a lasting refusal would break up the view that this node is about to join.
         state.Refusals.EndRefusal(from);
         Proposal = null;
         GivePromise(propose, from, effects);
@@ -221,6 +264,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
 
         if (Proposal is not { } proposal || accept.Epoch != proposal.Epoch)
         {
+            // The sender waits for a view that this node no longer proposes. Release it, unless that view is on its
+            // way.
             var isInstalling = state.Phase == MembershipPhase.Promised && accept.Epoch == promise.Epoch;
             if (!isInstalling) effects.Send(from, new Withdraw(accept.Epoch));
             return false;
@@ -233,7 +278,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
             return true;
         }
 
-        // This answers an earlier incarnation of this node, which proposed the same epoch from another disk.
+        // A lower level cannot answer this proposal. It answers an earlier incarnation of this node, which had another
+        // disk and proposed the same epoch.
         if (accept.Level < proposal.Propose.Level) return false;
         if (accept.Level > proposal.Propose.Level)
         {
@@ -243,6 +289,7 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
             return true;
         }
 
+        // A member with a new disk has no vote yet, so the view may need a node that was left out for its slow disk.
         if (accept.IsNew && state.Contacts.RecordNewDisk(from))
         {
             WithdrawProposal(effects);
@@ -252,7 +299,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         proposal.AddAcceptance(from, accept);
         if (from == state.Self)
         {
-            // Our own Accept waited for our disk, as the proposal did. Start the timeouts only now that it is sent.
+            // The proposal leaves this node only when the promise is on disk, as does this Accept. So the timeouts
+            // start now.
             Invariant.That(now < proposal.SentAt, now, proposal.SentAt); // The timeouts start only once.
             proposal.SentAt = now;
             effects.After(state.Timing.Consensus, LookDue.Instance);
@@ -265,9 +313,10 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     }
 
     /// <summary>
-    /// Resends an acceptance that this node's slow disk has delayed, which also delayed the view for all others.
-    /// <paramref name="to"/> has the founder and each other node that has installed the promised view. The layers above
-    /// are notified, because a delay for which they blame a node outside the view may be this disk's fault.
+    /// Resends an acceptance that was held back for too long by this node's slow disk, which also delayed the view for
+    /// all others. <paramref name="to"/> has the founder and each other node that has installed the promised view. The
+    /// layers above get <c>AgreementHeldUp</c>, so that they do not blame a node outside the view for this disk's
+    /// delay.
     /// </summary>
     public void OnAcceptDelayed(Accept accept, NodeSet to, Effects effects)
     {
@@ -298,6 +347,7 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         return false;
     }
 
+    /// <summary>Stops waiting for the promised view if its founder has given it up.</summary>
     public bool OnWithdraw(NodeId from, Withdraw withdraw)
     {
         if (state.Phase != MembershipPhase.Promised || withdraw.Epoch != promise.Epoch || from != promise.Founder)
@@ -332,6 +382,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         ReportIncarnations(view.LastSeen, effects);
         Invariant.That(Proposal is null, Proposal?.Epoch);
         _rejectionCount = 0;
+
+        // The result is null unless the votes that were promised with this view differ from the previous ones.
         if (state.Votes.InstallPromised() is { } votes)
         {
             state.Contacts.UseVotes(votes);
@@ -344,9 +396,9 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     }
 
     /// <summary>
-    /// Sends <c>Install</c> once all have accepted. Returns false if the view must be proposed again. Only the answers
-    /// show which nodes were never part of the cluster, so a view that could use a newer protocol level is proposed
-    /// again (scenario a-new-cluster-that-lacks-a-node-gets-a-primary).
+    /// Sends <c>Install</c> once all have accepted. Returns false if the view must be proposed again, for example with
+    /// a newer protocol level. Nodes that were never part of the cluster do not hold the level back, but only the
+    /// answers show which nodes these are (scenario a-new-cluster-that-lacks-a-node-gets-a-primary).
     /// </summary>
     private bool TryComplete(Instant now, Proposal proposal, Effects effects)
     {
@@ -355,13 +407,16 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
             proposal.Epoch, promise.Epoch, promise.Founder, state.Self);
         var contacts = state.Contacts;
 
-        // These members would be poor coordinators, so the view lists them as its youngest.
+        // The oldest member coordinates. These members would be poor coordinators, so the view lists them as its
+        // youngest: those with a slow disk or a bad link, and those that have asked to hand over coordination.
         var demoted = contacts.UnfitToLead | (contacts.MembersWithPendingBreaks - state.Self) | state.DemotedNodes;
         demoted |= state.Complaints.DemotedNodes;
         var quorateView = state.Electorates.HasWonQuorum ? state.View : null;
         var view = proposal.BuildView(state.Self, demoted, state.Electorates.PromisedConfiguration, quorateView);
 
-        // Liveness rejects an incarnation below a remembered one, but we may only now have learned of the higher one.
+        // An answer may show that a member has had a higher incarnation (LastLifeOf) than its present one. Liveness
+        // rejects such a member, but has not known of the higher one so far. Inform it, and propose again after a
+        // heartbeat.
         if (view.Members.Any(member => member.Incarnation < view.LastLifeOf(member.Node)))
         {
             promise.MergeFrom(view.LastSeen);
@@ -385,12 +440,13 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         Invariant.That(view.Level == promise.Level, view.Level, promise.Level);
         Proposal = null;
         state.Phase = MembershipPhase.Promised;
-        // Send to this node too. A founder that is alone has sent nothing that waited for its promise to be durable, so
-        // after a crash it could give the same id to another view.
+        // Install through a message on this node too, because a message waits until the promise is on disk. A founder
+        // that is alone could otherwise use the view before that, crash, and then give the same id to another view.
         effects.Send(view.Nodes, new Install(view));
         return true;
     }
 
+    /// <summary>Informs liveness if the list, by node index, has a newer incarnation than this node knows.</summary>
     private void ReportIncarnations(IReadOnlyList<ulong> lastSeen, Effects effects)
     {
         var hasNewerIncarnation = lastSeen.Index()
@@ -399,8 +455,9 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     }
 
     /// <summary>
-    /// Returns the nodes that were never part of the cluster: all nodes missing from a founding majority or, later,
-    /// those that a majority has never seen.
+    /// Returns the absent nodes that were never part of the cluster. If all members have new stores, the view founds
+    /// the cluster, and that is true of every absent node. Otherwise it is true of those that no member has ever seen.
+    /// The result is empty if too few nodes are present to be sure, that is, too few to found a cluster.
     /// </summary>
     private NodeSet FindNeverJoinedNodes(View view)
     {
@@ -411,6 +468,10 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         return absent.Where(node => membersWithData.IsEmpty || view.LastLifeOf(node) == 0);
     }
 
+    /// <summary>
+    /// Persists the promise, and records it in the state that depends on it: the votes, the transition from or to a
+    /// two-node cluster (the pair), and the electorates.
+    /// </summary>
     private void GivePromise(Propose propose, NodeId founder, Effects effects)
     {
         _promisedNodesWithRemotes = propose.GetNodesWithRemotes();
@@ -424,7 +485,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     {
         Invariant.That(
             promise.Epoch > 0 && state.EligibleMembers.Contains(to), promise.Epoch, state.EligibleMembers, to);
-        if (!to.IsEmpty) effects.Send(to, CreateAccept(), state.Timing.Heartbeat);
+        // If the disk holds the message back for longer than a heartbeat, OnAcceptDelayed is called instead.
+        if (!to.IsEmpty) effects.Send(to, CreateAccept(), staleAfter: state.Timing.Heartbeat);
     }
 
     private Accept CreateAccept()
