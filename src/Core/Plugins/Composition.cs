@@ -18,8 +18,12 @@ namespace Ocf.Plugins;
 /// in <see cref="Kinds"/>; everything else about it is in its own folder.
 /// </summary>
 /// <remarks>
+/// A kind describes one implementation of a component. Its role is the job that it does in a node, such as quorum.
+/// Several kinds may share a role, and a cluster runs one of them. Routes say which kinds receive each event.
+/// <para>
 /// This folder decides what a node consists of. <c>Composition</c> chooses the components, and <c>PluginAttribute</c>
 /// marks an assembly that supplies one. <c>LifeSettings</c> tells which changes of the configuration need a restart.
+/// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class Composition
@@ -72,7 +76,8 @@ public static class Composition
 
     private static readonly ConditionalWeakTable<ClusterConfiguration, Routes> RoutesByConfiguration = [];
 
-    // Threads may overwrite each other here: routes are immutable, and follow from the kinds alone.
+    // The routes that were created last. No lock is needed: routes are immutable and depend only on the kinds, so a
+    // thread that overwrites another's result causes at most a cache miss.
     private static Routes? _lastRoutes;
 
     /// <summary>The codec for the messages and records of all built-in kinds.</summary>
@@ -84,18 +89,24 @@ public static class Composition
     /// </exception>
     public static Codec CodecOf(ClusterConfiguration configuration)
     {
-        // A variant of a built-in kind has the same messages and records as that kind.
+        // A configured kind that has the same messages and records as a built-in kind is only a variant of it, which
+        // the built-in codec already covers.
         var pluginKinds = configuration.Components.OfType<ComponentKind>()
             .Where(kind => !Kinds.Any(builtIn => builtIn.Messages == kind.Messages && builtIn.Records == kind.Records))
             .ToArray();
         if (pluginKinds.Length == 0) return Codec;
+
+        // A family is the number that identifies a kind's messages and records. Plug-ins have a range of their own.
         const int firstFamily = ComponentKind.FirstPluginFamily;
         const int lastFamily = ComponentKind.LastPluginFamily;
         foreach (var kind in pluginKinds)
-            if (kind.Messages.Count + kind.Records.Count > 0 && kind.Family is < firstFamily or > lastFamily)
+        {
+            var hasMessagesOrRecords = kind.Messages.Count + kind.Records.Count > 0;
+            if (hasMessagesOrRecords && kind.Family is < firstFamily or > lastFamily)
                 throw new CompositionFault(
                     $"{kind} has messages or records of family {kind.Family}; those of plug-ins are {firstFamily} to "
                     + $"{lastFamily}");
+        }
         return new Codec([.. Kinds, .. pluginKinds]);
     }
 
@@ -107,16 +118,19 @@ public static class Composition
     public static void Check(ClusterConfiguration configuration)
     {
         var stack = Build(configuration, configuration.MemberNodes.Lowest);
-        _ = CodecOf(configuration);
+        _ = CodecOf(configuration); // Called only for the exception that it may throw.
         for (var i = 0; i < stack.Kinds.Length; i++)
         {
             var kind = stack.Kinds[i];
 
             // A replacement must implement the interface of the built-in kind in its role.
-            if (Kinds.FirstOrDefault(each => each.Role == kind.Role)?.Interface is { } requiredInterface
-                && !requiredInterface.IsInstanceOfType(stack.Components[i]))
+            var requiredInterface = Kinds.FirstOrDefault(each => each.Role == kind.Role)?.Interface;
+            if (requiredInterface is not null && !requiredInterface.IsInstanceOfType(stack.Components[i]))
                 throw new CompositionFault(
                     $"'{kind}' does not implement {requiredInterface}, as every '{kind.Role}' must");
+
+            // A quorum component that is not the built-in one must not be combined with quorum rules that go beyond a
+            // plain majority or 'two-node', because only the built-in one applies them.
             var replacesQuorum = kind.Role == NodeQuorum.Majority.Role && kind.Create != NodeQuorum.Majority.Create;
             if (replacesQuorum && !PairRules.HalfHasQuorum(configuration) && Electorate.IsNeededBy(configuration))
                 throw new CompositionFault($"'{kind}' would ignore the zones and the rules under 'quorum'");
@@ -126,13 +140,16 @@ public static class Composition
     private static bool IsBuiltIn(ComponentKind kind) =>
         Kinds.Any(builtIn => builtIn.Role == kind.Role && builtIn.Name == kind.Name);
 
-    /// <summary>The kind that a cluster runs in a role unless its configuration names another one.</summary>
+    /// <summary>
+    /// Returns the kind that a cluster runs in a role unless its configuration names another one. That is the first
+    /// built-in kind that gives no reason to refuse the configuration.
+    /// </summary>
     private static ComponentKind GetDefaultKind(string role, ClusterConfiguration configuration) =>
         Kinds.First(kind => kind.Role == role && kind.Refuses(configuration) is null);
 
     /// <summary>
     /// Returns the kinds that this cluster runs: those that its configuration names, and the defaults for the other
-    /// roles. Kinds with a role of their own come last.
+    /// roles. Configured kinds whose role no built-in kind has come last.
     /// </summary>
     public static IReadOnlyList<ComponentKind> For(ClusterConfiguration configuration)
     {

@@ -9,6 +9,12 @@ namespace Ocf.Plugins;
 /// Decides which configuration changes require a restart of the node, because the settings are fixed for an incarnation
 /// (paper 4.7). All nodes must reach the same answer, because a member that restarted alone would be fenced.
 /// </summary>
+/// <remarks>
+/// A setting is identified by its dotted path, such as <c>fencing.ipmi.targets</c>. The decision has two steps. The
+/// strict rules, which are those of protocol level 2, list the differing settings that need a restart. Then the
+/// settings that later levels can change in a running node are removed from that list, unless the change is one of the
+/// special cases in <see cref="FindRestartSettings"/>.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class LifeSettings
 {
@@ -24,38 +30,49 @@ public static class LifeSettings
     internal static IReadOnlyList<string> FindRestartSettings(
         ClusterConfiguration now, ClusterConfiguration next, int level)
     {
-        // An earlier release restarts for more settings, and a plug-in may rely on that.
         var paths = FindRestartSettingsAtLevelTwo(now, next);
+
+        // The strict result stands if a node may run an earlier release, if a plug-in may rely on the restarts of such
+        // a release, or if the change renumbers nodes or takes the majority from the current members.
         var usesStrictRules =
             level < FeatureLevel.ChangesInView || HasPlugin(now) || RenumbersNodes(now, next) || LosesQuorum(now, next);
         if (usesStrictRules) return paths;
+
+        // The test is made in both directions, because a node or device may exist in only one of the configurations.
         return [.. paths.Where(
             path => !CanChangeWithoutRestart(path, now, next) && !CanChangeWithoutRestart(path, next, now))];
     }
 
     /// <summary>
-    /// Whether a setting can change without a restart, because it leaves the fence devices of every remaining node
-    /// unchanged.
+    /// Whether a setting for which the strict rules demand a restart can change in a running node after all. No such
+    /// change may give other fence devices to a remaining node, which is a node that both configurations have.
     /// </summary>
     private static bool CanChangeWithoutRestart(string path, ClusterConfiguration first, ClusterConfiguration second)
     {
         var remainingNodes = first.AllNodes & second.AllNodes;
+
+        // Disarming and topology changes are possible if every remaining node keeps its watchdog.
         if (path == "properties.fencing-disarmed" || path.StartsWith("fencing-topology.", StringComparison.Ordinal))
             return remainingNodes.Select(node => first.FindWatchdog(node)?.Id == second.FindWatchdog(node)?.Id)
                 .All(same => same);
+
+        // Quorum options, cluster properties, and the votes and number of a node can always change.
         if (path.Split('.') is ["quorum", _] or ["properties", _] or ["nodes", .., "votes" or "number"]) return true;
+
+        // The setting 'remote' differs only because its node is added or removed.
         var addedOrRemoved = first.AllNodes - remainingNodes;
         if (addedOrRemoved.Select(first.NameOf).Any(name => path == $"nodes.{name}.remote")) return true;
         return first.Fencing.Any(device => device.Owns(path) && CanDeviceChangeWithoutRestart(device));
 
-        // The device must keep its targets among the remaining nodes. If it has any, only its list of targets and its
-        // delay may change.
+        // The device must keep its targets among the remaining nodes. If it fences none of them, any of its settings
+        // may change. Otherwise only its list of targets and its delay may.
         bool CanDeviceChangeWithoutRestart(FencingDevice device)
         {
             var otherTargets = second.Fencing.FirstOrDefault(each => each.Id == device.Id)?.Targets ?? NodeSet.Empty;
             if ((device.Targets & remainingNodes) != (otherTargets & remainingNodes)) return false;
             if (!otherTargets.Overlaps(remainingNodes)) return true;
-            return path[$"fencing.{device.Id}.".Length..].Split('.') is ["targets"] or ["delay", ..];
+            var pathWithinDevice = path[$"fencing.{device.Id}.".Length..];
+            return pathWithinDevice.Split('.') is ["targets"] or ["delay", ..];
         }
     }
 
@@ -70,9 +87,17 @@ public static class LifeSettings
         Composition.For(cluster).Any(kind => !Composition.Kinds.Contains(kind));
 
     /// <summary>Whether a node gets another number, or its number passes to another node.</summary>
-    private static bool RenumbersNodes(ClusterConfiguration first, ClusterConfiguration second) =>
-        first.Names.Any(name => first.FindNode(name) is { } node && second.FindNode(name) != node
-            && (second.AllNodes.Contains(node) || second.FindNode(name) is not null));
+    private static bool RenumbersNodes(ClusterConfiguration first, ClusterConfiguration second)
+    {
+        foreach (var name in first.Names)
+        {
+            if (first.FindNode(name) is not { } node || second.FindNode(name) == node) continue;
+            var isNumberReused = second.AllNodes.Contains(node);
+            var hasOtherNumber = second.FindNode(name) is not null;
+            if (isNumberReused || hasOtherNumber) return true;
+        }
+        return false;
+    }
 
     /// <summary>
     /// Returns the differing settings that need a restart under the stricter rules of protocol level 2.
@@ -84,18 +109,22 @@ public static class LifeSettings
         var nodeChangeNeedsRestart = DoesNodeChangeNeedRestart(now, next) || DoesNodeChangeNeedRestart(next, now);
         AddRestartSettings(now, next, nodeChangeNeedsRestart, paths);
         AddRestartSettings(next, now, nodeChangeNeedsRestart, paths);
-        if (now.Plugins?.Folder != next.Plugins?.Folder
-            || !(now.Plugins?.Licenses ?? []).SequenceEqual(next.Plugins?.Licenses ?? []))
-            paths.Add("plugins");
+        var haveSamePlugins = now.Plugins?.Folder == next.Plugins?.Folder
+            && (now.Plugins?.Licenses ?? []).SequenceEqual(next.Plugins?.Licenses ?? []);
+        if (!haveSamePlugins) paths.Add("plugins");
         return [.. paths];
     }
 
     /// <summary>
-    /// Whether adding nodes to the first configuration, or removing nodes from it, requires a restart.
+    /// Whether adding nodes to the first configuration, or removing nodes from it, requires a restart under the strict
+    /// rules. It does in a <c>two-node</c> cluster, with remote nodes or plug-ins, if nodes are renumbered, or if the
+    /// members of the second configuration are no majority by the votes of the first.
     /// </summary>
     private static bool DoesNodeChangeNeedRestart(ClusterConfiguration first, ClusterConfiguration second) =>
-        PairRules.HalfHasQuorum(first) || !first.RemoteNodes.IsEmpty || HasPlugin(first)
-            || RenumbersNodes(first, second)
+        PairRules.HalfHasQuorum(first)
+        || !first.RemoteNodes.IsEmpty
+        || HasPlugin(first)
+        || RenumbersNodes(first, second)
         || !new Votes(first.Nodes).IsMajority(second.MemberNodes);
 
     /// <summary>
@@ -106,7 +135,8 @@ public static class LifeSettings
         ClusterConfiguration first, ClusterConfiguration second, bool nodeChangeNeedsRestart, SortedSet<string> paths)
     {
         var kinds = Composition.For(first);
-        // There is no way to know which settings a plug-in has read.
+        // A plug-in that does not handle Reconfigured never learns of a change, and there is no way to know which
+        // settings it has read.
         var everyChangeNeedsRestart = kinds.Any(kind =>
             !Composition.Kinds.Contains(kind) && !kind.Hears.Contains(typeof(Reconfigured)));
         foreach (var setting in SettingList.Of(first).Except(SettingList.Of(second)))

@@ -11,6 +11,12 @@ namespace Ocf.Plugins;
 /// Decides when a node may apply a configuration that removes other nodes. Deprecated, and kept for hosts that deliver
 /// <see cref="Reconfigured"/> themselves; Ocf's own nodes decide this in <see cref="Changes.RemovalGuard"/>.
 /// </summary>
+/// <remarks>
+/// A removal has three steps. It waits until it is safe, which normally means that the removed nodes are known off.
+/// Those nodes are then dismissed: membership is told to admit them to no view. The change may be applied once the
+/// current view contains none of them.
+/// </remarks>
+/// <param name="stack">The components of the node.</param>
 /// <param name="tell">Gives the node a command before its next step.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeRemoval(Stack stack, Action<Event> tell)
@@ -24,8 +30,10 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
     /// Returns whether the change may be applied. Call it between steps until it returns true, and only then write the
     /// file.
     /// </summary>
+    /// <param name="next">The configuration that the node is about to apply.</param>
     /// <param name="runs">
-    /// The last revision that the node has stored. Components are notified only of revisions that differ.
+    /// The last revision that the node has stored. A later revision that lacks the removed nodes makes the removal
+    /// safe.
     /// </param>
     public bool TryPrepare(ClusterConfiguration next, ulong runs)
     {
@@ -33,7 +41,8 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
         var isRemovalSafe = removed.IsEmpty || AreKnownOff(removed) || AreAbsentFromLaterRevision(removed, runs);
         var dismissed = isRemovalSafe ? removed : NodeSet.Empty;
 
-        // A remote node agrees to no view. It waits only because the members would keep it out if it went ahead.
+        // A remote node has no part in agreeing on views, so it dismisses no node. It still waits below, because the
+        // members would keep it out if it applied the change before them.
         if (dismissed != _dismissed && !stack.Context.IsRemote)
         {
             _dismissed = dismissed;
@@ -44,15 +53,20 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
 
     private bool HasMemberAmong(NodeSet nodes) => View?.Nodes.Overlaps(nodes) == true;
 
+    /// <summary>Whether the nodes are known off. Without fencing, it suffices that none is in the view.</summary>
     private bool AreKnownOff(NodeSet nodes) => stack.Context.Configuration.Properties.FencingEnabled
         ? stack.Of<IFencing>().KnownOff.Contains(nodes)
         : !HasMemberAmong(nodes);
 
     /// <summary>
-    /// Whether a later, settled revision already lacks these nodes. A node that was away cannot learn which nodes are
-    /// off, because the others keep it out until it applies the change. A report from one node that has applied it is
-    /// not enough, because the removed node may have had quorum with this node since.
+    /// Whether a settled revision that is later than the stored one already lacks these nodes. A revision is settled
+    /// once a majority of its nodes has formed a view under it, and therefore knew the removed nodes to be off.
     /// </summary>
+    /// <remarks>
+    /// This lets a node that was away catch up. It cannot learn which nodes are off, because the others keep it out
+    /// until it applies the change. A report that just one node has applied the revision is not enough, because since
+    /// then a removed node may have formed a quorum with this node.
+    /// </remarks>
     private bool AreAbsentFromLaterRevision(NodeSet nodes, ulong storedRevision) =>
         stack.Of<ConfigurationChanges>().Settled is var (settledRevision, settledNodes)
             && settledRevision > storedRevision && !settledNodes.Overlaps(nodes);

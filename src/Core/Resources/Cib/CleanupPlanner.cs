@@ -12,9 +12,13 @@ internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, Step
     /// <summary>Adds the actions that delete records and clear fail counts to the graph.</summary>
     public void AddActions()
     {
+        // Obsolete records are those of resources that were deleted, or now have another agent.
         foreach (var (id, node) in state.ObsoleteRecords)
-            if (!state.Options.Maintenance && state.Find(id)?.Meta.GetBoolean("maintenance") != true)
-                PlanDeletion(id, node, steps: null);
+        {
+            var isUnderMaintenance =
+                state.Options.Maintenance || state.Find(id)?.Meta.GetBoolean("maintenance") == true;
+            if (!isUnderMaintenance) PlanDeletion(id, node, steps: null);
+        }
         if (state.Options is { ShutdownLock: true, ShutdownLockLimit: > 0 }) DeleteExpiredLocks();
         foreach (var instance in state.Primitives)
         {
@@ -22,15 +26,20 @@ internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, Step
                 if (node.FailureAttributes.Count > 0 || ParameterChangeDetector.HasFailureRecord(instance, node))
                     ClearFailures(instance, node);
 
-            // Delete the records of an orphan, which is a resource that is no longer configured.
-            if (!instance.IsOrphan || instance.EnclosingClone?.Clone?.IsUnique == false || !instance.IsManaged)
-                continue;
+            // Delete the records of an orphan, which is a resource that is no longer configured. The instances of an
+            // anonymous clone are interchangeable, so the records of a surplus one are left alone.
+            var isInAnonymousClone = instance.EnclosingClone is { Clone.IsUnique: false };
+            if (!instance.IsOrphan || isInAnonymousClone || !instance.IsManaged) continue;
             foreach (var node in state.Nodes)
                 if (instance.Records[node.Index] is { } record)
                     PlanDeletion(record.Id, node, table.GetSteps(instance));
         }
     }
 
+    /// <summary>
+    /// Plans to delete the records whose shutdown lock is older than the limit. Such a lock ties a resource to a node
+    /// that has left. A record holds the time at which the node left, or zero if it has no lock.
+    /// </summary>
     private void DeleteExpiredLocks()
     {
         foreach (var node in state.Nodes)
@@ -46,7 +55,8 @@ internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, Step
     }
 
     /// <summary>
-    /// Whether records can be deleted on a node. A remote node's records disappear with its connection.
+    /// Whether records can be deleted on a node. For a remote node, the plan must also keep its connection running,
+    /// because otherwise its records disappear with the connection anyway.
     /// </summary>
     private static bool IsReachable(Node node)
     {
@@ -55,6 +65,10 @@ internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, Step
             && (!node.IsRemote || node.Connection?.Target is not null);
     }
 
+    /// <summary>
+    /// Plans to delete the record with the given id on a node. If the resource's <paramref name="steps"/> are given,
+    /// the deletion waits for its stop on that node.
+    /// </summary>
     private void PlanDeletion(string id, Node node, ResourceSteps? steps)
     {
         if (!IsReachable(node) || node.IsStandby || node.IsShuttingDown || state.Find(id) is { IsFailed: true }) return;
@@ -72,6 +86,7 @@ internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, Step
     {
         Invariant.That(instance.IsPrimitive);
         if (!IsReachable(node) || instance.IsBlocked || state.Options.Maintenance) return;
+        // A guest node will not be there to clear anything if its container cannot start.
         if (node.Connection?.Container is { } container && table.GetSteps(container).Start is { IsPossible: false })
             return;
         if (instance is { IsOrphan: true, IsManaged: false }) return;
@@ -83,6 +98,7 @@ internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, Step
         var mustClear = isOutdated || (failures.Count > 0 && areFailuresObsolete);
         if (!mustClear) return;
         var clear = graph.Add("clear_failcount", instance, node, isRequired: true, "the failure has expired");
+        // The instances of an anonymous clone share one fail count, which is named without an instance number.
         clear.RecordId = instance.EnclosingClone is { Clone.IsUnique: false } ? instance.Definition.Id : instance.Id;
     }
 

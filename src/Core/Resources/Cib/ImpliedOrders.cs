@@ -1,13 +1,18 @@
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Adds the ordering edges that a CIB's plan has and the planner's graph lacks. Those that do not depend on a quirk
-/// either concern steps that only a CIB has, or match checks that a running cluster makes before each step. They change
-/// no action, and an edge that would create a cycle is left out.
+/// Adds the ordering edges that Pacemaker's plan for a CIB has and the graph of Ocf's planner lacks. They change no
+/// action, and an edge that would create a cycle is left out.
 /// </summary>
+/// <remarks>
+/// There are three kinds of edges. Some concern steps that only a CIB's plan has, such as probes and monitors. Some
+/// stand for checks that a running Ocf cluster makes before each step. The rest imitate a quirk, which is a peculiarity
+/// of Pacemaker, and are added only if the state has that quirk.
+/// </remarks>
 internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
 {
-    // The plan's actions by instance and task. A one-time monitor is filed under the task "probe".
+    // The plan's actions by instance and task. A one-time monitor is filed under the task "probe". Actions that concern
+    // a whole node, such as fencing, have a null instance.
     private readonly ILookup<(Instance?, string), ClusterAction> _actionsByTask = plan.ToLookup(
         each => (each.Instance, each is { Task: "monitor", IntervalMs: 0 } ? "probe" : each.Task));
 
@@ -15,8 +20,11 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     public void AddEdges(OrderLinker constraints)
     {
         foreach (var resource in state.Resources) AddResourceEdges(resource);
+
+        // Each order constraint says that firstTask of the resource "first" precedes thenTask of the resource "then".
         foreach (var (first, firstTask, then, thenTask) in constraints.AppliedOrders)
         {
+            // Whether a resource must be stopped is known only after its probes.
             if (firstTask == "stop") Order(FindActions(first, "probe"), FindActions(then, thenTask));
             if (first.Clone is null || state.HasQuirk(Quirk.OrdersSpanClones))
                 Order(FindActions(first, firstTask), FindActions(then, thenTask));
@@ -34,17 +42,28 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         Order(FindActions(resource, "demote", "stop"), FindActions(resource, "promote"));
         if (resource.Kind is ResourceKind.Group or ResourceKind.Clone)
             Order(FindActions(resource, "probe"), FindActions(resource, "stop"));
-        if (resource.IsPrimitive) AddPrimitiveEdges(resource);
+        if (resource.IsPrimitive)
+        {
+            AddPrimitiveEdges(resource);
+        }
         else if (resource is { Clone: not null, Definition.IsImplied: true })
+        {
+            // An implied clone is part of a bundle. On each node, its instances are probed before any of them starts.
             OrderOnNodes([.. resource.Children.SelectMany(each => FindActions(each.LeadPrimitive, "probe"))],
                 FindActions(resource, "start"));
-        else if (resource.Kind != ResourceKind.Bundle && state.HasQuirk(Quirk.ChangesInPhases)) OrderPhases(resource);
+        }
+        else if (resource.Kind != ResourceKind.Bundle && state.HasQuirk(Quirk.ChangesInPhases))
+        {
+            OrderPhases(resource);
+        }
 
-        var isSequential = resource is { Clone: not null, Definition.IsImplied: false }
-            && state.HasQuirk(Quirk.InstancesTakeTurns) && (resource.Settings.IsOrdered ?? resource.Parent is not null);
-        if (isSequential) OrderInstancesInSequence(resource);
+        // Unless it is configured otherwise, a clone is ordered only if it is inside another resource.
+        var isConfiguredClone = resource is { Clone: not null, Definition.IsImplied: false };
+        var isOrdered = resource.Settings.IsOrdered ?? (resource.Parent is not null);
+        if (isConfiguredClone && state.HasQuirk(Quirk.InstancesTakeTurns) && isOrdered)
+            OrderInstancesInSequence(resource);
 
-        // Mandatory anti-colocations.
+        // A mandatory anti-colocation needs edges in both directions, because either resource may be the one to leave.
         foreach (var each in resource.PrimaryColocations.Where(each => each.Score <= Score.MinusInfinity))
         {
             OrderAntiColocated(resource, each.DependentRole, each.Primary, each.PrimaryRole);
@@ -56,8 +75,9 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     private void OrderPhases(Instance resource)
     {
         var stops = FindActions(resource, "stop");
-        Order(FindActions(resource, "demote").Concat(stops.Where(stop => stop.IsPseudo).SelectMany(FindFencingActions)),
-            stops);
+        // The stop on a lost node is a pseudo-action, which no node executes. The fencing of that node does its work.
+        var fencings = stops.Where(stop => stop.IsPseudo).SelectMany(FindFencingActions);
+        Order(FindActions(resource, "demote").Concat(fencings), stops);
         Order(FindActions(resource, "demote", "stop"), FindActions(resource, "start"));
         Order(FindActions(resource, "start"), FindActions(resource, "promote"));
         if (resource.Clone is not null) Order(FindActions(resource, "probe"), FindActions(resource, "start"));
@@ -84,6 +104,8 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         if (primitive.IsOrphan) Order(FindActions(primitive, "clear_failcount"), FindActions(primitive, "stop"));
         if (primitive.Target?.Connection is { IsActive: false } connection)
             Order(FindActions(connection, "start"), FindActions(primitive, "stop"));
+
+        // A resource that does not require fencing still waits for the fencing of nodes on which it was never probed.
         var fences = primitive.NeedsFencing ? [] : _actionsByTask[(null, state.Options.FencingAction)];
         Order(fences.Where(fence => fence.Node is { } lost && !primitive.IsKnownOn[lost.Index]),
             FindActions(primitive, "start"));
@@ -95,8 +117,9 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     /// </summary>
     private void OrderAntiColocated(Instance leaving, Role leavingRole, Instance arriving, Role arrivingRole)
     {
-        if ((leavingRole, arrivingRole) != (Role.Unknown, Role.Unknown) && !state.HasQuirk(Quirk.RivalRolesWait))
-            return;
+        // The role Unknown means that the constraint names no role.
+        var namesRole = leavingRole != Role.Unknown || arrivingRole != Role.Unknown;
+        if (namesRole && !state.HasQuirk(Quirk.RivalRolesWait)) return;
         var ends =
             leavingRole == Role.Promoted ? FindActions(leaving, "demote") : FindActions(leaving, "stop", "probe");
         OrderOnNodes(ends, FindActions(arriving, arrivingRole == Role.Promoted ? "promote" : "start"));
@@ -106,6 +129,8 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     {
         // The task "on" unfences the node.
         Order(actionsByTask["stop"], [.. actionsByTask["on"]]);
+
+        // Stops free the node's capacity before resources start on it, or migrate to it.
         if (state.Options.CountsCapacity && state.HasQuirk(Quirk.CapacityIsFreedFirst))
             Order(actionsByTask["stop"],
                 [.. actionsByTask["start"].SelectMany(start => FindActions(start.Instance, "start", "migrate_to"))]);
@@ -115,8 +140,12 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         Order(FindActions(connection, "start"), [.. actionsByTask["monitor"]]);
         Order(FindActions(connection, "stop"), FindActions(connection.Container, "start"));
         Order(FindActions(connection, "probe"), FindActions(connection.Container, "migrate_to"));
+
+        // The probes of the resources on the node, and of its container, finish before the connection stops.
         var inside = state.Primitives.Where(each => each.RunningOn.Contains(node)).Append(connection.Container);
         Order(inside.SelectMany(each => FindActions(each, "probe")), FindActions(connection, "stop"));
+
+        // A resource that has yet to be probed on the node starts only after the container has been probed.
         foreach (var each in state.Primitives.Where(each => each.IsProbedOn(node) && !each.IsKnownOn[node.Index]))
             Order(FindActions(connection.Container, "probe"), FindActions(each, "start"));
         // A guest is fenced by the stop of its container.

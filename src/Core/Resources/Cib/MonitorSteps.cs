@@ -18,20 +18,45 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     {
         var instance = steps.Instance;
         var isStarting = steps.Start is { IsPlanned: true };
+        // The node on which the resource runs after the plan; null if there is none.
         var node = isStarting ? instance.Target : FindUnchangedNode(steps);
         if (instance.IsBlocked) return;
         var role = GetRoleAfterPlan(steps);
         // Maintenance ends the monitors too; a resource that is only unmanaged is still watched.
         var isUnderMaintenance = node is { IsUnderMaintenance: true } || instance.Meta.GetBoolean("maintenance")
             || state.Options.Maintenance;
-        // Without quorum the resource should stop, so start no new monitor for it.
+        // The loss of quorum would stop this resource if it were managed, so start no new monitor for it.
         var shouldStopForQuorum = !state.HasQuorum && state.Options.QuorumPolicy == QuorumPolicy.Stop
             && !Placement.IsManaged(instance);
+        if (!isUnderMaintenance && !shouldStopForQuorum) StartMissingMonitors(steps, node, role, isStarting);
+
+        // Cancel monitors only if the plan gives the resource an active role. A stop ends them anyway.
+        var willBeActive = instance.NextRole > Role.Stopped;
+        if (!willBeActive || instance.IsOrphan) return;
+        foreach (var active in instance.RunningOn)
+        {
+            var isUsable = active is { IsOnline: true, IsUnclean: false, IsStandby: false, IsPending: false }
+                && (active.IsRemote || !active.IsShuttingDown);
+            if (!isUsable) continue;
+            var stopsHere = active != (instance.Target ?? node);
+            CancelObsoleteMonitors(instance, active, stopsHere, isUnderMaintenance ? Role.Unknown : role);
+        }
+
+        Invariant.That(node is null || instance.IsPrimitive);
+    }
+
+    /// <summary>
+    /// Adds the configured monitors that will not be running otherwise. After the plan, the resource runs on
+    /// <paramref name="node"/>, which is null if it runs nowhere, and has the given <paramref name="role"/>.
+    /// </summary>
+    private void StartMissingMonitors(ResourceSteps steps, Node? node, Role role, bool isStarting)
+    {
+        var instance = steps.Instance;
         var operations = instance.Definition.Operations;
         for (var index = 0; index < operations.Count; index++)
         {
             var operation = operations[index];
-            if (isUnderMaintenance || shouldStopForQuorum || !Operations.IsRecurring(instance, operation)) continue;
+            if (!Operations.IsRecurring(instance, operation)) continue;
             if (operation.Role == Role.Stopped)
             {
                 PlanStoppedRoleMonitors(steps, operation, node ?? instance.Target);
@@ -46,18 +71,6 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
             if (isStarting && steps.Start is { } start) ClusterAction.Connect(start, monitor, Link.Order);
             if (steps.Promote is { IsPlanned: true } promote) ClusterAction.Connect(promote, monitor, Link.Order);
         }
-
-        if (instance.NextRole <= Role.Stopped || instance.IsOrphan) return;
-        foreach (var active in instance.RunningOn)
-        {
-            var isUsable = active is { IsOnline: true, IsUnclean: false, IsStandby: false, IsPending: false }
-                && (active.IsRemote || !active.IsShuttingDown);
-            if (!isUsable) continue;
-            var stopsHere = active != (instance.Target ?? node);
-            CancelObsoleteMonitors(instance, active, stopsHere, isUnderMaintenance ? Role.Unknown : role);
-        }
-
-        Invariant.That(node is null || instance.IsPrimitive);
     }
 
     /// <summary>
@@ -89,6 +102,10 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     private static bool AppliesToRole(Role monitorRole, Role role) =>
         monitorRole == Role.Unknown ? role != Role.Promoted : monitorRole == role;
 
+    /// <summary>
+    /// Whether the node runs a monitor with this interval. Unlike <see cref="HasCurrentMonitor"/>, this does not ask
+    /// whether that monitor is up to date.
+    /// </summary>
     private static bool HasRunningMonitor(Instance instance, Node node, long intervalMs)
     {
         Invariant.That(intervalMs > 0);
@@ -138,11 +155,16 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     }
 
     /// <summary>Whether a record is of a recurring monitor that its node is still running.</summary>
-    private static bool IsRunningMonitor(OperationRecord operation, int lastChangeCall) =>
-        operation is { IntervalMs: > 0, Task: "monitor", Status: not OperationStatus.Cancelled }
-        && (operation.Status == OperationStatus.Done
-            || operation is { ExitCode: RunningPromoted, Expected: RunningPromoted })
-        && (operation.Call > lastChangeCall || operation.Call < 0);
+    private static bool IsRunningMonitor(OperationRecord operation, int lastChangeCall)
+    {
+        if (operation is not { IntervalMs: > 0, Task: "monitor", Status: not OperationStatus.Cancelled }) return false;
+        var hasResult = operation.Status == OperationStatus.Done
+            || operation is { ExitCode: RunningPromoted, Expected: RunningPromoted };
+
+        // A negative call number has yet to be assigned, so such a call is the latest.
+        var isAfterLastChange = operation.Call > lastChangeCall || operation.Call < 0;
+        return hasResult && isAfterLastChange;
+    }
 
     /// <summary>
     /// Cancels the monitors on a node that are no longer wanted. If the resource stops there, its configured monitors
@@ -158,6 +180,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         {
             var runningMonitor = recorded[i];
             if (!IsRunningMonitor(runningMonitor, lastChangeCall)) continue;
+
+            // A monitor is configured if an enabled one has its interval, and wanted if that one also fits the role.
             var isConfigured = false;
             var isWanted = false;
             for (var index = 0; index < operations.Count; index++)
@@ -172,6 +196,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
             if (isWanted || (stopsHere && isConfigured)) continue;
             // Pacemaker treats an outdated monitor of the other role as already ended.
             if (isConfigured && role != Role.Unknown && _changes.HasChanged(instance, node, runningMonitor)) continue;
+            // A monitor that is no longer configured is cancelled only with the option stop-orphan-actions.
             if (isConfigured || state.Options.StopOrphanActions)
                 graph.Add(
                     "cancel", instance, node, isRequired: true, "no longer configured", runningMonitor.IntervalMs);

@@ -20,6 +20,7 @@ internal sealed class Outcome(ClusterState state, Transition transition)
             if (IsUnlisted(resource)) continue;
             foreach (var primitive in resource.Primitives)
             {
+                // Implied resources are those that the scheduler has added to the configured ones.
                 if (primitive.Definition.IsImplied) continue;
                 if (primitive.Parent is { Kind: ResourceKind.Group } group && IsUnlisted(group)) continue;
                 placed.Add(GetFinalPlacement(primitive));
@@ -62,10 +63,13 @@ internal sealed class Outcome(ClusterState state, Transition transition)
     private IEnumerable<PlacedResource> ListReplicas(Instance bundle)
     {
         Invariant.That(bundle.Kind == ResourceKind.Bundle);
-        // A bundle's first child holds the replicas. Its second child, if any, is the resource inside the containers.
+        // A bundle's first child holds the replicas. Its second child, if any, is the clone of the resource that runs
+        // inside the containers, whose instances have the same numbers as the replicas.
         var inner = bundle.Children.Length > 1 ? bundle.Children[1].Primitives.ToList() : [];
         foreach (var (number, replica) in bundle.Children[0].Children.Index())
         {
+            // A replica is named after its last part. Its container is the part whose agent is the bundle's container
+            // technology, such as podman.
             var name = replica.Children[^1].Id;
             var technology = bundle.Definition.Container?.Technology;
             var container = GetFinalPlacement(replica.Children.First(each => each.Definition.Type == technology));

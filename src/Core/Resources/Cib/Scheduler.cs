@@ -14,9 +14,13 @@ namespace Ocf.Resources.Scheduling;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class Scheduler
 {
+    /// <summary>Computes the plan. Pacemaker's quirks are imitated if the input comes from Pacemaker.</summary>
     public static Schedule Plan(SchedulerInput input) => Plan(input, _ => input.IsOfPacemaker);
 
-    /// <summary>Computes the plan. <paramref name="hasQuirk"/> says which of Pacemaker's quirks to imitate.</summary>
+    /// <summary>
+    /// Computes the plan. <paramref name="hasQuirk"/> says which quirks to imitate: the peculiarities in which
+    /// Pacemaker's plans differ from Ocf's.
+    /// </summary>
     internal static Schedule Plan(SchedulerInput input, Predicate<Quirk> hasQuirk)
     {
         // Derive the current state from the configuration and the status.
@@ -55,15 +59,17 @@ public static class Scheduler
     /// <summary>Reads an instance's promotion score from the node's attributes; null if it has none.</summary>
     private static int? ReadPromotionScore(Instance instance, Node node)
     {
-        // A reserved node is a bundle's container. Its agent may store attributes on the node that hosts the container.
+        // The agent inside a bundle's container may store its attributes on the node that hosts the container.
         if (node.IsBundleContainer && instance.Meta["container-attribute-target"] == "host")
             node = node.Connection?.Container?.RunningOn.FirstOrDefault() ?? node;
         var value = node.Attributes["master-" + instance.GetActionId(node)];
+        // The instances of an anonymous clone may also use an attribute without an instance number.
         if (instance.EnclosingClone is { Clone.IsUnique: false })
             value ??= node.Attributes["master-" + instance.Definition.Id];
         return value is null ? null : Written.Score(value);
     }
 
+    /// <summary>Builds the graph of all actions that lead from the current state to the chosen placement.</summary>
     private static Transition BuildTransition(ClusterState state)
     {
         var transition = new Transition(state);

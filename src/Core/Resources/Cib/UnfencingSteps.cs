@@ -21,10 +21,13 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
             var isUsable = node.IsAvailable || node is { IsOnline: true, IsUnclean: false, IsShuttingDown: false };
             if (!isUsable) continue;
             var actions = dependentActions.FindAll(action => action.Node == node);
-            if ((hasAgentChanged && !node.IsRemote)
-                || Array.Exists(devices, device => HaveParametersChanged(device, node)))
+            var hasDeviceChanged = (hasAgentChanged && !node.IsRemote)
+                || Array.Exists(devices, device => HaveParametersChanged(device, node));
+            // The attribute holds the time of the node's last unfencing.
+            var wasNeverUnfenced = node.Attributes["#node-unfenced"] is null or "0";
+            if (hasDeviceChanged)
                 PlanUnfencing(node, "the device has changed", actions);
-            else if (actions is [var first, ..] && node.Attributes["#node-unfenced"] is null or "0")
+            else if (actions is [var first, ..] && wasNeverUnfenced)
                 PlanUnfencing(node, $"required by {first.Instance?.Id} {first.Task}", actions);
         }
     }
@@ -37,16 +40,21 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
     private static bool RequiresUnfencing(ClusterAction action)
     {
         if (action is not { Task: "start" or "monitor", Instance: { } instance }) return false;
-        // A fixed action is never executed.
+        // A fixed action is never executed. It is in the graph only to show the resource's state to other actions.
         if (instance.IsBlocked && action.IsFixed) return false;
         return instance.Meta["requires"] switch
         {
             "unfencing" => true,
             "nothing" or "quorum" or "fencing" => instance.IsFenceDevice,
+            // By default every resource needs unfencing, except the connection to a remote node.
             _ => instance.RemoteNode is null,
         };
     }
 
+    /// <summary>
+    /// Adds a node's unfencing before the given actions. Unfencing forces those actions to happen, which restarts a
+    /// running resource. A migration is only ordered after it.
+    /// </summary>
     private void PlanUnfencing(Node node, string reason, List<ClusterAction> actions)
     {
         var unfencing = graph.Add("on", instance: null, node, isRequired: true, reason);
@@ -54,6 +62,7 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
             ClusterAction.Connect(unfencing, action, action.IsMigration ? Link.Order : Link.RequiresThen);
     }
 
+    /// <summary>Whether a device runs on some node with another agent than the one that is configured now.</summary>
     private bool HasOtherAgent(Instance device) =>
         Array.Exists(device.RunningOn, node => state.ObsoleteRecords.Contains((device.GetActionId(node), node)));
 
@@ -66,6 +75,7 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
         if (node.Attributes["#digests-all"] is not { } recorded || state.Input.Digest is not { } digest) return false;
         var parameters =
             (state.Rules with { NodeAttributes = node.Attributes }).MergeBlocks(device.Definition.Parameters);
+        // For each device, the attribute has an entry that ends with ":AGENT:CHECKSUM".
         return !parameters.All.Any(ParameterChangeDetector.IsMasked)
             && !recorded.Contains($":{device.Definition.Type}:{digest(parameters.All)}", StringComparison.Ordinal);
     }

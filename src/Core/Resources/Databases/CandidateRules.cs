@@ -4,10 +4,23 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Decides the steps of a database copy that the manager is promoting (paper 4.4.5). The manager's information may be
-/// outdated, so the copy holds an election first. It opens the election with a commit, waits for other copies to stop
-/// receiving WAL and report their final positions, fetches the WAL that it lacks, and commits itself as the primary
-/// before it becomes one. The answers are a "proof" if those copies together have every acknowledged write.
+/// outdated, so the copy holds an election first. The keeper, the process that manages the copy, executes the steps.
 /// </summary>
+/// <remarks>
+/// <para>
+/// One promotion is an "attempt", and <c>input.Age</c> is the time since it began. It has these steps:
+/// (1) The candidate opens an election by a commit to the replicated database record.
+/// (2) The other copies "freeze": they stop receiving WAL. Each then "answers" by reporting its final position.
+/// (3) The candidate waits for a "proof": answers from copies that together have every acknowledged write.
+/// (4) It fetches the WAL that it lacks from those copies.
+/// (5) It commits a record that names it as the primary, and only then promotes its server.
+/// </para>
+/// <para>
+/// An operator may force a node (<c>Record.Forced</c>), which can then win without a proof. A copy is "foreign" if its
+/// system identifier (<c>System</c>) is not that of the cluster's database. A primary that was stopped cleanly may
+/// "resume": it starts as the primary again on its old timeline, instead of being promoted to a new one.
+/// </para>
+/// </remarks>
 internal sealed class CandidateRules(CopyInput input, DatabaseState published)
 {
     /// <summary>
@@ -42,6 +55,7 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
 
     private LocalCopy Local => input.Local;
 
+    /// <summary>This node, and the members that may hold a copy.</summary>
     private NodeSet Reachable => (input.Nodes & input.Members) + input.Self;
 
     /// <summary>
@@ -57,59 +71,69 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         if (isOwnElection && !Record.IsElecting) return BecomePrimary();
 
         // Give up if the reachable copies cannot elect this one, unless an operator has forced it.
-        var cannotWin = Record.Forced != input.Self
-            && (Record.IsForeign(Local) || !Succession.FindMissingNodes(_state, input.Nodes, Reachable).IsEmpty);
+        var cannotWin = Record.Forced != input.Self && (Record.IsForeign(Local) || !HaveEveryWrite(Reachable));
         // An attempt holds up other actions on its instance, so it must end.
         var isOverdue = input.IsElectionStalled || input.Age >= input.PromotionTimeout - PromotionMargin;
-        if (cannotWin || isOverdue || Record.Procedure is { HoldsElections: true }) return GiveUp(input);
+        var isBlockedByProcedure = Record.Procedure is { HoldsElections: true };
+        if (cannotWin || isOverdue || isBlockedByProcedure) return GiveUp(input);
+        if (isOwnElection) return EvaluateAnswers();
 
-        // Open the election, unless this attempt has already done so.
-        if (!isOwnElection)
-            return new CopyStep.Commit(
-                Record with { Attempt = input.Attempt, Term = Record.Term + 1, IsElecting = true });
+        // Open the election.
+        return new CopyStep.Commit(Record with { Attempt = input.Attempt, Term = Record.Term + 1, IsElecting = true });
+    }
 
+    /// <summary>Returns the next step while this attempt's election is open.</summary>
+    private CopyStep EvaluateAnswers()
+    {
+        var isChosenByOperator = Record.Forced == input.Self;
 
-        // This copy counts as having answered, because it is frozen (its WAL can no longer grow) before it wins.
+        // This copy counts as having answered, because it is frozen before it wins.
         var answered = Reachable.Where(_state.HasAnswered) + input.Self;
 
         // After the timeout, a forced candidate that is not streaming gives up on the WAL of copies that are ahead.
-        if (Record.Forced == input.Self && input.Age >= ForcedTimeout && !Local.IsStreaming)
+        if (isChosenByOperator && input.Age >= ForcedTimeout && !Local.IsStreaming)
             answered -= answered.Where(IsAhead);
+
+        // Only the copies whose WAL this one has, or can fetch, count towards its proof.
         var withinReach = Succession.FindNodesWithinReach(_state, answered, input.Self);
+        // True only if the operator has forced this node and it could not win otherwise.
         var isForced = Succession.IsForced(_state, input.Nodes, answered, input.Self);
-        if (input.Age >= AnswerTimeout && Record.Forced != input.Self && HasBetterCandidate(answered, withinReach))
+        if (input.Age >= AnswerTimeout && !isChosenByOperator && HasBetterCandidate(answered, withinReach))
             return GiveUp(input);
 
         // Wait for more answers. Even a forced candidate waits a while if running copies could complete a proof.
         var mayGetProof =
             input.Age < ForcedTimeout && HaveEveryWrite(answered | Reachable.Where(_state.IsServerRunning));
-        var lacksProof = !HaveEveryWrite(withinReach) && (!isForced || mayGetProof);
-        if (lacksProof || AwaitsOptionalAnswer(input.Age, withinReach))
+        var awaitsProof = !HaveEveryWrite(withinReach) && (!isForced || mayGetProof);
+        if (awaitsProof || AwaitsOptionalAnswer(input.Age, withinReach))
             return FreezeUnlessResuming() ?? new CopyStep.Wait();
         if (!isForced && Succession.IsAmbiguous(_state, answered)) return GiveUp(input);
         if (Local.Data == CopyData.Whole) return CatchUp(withinReach, isForced);
+
         // This copy has no usable data. It may create the database only if no copy that answered has any.
-        return _state.ReportsOf(answered).All(each => each.Copy.Data == CopyData.None)
-            ? StandbyRules.NextFreezeStep(Local) ?? new CopyStep.Create()
-            : GiveUp(input);
+        var areAllEmpty = _state.ReportsOf(answered).All(each => each.Copy.Data == CopyData.None);
+        if (!areAllEmpty) return GiveUp(input);
+        return StandbyRules.NextFreezeStep(Local) ?? new CopyStep.Create();
     }
 
     /// <summary>Whether to wait a little for a copy that the proof does not need, but that may have more WAL.</summary>
     private bool AwaitsOptionalAnswer(TimeSpan age, NodeSet withinReach) =>
         age < AnswerTimeout && !(Reachable - withinReach).Where(MayBeAhead).IsEmpty;
 
-    /// <summary>
-    /// Returns the next step after this copy has won the election. While its commit was in progress, it may have begun
-    /// to fetch WAL because of a late answer, or been killed. A copy that was going to resume its timeline then needs a
-    /// new one after all.
-    /// </summary>
+    /// <summary>Returns the next step after this copy has won the election: it resumes, or is promoted.</summary>
     private CopyStep BecomePrimary()
     {
         if (Local is { CanResume: true, Server: ServerState.Down }
             && Local.Position == new WalPosition(Record.Timeline, Record.ResumedAt))
             return new CopyStep.Resume(Record.Rule);
+
+        // The copy may no longer be frozen. While its winning commit was in progress, it may have begun to fetch WAL
+        // because of a late answer, or its server may have been killed.
         if (StandbyRules.NextFreezeStep(Local) is { } freeze) return freeze;
-        return Local.Position.Timeline < Record.Timeline
+
+        // If the copy was going to resume, the record has assigned it no new timeline. It must then commit one first.
+        var hasNewTimeline = Local.Position.Timeline < Record.Timeline;
+        return hasNewTimeline
             ? new CopyStep.Promote(Record.Timeline, Record.Rule)
             : new CopyStep.Commit(Record with { Timeline = Local.Position.Timeline + 1 });
     }
@@ -140,8 +164,12 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     /// </summary>
     private bool HasBetterCandidate(NodeSet answered, NodeSet withinReach)
     {
+        // A copy that the proof needs is ahead of this one, and cannot send its WAL.
         if (HaveEveryWrite(answered) && !HaveEveryWrite(withinReach)) return true;
-        return Local is { IsReplaying: true, Upstream: null } && _state.ReportsOf(answered)
+
+        // This copy is still replaying its own WAL, and another one could serve at once.
+        var isOnlyReplaying = Local is { IsReplaying: true, Upstream: null };
+        return isOnlyReplaying && _state.ReportsOf(answered)
             .Any(each => each.Copy is { Data: CopyData.Whole, IsReplaying: false } && Succession.CanServe(each.Copy));
     }
 
@@ -153,6 +181,9 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     {
         if (Record.Forced == input.Self) return true;
         if (_state.ReportOf(node) is not { Copy.Server: not ServerState.Down, Name: var name }) return false;
+
+        // Likely to be ahead are the synchronous standbys, the asynchronous ones within the allowed lag (Near), and a
+        // last primary that acknowledged writes without any standby.
         if (Record.Rule.Awaited.Contains(name) || Record.Near.Contains(name)) return true;
         return Record.Rule.IsAlone && Record.Primary == name;
     }
@@ -162,7 +193,8 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     /// </summary>
     private CopyStep CatchUp(NodeSet answered, bool isForced)
     {
-        // Without a record of this database, the copies' timelines cannot be checked against an assigned one.
+        // The sources are the other copies of this database, furthest first. One on a timeline that the record has not
+        // assigned is left out, unless there is no record of this database, which the cluster is then adopting.
         var isAdopted = Record.Primary is null || Record.IsForeign(Local);
         CopyReport[] others =
         [
@@ -175,9 +207,13 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         var skipsCatchUp = isForced && Local.Obstacle != FollowObstacle.None;
         if (!isBehind || skipsCatchUp)
             return FreezeUnlessResuming() ?? new CopyStep.Commit(BuildWinningRecord(others, isForced));
-        // A copy that is ahead of all sources seems reachable only until this copy's position is final.
+
+        // Choose the furthest copy that is ahead and accepts sessions. There may be none: a copy that cannot send its
+        // WAL still counts as within reach until this copy's own position is final.
         var source = Array.Find(others, each => each.Copy.IsSource && IsAhead(each.Node))?.Node;
-        // Until it is frozen, a copy may only seem to be behind.
+
+        // Freeze before following a new source, or giving up. Until then, this copy's position may be too low, so that
+        // it only seems to be behind.
         if (Local.Upstream != source && StandbyRules.NextFreezeStep(Local) is { } freeze) return freeze;
         if (source is not { } node) return StandbyRules.NextFreezeStep(Local) ?? GiveUp(input);
         if (Local.CannotFollow(node)) return Record.Forced == input.Self ? new CopyStep.Wait() : GiveUp(input);
@@ -197,9 +233,12 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         var copiesAtSamePosition =
             others.Where(each => each.Copy.Position == Local.Position).Select(each => each.Name).ToArray();
         var completeCopies = FindCompleteCopies(copiesAtSamePosition, isForced);
+
+        // A restart procedure that was switching the primary is done with that stage.
         var record =
             Record.Procedure?.Stage == DatabaseStage.Switching ? Record.WithStage(DatabaseStage.Following) : Record;
         var timelineStep = isForced && Record.Primary is null ? TimelinesSkippedWithoutRecord : 1;
+        var isNewlyCreated = Local.Origin == CopyOrigin.Created && Local.System != Record.System;
         return record with
         {
             System = Local.System, Primary = input.Name, IsElecting = false, Forced = null, Rule = rule,
@@ -207,19 +246,21 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
             ResumedAt = WillResumeTimeline ? Local.Position.Lsn : 0,
             Holders = PrimaryRules.ExtendHolders(completeCopies, rule, _state.HasCopy),
             Near = isAsync ? copiesAtSamePosition : [],
-            NewSystem = Local.Origin == CopyOrigin.Created && Local.System != Record.System
-                ? Local.System
-                : Record.NewSystem,
+            // A new database must not write to the WAL archive until its primary has checked whose archive that is.
+            NewSystem = isNewlyCreated ? Local.System : Record.NewSystem,
         };
     }
 
     /// <summary>Returns other copies that together have every acknowledged write; none if that is unknown.</summary>
     private IReadOnlyList<CopyName> FindCompleteCopies(CopyName[] copiesAtSamePosition, bool isForced)
     {
-        // One copy at the same position has every write. Without one, no holder is known after a forced or asynchronous
-        // failover. Otherwise the previous primary, or else the previous holders, have every write.
+        // One copy at the same position has every write.
         if (copiesAtSamePosition.Length > 0) return copiesAtSamePosition[..1];
+
+        // No other copy is known to have them after a forced failover, or an asynchronous one (Near is not empty).
         if (isForced || Record.Near.Count > 0) return [];
+
+        // Otherwise the previous primary has every write or, if that was on this node, the previous holders have.
         if (Record.Primary is { } previous && previous.Node != input.Self) return new[] { previous };
         return Record.Holders;
     }

@@ -6,10 +6,15 @@ namespace Ocf.Resources;
 /// no acknowledged write is lost.
 /// </summary>
 /// <remarks>
+/// A copy is "incomplete" while a part of its data, such as a tablespace, is out of reach. It is "foreign" if it holds
+/// another database than the cluster's. A standby is "detached" while it may not connect to its upstream, and "frozen"
+/// once its WAL cannot grow any more.
+/// <para>
 /// This folder holds the decisions about replicated databases. <c>CopyRules</c> chooses a <c>CopyStep</c> from the
 /// <c>LocalCopy</c> and the <c>DatabaseState</c>. <c>PrimaryRules</c>, <c>StandbyRules</c> and
 /// <see cref="CandidateRules"/> cover the roles, and <c>ProcedureRules</c> and <c>ReplacementRules</c> cover procedures
 /// such as a restore. <c>Succession</c> decides whether an election can keep all writes.
+/// </para>
 /// </remarks>
 internal static class CopyRules
 {
@@ -29,6 +34,8 @@ internal static class CopyRules
         // state, and only a comparison with that position would reveal the rollback.
         if (local.IsIncomplete && state.ReportOf(input.Self) is { Copy: var last })
             local = local with { System = last.System, Id = last.Id, Position = last.Position, Forks = last.Forks };
+
+        // The keeper is about to start such a server, which then replays WAL unless it resumes as the primary.
         if (local is { Data: CopyData.Whole, Server: ServerState.Down } && !record.IsForeign(local))
             local = local with { Server = ServerState.Starting, IsReplaying = !local.CanResume };
         if (local.Server == ServerState.Primary && input.Details.StallDuration > PrimaryRules.SlowFlushThreshold)
@@ -44,15 +51,21 @@ internal static class CopyRules
     {
         var local = input.Local;
         var isPrimary = input.Local.Server == ServerState.Primary;
+        // Attempt numbers the promotion that the manager has requested. It is zero if the manager wants a standby.
+        var shouldBePrimary = input.Attempt != 0;
         if (isPrimary && local.IsIncomplete) return new CopyStep.Resign(ResignReason.Incomplete);
-        // An attempt of zero means that the manager wants this copy to be a standby.
-        if (isPrimary && input.Attempt == 0) return new CopyStep.Stop();
+        if (isPrimary && !shouldBePrimary) return new CopyStep.Stop();
         if (!isPrimary && MustBeKilled(input)) return new CopyStep.Kill();
         if (local is { IsIncomplete: true, Upstream: not null }) return new CopyStep.Detach();
+
+        // Nothing more can be decided without the replicated state and complete data, so a promotion is declined.
+        var isCandidate = !isPrimary && shouldBePrimary;
         if (input.State is not { } state || local.IsIncomplete)
-            return isPrimary || input.Attempt == 0 ? new CopyStep.Wait() : CandidateRules.GiveUp(input);
+            return isCandidate ? CandidateRules.GiveUp(input) : new CopyStep.Wait();
+
+        // Renewing gives the copy a new id, so that the database record no longer relies on it for any write.
         if (!isPrimary && IsRolledBack(input)) return new CopyStep.Renew();
-        if (!isPrimary && input.Attempt != 0) return new CandidateRules(input, state).Decide();
+        if (isCandidate) return new CandidateRules(input, state).Decide();
         var step = isPrimary
             ? PrimaryRules.Decide(input, state)
             : ReplacementRules.Decide(input, state) ?? StandbyRules.Decide(input, state);
@@ -71,6 +84,8 @@ internal static class CopyRules
         if (local.Server == ServerState.Down || local.Job != CopyJob.None) return false;
         if (local.IsIncomplete) return true;
         var details = input.Details;
+
+        // A standby that has a timeline's history but none of its WAL follows no other timeline until it restarts.
         return !details.IsAttached && (details.HasHistoryWithoutWal || IsStalled(details));
     }
 
@@ -85,12 +100,18 @@ internal static class CopyRules
 
     /// <summary>
     /// Whether the copy was rolled back by a snapshot or an in-place restore, both of which keep its id. It then has
-    /// less WAL than that id has reported, and must not vouch for the writes that it has lost. Both timeline and LSN
-    /// must show the rollback: a standby may report a timeline of which it has no record yet, and an old report may end
-    /// in a record that was never finished.
+    /// less WAL than it has reported under that id, so no election may rely on it for the writes that it has lost.
     /// </summary>
-    private static bool IsRolledBack(CopyInput input) =>
-        input.Local is { Data: CopyData.Whole, Server: ServerState.Down, IsFinal: true, Position: var end }
-        && input.State?.ReportOf(input.Self) is { } last && last.Name == input.Name
-        && end.IsBehind(last.Copy.Position) && end.Lsn + input.Details.TornBytes < last.Copy.Position.Lsn;
+    private static bool IsRolledBack(CopyInput input)
+    {
+        if (input.Local is not { Data: CopyData.Whole, Server: ServerState.Down, IsFinal: true, Position: var end })
+            return false;
+        if (input.State?.ReportOf(input.Self) is not { } last || last.Name != input.Name) return false;
+
+        // IsBehind compares timelines first, which is not enough: a standby may have reported a timeline of which it
+        // had no WAL record yet. So the LSN must be lower too, even with the bytes of an unfinished last record
+        // (TornBytes), which the report may have included.
+        var reported = last.Copy.Position;
+        return end.IsBehind(reported) && end.Lsn + input.Details.TornBytes < reported.Lsn;
+    }
 }

@@ -27,13 +27,15 @@ internal enum DatabaseStage
     /// <summary>The standbys restart one by one.</summary>
     Standbys,
 
-    /// <summary>The primary has no promotion score, until the next election is won.</summary>
+    /// <summary>
+    /// The primary gets no promotion score, so the manager demotes it. The stage ends when the next election is won.
+    /// </summary>
     Switching,
 
     /// <summary>An upgrade or its undo waits until the instances run with the target version's parameters.</summary>
     Ready,
 
-    /// <summary>No copy has a promotion score.</summary>
+    /// <summary>No copy gets a promotion score, so the manager demotes the primary before a restore.</summary>
     Stopping,
 
     /// <summary>One node makes the new data. There is no primary, and no election.</summary>
@@ -47,7 +49,10 @@ internal enum DatabaseStage
     Failed,
 }
 
-/// <summary>The parameters that locate a server's programs and files. An empty value means not set.</summary>
+/// <summary>
+/// The parameters that locate a server's programs and files: its major version, and the paths of its programs, data,
+/// configuration and WAL. An empty path means not set.
+/// </summary>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record ServerPlace(
     [Max(ServerPlace.MaxVersion)] int Version, [Max(ServerPlace.MaxPath)] string Programs = "",
@@ -88,8 +93,8 @@ internal sealed partial record DatabaseGoal(
     public const long Latest = 253_402_300_799_999_999;
 
     /// <summary>
-    /// The time of a goal with a <see cref="Target"/>. Release 0.4.0 ignores the target, and refuses this time because
-    /// it is in the future.
+    /// The time of a goal that has a <see cref="Target"/> instead of a time. Release 0.4.0 does not know targets. It
+    /// sees only this time, which is in the future, and so refuses the restore instead of running a wrong one.
     /// </summary>
     public const long NoTime = Latest - 1;
 
@@ -103,6 +108,7 @@ internal sealed partial record DatabaseGoal(
         }
     }
 
+    /// <summary>Whether this restore returns to the data that the last restore has set aside.</summary>
     public bool UndoesRestore => Target is { Kind: RestoreTargetKind.SetAside };
 
     /// <summary>Whether this is a restore that replays all the WAL of its history.</summary>
@@ -111,9 +117,10 @@ internal sealed partial record DatabaseGoal(
     public static DatabaseGoal RestoreTo(RestoreTarget target) => new(DatabaseTask.Restore, NoTime, Target: target);
 
     /// <summary>
-    /// Returns the parameters that the procedure's command must set in a stage, or null. An undo needs them in the
-    /// later stages too, because it proceeds as soon as one copy has them, and that copy may never have applied the
-    /// parameters of the upgrade.
+    /// Returns the resource parameters that the operator's command must set in a stage, or null if there are none. An
+    /// upgrade needs them in the stage <c>Ready</c>. An undo needs them in the later stages too, because it leaves
+    /// <c>Ready</c> as soon as one copy runs with them. That can happen before the command has set them, if the copy
+    /// never applied the upgrade's parameters.
     /// </summary>
     public ServerPlace? GetRequiredParameters(DatabaseStage stage)
     {
@@ -130,8 +137,8 @@ internal sealed partial record DatabaseGoal(
 /// <param name="Node">The node that will be the primary afterwards. It creates the new data.</param>
 /// <param name="Nodes">The nodes whose copies were running when the procedure began.</param>
 /// <param name="Unchecked">
-/// The nodes that have yet to pass the stage <see cref="DatabaseStage.Checking"/>. While a restore works, those whose
-/// final positions it must reach.
+/// The nodes that have yet to pass the stage <see cref="DatabaseStage.Checking"/>. In the stage <c>Working</c> of a
+/// restore it has a second use: the nodes whose final WAL positions the restored data must reach.
 /// </param>
 /// <param name="IsCheckOnly">True for a dry run, which ends after the checking stage.</param>
 /// <param name="Timeline">
@@ -143,6 +150,10 @@ internal sealed partial record DatabaseGoal(
 /// Why the procedure has failed. A failed upgrade stays in its stage, because it cannot roll back by itself.
 /// </param>
 /// <param name="FormerEnd">For a restore: the position of the furthest copy after the primary had stopped.</param>
+/// <param name="Watch">
+/// For a restore: whether the command that requested it may have missed its outcome. This decides whether a repeated
+/// command follows that restore or starts another.
+/// </param>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record DatabaseProcedure(
     [Fixed64] ulong Id, DatabaseGoal Goal, DatabaseStage Stage, NodeId Node, NodeSet Nodes,
@@ -154,6 +165,7 @@ internal sealed partial record DatabaseProcedure(
     /// <summary>The maximum length of the failure text, in bytes. The status embeds it in a sentence.</summary>
     public const int MaxFailure = 800;
 
+    /// <summary>The failure text of a cancelled procedure.</summary>
     public const string Cancelled = "it was cancelled";
 
     /// <summary>Whether the procedure is still in progress.</summary>
@@ -162,7 +174,7 @@ internal sealed partial record DatabaseProcedure(
     /// <summary>Whether the procedure blocks elections, so that no copy may be promoted.</summary>
     public bool HoldsElections => Stage is DatabaseStage.Stopping or DatabaseStage.Working;
 
-    /// <summary>Identifies this stage of this procedure.</summary>
+    /// <summary>Identifies this stage of this procedure. A keeper notes it with the work that it does for it.</summary>
     public ulong Round => Id + (ulong)Stage;
 
     /// <summary>
@@ -172,7 +184,8 @@ internal sealed partial record DatabaseProcedure(
 }
 
 /// <summary>
-/// The record from before an upgrade. It still holds for the old data, which nothing has written since.
+/// The database record from before an upgrade, saved for an undo. It is still true of the old data, which nothing has
+/// written since. The holders are the standbys that together have every acknowledged write.
 /// </summary>
 /// <param name="Successor">Where the upgraded database ran when an operator last began to undo the upgrade.</param>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]

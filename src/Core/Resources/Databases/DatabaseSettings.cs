@@ -19,7 +19,7 @@ internal enum ReplicationMode
 
 /// <summary>The parameters of Ocf's own PostgreSQL agent that its decisions depend on (paper 4.4.4).</summary>
 /// <param name="MaxLagBytes">An asynchronous standby that is further behind cannot replace a lost primary.</param>
-/// <param name="NodeNames">The nodes that may hold a copy; empty for all but remote nodes.</param>
+/// <param name="NodeNames">The nodes that may hold a copy. If empty, all nodes but the remote ones may.</param>
 internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes, IReadOnlyList<string> NodeNames)
 {
     public const string Agent = ResourceOptions.DatabaseAgent;
@@ -28,6 +28,7 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     public const int DeclinedExitCode = 75;
 
     public const string ModeKey = "replication", MaxLagKey = "max_lag", NodesKey = "nodes";
+    // The value of 'pgbackrest' is a pgBackRest stanza, which provides both a WAL archive and base backups.
     public const string NeverSyncKey = "never_sync", StanzaKey = "pgbackrest";
     public const string RestoreKey = "restore_command", BackupKey = "restore_backup_command";
 
@@ -98,6 +99,7 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     public static ulong? ParseSize(string text)
     {
         var digits = text.TakeWhile(char.IsAsciiDigit).Count();
+        // The unit as a power of two; null if it is unknown.
         int? shift = text[digits..].Trim() switch { "" or "B" => 0, "kB" => 10, "MB" => 20, "GB" => 30, _ => null };
         var isNumber = ulong.TryParse(text.AsSpan(0, digits), CultureInfo.InvariantCulture, out var number);
         if (!isNumber || shift is null) return null;

@@ -4,6 +4,11 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>The replicated state of one database: its record, and the last report of each copy (paper 4.4.5).</summary>
+/// <remarks>
+/// The record says which copy is the primary and which copies have its writes. A report is what a node last published
+/// about its own copy. Each is one entry of the cluster's replicated state. A copy's name is its node together with a
+/// random id, which changes whenever the data is wiped, rewound or copied again.
+/// </remarks>
 /// <param name="Revision">The revision of the record's entry, used for compare-and-set.</param>
 /// <param name="Reports">The reports in node order. Some of their nodes may have been removed from the cluster.</param>
 internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IReadOnlyList<CopyReport> Reports)
@@ -13,11 +18,19 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
     public static DatabaseState CreateEmpty(ulong generation) =>
         new(DatabaseRecord.None with { Generation = generation }, Revision: 0, Reports: []);
 
-    /// <summary>The report of the elected primary, if it says that the copy serves.</summary>
-    public CopyReport? ServingPrimary => Record is { IsElecting: false, Primary: { } primary }
-        && ReportOf(primary.Node) is { Copy.Server: ServerState.Primary } report && report.Election == Record.Election
-            ? report
-            : null;
+    /// <summary>
+    /// The report of the elected primary, if that report is from the last election and shows a running primary;
+    /// otherwise null.
+    /// </summary>
+    public CopyReport? ServingPrimary
+    {
+        get
+        {
+            if (Record is not { IsElecting: false, Primary: { } primary }) return null;
+            if (ReportOf(primary.Node) is not { Copy.Server: ServerState.Primary } report) return null;
+            return report.Election == Record.Election ? report : null;
+        }
+    }
 
     /// <summary>Returns the state after a change of one entry: the record or a copy's report.</summary>
     /// <param name="value">Null if the entry was deleted.</param>
@@ -33,8 +46,9 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
             return this with { Reports = [.. Reports.Where(each => DatabaseKeys.GetReportName(each.Node) != name)] };
         }
 
-        // Discard a record of another generation. A backup or a recovered minority may lack later elections, so its
-        // record would vouch for an outdated copy.
+        // Discard a record of another generation of the cluster. It comes from a backup or a recovered minority, and
+        // may lack later elections, so it could name an outdated copy as the primary. Only its timeline is kept, so
+        // that no timeline is assigned twice.
         var record = DatabaseKeys.Parse<DatabaseRecord>(value);
         if (record is null || record.Generation != Record.Generation)
             record = CreateEmpty(Record.Generation).Record with { Timeline = record?.Timeline ?? 0 };
@@ -50,7 +64,9 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
 
     public IEnumerable<CopyReport> ReportsOf(NodeSet nodes) => Reports.Where(each => nodes.Contains(each.Node));
 
-    /// <summary>Whether the copy's node still had that exact copy when it last reported.</summary>
+    /// <summary>
+    /// Whether the copy's node last reported that exact copy, with whole data of the cluster's own database.
+    /// </summary>
     public bool HasCopy(CopyName copy) => ReportOf(copy.Node) is { Copy.Data: CopyData.Whole } report
         && report.Name == copy && !Record.IsForeign(report.Copy);
 
@@ -62,12 +78,16 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
         && ServingPrimary?.Copy.Streams.Any(each => each.Copy == standby.Name) == true;
 
     /// <summary>The logical slots of the primary that a failover to that node would lose.</summary>
-    public string[] GetMissingSlots(NodeId node) =>
-        [.. ServingPrimary?.Copy.Slots.Except(ReportOf(node)?.Copy.Slots ?? []) ?? []];
+    public string[] GetMissingSlots(NodeId node)
+    {
+        if (ServingPrimary is not { } primary) return [];
+        var standbySlots = ReportOf(node)?.Copy.Slots ?? [];
+        return [.. primary.Copy.Slots.Except(standbySlots)];
+    }
 
     /// <summary>
-    /// Whether a node has reported a frozen copy in the current election. A position from before the election may have
-    /// grown since, by acknowledged writes.
+    /// Whether a node has reported, during the current election, a frozen copy: one whose WAL cannot grow any more. A
+    /// report from before the election does not count, because the copy may have acknowledged writes since.
     /// </summary>
     public bool HasAnswered(NodeId node) =>
         ReportOf(node) is { } report && report.Election == Record.Election && StandbyRules.IsFrozen(report.Copy);
@@ -78,7 +98,8 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
         if (ServingPrimary is not { Copy: var primary } || ReportOf(node) is not { } standby || !HasCopy(standby.Name))
             return null;
 
-        // Prefer the primary's own figure for the stream. A replayed position of zero is unknown.
+        // Prefer the position that the primary reports for the stream; null if there is no stream. That is the replayed
+        // position, or the flushed one if the former is zero, which means unknown.
         var standbyLsn = primary.Streams.Where(each => each.Copy == standby.Name)
             .Max(each => (ulong?)(each.Replayed == 0 ? each.Flushed : each.Replayed));
         return primary.Position.Lsn - Math.Min(primary.Position.Lsn, standbyLsn ?? standby.Copy.Position.Lsn);

@@ -6,10 +6,11 @@ namespace Ocf.Resources;
 /// The history that a restore replays, and how far the cluster knows it to reach (paper 4.4.5). A restore that runs out
 /// of WAL before that position would lose commits, so it fails.
 /// </summary>
+/// <param name="System">PostgreSQL's system identifier of the database.</param>
 /// <param name="End">
 /// The known end of the history. Its timeline is zero if no copy has data, and its LSN is zero if the end is unknown.
 /// </param>
-/// <param name="Holder">A node whose copy reports that position now.</param>
+/// <param name="Holder">A node whose copy reports that position now; null if none is known.</param>
 /// <param name="IsAbandoned">An earlier restore has abandoned this history, so no later timeline continues it.</param>
 internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = null, bool IsAbandoned = false)
 {
@@ -22,6 +23,8 @@ internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = 
         var record = state.Record;
         if (procedure.Goal.UndoesRestore && record.Restored is { } restored)
             return new KnownWal(restored.FormerSystem, restored.Procedure.FormerEnd, IsAbandoned: true);
+
+        // Left lists the timelines that earlier restores have abandoned, oldest first, and until when each was current.
         foreach (var abandoned in record.Left?.All ?? [])
             if (abandoned.Until > procedure.Goal.Time)
                 return new KnownWal(record.System, new(abandoned.Timeline, abandoned.End), IsAbandoned: true);
@@ -29,7 +32,7 @@ internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = 
     }
 
     /// <summary>Returns the WAL of the furthest copy of the present database, even if its node is offline.</summary>
-    /// <param name="atLeast">A position that a copy has reported earlier.</param>
+    /// <param name="atLeast">A position that was reported earlier. It is used if no copy is that far now.</param>
     public static KnownWal FromFurthestCopy(DatabaseState state, WalPosition atLeast, NodeSet nodes)
     {
         var furthest = state.ReportsOf(nodes).Where(each => state.HasCopy(each.Name))
@@ -41,13 +44,18 @@ internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = 
 
     /// <summary>
     /// Returns the absent nodes whose copies may have acknowledged commits that the present ones lack. Their last
-    /// reports do not show how many, so no restore can claim to reach the latest state. If the copies that had all
-    /// commits are destroyed, any other may have the most (scenario a-restore-to-latest-waits-for-a-former-primary).
+    /// reports do not show how many, so no restore can claim to reach the latest state.
     /// </summary>
-    public static NodeSet FindAbsentCopiesPossiblyAhead(DatabaseState state, NodeSet nodes, NodeSet present) =>
-        state.Record.Primary is null || Succession.FindMissingNodes(state, nodes, present).IsEmpty
-            ? NodeSet.Empty
-            : (nodes - present).Where(node => state.ReportOf(node) is { } report && state.HasCopy(report.Name));
+    public static NodeSet FindAbsentCopiesPossiblyAhead(DatabaseState state, NodeSet nodes, NodeSet present)
+    {
+        if (state.Record.Primary is null) return NodeSet.Empty;
+        var presentHaveEveryCommit = Succession.FindMissingNodes(state, nodes, present).IsEmpty;
+        if (presentHaveEveryCommit) return NodeSet.Empty;
+
+        // Return every absent copy, and not only those that the record names as having all commits. If those are
+        // destroyed, any other may have the most (scenario a-restore-to-latest-waits-for-a-former-primary).
+        return (nodes - present).Where(node => state.ReportOf(node) is { } report && state.HasCopy(report.Name));
+    }
 
     /// <summary>Whether a restore of the given system ran out of WAL before the known end of this history.</summary>
     public bool IsCutShortBy(ulong system, RestoreResult? result) =>

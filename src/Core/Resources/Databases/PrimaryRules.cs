@@ -1,10 +1,13 @@
 namespace Ocf.Resources;
 
-/// <summary>
-/// Decides the steps of a primary, mainly which standbys are synchronous (paper 4.4.4). The primary commits each rule
-/// to the database record before it applies it. That commit adds the new standbys to the holders, the copies that
-/// together have every acknowledged write. A later commit removes the old ones, once a new one has caught up.
-/// </summary>
+/// <summary>Decides the steps of a primary, mainly which standbys are synchronous (paper 4.4.4).</summary>
+/// <remarks>
+/// A "rule" names the standbys that a transaction waits for (<c>Awaited</c>), or says that the primary acknowledges it
+/// alone. The "holders" are the standbys that together have every acknowledged write. A rule changes in three steps:
+/// (1) The primary commits it to the replicated database record, and adds its standbys to the holders.
+/// (2) It applies the rule to its server, and notes the "barrier": a WAL position reached after the rule took effect.
+/// (3) Once a standby of the new rule has flushed up to the barrier, another commit removes the old holders.
+/// </remarks>
 internal static class PrimaryRules
 {
     /// <summary>The standbys of a new primary have this long to connect, before it goes on without them.</summary>
@@ -21,22 +24,22 @@ internal static class PrimaryRules
     {
         var local = input.Local;
         var record = state.Record;
-        if (record.IsElecting || record.Attempt != input.Attempt) return new CopyStep.Resign(ResignReason.Replaced);
-        // Keep the rule while the disk hangs. Streams may break for the same reason, and dropped standbys could not
-        // replace this primary.
+        var isSuperseded = record.IsElecting || record.Attempt != input.Attempt;
+        if (isSuperseded) return new CopyStep.Resign(ResignReason.Replaced);
+
+        // Keep the rule while the disk hangs. The hang may also break the streams, and a standby that was dropped from
+        // the rule for that could no longer replace this primary.
         if (input.Details.StallDuration > SlowFlushThreshold)
         {
-            var canBeReplaced = input.Details.StallDuration > FlushTimeout
-                && Succession.FindMissingNodes(
-                    state, input.Nodes, input.Members.Where(state.IsServerRunning) - input.Self).IsEmpty;
-            return canBeReplaced ? new CopyStep.Resign(ResignReason.CannotFlush) : new CopyStep.Wait();
+            var mustResign = input.Details.StallDuration > FlushTimeout && CanOthersTakeOver(input, state);
+            return mustResign ? new CopyStep.Resign(ResignReason.CannotFlush) : new CopyStep.Wait();
         }
         if (local.Rule != record.Rule) return new CopyStep.Apply(record.Rule);
 
         WalStream[] streams =
             [.. local.Streams.Where(each => IsUsable(each.Copy)).OrderBy(each => each.Copy.Node.Index)];
-        // An unreachable standby becomes synchronous only as a last resort: a commit that no other standby has would
-        // force its promotion.
+        // A standby is unreachable if clients cannot connect to it. It becomes synchronous only if there is no other,
+        // because if it alone had a write, a failover would have to promote it.
         var hasReachable = streams.Any(
             each => (input.Members - input.NeverSyncNodes).Contains(each.Copy.Node) && IsReachable(each.Copy));
         var rule = ChooseRule(
@@ -55,6 +58,7 @@ internal static class PrimaryRules
             Holders = hasCaughtUp ? rule.Awaited : ExtendHolders(record.Holders, rule, IsUsable),
             Near = input.Settings.Mode == ReplicationMode.Async ? [.. withinLag] : [],
             Forced = null,
+            // NewSystem suspends archiving until the primary has checked that the archive belongs to this database.
             NewSystem = record.HoldsArchiving && input.Details.OwnsArchive ? 0 : record.NewSystem,
         };
         if (next != record) return new CopyStep.Commit(next);
@@ -65,8 +69,16 @@ internal static class PrimaryRules
 
         bool IsReachable(CopyName copy) => state.ReportOf(copy.Node) is { Copy.IsUnreachable: false };
 
+        // A usable standby is on another allowed node, still has the named copy, and is able to follow this primary.
         bool IsUsable(CopyName copy) => (input.Nodes - input.Self).Contains(copy.Node) && state.HasCopy(copy)
-            && state.ReportOf(copy.Node)?.Copy.CannotFollow(input.Self) == false;
+            && state.ReportOf(copy.Node) is { } report && !report.Copy.CannotFollow(input.Self);
+    }
+
+    /// <summary>Whether the running copies on the other members together have every acknowledged write.</summary>
+    private static bool CanOthersTakeOver(CopyInput input, DatabaseState state)
+    {
+        var otherRunningCopies = input.Members.Where(state.IsServerRunning) - input.Self;
+        return Succession.FindMissingNodes(state, input.Nodes, otherRunningCopies).IsEmpty;
     }
 
     /// <summary>
@@ -88,10 +100,13 @@ internal static class PrimaryRules
         if (input.Settings.Mode == ReplicationMode.Async) return SyncRule.Alone;
         // Standbys that are already synchronous rank first.
         var ranked = streaming.OrderBy(each => !awaited.Contains(each));
-        var rule = SyncRule.Awaiting(
-            ranked.Concat(input.Age < StandbyConnectGrace ? awaited : [])
-                .Where(each => input.Members.Contains(each.Node)));
+
+        // A new primary keeps the standbys of its rule for a while, even if they do not stream yet.
+        var stillConnecting = input.Age < StandbyConnectGrace ? awaited : [];
+        var rule = SyncRule.Awaiting(ranked.Concat(stillConnecting).Where(each => input.Members.Contains(each.Node)));
         if (rule.Awaited.Count > 0) return rule;
+
+        // No member qualifies. Strict mode never acknowledges alone, so it waits for standbys outside the view.
         return input.Settings.Mode == ReplicationMode.Strict
             ? SyncRule.Awaiting(ranked.Concat(awaited))
             : SyncRule.Alone;

@@ -6,6 +6,14 @@ namespace Ocf.Resources;
 /// Decides the steps for those stages of a <see cref="DatabaseProcedure"/> in which the database keeps serving (paper
 /// 4.4.4). A keeper consults these rules when its copy needs nothing else.
 /// </summary>
+/// <remarks>
+/// A keeper is the process that manages a node's copy. Every procedure begins with <c>Checking</c>, in which each node
+/// runs a check. A restart goes on with <c>Standbys</c>, in which the standbys restart one by one, and
+/// <c>Switching</c>, in which the primary is demoted and an election is held. In the last stage, <c>Following</c>, the
+/// procedure waits until the standbys stream again. A procedure's <c>Round</c> identifies its current stage, and a
+/// copy's <c>StartedIn</c> is the round in which its server was started. A "limit" is a setting such as
+/// <c>max_connections</c>, which a standby can lower only after its primary has.
+/// </remarks>
 internal static class ProcedureRules
 {
     /// <summary>Returns this copy's next step for the procedure; null if it has nothing to do now.</summary>
@@ -45,23 +53,28 @@ internal static class ProcedureRules
     /// because a setting that keeps it down would keep them down too. The last stage waits only for members.
     /// </summary>
     private static NodeSet GetAwaitedStandbys(
-        DatabaseState state, DatabaseProcedure procedure, NodeSet nodes, NodeSet members) =>
-        (procedure.Nodes & nodes & (procedure.Stage == DatabaseStage.Following ? members : nodes))
-        .Where(node => node != state.Record.Primary?.Node);
+        DatabaseState state, DatabaseProcedure procedure, NodeSet nodes, NodeSet members)
+    {
+        var participants = procedure.Nodes & nodes;
+        if (procedure.Stage == DatabaseStage.Following) participants &= members;
+        return participants.Where(node => node != state.Record.Primary?.Node);
+    }
 
     /// <summary>
-    /// Whether a standby must still restart in this stage. It restarts a second time to follow a primary that has
-    /// lowered a limit.
+    /// Whether a standby must still restart in this stage. Every standby restarts in the stage <c>Standbys</c>. One
+    /// that still runs with a higher limit than configured restarts again in <c>Following</c>, after the primary.
     /// </summary>
-    private static bool NeedsRestart(DatabaseState state, DatabaseProcedure procedure, NodeId node) =>
-        procedure.Goal.Task == DatabaseTask.Restart && state.ReportOf(node) is { Copy: var copy }
-        && copy.StartedIn != procedure.Round
-        && (procedure.Stage == DatabaseStage.Standbys || copy.Facts is { LowersLimits: true });
+    private static bool NeedsRestart(DatabaseState state, DatabaseProcedure procedure, NodeId node)
+    {
+        if (procedure.Goal.Task != DatabaseTask.Restart || state.ReportOf(node) is not { Copy: var copy }) return false;
+        var hasRestartedInThisStage = copy.StartedIn == procedure.Round;
+        if (hasRestartedInThisStage) return false;
+        return procedure.Stage == DatabaseStage.Standbys || copy.Facts is { LowersLimits: true };
+    }
 
     /// <summary>
-    /// Whether it is this standby's turn to restart. Standbys restart one at a time, so that commits need not wait.
-    /// Each first reaches the primary's barrier, because a lowered limit is in the WAL before it, and a standby that
-    /// has not replayed that would start with the higher limit again.
+    /// Whether it is this standby's turn to restart. Standbys restart one at a time, in node order and only while all
+    /// are streaming, so that commits need not wait.
     /// </summary>
     private static bool IsNextToRestart(CopyInput input, DatabaseState state, DatabaseProcedure procedure)
     {
@@ -69,7 +82,12 @@ internal static class ProcedureRules
         var needingRestart = standbys.Where(node => NeedsRestart(state, procedure, node));
         if (needingRestart.IsEmpty || needingRestart.Lowest != input.Self) return false;
         var areAllStreaming = standbys.Where(state.IsStreamingTo) == standbys;
-        return areAllStreaming && input.Local.Position.Lsn >= state.ServingPrimary?.Copy.Barrier;
+
+        // The barrier is a WAL position that the primary has reached since it started; null until that is known. The
+        // WAL that lowers a limit lies before it, and a standby that lacked that WAL would start with the higher limit.
+        var barrier = state.ServingPrimary?.Copy.Barrier;
+        var hasReachedBarrier = barrier is not null && input.Local.Position.Lsn >= barrier;
+        return areAllStreaming && hasReachedBarrier;
     }
 
     /// <summary>
@@ -82,15 +100,17 @@ internal static class ProcedureRules
         if (procedure.Stage == DatabaseStage.Following) return record.WithStage(DatabaseStage.Done);
         if (input.Local.Facts is { LowersLimits: true })
             return record with { Procedure = procedure with { Stage = DatabaseStage.Switching, Node = input.Self } };
-        // A failover may have promoted a standby that had restarted.
-        return record.WithStage(
-            input.Local.StartedIn == procedure.Round ? DatabaseStage.Following : DatabaseStage.Switching);
+
+        // No switch is needed if the primary has restarted already, as a standby that a failover then promoted.
+        var hasRestarted = input.Local.StartedIn == procedure.Round;
+        return record.WithStage(hasRestarted ? DatabaseStage.Following : DatabaseStage.Switching);
     }
 
     /// <summary>Runs this node's check in the checking stage, and commits its result.</summary>
     private static CopyStep? DecideCheckStep(CopyInput input, DatabaseRecord record, DatabaseProcedure procedure)
     {
         if (!procedure.Unchecked.Contains(input.Self)) return null;
+        // Start the check, unless the keeper's last work already belongs to this stage.
         if (input.Details.Work is not { } work || work.Round != procedure.Round) return new CopyStep.Examine(procedure);
         // The failure is null while the check runs, and empty if it has passed.
         if (work.Failure is not { } failure) return null;
@@ -111,6 +131,7 @@ internal static class ProcedureRules
         {
             DatabaseTask.Restart => record.WithStage(DatabaseStage.Standbys),
             DatabaseTask.Restore => record.WithStage(DatabaseStage.Stopping),
+            // A new upgrade drops the record that was saved for undoing the previous one.
             DatabaseTask.Upgrade => record.WithStage(DatabaseStage.Ready) with { Former = null },
             _ => record.WithStage(DatabaseStage.Ready),
         };

@@ -7,6 +7,19 @@ namespace Ocf.Resources;
 /// the new data while no election can be won. That data does not count as a copy until a single commit names it as the
 /// last primary, so an interruption leaves either the old database or the new one. A normal election follows.
 /// </summary>
+/// <remarks>
+/// <para>
+/// A restore leaves the stage <c>Stopping</c> once the primary has stopped, and an upgrade leaves <c>Ready</c> once the
+/// last primary's node runs the new version. The steps are then:
+/// (1) The node commits the stage <c>Working</c>, which freezes the standbys: they stop receiving WAL.
+/// (2) A background job sets the old data aside and creates the new data, the "replacement" (step <c>Replace</c>).
+/// (3) The node commits the stage <c>Following</c> with the replacement as the primary, or else commits a failure.
+/// (4) It makes the replacement its copy (<c>Adopt</c>), or deletes it and returns to the old data (<c>PutBack</c>).
+/// </para>
+/// <para>
+/// An undo creates no data. It commits the database record that the upgrade has saved in <c>Former</c>.
+/// </para>
+/// </remarks>
 internal static class ReplacementRules
 {
     private const string AbsentCopyMessage =
@@ -33,10 +46,12 @@ internal static class ReplacementRules
             return isJobCurrent ? new CopyStep.Wait() : new CopyStep.Detach();
         }
 
-        // A replacement has an id once its data is complete.
+        // A replacement has an id once its data is complete. Adopt it if the record names it as the primary.
         if (replacement is { Id: not 0 } && record.Primary == new CopyName(input.Self, replacement.Id))
             return new CopyStep.Adopt();
-        // The new data's commit was for an earlier revision of the record, so it can no longer succeed.
+
+        // Discard a replacement whose procedure has failed or was superseded. That is safe even if its commit is still
+        // under way: the commit is a compare-and-set on an earlier revision of the record, so it cannot succeed.
         if (replacement is not null && replacement.Procedure != ownProcedure?.Id) return new CopyStep.PutBack();
         if (ownProcedure is not null) return DecideWorkingStep(input, state, ownProcedure);
         return record.Procedure is { } procedure && procedure.AppliesTo(local)
@@ -48,7 +63,8 @@ internal static class ReplacementRules
     private static CopyStep? BeginProcedure(CopyInput input, DatabaseState state, DatabaseProcedure procedure)
     {
         var record = state.Record;
-        // Wait for the manager to stop the primary cleanly, because a primary that saw the commit would fail.
+        // Wait until the manager has stopped a primary on another member. If it were still serving, it would take the
+        // commit below for a new election, and resign as a failure.
         var isServing = state.ServingPrimary is { Node: var serving } && serving != input.Self
             && input.Members.Contains(serving);
         return (procedure.Stage, procedure.Goal.Task) switch
@@ -58,6 +74,7 @@ internal static class ReplacementRules
             (DatabaseStage.Ready, DatabaseTask.Upgrade) when record.Primary?.Node == input.Self =>
                 EnterWorkingStage(procedure with { Node = input.Self }),
             (DatabaseStage.Ready, DatabaseTask.Upgrade) => new CopyStep.Wait(),
+            // No saved record is left to go back to.
             (DatabaseStage.Ready, DatabaseTask.Undo) when record.Former is null =>
                 new CopyStep.Commit(record.WithStage(DatabaseStage.Following)),
             (DatabaseStage.Ready, DatabaseTask.Undo)
@@ -69,6 +86,7 @@ internal static class ReplacementRules
 
         CopyStep BeginRestore()
         {
+            // Record how far the old WAL reaches: the furthest of the published positions and this copy's current one.
             var current = state.With(new CopyReport(input.Self, record.Election, input.Local));
             var publishedEnd = KnownWal.FromFurthestCopy(state, atLeast: default, input.Nodes).End;
             var end = KnownWal.FromFurthestCopy(current, publishedEnd, input.Nodes).End;
@@ -109,11 +127,15 @@ internal static class ReplacementRules
     private static CopyStep CommitOrFailReplacement(
         CopyInput input, DatabaseState state, DatabaseProcedure procedure, Replacement replacement)
     {
+        // In this stage, Unchecked holds the nodes whose final positions the restore must reach. Wait for those that
+        // have yet to report one, as long as all of them are still running.
         var unanswered = procedure.Unchecked.Where(node => !state.HasAnswered(node));
         if (!unanswered.IsEmpty)
-            return input.Members.Where(state.IsServerRunning).Contains(unanswered)
-                ? new CopyStep.Wait()
-                : CommitFailure(state.Record, procedure, AbsentCopyMessage);
+        {
+            var canAllAnswer = input.Members.Where(state.IsServerRunning).Contains(unanswered);
+            return canAllAnswer ? new CopyStep.Wait() : CommitFailure(state.Record, procedure, AbsentCopyMessage);
+        }
+
         var knownWal = KnownWal.ForRestore(state, procedure, input.Nodes);
         return knownWal.IsCutShortBy(replacement.System, replacement.Result)
             ? CommitFailure(state.Record, procedure, "the WAL ends before the position that a copy has reached")
@@ -128,7 +150,8 @@ internal static class ReplacementRules
     }
 
     /// <summary>
-    /// Returns the record that names the new data as the primary. No other copy has that data, so there are no holders.
+    /// Returns the record that names the new data as the primary. No other copy has that data, so the record lists no
+    /// holders, which are the standbys that together have every write.
     /// </summary>
     private static DatabaseRecord BuildReplacedRecord(
         CopyInput input, DatabaseState state, DatabaseProcedure procedure, Replacement replacement)
@@ -136,8 +159,8 @@ internal static class ReplacementRules
         var record = state.Record;
         var next = WithNewPrimary(
             record, replacement.System, replacement.Timeline, new(input.Self, replacement.Id), holders: []);
-        // Only an upgrade has From. It saves the old record for an undo, whereas a restore records the abandoned
-        // timeline.
+        // Only an upgrade has From, the place where the database ran before. It saves the old record in Former for an
+        // undo, forgets earlier restores, and suspends archiving (NewSystem) until the archive has been checked.
         if (procedure.From is { } place && record.Primary is { } primary)
             return next with
             {
@@ -145,6 +168,8 @@ internal static class ReplacementRules
                 Left = null, Restored = null, NewSystem = replacement.System,
             };
 
+        // A restore adds the timeline that it abandons to Left, and describes itself in Restored. The list in Left is
+        // dropped if the restored data is of another database.
         var end = KnownWal.FromFurthestCopy(state, procedure.FormerEnd, input.Nodes).End;
         // If no copy had data, the history that ends here is the one that the restore has found in the archive.
         var timeline = end.Timeline != 0 ? end.Timeline : replacement.Result?.Timeline ?? record.Timeline;

@@ -6,6 +6,11 @@ namespace Ocf.Resources;
 /// Decides the steps of a copy that is not being promoted (paper 4.4.4). It follows only the elected primary. During an
 /// election it freezes: it stops receiving WAL, so that the position that it reports is final.
 /// </summary>
+/// <remarks>
+/// A copy is "foreign" if it holds another database than the cluster's, by PostgreSQL's system identifier. The
+/// "holders" are the standbys that together have every acknowledged write. An operator may force a node
+/// (<c>Forced</c>), which may then win an election even if writes are lost.
+/// </remarks>
 internal static class StandbyRules
 {
     /// <summary>Returns the next step that starts, repairs or freezes the standby, or makes it follow.</summary>
@@ -14,7 +19,8 @@ internal static class StandbyRules
         var local = input.Local;
         var record = state.Record;
 
-        // A copy of another database must not run. It is rebuilt only if a restore or an upgrade has superseded it.
+        // A foreign copy must not run, unless it is forced. It is rebuilt only if a restore or an upgrade has
+        // superseded it.
         if (record.IsForeign(local) && record.Forced != input.Self)
         {
             if (local.Server != ServerState.Down) return new CopyStep.Stop();
@@ -22,8 +28,9 @@ internal static class StandbyRules
                 return NextRepairStep(input, record, serving.Node);
             return new CopyStep.Wait();
         }
-        // Stay down, because the manager may promote this copy again. In another copy's election it must start, to send
-        // its WAL.
+
+        // A cleanly stopped primary stays down, because the manager may promote it again, and it could not resume after
+        // a start as a standby. During another copy's election it must start, so that it can send its WAL.
         if (!record.IsElecting && MayResume(record, input)) return new CopyStep.Wait();
         // Freeze if there is no elected primary that this copy could follow.
         if (record is not { IsElecting: false, Primary.Node: var primary } || primary == input.Self
@@ -40,12 +47,19 @@ internal static class StandbyRules
     }
 
     /// <summary>
-    /// Whether a cleanly stopped primary may continue its own timeline, which no other copy has continued. No primary
-    /// resumes twice at one position, because a restored snapshot would write the same positions again.
+    /// Whether a cleanly stopped primary may resume: start as the primary again, and continue its own timeline.
     /// </summary>
-    public static bool MayResume(DatabaseRecord record, CopyInput input) =>
-        input.Local is { CanResume: true, Server: ServerState.Down, Position: var end } && end.Lsn > record.ResumedAt
-        && (record.Primary is null || record.Primary == input.Name) && end.Timeline >= record.Timeline;
+    public static bool MayResume(DatabaseRecord record, CopyInput input)
+    {
+        if (input.Local is not { CanResume: true, Server: ServerState.Down, Position: var end }) return false;
+
+        // No primary resumes twice at one position. Its data might be a restored snapshot, and it would then write
+        // different WAL at positions that it has already used.
+        var isPastLastResumption = end.Lsn > record.ResumedAt;
+        var hasNoSuccessor =
+            (record.Primary is null || record.Primary == input.Name) && end.Timeline >= record.Timeline;
+        return isPastLastResumption && hasNoSuccessor;
+    }
 
     /// <summary>
     /// Whether a copy is frozen: it acknowledges nothing to any primary, and its reported position covers all the WAL
@@ -69,22 +83,27 @@ internal static class StandbyRules
     /// <summary>
     /// Whether a foreign copy may be set aside, because the operator's restore or upgrade has replaced its database.
     /// </summary>
-    private static bool IsSuperseded(DatabaseRecord record, LocalCopy local) =>
-        record.Restored?.FormerSystem == local.System
-        || (record.Procedure is { Stage: DatabaseStage.Following } procedure && procedure.AppliesTo(local)
-            && procedure.Goal.Task is DatabaseTask.Restore or DatabaseTask.Upgrade);
+    private static bool IsSuperseded(DatabaseRecord record, LocalCopy local)
+    {
+        var wasReplacedByLastRestore = record.Restored?.FormerSystem == local.System;
+        if (wasReplacedByLastRestore) return true;
 
-    /// <summary>
-    /// Returns the step that rewinds or recopies a standby that cannot follow. A holder keeps its data until the
-    /// primary has committed a record without it, because the primary may just have died and left it with the only copy
-    /// of a write. A rewind waits for the replay, because it undoes only WAL that was replayed.
-    /// </summary>
+        // In the stage Following, a procedure has committed its new data, and waits for the standbys to copy it.
+        return record.Procedure is { Stage: DatabaseStage.Following } procedure && procedure.AppliesTo(local)
+            && procedure.Goal.Task is DatabaseTask.Restore or DatabaseTask.Upgrade;
+    }
+
+    /// <summary>Returns the step that rewinds or recopies a standby that cannot follow.</summary>
     private static CopyStep NextRepairStep(CopyInput input, DatabaseRecord record, NodeId primary)
     {
+        // A holder keeps its data until the primary has committed a record without it. The primary may just have died,
+        // and the holder may then have the only copy of an acknowledged write.
         if (record.Holders.Contains(input.Name) || !input.Members.Contains(primary)) return new CopyStep.Wait();
         var canRewind = input.Local is { Data: CopyData.Whole, Obstacle: FollowObstacle.Diverged }
             && !record.IsForeign(input.Local);
         if (!canRewind) return new CopyStep.Copy(primary, MayUseBackup(input, record));
+
+        // A rewind waits for the replay to end, because it undoes only WAL that was replayed.
         return input.Local.IsReplaying ? new CopyStep.Wait() : new CopyStep.Rewind(primary);
     }
 

@@ -7,27 +7,33 @@ namespace Ocf.Resources;
 /// scores (paper 4.4.5). The manager applies this to the running instances, as advice. A candidate applies it to the
 /// copies that have answered its election, as the proof that it may win.
 /// </summary>
+/// <remarks>
+/// The database record names the copies that have the acknowledged writes. The last <c>Primary</c> has all of them, and
+/// the <c>Holders</c> have all of them together. <c>Rule.Awaited</c> lists the synchronous standbys, and <c>Near</c>
+/// the asynchronous ones within the allowed lag. <c>Forced</c> is the node that an operator lets win even with a loss.
+/// Before the first election there is no primary, and the cluster "adopts" whatever data it finds. In the parameters,
+/// <c>nodes</c> are all nodes that may hold a copy, and <c>present</c> those that take part in the election.
+/// </remarks>
 internal static class Succession
 {
     /// <summary>The promotion score of an instance that has the role, or is taking it.</summary>
     public const int PrimaryScore = 1000;
 
-    // The promotion scores of standbys, from the best candidate to the worst. Succession.GetPromotionScore shows when
-    // each applies.
-    private const int ForcedScore = 500;
-    private const int DesignatedScore = 200;
-    private const int CompleteScore = 100;
-    private const int HolderScore = 50;
-    private const int StandbyScore = 10;
-    private const int MissingSlotsScore = 5;
-    private const int FetchingScore = 3;
-    private const int ReplayingScore = 2;
-    private const int LastResortScore = 1;
+    // The promotion scores of standbys, from the best candidate to the worst.
+    private const int ForcedScore = 500; // An operator has forced it.
+    private const int DesignatedScore = 200; // See IsDesignatedPrimary.
+    private const int CompleteScore = 100; // It has every write by itself.
+    private const int HolderScore = 50; // It is synchronous, or asynchronous and within the allowed lag.
+    private const int StandbyScore = 10; // Any other standby that can win.
+    private const int MissingSlotsScore = 5; // Another standby has more logical replication slots.
+    private const int FetchingScore = 3; // It must fetch WAL, and an earlier candidate has declined.
+    private const int ReplayingScore = 2; // It is still starting, or replaying WAL.
+    private const int LastResortScore = 1; // Clients could not commit on it.
 
     /// <summary>
     /// Returns the nodes whose copies an election must wait for, or none if the present copies together have every
     /// acknowledged write. The last primary suffices, or all holders, or one asynchronous standby within the allowed
-    /// lag. Without a record any node may have the newest data.
+    /// lag. Before the first election any node may have the newest data, so all must be present with complete data.
     /// </summary>
     public static NodeSet FindMissingNodes(DatabaseState state, NodeSet nodes, NodeSet present)
     {
@@ -47,9 +53,13 @@ internal static class Succession
     /// Whether only an operator can choose the primary: there are several databases to adopt, or a copy has a timeline
     /// that the record has not assigned, as after a manual promotion.
     /// </summary>
-    public static bool IsAmbiguous(DatabaseState state, NodeSet present) => state.Record.Primary is null
-        ? GetValidCopies(state, present).Select(each => each.System).Distinct().Count() > 1
-        : GetValidCopies(state, present).Any(each => each.Position.Timeline > state.Record.Timeline);
+    public static bool IsAmbiguous(DatabaseState state, NodeSet present)
+    {
+        var copies = GetValidCopies(state, present);
+        if (state.Record.Primary is not null) return copies.Any(each => each.Position.Timeline > state.Record.Timeline);
+        var databaseCount = copies.Select(each => each.System).Distinct().Count();
+        return databaseCount > 1;
+    }
 
     /// <summary>
     /// Returns the present nodes whose WAL the given node has or can fetch. A copy that is ahead and accepts no
@@ -57,31 +67,35 @@ internal static class Succession
     /// </summary>
     public static NodeSet FindNodesWithinReach(DatabaseState state, NodeSet present, NodeId node)
     {
+        // A position that is not final may be too low, so it rules out no copy.
         if (state.ReportOf(node) is not { Copy: { IsFinal: true } ownCopy }) return present;
-        var furthestReachable =
-            GetValidCopies(state, present).Where(each => each.IsSource).Append(ownCopy).Max(each => each.Position.Rank);
-        return present.Where(each => state.ReportOf(each) is not { Copy: { IsFinal: true } copy }
-            || copy.Position.Rank.CompareTo(furthestReachable) <= 0);
+        var sources = GetValidCopies(state, present).Where(each => each.IsSource);
+        var furthestReachable = sources.Append(ownCopy).Max(each => each.Position.Rank);
+        return present.Where(each => !IsOutOfReach(each));
+
+        bool IsOutOfReach(NodeId other) => state.ReportOf(other) is { Copy: { IsFinal: true } copy }
+            && copy.Position.Rank.CompareTo(furthestReachable) > 0;
     }
 
     /// <summary>
-    /// Whether a node may win only because an operator has forced it. If a proof exists, it takes precedence over that
-    /// command.
+    /// Whether a node may win only because an operator has forced it. False for a forced node that can also win without
+    /// a loss, so that it follows the normal rules and loses no write.
     /// </summary>
     public static bool IsForced(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
         state.Record.Forced == node && !CanWinWithoutLoss(state, nodes, present, node);
 
     /// <summary>Returns the promotion score of a standby; <c>-INFINITY</c> if it would decline.</summary>
     /// <param name="isHealthy">
-    /// True if the node's instance has not failed. The last primary is then tried first, even if another copy starts a
-    /// moment sooner (scenario a-database-that-is-enabled-again-keeps-its-primary). It declines if its recovery takes
-    /// long.
+    /// True if the node's instance has not failed. If it is the last primary, it is then tried first, even if another
+    /// copy starts a moment sooner (scenario a-database-that-is-enabled-again-keeps-its-primary). Should its crash
+    /// recovery take long, it declines the promotion.
     /// </param>
     public static int GetPromotionScore(
         DatabaseState state, NodeSet nodes, NodeSet present, NodeId node, bool isHealthy = false)
     {
         var record = state.Record;
         var ownCopy = state.ReportOf(node)?.Copy ?? LocalCopy.Empty;
+        // A copy without data can win only if no present copy has any. It then creates the database.
         var hasData =
             ownCopy.Data == CopyData.Whole || state.ReportsOf(present).All(report => report.Copy.Data == CopyData.None);
         if (!hasData || !nodes.Contains(node) || record.Procedure is { HoldsElections: true })
@@ -91,12 +105,14 @@ internal static class Succession
 
         var isBehind = GetValidCopies(state, present).Any(each => ownCopy.Position.IsBehind(each.Position));
         var name = new CopyName(node, ownCopy.Id);
+        // A copy that is behind must fetch WAL, which an obstacle to following would prevent.
         if (isBehind && ownCopy.Obstacle != FollowObstacle.None) return Score.MinusInfinity;
         if (!CanServe(ownCopy)) return LastResortScore;
         if (!record.IsElecting && IsDesignatedPrimary(record, node, ownCopy, isBehind)) return DesignatedScore;
         if (isHealthy && record.Primary == name && !record.IsElecting) return CompleteScore;
         if (ownCopy is { IsReplaying: true } or { Server: ServerState.Starting, IsFinal: false }) return ReplayingScore;
-        // An election that is still open was declined, perhaps because a firewall kept the candidate from the WAL.
+        // An election that is still open was declined by its candidate, perhaps because a firewall kept that candidate
+        // from fetching WAL. So prefer a copy that has nothing to fetch.
         if (record.IsElecting && isBehind) return FetchingScore;
         var hasEveryWrite = record.Primary is null ? !isBehind : record.Primary == name;
         if (hasEveryWrite) return CompleteScore;
@@ -127,7 +143,7 @@ internal static class Succession
     /// </summary>
     private static bool CanWinWithoutLoss(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
         FindMissingNodes(state, nodes, FindNodesWithinReach(state, present, node)).IsEmpty
-            && !IsAmbiguous(state, present)
+        && !IsAmbiguous(state, present)
         && !state.Record.IsForeign(state.ReportOf(node)?.Copy ?? LocalCopy.Empty);
 
     private static IEnumerable<LocalCopy> GetValidCopies(DatabaseState state, NodeSet nodes) =>

@@ -7,6 +7,12 @@ namespace Ocf.Resources;
 /// (paper 4.4.4). A WAL receiver begins by reporting the end of its own WAL as flushed, so a diverged standby could
 /// acknowledge commits that it lacks.
 /// </summary>
+/// <remarks>
+/// The upstream is the server from which the standby is to stream. The steps are: <c>Follow</c> chooses it,
+/// <c>Check</c> asks it in the background about its WAL, and then <c>Attach</c> lets the standby stream, or
+/// <c>Reject</c> notes that it cannot. The histories can be compared only while the standby is detached, because only
+/// then is its position "final": its WAL cannot grow.
+/// </remarks>
 internal static class UpstreamRules
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
@@ -26,22 +32,25 @@ internal static class UpstreamRules
         var local = input.Local;
         var details = input.Details;
         if (local.Upstream != upstream) return new CopyStep.Follow(upstream);
-        // Detach after a silence, because the upstream may have removed WAL or changed its address, and only a final
-        // position can be checked again.
+
+        // Detach if nothing arrives for too long. The upstream may have removed WAL or changed its address, and a new
+        // check needs a final position.
         if (details.IsAttached)
         {
             var silenceLimit = details.HasFailedToStream ? RetrySilenceLimit : FirstSilenceLimit;
             return details.IdleDuration > silenceLimit ? new CopyStep.Detach() : null;
         }
 
-        // Wait for a final position. Also wait while the replay process is stalled, because that process starts the
-        // stream, and is restarted only while the standby is detached.
+        // Wait for a final position. Also wait while the replay process is stalled. That process would have to start
+        // the stream, and the keeper restarts a stalled server only while it is detached.
         if (!local.IsFinal || details.StallDuration > TimeSpan.Zero || details.History is not { } ownHistory)
             return null;
 
-        // Commits wait for the first standby, so skip the check if its WAL ends exactly where the primary's new
-        // timeline begins.
+        // The upstream's copy if it is the serving primary; null otherwise.
         var primary = state.ServingPrimary is { } serving && serving.Node == upstream ? serving.Copy : null;
+
+        // Skip the check if this copy's WAL ends exactly where the primary's newest timeline forks off, because it then
+        // cannot have diverged. That saves time after a failover, when commits wait for the first standby.
         if (!details.HasFailedToStream && primary?.Forks is { Ends: [.., var fork] } && fork == ownHistory.End)
             return new CopyStep.Attach();
 
@@ -51,10 +60,14 @@ internal static class UpstreamRules
         // If the primary has removed WAL that this copy needs, get it from the archive. Each job fetches only some WAL,
         // so a copy that is far behind does not fill its disk.
         var mayFetch = primary is not null && input.Settings.HasArchive && !details.HasFetchFailed;
+        // A rejection without a fork means that the copy has not diverged, but the upstream lacks the WAL.
         if (step is CopyStep.Reject { Fork: null } && mayFetch)
             return local.IsReplaying ? null : new CopyStep.Fetch(upstream);
         if (step is not null) return step;
-        return details.TimeSinceUpstreamCheck < CheckInterval ? null : new CopyStep.Check();
+
+        // The time is null before the first check, which is therefore due at once.
+        var wasCheckedRecently = details.TimeSinceUpstreamCheck is { } elapsed && elapsed < CheckInterval;
+        return wasCheckedRecently ? null : new CopyStep.Check();
     }
 
     /// <summary>
@@ -65,6 +78,9 @@ internal static class UpstreamRules
     {
         if (ownHistory.FindDivergenceFrom(upstreamWal.History) is not { } fork)
             return upstreamWal.HasSegment ? new CopyStep.Attach() : new CopyStep.Reject(Fork: null);
+
+        // This copy has WAL that the upstream does not show. A primary will never have it. A standby may just be
+        // behind, unless it also has WAL that this copy lacks.
         var hasDiverged = isPrimary || upstreamWal.History.FindDivergenceFrom(ownHistory) is not null;
         return hasDiverged ? new CopyStep.Reject(fork) : null;
     }

@@ -11,13 +11,23 @@ namespace Ocf.Resources;
 /// (a-watchdog-that-was-added-while-a-node-is-lost-confirms-nothing).
 /// </summary>
 /// <remarks>
+/// <para>
+/// The knowledge about one node is a <see cref="WatchdogFact"/>, and members exchange their facts in "notices". A fact
+/// holds the watchdog in this node's cluster file (<c>Configured</c>), the last incarnation that has reported
+/// (<c>Incarnation</c>), and what it reported (<c>Armed</c>). The default value of those settings means no watchdog.
+/// </para>
+/// <para>
 /// An incarnation may be lost before it reports. If its cluster file has the watchdog, that is harmless: it has started
-/// nothing without arming it, and has not stopped its predecessor's watchdog. So only an incarnation that may have had
-/// a different watchdog is <see cref="WatchdogFact.Doubted"/>. A member stores that doubt before it agrees to a view
-/// with the incarnation, or when its own file changes, and every later quorum includes such a member. For remote nodes
-/// the rule is reversed, because a member may agree to a view with one that it does not hear, and would then see no
-/// difference. Their incarnations are in doubt until some member has compared the watchdog that their heartbeats
-/// report.
+/// nothing without arming it, and has not stopped its predecessor's watchdog. So a report is needed only from an
+/// incarnation that may have had a different watchdog. The last such one is <see cref="WatchdogFact.Doubted"/>. A
+/// member stores that doubt before it agrees to a view with the incarnation, or when its own file changes, and every
+/// later quorum includes such a member.
+/// </para>
+/// <para>
+/// A remote node is doubted by default, because a member may agree to a view with one that it does not hear, and would
+/// then notice no difference. Its incarnation is in doubt until some member has compared the watchdog in its heartbeats
+/// with the cluster file. <c>Seen</c> is its last incarnation in a view, and <c>Compared</c> the last one so compared.
+/// </para>
 /// </remarks>
 internal sealed class ArmedWatchdogs(FencingState state)
 {
@@ -29,6 +39,8 @@ internal sealed class ArmedWatchdogs(FencingState state)
     // What is known of each node's watchdog, and the last notice from each member, by node index.
     private readonly SortedDictionary<int, WatchdogFact> _facts = [];
     private readonly SortedDictionary<int, WatchdogNotice> _notices = [];
+
+    // The last report of which peers this node hears, and in which incarnations; null before the first.
     private ContactsChanged? _contacts;
 
     // The nodes whose facts have changed since they were last written to disk.
@@ -38,6 +50,7 @@ internal sealed class ArmedWatchdogs(FencingState state)
     private ulong _incarnation;
     private int _protocolLevel;
 
+    /// <summary>A finding for each lost node that waiting for its watchdog cannot fence.</summary>
     public IEnumerable<Finding> Findings
     {
         get
@@ -99,6 +112,9 @@ internal sealed class ArmedWatchdogs(FencingState state)
     public void OnPeerDiffers(PeerDiffers peer, Effects effects)
     {
         if (!_facts.TryGetValue(peer.Node.Index, out var known) || known.Doubted >= peer.Incarnation) return;
+
+        // A premature heartbeat cannot report a watchdog yet, and does not establish contact either. Otherwise the
+        // heartbeat has a key for the peer's watchdog settings, which is zero if it reports none.
         if (peer.IsPremature || (peer.Watchdog != 0 && peer.Watchdog == Cluster.GetWatchdogKey(peer.Node))) return;
         SetFact(known with { Doubted = peer.Incarnation });
         PersistChangedFacts(effects);
@@ -118,12 +134,15 @@ internal sealed class ArmedWatchdogs(FencingState state)
         foreach (var fact in notice.Facts)
         {
             var known = GetFact(fact.Node);
-            // An incarnation may fail to open the device and succeed later, so its report replaces "not armed". It
-            // never stops an armed watchdog without a further proof.
+            // A later incarnation's report replaces an earlier one. Within one incarnation, only "not armed" (the
+            // default value) is replaced: the node may fail to open the device and succeed later. The reverse needs no
+            // report, because a node never stops an armed watchdog without giving another proof, such as a detach.
             var supersedes = fact.Incarnation > known.Incarnation
                 || (fact.Incarnation == known.Incarnation && known.Armed == default);
             if (supersedes) known = known with { Incarnation = fact.Incarnation, Armed = fact.Armed };
             SetFact(known with { Doubted = Math.Max(known.Doubted, fact.Doubted) });
+
+            // Another member's comparison counts only if its cluster file has the same watchdog as ours.
             if (fact.Configured == known.Configured) MarkCompared(fact.Node, fact.Compared);
         }
 
@@ -145,11 +164,16 @@ internal sealed class ArmedWatchdogs(FencingState state)
         if (state.View is not { Level: >= FeatureLevel.ArmedWatchdogs } view) return null;
         var fact = GetFact(node);
         var lastIncarnation = view.LastLifeOf(node);
+
+        // It is known which cluster file a member had. For a remote node, its last incarnation must have been compared.
         var isFileKnown = !Cluster.RemoteNodes.Contains(node)
             || (view.Level >= FeatureLevel.RemoteWatchdogs && fact.Compared >= lastIncarnation);
+
         // If the members' files differ, the node may have had any of them, so even its last incarnation is in doubt.
         var doubtedIncarnation =
             isFileKnown && DoMembersAgree(view, fact) ? Math.Min(lastIncarnation, fact.Doubted) : lastIncarnation;
+
+        // The last incarnation that is known to be off; zero if there is none.
         var endedIncarnation = state.OffFacts.FirstOrDefault(each => each.Node == node).Life;
         // No report is needed if every incarnation that is in doubt, or that has reported, is known to have ended.
         if (endedIncarnation >= doubtedIncarnation && endedIncarnation >= fact.Incarnation) return null;
@@ -174,9 +198,12 @@ internal sealed class ArmedWatchdogs(FencingState state)
     private bool DoMembersAgree(View view, WatchdogFact fact)
     {
         foreach (var member in view.Nodes - view.Remotes - state.Self)
-            if (!_notices.TryGetValue(member.Index, out var notice) || notice.View.CompareTo(view.Id) < 0
-                || !notice.Facts.Any(each => each.Node == fact.Node && each.Configured == fact.Configured))
-                return false;
+        {
+            if (!_notices.TryGetValue(member.Index, out var notice)) return false;
+            var isFromEarlierView = notice.View.CompareTo(view.Id) < 0;
+            if (isFromEarlierView) return false;
+            if (!notice.Facts.Any(each => each.Node == fact.Node && each.Configured == fact.Configured)) return false;
+        }
         return true;
     }
 
@@ -219,8 +246,8 @@ internal sealed class ArmedWatchdogs(FencingState state)
     }
 
     /// <summary>
-    /// Marks the reachable remote nodes as compared. This is safe because liveness reports a differing file before it
-    /// reports the contact.
+    /// Marks the reachable remote nodes as compared. The comparison itself has already happened: liveness raises
+    /// <see cref="PeerDiffers"/> for a differing heartbeat before it reports the contact, so any doubt is stored.
     /// </summary>
     /// <returns>True if this node has heard an incarnation that no member had compared.</returns>
     private bool CompareRemoteNodes()
@@ -236,10 +263,12 @@ internal sealed class ArmedWatchdogs(FencingState state)
     {
         var known = GetFact(node);
         if (incarnation <= known.Compared) return;
-        // Nothing is known of the incarnations before the first comparison, so this one has to report.
-        var doubtedIncarnation = known.Compared == 0 ? Math.Max(known.Doubted, incarnation) : known.Doubted;
-        SetFact(DoubtUncomparedPredecessor(incarnation, known with { Doubted = doubtedIncarnation }) with { Compared =
-            incarnation });
+        // Nothing is known of the incarnations before the first comparison. So the first one that is compared is
+        // doubted too, and has to report what it has armed.
+        var isFirstComparison = known.Compared == 0;
+        if (isFirstComparison) known = known with { Doubted = Math.Max(known.Doubted, incarnation) };
+        known = DoubtUncomparedPredecessor(incarnation, known);
+        SetFact(known with { Compared = incarnation });
     }
 
     /// <summary>

@@ -10,13 +10,22 @@ namespace Ocf.Resources;
 /// quorum knows.
 /// </summary>
 /// <remarks>
-/// A later incarnation does not void the fact by joining, because it may die before its watchdog runs. It revokes the
-/// fact itself, once it holds a lease.
+/// <para>
+/// A node detaches in three steps. It sends <see cref="DetachAnnounced"/> to the nodes of its view, with the states of
+/// its resources. Each stores a "detach fact" and replies with <see cref="DetachStored"/>. When all members have
+/// replied, the node raises <see cref="DetachRecorded"/>. Members also pass the facts on in their fencing "notices".
+/// </para>
+/// <para>
+/// The fact stays valid when a later incarnation joins, because that one may die before its watchdog runs. The new
+/// incarnation revokes the fact itself ("reattaches"), once it has held a watchdog lease, so that its watchdog runs.
+/// </para>
 /// </remarks>
 internal sealed class Detachments(FencingState state)
 {
     // The newest detach record of each node, by node index.
     private readonly SortedDictionary<int, DetachRecord> _records = [];
+
+    // The last value of Detached.
     private DetachedNodes _cachedSnapshot = DetachedNodes.None;
 
     // The resources that this node leaves running; null unless it is detaching.
@@ -25,8 +34,11 @@ internal sealed class Detachments(FencingState state)
     // The members that have stored this node's announcement, and the view in which they did.
     private (ViewId View, NodeSet By) _acknowledgements;
 
-    // The nodes whose announcement this incarnation has received itself.
+    // The nodes whose stored fact comes from an announcement that this incarnation has received itself, and not from
+    // the disk or from another member.
     private NodeSet _announcedDirectly;
+
+    // Whether this incarnation has held a watchdog lease at some time.
     private bool _hasHeldLease;
 
     public IReadOnlyList<DetachFact> Facts =>
@@ -44,6 +56,7 @@ internal sealed class Detachments(FencingState state)
             {
                 var (node, incarnation, isDetached) = record.Fact;
                 if (!isDetached || view.Contains(node) || !Cluster.AllNodes.Contains(node)) continue;
+                // An off fact covers the incarnation that it names (Life), and all earlier ones.
                 var hasEnded = state.OffFacts.Any(each => each.Node == node && each.Life >= incarnation);
                 if (hasEnded) continue;
                 nodes += node;
@@ -61,8 +74,8 @@ internal sealed class Detachments(FencingState state)
 
     /// <summary>
     /// The detached nodes whose daemon has ended, which for quorum, the log and locks is the same as leaving. In a
-    /// pair, each node may have stored that the other detached, so the fact counts only in the incarnation that
-    /// received the announcement.
+    /// two-node cluster, the peer may have run alone since, so each node may have stored that the other detached. There
+    /// the fact counts only for the incarnation of this node that received the announcement.
     /// </summary>
     public NodeSet EndedDaemons
     {
@@ -158,11 +171,21 @@ internal sealed class Detachments(FencingState state)
         _acknowledgements = (view.Id, storedBefore + from);
         var members = view.Nodes - view.Remotes;
         if (!_acknowledgements.By.Contains(members + state.Self)) return;
-        // Quorum is not enough: half of the nodes may have it, and it could later pass to nodes that missed the
-        // announcement.
-        var isMajority = state.IsQuorate && (ViewQuorum.ForView(view, Cluster)?.OverlapsAllLaterQuorums
-            ?? (members.Count > 1 || new Votes(Cluster.Nodes).IsMajority(members)));
+
+        // Every later quorum must include a node that has stored the announcement. Having quorum now is not enough:
+        // exactly half of the nodes may have it, and it could later pass to the other half.
+        var isMajority = state.IsQuorate && OverlapsLaterQuorums(view, members);
         effects.Raise(new DetachRecorded(view.Id, isMajority));
+    }
+
+    /// <summary>
+    /// Whether every later quorum includes one of the members of this quorate view. Without quorum rules to consult,
+    /// that is so unless a single member has quorum without a majority, as one node of a pair may.
+    /// </summary>
+    private bool OverlapsLaterQuorums(View view, NodeSet members)
+    {
+        if (ViewQuorum.ForView(view, Cluster) is { } quorum) return quorum.OverlapsAllLaterQuorums;
+        return members.Count > 1 || new Votes(Cluster.Nodes).IsMajority(members);
     }
 
     /// <summary>
@@ -172,9 +195,11 @@ internal sealed class Detachments(FencingState state)
     private void ReattachIfReady(Effects effects)
     {
         if (!_records.TryGetValue(state.Self.Index, out var ownRecord) || !ownRecord.Fact.IsDetached) return;
-        if (!state.IsQuorate || state.View is not { } view
-            || ownRecord.Fact.Incarnation >= view.IncarnationOf(state.Self)) return;
-        if (!_hasHeldLease && Cluster.FindWatchdog(state.Self) is not null) return;
+        if (!state.IsQuorate || state.View is not { } view) return;
+        var isOfEarlierIncarnation = ownRecord.Fact.Incarnation < view.IncarnationOf(state.Self);
+        if (!isOfEarlierIncarnation) return;
+        var awaitsLease = !_hasHeldLease && Cluster.FindWatchdog(state.Self) is not null;
+        if (awaitsLease) return;
         StoreFact(
             new DetachFact(state.Self, view.IncarnationOf(state.Self), IsDetached: false), instances: [], effects);
         state.SendNotice(effects);

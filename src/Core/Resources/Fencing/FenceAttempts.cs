@@ -9,6 +9,14 @@ namespace Ocf.Resources;
 /// try it sends a fence request to an executing member and waits for the result. After a failure it backs off and
 /// retries with other members and devices in turn, until the node is confirmed off or no longer needs fencing.
 /// </summary>
+/// <remarks>
+/// An "attempt" is the whole effort against one target, and a "try" is one request within it. Each try uses one
+/// "level", a set of devices that fence the target together. The steps are: <c>Reconcile</c> creates the attempt,
+/// <c>StartTry</c> sends a request, and <c>EndTry</c> ends the attempt or schedules the next try. The attempt gets a
+/// new id at each step, so that outdated timers and replies do not match. While its power is being cut, a target is
+/// "barred" from joining the view. It is "kept out" if it actually tried to join during that time.
+/// <c>Timing.Patience</c> is the time that a node needs to regain contact with all members, a little over two tokens.
+/// </remarks>
 internal sealed class FenceAttempts(
     FencingState state, FenceLoopDetector loopDetector, ClusterConfiguration configuration)
 {
@@ -30,6 +38,8 @@ internal sealed class FenceAttempts(
 
     // By device: the members whose last check of the device failed.
     private NodeSet[] _doubters = new NodeSet[configuration.Fencing.Count];
+
+    // This node's incarnation, and the low bits of the last id.
     private ulong _incarnation;
     private ulong _idCounter;
 
@@ -46,7 +56,10 @@ internal sealed class FenceAttempts(
     /// <summary>The nodes that the resource manager wants fenced.</summary>
     public NodeSet RequestedTargets { get; private set; }
 
-    /// <inheritdoc cref="RemovedNodesLost"/>
+    /// <summary>
+    /// The lost nodes that a committed revision removes, which may be fenced even without quorum. See
+    /// <see cref="RemovedNodesLost"/>.
+    /// </summary>
     public NodeSet RemovedLostNodes { get => field & configuration.AllNodes; set; }
 
     /// <summary>Why the resource manager wants its targets fenced.</summary>
@@ -55,6 +68,7 @@ internal sealed class FenceAttempts(
     /// <summary>The state that was last reported to the other components.</summary>
     public FencingChanged LastReported { get; private set; } = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
 
+    /// <summary>The extra wait before fencing while this node itself is impaired, and so may be at fault.</summary>
     public ImpairedFencingDelay ImpairedDelay { get; } = new(state);
 
     public IEnumerable<FenceAttempt> ActiveAttempts => _attempts.OfType<FenceAttempt>();
@@ -153,9 +167,9 @@ internal sealed class FenceAttempts(
     }
 
     /// <summary>
-    /// Starts the next try when its timer fires, unless the fence command has expired. A command is resent once per
-    /// token until it times out, and is not retried after that. Otherwise it could power off a healthy node days later,
-    /// when the device is repaired.
+    /// Starts the next try when its timer fires, unless the fence command has expired. The operator's node resends a
+    /// command once per token until it times out. So one that has not arrived for a while is dropped instead of
+    /// retried. Otherwise it could power off a healthy node days later, when the device is repaired.
     /// </summary>
     public void OnTryDue(Instant now, FenceDue due, Effects effects)
     {
@@ -193,10 +207,10 @@ internal sealed class FenceAttempts(
     }
 
     /// <summary>
-    /// Cancels a try whose request was held back by a slow disk for longer than a heartbeat, since membership may
-    /// change with every heartbeat. The same disk also held back this node's membership promises, so a view that
-    /// includes the target may only have been waiting for them. That view gets one token to form before the need to
-    /// fence is evaluated again.
+    /// Cancels a try whose request waited for a slow disk for longer than a heartbeat, and was therefore not sent. The
+    /// decision to fence may be outdated by now: the same disk also held back this node's membership messages, and a
+    /// view that includes the target may only have been waiting for those. Such a view gets one token to form before
+    /// the need to fence is evaluated again.
     /// </summary>
     public void OnRequestHeldTooLong(FenceExecute request, Effects effects)
     {
@@ -214,6 +228,7 @@ internal sealed class FenceAttempts(
         foreach (var attempt in _attempts)
         {
             if (attempt is not { IsExecuting: true } || attempt.Id != executed.Id || attempt.Executor != from) continue;
+            // The executing member may have proved that a later incarnation (Life) is off as well.
             attempt.Incarnation = Math.Max(attempt.Incarnation, executed.Life);
             EndTry(now, attempt, executed.Outcome, executed.Text, effects, executed.At);
             Reconcile(now, effects);
@@ -229,6 +244,8 @@ internal sealed class FenceAttempts(
         foreach (var attempt in _attempts)
             if (attempt is not null)
                 pending += attempt.Target;
+
+        // The standings say which nodes outside the view are off, were fenced, or have detached and ended their daemon.
         var standings = state.Standings;
         Invariant.That(!standings.WithoutDaemon.Overlaps(state.View.Nodes));
         Invariant.That(standings.View.CompareTo(LastReported.View) >= 0);
@@ -237,7 +254,7 @@ internal sealed class FenceAttempts(
         var haveStandingsChanged = LastReported.Standings != standings || LastReported.Detached != detached;
         var isRestUnchanged =
             LastReported.Pending == pending && LastReported.Unsteady == loopDetector.Unsteady
-                && LastReported.Members == fencedMembers;
+            && LastReported.Members == fencedMembers;
         if (!haveStandingsChanged && isRestUnchanged) return;
         LastReported = new FencingChanged(standings.View, standings.Off, pending)
         {
@@ -260,14 +277,18 @@ internal sealed class FenceAttempts(
             state.IsQuorateCoordinator && (RequestedTargets.Contains(target) || FindCommand(target) is not null);
         var isRemoved =
             RemovedLostNodes.Contains(target) && state.View?.Coordinator == state.Self && !state.View.Contains(target);
+
+        // First wait for the members to report which nodes they know to be off, because the target may be one of them.
         return (isWanted || isRemoved) && state.IsNoticeWaitOver && !state.HasEnded(target);
     }
 
-    private string GetReason(NodeId target) =>
-        FindCommand(target) is { } command ? $"ordered by {command.Operator}"
-        : RemovedLostNodes.Contains(target)
-        ? $"{configuration.NameOf(target)} has returned after its removal, and was lost"
-        : Reason;
+    private string GetReason(NodeId target)
+    {
+        if (FindCommand(target) is { } command) return $"ordered by {command.Operator}";
+        if (RemovedLostNodes.Contains(target))
+            return $"{configuration.NameOf(target)} has returned after its removal, and was lost";
+        return Reason;
+    }
 
     private bool IsOperatorCommand(NodeId target) =>
         FindCommand(target) is not null && !_selfRequested.Contains(target);
@@ -276,11 +297,12 @@ internal sealed class FenceAttempts(
     /// Returns the valid fence command for the target, if any. A command does not apply to an incarnation that started
     /// after it was given.
     /// </summary>
-    private FenceOrdered? FindCommand(NodeId target) =>
-        _commands[target.Index] is { } command && command.View == state.View?.Id
-        && command.Life >= state.View.LastLifeOf(target)
-            ? command
-            : null;
+    private FenceOrdered? FindCommand(NodeId target)
+    {
+        if (_commands[target.Index] is not { } command || state.View is not { } view) return null;
+        var coversLastIncarnation = command.Life >= view.LastLifeOf(target);
+        return command.View == view.Id && coversLastIncarnation ? command : null;
+    }
 
     /// <summary>Creates the attempt against a target, and runs its first try at once or after its delay.</summary>
     private void Start(Instant now, NodeId target, Effects effects)
@@ -291,11 +313,16 @@ internal sealed class FenceAttempts(
         _attempts[target.Index] = attempt;
         var delay = attempt.GetNextTryDelay(configuration.LevelsOf(target), state.Self);
         if (RequestedTargets.Contains(target)) delay += _firstTryDelay;
+
+        // The following two delays do not apply to a fence command.
+        var hasCommand = FindCommand(target) is not null;
+
         // In a pair, one node waits before it fences its lost peer, so that the two do not fence each other.
-        if (FindCommand(target) is null && state.View?.Contains(target) == false)
-            delay += PairHeadStart.GetDelayBeforeFencing(target, configuration);
-        if (FindCommand(target) is null && _joinDeadlines[target.Index] is { } until && until > now + delay)
-            delay = until - now;
+        var isLost = state.View is { } view && !view.Contains(target);
+        if (!hasCommand && isLost) delay += PairHeadStart.GetDelayBeforeFencing(target, configuration);
+
+        // A node that was kept out during an earlier try gets its time to join.
+        if (!hasCommand && _joinDeadlines[target.Index] is { } until && until > now + delay) delay = until - now;
         if (delay > TimeSpan.Zero) effects.After(delay, new FenceDue(target, attempt.Id));
         else StartTry(now, attempt, effects);
     }
@@ -332,6 +359,8 @@ internal sealed class FenceAttempts(
         attempt.TryNumber++;
         attempt.Id = AllocateId();
         var levels = configuration.LevelsOf(attempt.Target);
+
+        // The choice of the executor considers which members have failed to check a device of this level.
         var doubters = NodeSet.Empty;
         foreach (var device in attempt.ChooseLevel(levels)?.Devices ?? []) doubters |= _doubters[device.Index];
         if (attempt.ChooseExecutor(view, state.Self, levels.Count, doubters) is not { } executor)

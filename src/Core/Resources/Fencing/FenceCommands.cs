@@ -7,6 +7,12 @@ namespace Ocf.Resources;
 /// Handles the fencing commands that operators give on this node (paper 4.4.3): fence a node, or confirm manually that
 /// it is off. An agent may also request the fencing of this node itself.
 /// </summary>
+/// <remarks>
+/// A command must name the incarnation that it is meant for (<c>Life</c>), so that a repeated command spares a later
+/// one. A client first sends none, and the answer tells it the newest. A manual confirmation (<c>IsOff</c>) is recorded
+/// at once. A command to fence is resent to the coordinator once per token, until its target is off or the client's
+/// timeout (<c>Patience</c>) expires.
+/// </remarks>
 internal sealed class FenceCommands(FencingState state, ClusterConfiguration configuration)
 {
     /// <summary>The maximum number of pending commands on one node; more are refused.</summary>
@@ -19,7 +25,7 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
     private ulong _lastCommandNumber;
     private bool _isResendScheduled;
 
-    // Who requested the fencing of this incarnation. The request stands until the incarnation ends.
+    // Who requested the fencing of this incarnation; null if nobody has. The request stands until the incarnation ends.
     private string? _ownFencingRequestedBy;
 
     public IEnumerable<Finding> Findings =>
@@ -38,6 +44,7 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
         }
 
         Invariant.That(state.View is not null);
+        // FindRefusal has checked that the node exists.
         var target = configuration.FindNode(request.Node) ?? default;
         Invariant.That(target != state.Self);
         var incarnation = state.View.LastLifeOf(target);
@@ -47,12 +54,12 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
             return null;
         }
 
-        // Life is the incarnation that the command names. IsOff marks a manual confirmation.
         Invariant.That(request.Life == incarnation);
         if (request.IsOff)
         {
             state.RecordFact(new OffFact(target, incarnation, OffReason.Fenced), effects);
             effects.Answer(request.Call, new NodeFenced(FenceOutcome.Confirmed, Why: ""));
+            // The id only tells history entries apart, so each confirmed incarnation gets one of its own.
             return new FenceEntry(
                 target, state.Self, state.Self, Device: "", Attempt: 0, FenceOutcome.Confirmed, TimeSpan.Zero,
                 $"{request.Operator} says that it is off", $"confirmed by {request.Operator}", Id: incarnation + 1);
@@ -60,7 +67,6 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
 
         _lastCommandNumber++;
         _pending.Add(new Order(_lastCommandNumber, request, target, incarnation));
-        // Patience is the timeout that the client has given.
         effects.After(request.Patience, new OrderOverdue(_lastCommandNumber));
         ForwardToCoordinator(effects);
         return null;
@@ -123,7 +129,8 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
     /// </summary>
     private void ForwardToCoordinator(Effects effects)
     {
-        if ((_pending.Count == 0 && _ownFencingRequestedBy is null) || _isResendScheduled) return;
+        var hasAnythingToSend = _pending.Count > 0 || _ownFencingRequestedBy is not null;
+        if (!hasAnythingToSend || _isResendScheduled) return;
         _isResendScheduled = true;
         Invariant.That(_pending.TrueForAll(command => command.Target != state.Self));
         effects.After(configuration.Timing.Token, new OrdersDue());
@@ -166,6 +173,8 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
         var isLocal = request.IsOff && view.Nodes == NodeSet.Of(state.Self);
         if (view.Level < FeatureLevel.FenceCommands && !isLocal)
             return "a member runs an older release, which lacks this command";
+
+        // A command without an incarnation does nothing, so the remaining checks do not apply.
         if (request.Life is null) return null;
         if (request.Life > view.LastLifeOf(target)) return $"unknown incarnation {request.Life} of {request.Node}";
         if (request.IsOff && view.Contains(target) && request.Life == view.LastLifeOf(target))

@@ -11,11 +11,24 @@ internal sealed record FenceResult(
     FenceExecute Request, NodeId Coordinator, FenceOutcome Outcome, TimeSpan Duration, string Text, long LastReplyAt);
 
 /// <summary>
-/// The executing member's side of fencing: runs each try with the devices of one level. First the level's heuristics
-/// (<c>Heuristics</c>) must succeed. Then all switches are asked to turn the node off. When all report success, those
-/// that can show a state are queried to verify it. If a reply is missing, the result is unknown. For a watchdog or a
-/// poison pill, this class waits until the target has certainly reset itself.
+/// The executing member's side of fencing. It runs each "try", which is one request of the coordinator, with the
+/// devices of one "level", which are the devices that fence the target together.
 /// </summary>
+/// <remarks>
+/// <para>
+/// A try has these steps:
+/// (1) The level's "heuristics" must succeed. These are devices that only run a test, such as a ping.
+/// (2) All its other devices, the "switches", are asked to turn the node off.
+/// (3) When all report success, those that can show a state are queried to verify it.
+/// (4) The fencing is confirmed, and the switches that are configured to reboot turn the node on again.
+/// </para>
+/// <para>
+/// A failure of any device ends the try, and a missing reply makes its result unknown. A watchdog cannot be called.
+/// Instead this class waits until the target has certainly reset itself, and then acts as if the device had replied.
+/// A poison pill is written first, and followed by the same wait. A "path" is the storage or network connection that a
+/// switch cuts if it leaves the power on. <c>Life</c> is the number of the incarnation to fence.
+/// </para>
+/// </remarks>
 internal sealed class FenceExecution(
     AbsenceTracker absences, Detachments detachments, RebootLimit rebootLimit, ClusterConfiguration configuration)
 {
@@ -58,6 +71,8 @@ internal sealed class FenceExecution(
             return activeTry.CreateResult(now, FenceOutcome.Failed, why);
         if (level.Devices.Any(device => device.IsWatchdog) && detachments.Detached.Nodes.Contains(request.Target))
             return activeTry.CreateResult(now, FenceOutcome.Failed, WatchdogStoppedReason);
+
+        // The target has no watchdog if the configuration has disarmed them.
         var watchdog = configuration.FindWatchdog(request.Target);
         if (watchdog is null && level.Devices.Any(device => device.IsWatchdog))
             return activeTry.CreateResult(now, FenceOutcome.Failed, "the watchdogs are disarmed");
@@ -77,9 +92,11 @@ internal sealed class FenceExecution(
         call.ActiveTry.LastReplyAt = reply.At;
         switch (reply.Outcome)
         {
+            // "Off" stands for success. While heuristics are pending, the reply comes from one of them.
             case PowerOutcome.Off when call.ActiveTry.PendingHeuristics.Count > 0:
                 return OnHeuristicPassed(now, call.ActiveTry, state, effects);
-            // The precheck found this path already cut, so it needs no off request.
+            // The precheck found this path already cut, so it needs no off request. A bare exit code is no proof of
+            // that, because agents return the same code for bad arguments.
             case PowerOutcome.Off when call.IsPrecheck && !reply.IsBareExitCode:
                 call.ActiveTry.PendingSwitches.Remove(call.Device);
                 return OnDeviceReportedOff(now, call.ActiveTry, state.View, effects);
@@ -94,6 +111,7 @@ internal sealed class FenceExecution(
                 _pendingCalls.Add(_lastCallId, call);
                 effects.Ask(call.ActiveTry.CreatePowerCall(_lastCallId, call.Device, PowerAction.Status));
                 return null;
+            // A stateless device has no state to query, so its reply is final and it needs no verification.
             case PowerOutcome.Off:
                 if (reply.IsStateless) call.ActiveTry.PendingSwitches.Remove(call.Device);
                 if (call.ActiveTry.Action == PowerAction.Off && call.Device.Reboots && !reply.ForbidsOn)
@@ -137,8 +155,9 @@ internal sealed class FenceExecution(
                 "the node has not registered on this disk, so it may read another one; "
                 + "if you know that it is off, run 'ocf fence confirm'");
 
-        // If a node may start alone, write a pill for its later incarnation too. In other clusters that incarnation has
-        // no quorum without this node (a-pill-reaches-a-peer-that-has-started-alone).
+        // A later incarnation has registered than the pill names. If a node may start alone, that incarnation may be
+        // running resources, so write a pill for it too. In other clusters it has no quorum without this node
+        // (a-pill-reaches-a-peer-that-has-started-alone).
         if (PairRules.MayStartAlone(configuration) && reply.Reader > Math.Max(request.Life, call.PillIncarnation))
         {
             _lastCallId++;
@@ -192,17 +211,19 @@ internal sealed class FenceExecution(
         Invariant.That(activeTry.OutstandingReplies > 0);
         activeTry.OutstandingReplies--;
         if (activeTry.OutstandingReplies > 0) return null;
-        if (activeTry.Action == PowerAction.Status || activeTry.PendingSwitches.Count == 0)
+        var isVerified = activeTry.Action == PowerAction.Status || activeTry.PendingSwitches.Count == 0;
+        if (isVerified)
         {
+            // A node that is fenced again soon after its return stays off, which ends a loop of reboots.
             if (activeTry.DevicesToSwitchOn.Count > 0 && rebootLimit.TryLeaveOff(now, activeTry.Request))
                 return activeTry.CreateResult(now, FenceOutcome.Confirmed, RebootLimit.LeftOffReason);
             PowerOnAgain(activeTry, effects);
             return activeTry.CreateResult(now, FenceOutcome.Confirmed, "off");
         }
 
-        // A switch may be so slow that the node has started another incarnation meanwhile. If the status query finds it
-        // off, every incarnation that was known before the first query has ended. This holds only if every device
-        // answers the query.
+        // A switch may be so slow that the node has started another incarnation meanwhile. If the status queries find
+        // the node off, every incarnation that was known before the first query has ended, so the confirmation may name
+        // the newest one. That holds only if every switch of the level is really queried, which a watchdog is not.
         var request = activeTry.Request;
         var queriesEverySwitch =
             activeTry.PendingSwitches.Count(device => !device.IsWatchdog) == activeTry.Level?.Switches.Count;
@@ -229,10 +250,10 @@ internal sealed class FenceExecution(
     }
 
     /// <summary>
-    /// Handles one step of the wait for the watchdog to reset a node whose lease no member renews any more. The wait
-    /// starts when all members are in the view, and is counted in steps so that a briefly wrong clock cannot shorten
-    /// it. The count restarts in each view, but the absence that the members have counted in earlier views can also end
-    /// the wait.
+    /// Handles one step of the wait for the watchdog to reset a node whose lease no member renews any more. The wait is
+    /// counted in short steps, so that a briefly wrong clock cannot shorten it. Steps count only once all members have
+    /// sent their fencing notice for the view, and the count restarts in each view. The wait also ends if the members
+    /// have counted the node's absence for long enough, across views.
     /// </summary>
     public FenceResult? OnResetDue(Instant now, ResetDue due, FencingState state, Effects effects)
     {
@@ -242,6 +263,8 @@ internal sealed class FenceExecution(
         var view = state.View;
         if (view is null || !call.ActiveTry.IsRequestStillValid(state, now))
             return CompleteWait(PowerOutcome.Unknown, "the members changed before its watchdog had certainly reset it");
+
+        // A member's lease is still renewed, so its watchdog will not expire. It is asked to reset itself instead.
         if (view.Contains(request.Target))
         {
             if (view.Level >= FeatureLevel.WatchdogLeases)
@@ -288,6 +311,7 @@ internal sealed class FenceExecution(
             var id = _lastCallId;
             var isPillWrite = device.IsPoisonPill && action == PowerAction.Off;
             _pendingCalls.Add(id, new Call(activeTry, device, isPillWrite, IsPrecheck: isPrecheck));
+            // A watchdog waits in full while fencing. Verifying it takes no further wait.
             var steps = action == PowerAction.Off ? FullWaitSteps : 0;
             var call = activeTry.CreatePowerCall(id, device, isPrecheck ? PowerAction.Status : action);
             // The action Condemn writes a poison pill.
@@ -334,9 +358,10 @@ internal sealed class FenceExecution(
         public bool HasSingleDevice => Level?.Devices.Count == 1;
 
         /// <summary>
-        /// Whether each device is verified right after its own reply. Power supplies must be seen off at the same time.
-        /// But a node that keeps its power stops its resources and unfences itself, and may do so at one device before
-        /// a slower one has replied.
+        /// Whether each device is verified right after its own reply. Power supplies are verified only after all have
+        /// replied, because they must be seen off at the same time. But a node that keeps its power stops its resources
+        /// and unfences itself. It may reopen one path before a slower device has replied, and a late verification
+        /// would then fail.
         /// </summary>
         public bool VerifiesDevicesSeparately =>
             Level?.Switches is { Count: > 1 } switches && switches.All(each => each.LeavesPower);

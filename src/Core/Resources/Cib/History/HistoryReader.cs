@@ -5,10 +5,15 @@ namespace Ocf.Resources.Scheduling;
 
 /// <summary>Derives from the nodes' operation records which resource is active where, and what has failed.</summary>
 /// <remarks>
+/// A CIB holds one record for each resource and node, with the latest results of its operations there. A record whose
+/// resource is not configured gets an "orphan" instance. The instances of an "anonymous" clone are interchangeable, so
+/// each record is matched with one of them. Roles are compared by their order: those above <c>Stopped</c> are active.
+/// <para>
 /// This folder derives the state of a cluster from a CIB. <c>NodeReader</c> reads the nodes, and
-/// <see cref="ImpliedResourceExpander"/> adds what the configuration implies. <c>HistoryReader</c> runs a
+/// <see cref="ImpliedResourceExpander"/> adds what the configuration implies. <c>HistoryReader</c> runs an
 /// <see cref="OperationReplay"/> for each resource on each node. <see cref="MigrationReader"/>,
 /// <c>MultipleActiveHandler</c> and <c>ParameterChangeDetector</c> handle the special cases.
+/// </para>
 /// </remarks>
 internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
 {
@@ -19,17 +24,11 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
     // The recorded outgoing migrations that have yet to be matched with their targets' records.
     private readonly List<(Instance Instance, Node Source, OperationRecord Departure)> _outgoingMigrations = [];
 
+    /// <summary>Reads all records into the state: first those of the members, then those of remote nodes.</summary>
     public void Read()
     {
         Invariant.That(_outgoingMigrations.Count == 0);
-        // Clone instances are numbered in the order in which their nodes have reported.
-        var orderedNodes = new List<Node>(state.Nodes.Count);
-        for (var index = 0; index < state.Input.Status.Count; index++)
-            if (FindNode(state.Input.Status[index]) is { } node && !orderedNodes.Contains(node))
-                orderedNodes.Add(node);
-        foreach (var node in state.Nodes)
-            if (!orderedNodes.Contains(node))
-                orderedNodes.Add(node);
+        var orderedNodes = ListNodesInStatusOrder();
 
         // Read the members in two passes, so that instances that may be replaced get the higher numbers.
         foreach (var replaceableFilter in (ReadOnlySpan<bool>)[false, true])
@@ -38,13 +37,16 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
                     Read(node, replaceableFilter);
         new MigrationReader(state).Read(_outgoingMigrations);
         _outgoingMigrations.Clear();
-        // A remote node's own state follows from its connection, which members have recorded.
+
+        // Remote nodes come second, because their state follows from their connections, which members have recorded.
+        // Sorting by kind puts the guest nodes last.
         if (orderedNodes.Exists(node => node.IsRemote))
             foreach (var node in orderedNodes.Where(node => node.IsRemote).OrderBy(node => node.Kind))
             {
                 RemoteNodes.DeriveState(state, node);
-                // Without fencing, what a node has recorded ends with its connection.
-                if (state.Options.FencingEnabled || node.Connection is not { IsActive: false }) Read(node);
+                // Without fencing, the records of a node whose connection has stopped no longer count.
+                var isDisconnected = node.Connection is { IsActive: false };
+                if (state.Options.FencingEnabled || !isDisconnected) Read(node);
                 RemoteNodes.RecoverGuest(node);
             }
 
@@ -55,17 +57,35 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
                 instance.IsKnownOn[node.Index] = instance.Records[node.Index] is not null;
     }
 
+    /// <summary>
+    /// Returns the nodes in the order of the CIB's status section, followed by those that are not in it. Clone
+    /// instances are numbered in this order.
+    /// </summary>
+    private List<Node> ListNodesInStatusOrder()
+    {
+        var orderedNodes = new List<Node>(state.Nodes.Count);
+        for (var index = 0; index < state.Input.Status.Count; index++)
+            if (FindNode(state.Input.Status[index]) is { } node && !orderedNodes.Contains(node))
+                orderedNodes.Add(node);
+        foreach (var node in state.Nodes)
+            if (!orderedNodes.Contains(node))
+                orderedNodes.Add(node);
+        return orderedNodes;
+    }
+
     private Node? FindNode(NodeRecord record) => state.FindNodeById(record.Id) ?? state.FindNodeByName(record.Name);
 
+    /// <summary>Reads the records of one node.</summary>
     /// <param name="replaceableFilter">
     /// Reads only the records for which <see cref="IsReplaceable"/> has this value; null reads all.
     /// </param>
     private void Read(Node node, bool? replaceableFilter = null)
     {
         Invariant.That(node.Index < state.Nodes.Count);
-        // A node that was powered off or left cleanly runs nothing, except unmanaged resources, which nobody has
-        // stopped.
-        var isGone = !node.IsOnline && !node.IsRemote && !(node.IsUnclean && state.Options.FencingEnabled);
+        // A member is "gone" if it is offline and will not be fenced: it was powered off or left cleanly, or fencing is
+        // disabled. It is taken to run nothing, apart from the exceptions in CheckActiveOnGoneNode.
+        var awaitsFencing = node.IsUnclean && state.Options.FencingEnabled;
+        var isGone = !node.IsOnline && !node.IsRemote && !awaitsFencing;
         var records = node.Record?.Resources ?? [];
         for (var index = 0; index < records.Count; index++)
         {
@@ -84,17 +104,21 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
     /// </summary>
     private bool IsReplaceable(Node node, ResourceRecord record)
     {
-        if (!state.HasQuirk(Quirk.FailedInstanceKeepsNumber)
+        var isFailedCloneInstance = !state.HasQuirk(Quirk.FailedInstanceKeepsNumber)
             && record.Operations is [.., { Task: "monitor", ExitCode: GenericError }]
-            && state.Find(record.Id)?.Primitives[0].EnclosingClone is not null) return true;
-        return !node.IsOnline && (!state.Options.FencingEnabled
-            || (state.Find(record.Id) ?? state.Find(StripInstanceNumber(record.Id)))
-                ?.Primitives[0].Meta["requires"] is "nothing" or "quorum");
+            && state.Find(record.Id)?.Primitives[0].EnclosingClone is not null;
+        if (isFailedCloneInstance) return true;
+        if (node.IsOnline) return false;
+        if (!state.Options.FencingEnabled) return true;
+
+        // A resource that does not require fencing is recovered without waiting for it.
+        var resource = state.Find(record.Id) ?? state.Find(StripInstanceNumber(record.Id));
+        return resource?.Primitives[0].Meta["requires"] is "nothing" or "quorum";
     }
 
     /// <summary>
-    /// Handles the common record of a probe that found nothing, and returns true if this is one. There are nodes times
-    /// resources of these, so they skip the replay.
+    /// Handles the record of a probe that found nothing, and returns true if this is one. A cluster has such a record
+    /// for nearly every resource on every node, so they skip the replay to save time.
     /// </summary>
     private bool TryRecordAbsence(Node node, ResourceRecord record)
     {
@@ -102,6 +126,7 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
         if (record.Operations is not
             [{ Task: "monitor", IntervalMs: 0, ExitCode: NotRunning, Status: OperationStatus.Done }])
             return false;
+        // Clone instances, which have a number, and resources whose agent has changed need the full matching.
         if (state.Find(record.Id) is not { IsPrimitive: true, Number: < 0 } known) return false;
         var definition = known.Definition;
         if (definition.Type != record.Type || definition.Class != record.Class
@@ -117,34 +142,40 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
         if (isGone && !CheckActiveOnGoneNode(node, record)) return;
         var (instance, replay) = MatchRecord(node, record);
         if (instance is null) return;
-        if (replay.IsKnown || replay.Role > Role.Stopped) instance.Records[node.Index] = record;
+        var isActive = replay.Role > Role.Stopped;
+        if (replay.IsKnown || isActive) instance.Records[node.Index] = record;
         instance.HasFailedToPromote |= replay.HasFailedToPromote;
         if (replay.IsFailureIgnored) instance.IsFailureIgnored = true;
         if (replay.IsUnusableEverywhere)
             foreach (var each in GetInstancesSharingFailures(instance))
                 Array.Fill(each.Scores, Score.MinusInfinity);
         if (replay.IsUnusableOnNode) Ban(instance, node);
+        // A resource in a bundle has no other node than its container.
         if (replay.IsUnusableOnNode && instance.BundleNode == node) instance.NextRole = Role.Stopped;
         if (replay.HasFailedToStop) instance.Scores[node.Index] = Score.MinusInfinity;
         if (replay.OutgoingMigration is { } departure) _outgoingMigrations.Add((instance, node, departure));
-        if (replay.Role <= Role.Stopped)
+        if (!isActive)
         {
+            // Responses are ordered by severity. One that is no more than a restart is moot for a stopped resource.
             if (replay.Response > FailureResponse.Restart) ApplyFailureResponse(instance, node, replay.Response);
             return;
         }
 
+        // An offline node that is neither gone nor unclean is a disconnected remote node, whose record may be stale.
         if (node is { IsOnline: false, IsUnclean: false } && !isGone
             && !RemoteNodes.MayStillRunOn(state, node, instance))
             return;
 
-        // A failure on a node that will be fenced says nothing about the copy that runs here.
+        // If the instance was so far found only on a node that will be fenced, a failure there says nothing about the
+        // instance on this clean node.
         if (instance.RunningOn is [{ IsUnclean: true } lost] && state.CanFence(lost) && !node.IsUnclean)
             instance.IsFailed = false;
         instance.MarkRunningOn(node, replay.Role);
         instance.MustRestart |= state.ObsoleteRecords.Contains((record.Id, node));
         instance.IsStarting = replay.IsStarting;
-        // Ignore the last failures recorded by a remote node that has lost its connection.
-        if (node.IsOnline || node.Kind != NodeKind.Remote || replay.Response == FailureResponse.Stop)
+        // Ignore the last failures recorded by a remote node that has lost its connection, unless they demand a stop.
+        var isDisconnectedRemote = !node.IsOnline && node.Kind == NodeKind.Remote;
+        if (!isDisconnectedRemote || replay.Response == FailureResponse.Stop)
             ApplyFailureResponse(instance, node, replay.Response);
     }
 
@@ -161,6 +192,7 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
             known = tree.AddOrphan(record);
             RemoteNodes.LinkOrphanedConnection(state, known);
         }
+        // Nobody has stopped an unmanaged resource, or one on a node under maintenance.
         var part = known.FindPrimitive(StripInstanceNumber(record.Id));
         if (!known.IsManaged || part is { IsManaged: false } || node.IsUnderMaintenance) return true;
         var replay = new OperationReplay(state, known.Primitives[0], node, record);
@@ -188,12 +220,17 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
     {
         Invariant.That(instance.IsPrimitive);
         if (response == FailureResponse.Ignore) return;
+        // A failed connection with a reconnect interval stays stopped for that time.
         if (response == FailureResponse.ResetRemote && instance.ReconnectMs > 0) instance.NextRole = Role.Stopped;
-        // The fault may be that of the member, so the connection is tried from another one first.
-        if (node.IsUnclean && response != FailureResponse.Stop && (instance.RemoteNode ?? instance.Guest) is not null)
-            return;
-        // A node that will be fenced leaves nothing to recover, and nothing to protect.
-        if (node.IsUnclean && response <= FailureResponse.Restart && instance.RunningOn.Length > 1) return;
+
+        // If the connection or container of a remote node has failed on an unclean member, the fault may be the
+        // member's. So the failure is ignored, and the resource is first tried on another member.
+        var providesRemoteNode = (instance.RemoteNode ?? instance.Guest) is not null;
+        if (node.IsUnclean && response != FailureResponse.Stop && providesRemoteNode) return;
+
+        // Fencing will end the failed instance. If the resource also runs on another node, it need not restart there.
+        var isAtMostRestart = response <= FailureResponse.Restart;
+        if (node.IsUnclean && isAtMostRestart && instance.RunningOn.Length > 1) return;
         instance.IsFailed |= instance.RunningOn.Contains(node);
         if (node.IsUnclean && response == FailureResponse.Block) return;
         switch (response)
@@ -237,8 +274,10 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
     {
         var baseId = StripInstanceNumber(record.Id);
         var known = state.Find(record.Id) ?? state.Find(baseId);
+        // An orphan that an earlier record has created may have an instance number in its own id.
         if (known is { IsOrphan: true, Parent: null }) baseId = known.Id;
         if (known is not null && HasOtherAgent(known, baseId, record)) state.ObsoleteRecords.Add((record.Id, node));
+        // The id now names a group or clone that has no primitive with that id.
         if (known is not null && known.FindPrimitive(baseId) is null)
             return (null, new OperationReplay(state, known.Primitives[0], node, record));
 
@@ -266,6 +305,8 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
             return (uniqueInstance, new OperationReplay(state, uniqueInstance, node, record));
         }
 
+        // The instance to which an anonymous clone's record belongs depends on whether the record shows it as active.
+        // So replay the record against the first instance, and choose the real one afterwards.
         var sample = InstanceBuilder.GetPrimitive(clone.Children[0], baseId);
         var replay = new OperationReplay(state, sample, node, record);
         var instance = tree.MatchAnonymousInstance(clone, baseId, node, replay.Role > Role.Stopped);

@@ -18,6 +18,10 @@ internal sealed class MigrationReader(ClusterState state)
                 Read(instance, source, departure, target);
     }
 
+    /// <summary>
+    /// Corrects where the instance runs, according to how far one migration got. The cases are, in order: the departure
+    /// has failed, the arrival has succeeded, the arrival has failed, and the arrival is pending or not recorded.
+    /// </summary>
     private static void Read(Instance instance, Node source, OperationRecord departure, Node target)
     {
         Invariant.That(source != target);
@@ -48,17 +52,21 @@ internal sealed class MigrationReader(ClusterState state)
         {
             // The second half has failed on the target.
             instance.IsFailed |= instance.IsActive;
-            Array.Reverse(instance.RunningOn); // At equal scores it is recovered on the node that has reported last.
+            // Among nodes with equal scores, recovery prefers the first in RunningOn. Reversing the list makes that
+            // the node whose record was read last.
+            Array.Reverse(instance.RunningOn);
             return;
         }
 
+        // The migration cannot finish without its target, so what is left on the source needs recovery.
         if (!target.IsOnline)
         {
             instance.IsFailed |= instance.RunningOn.Contains(source);
             return;
         }
 
-        // The second half has not finished, so the resource may already be active on the target.
+        // The second half has not finished, so the resource may already be active on the target. Nothing needs to be
+        // added if that is known already, or if the target has no record of the resource or has stopped it since.
         if (isActiveOnTarget || instance.Records[target.Index] is null || HasStoppedSince(instance, target, departure))
             return;
         instance.RunningOn = [target, .. instance.RunningOn];

@@ -7,6 +7,7 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class NodeReader(ClusterState state)
 {
+    /// <summary>Adds the nodes to the state, attaches their status records, and derives the state of each.</summary>
     public void Read(IReadOnlyList<NodeDefinition> definitions)
     {
         Invariant.That(state.Nodes.Count == 0);
@@ -47,10 +48,12 @@ internal sealed class NodeReader(ClusterState state)
         node.IsStandby = node.Attributes.GetBoolean("standby");
         node.IsUnderMaintenance = node.Attributes.GetBoolean("maintenance")
             || node is { IsRemote: false, Record.UnderMaintenance: true };
+        // The state of a remote node follows from its connection, which HistoryReader reads later.
         if (node.IsRemote) return;
         node.IsShuttingDown = IsShutdownRequested(node);
         if (state.Options.FencingEnabled) ReadWithFencing(node);
         else ReadWithoutFencing(node);
+        // An administrator can have a node fenced by setting its attribute 'terminate'.
         var mayBeTerminated = state.Options.FencingEnabled && node is { IsOnline: true, IsShuttingDown: false };
         if (mayBeTerminated && IsTerminationRequested(node)) node.MarkForFencing("termination was requested");
     }
@@ -83,18 +86,25 @@ internal sealed class NodeReader(ClusterState state)
         if (isInCluster && record.ProcessOnline)
         {
             node.IsOnline = true;
+            // The node is pending until it has joined and the cluster expects it to be up.
             node.IsPending = !node.IsShuttingDown && (record.Join != "member" || record.Expected == "down");
             return;
         }
 
         // The process has ended after a requested shutdown, so the node has left cleanly.
         if (record is { ProcessOnline: false } && node.IsShuttingDown) return;
+
+        // The node has lost its membership or its process. That is a failure only if it was expected to be a member.
+        // Otherwise it is down, or is still starting up.
         node.IsOnline = isInCluster;
         if (record.Expected != "member") node.IsPending = isInCluster;
         else node.MarkForFencing(
             isInCluster ? "peer process is no longer available" : "peer is no longer part of the cluster");
     }
 
+    /// <summary>
+    /// Derives a member's state when fencing is disabled. Marking a node for fencing then only makes it unclean.
+    /// </summary>
     private static void ReadWithoutFencing(Node node)
     {
         Invariant.That(!node.IsRemote);

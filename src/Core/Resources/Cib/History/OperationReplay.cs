@@ -6,6 +6,14 @@ namespace Ocf.Resources.Scheduling;
 /// Goes through the operations of one resource on one node, in the order in which they were called, to learn what the
 /// resource does there now.
 /// </summary>
+/// <remarks>
+/// The constructor does the whole replay, and the properties hold the result. A probe is a monitor with interval zero.
+/// Two enums are compared by their order. Roles ascend from <c>Stopped</c> over <c>Started</c> and <c>Unpromoted</c> to
+/// <c>Promoted</c>. Responses ascend in severity: <c>Ignore</c>, <c>Demote</c>, <c>Restart</c>,
+/// <c>RestartContainer</c>, <c>ResetRemote</c>, <c>Block</c>, <c>Stop</c>, <c>Standby</c>, <c>Fence</c>. An instance's
+/// <c>ActiveRole</c> is the role in which it starts. A "connection" is the resource that connects a remote node, and
+/// its <c>ReconnectMs</c> is how long it stays down after a failure.
+/// </remarks>
 internal sealed class OperationReplay
 {
     // Statuses of Pacemaker that the enum does not name: an error that rules out this node, and one that rules out all.
@@ -52,6 +60,7 @@ internal sealed class OperationReplay
     /// <summary>Whether the agent cannot work on any node.</summary>
     public bool IsUnusableEverywhere { get; private set; }
 
+    /// <summary>Whether an operation has failed whose failure needs no recovery.</summary>
     public bool IsFailureIgnored { get; private set; }
 
     /// <summary>False if all operations are pending, or are failures that have expired.</summary>
@@ -62,6 +71,7 @@ internal sealed class OperationReplay
     /// <summary>Whether a stop has failed on this node, to which the resource then does not return.</summary>
     public bool HasFailedToStop { get; private set; }
 
+    /// <summary>Whether a start is still pending.</summary>
     public bool IsStarting { get; private set; }
 
     /// <summary>The last migration away from this node, unless a later operation has superseded it.</summary>
@@ -112,8 +122,9 @@ internal sealed class OperationReplay
     private void Apply(OperationRecord operation)
     {
         Invariant.That(Role != Role.Unknown);
-        if (operation.Task is not ("monitor" or "start" or "stop" or "promote" or "demote" or "migrate_to"
-            or "migrate_from" or "asyncmon")) return;
+        var affectsState = operation.Task
+            is "monitor" or "start" or "stop" or "promote" or "demote" or "migrate_to" or "migrate_from" or "asyncmon";
+        if (!affectsState) return;
         if (operation.Status == OperationStatus.Cancelled) return;
         if (operation.Status == OperationStatus.Pending) ApplyPending(operation);
         else if (HasFailed(operation)) ApplyFailure(operation);
@@ -135,6 +146,7 @@ internal sealed class OperationReplay
         IsKnown = true;
         switch (operation.Task)
         {
+            // A start that was expected to report "not running", and did, has changed nothing.
             case "start" when NormalizeExitCode(operation) == NotRunning:
                 break;
             case "start" or "migrate_from":
@@ -155,6 +167,7 @@ internal sealed class OperationReplay
                 break;
             case "demote":
                 Role = Role.Unpromoted;
+                // A demotion is a recovery only for a failure that demanded no more than that.
                 if (Response <= FailureResponse.Demote) ClearFailure();
                 break;
             case "migrate_to":
@@ -178,8 +191,8 @@ internal sealed class OperationReplay
     }
 
     /// <summary>
-    /// Clears the failure after a recovery. Policies that outlast a recovery stay in force until the failure is cleaned
-    /// up.
+    /// Clears the failure after a recovery. The responses <c>Stop</c>, <c>Standby</c> and <c>Fence</c>, and the reset
+    /// of a connection with a reconnect interval, stay in force until the failure is cleaned up or expires.
     /// </summary>
     private void ClearFailure()
     {
@@ -214,11 +227,17 @@ internal sealed class OperationReplay
         IsKnown = true;
         var isCounted = response != FailureResponse.Ignore;
         IsUnusableOnNode |= isCounted && IsHardError(operation);
-        IsUnusableEverywhere |=
-            (isCounted || operation.Task != "stop") && (code == NotConfigured || operation.Status == FatalError);
+
+        // A fatal error rules out all nodes even if failures are ignored, except when it comes from a stop.
+        var isFatal = code == NotConfigured || operation.Status == FatalError;
+        var isIgnoredStop = !isCounted && operation.Task == "stop";
+        IsUnusableEverywhere |= isFatal && !isIgnoredStop;
         HasFailedToPromote |= isCounted && operation.Task == "promote";
         if (operation.Task == "migrate_to") OutgoingMigration = operation;
         if (response > Response) Response = response;
+
+        // Assume that the failed operation has left the resource active, so that it is recovered. The exception is a
+        // failed stop that is ignored, or that the restart of the resource's container makes up for.
         Role = operation.Task switch
         {
             "stop" when response is FailureResponse.RestartContainer or FailureResponse.Ignore => Role.Stopped,
@@ -246,8 +265,8 @@ internal sealed class OperationReplay
     private bool IsExpired(OperationRecord operation)
     {
         Invariant.That(HasFailed(operation));
-        if (_instance is { ReconnectMs: > 0, RemoteNode.Record: not { Fenced: true } } && operation.IntervalMs > 0
-            && _state.Options.FencingEnabled) return false;
+        var isConnectionToUnfencedNode = _instance is { ReconnectMs: > 0, RemoteNode.Record: not { Fenced: true } };
+        if (isConnectionToUnfencedNode && operation.IntervalMs > 0 && _state.Options.FencingEnabled) return false;
         var timeoutSeconds = _instance.FailureTimeoutMs / 1000;
         var isOldEnough =
             timeoutSeconds > 0 && operation.ChangedAt > 0 && operation.ChangedAt + timeoutSeconds <= _state.Input.Now;
@@ -259,6 +278,10 @@ internal sealed class OperationReplay
     private string? GetOnFailPolicy(OperationRecord operation) =>
         operation.OnFail ?? Operations.GetOnFailPolicy(_state, _instance, operation.Task, operation.IntervalMs);
 
+    /// <summary>
+    /// Returns the response to a failed operation: its <c>on-fail</c> policy, or a default if that is null. The first
+    /// arm that matches decides.
+    /// </summary>
     private FailureResponse ChooseResponse(OperationRecord operation)
     {
         Invariant.That(HasFailed(operation));
@@ -266,6 +289,7 @@ internal sealed class OperationReplay
         return GetOnFailPolicy(operation) switch
         {
             "ignore" when operation.Status != OperationStatus.NotInstalled => FailureResponse.Ignore,
+            // A stop that cannot work on this node blocks the resource if there is no fencing to end it.
             _ when operation is { Task: "stop", ExitCode: InvalidArguments or NoPermission or NotInstalled }
                 && !canFence => FailureResponse.Block,
             "demote" => FailureResponse.Demote,

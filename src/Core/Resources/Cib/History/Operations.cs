@@ -26,10 +26,11 @@ internal static class Operations
     {
         Invariant.That(instance.IsPrimitive);
         var operation = Find(instance, task, intervalMs);
-        return operation?.OnFail ?? EvaluateMetaAttributes(state, instance, operation, task, intervalMs)["on-fail"]
-            ?? (task == "demote" && state.HasQuirk(Quirk.DemotionInheritsOnFail)
-                ? GetPromotedMonitorPolicy(instance)
-                : null);
+        var policy = operation?.OnFail;
+        policy ??= EvaluateMetaAttributes(state, instance, operation, task, intervalMs)["on-fail"];
+        if (policy is not null) return policy;
+        var inheritsPolicy = task == "demote" && state.HasQuirk(Quirk.DemotionInheritsOnFail);
+        return inheritsPolicy ? GetPromotedMonitorPolicy(instance) : null;
     }
 
     /// <summary>
@@ -44,7 +45,7 @@ internal static class Operations
     public static OperationDefinition? Find(Instance instance, string task, long intervalMs)
     {
         Invariant.That(instance.IsPrimitive);
-        // An instance beyond the configured number is not configured, nor are its operations.
+        // An orphan is not configured, and so has no operations. An example is a clone instance beyond clone-max.
         if (instance.IsOrphan) return null;
         var operations = instance.Definition.Operations;
         for (var index = 0; index < operations.Count; index++)

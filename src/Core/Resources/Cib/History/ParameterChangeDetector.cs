@@ -6,6 +6,12 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>
 /// Compares the parameters of an operation with those with which it last ran. Nodes record only a checksum of them.
 /// </summary>
+/// <remarks>
+/// An operation's record has up to three checksums. <c>Digest</c> covers all parameters, <c>RestartDigest</c> those
+/// whose change requires a restart, and <c>SecureDigest</c> those that are not secret. <c>state.Input.Digest</c> is the
+/// function that computes them; if it is null, no change is detected. An orphan is a resource that is no longer
+/// configured, and an implied resource is one that the scheduler adds, such as the container of a bundle.
+/// </remarks>
 internal sealed class ParameterChangeDetector(ClusterState state)
 {
     private const long DefaultTimeoutMs = 20_000;
@@ -25,10 +31,17 @@ internal sealed class ParameterChangeDetector(ClusterState state)
         return isComparable ? CompareWithOperation(last, instance, node) : Change.None;
     }
 
-    /// <summary>Whether an operation's record shows the parameters with which the resource runs.</summary>
-    private static bool IsBaselineOperation(OperationRecord operation) =>
-        operation.IntervalMs == 0 && (operation.Task == "monitor" || !OperationReplay.HasFailed(operation))
-        && operation.Task is "start" or "migrate_from" or "promote" or "demote" or "monitor";
+    /// <summary>
+    /// Whether an operation's record shows the parameters with which the resource runs: it is a probe, or a one-time
+    /// operation that has succeeded and left the resource active.
+    /// </summary>
+    private static bool IsBaselineOperation(OperationRecord operation)
+    {
+        if (operation.IntervalMs != 0) return false;
+        if (operation.Task == "monitor") return true;
+        return !OperationReplay.HasFailed(operation)
+            && operation.Task is "start" or "migrate_from" or "promote" or "demote";
+    }
 
     /// <summary>
     /// Compares the current parameters with those of the given operation. A reload suffices if the parameters that
@@ -39,12 +52,14 @@ internal sealed class ParameterChangeDetector(ClusterState state)
         Invariant.That(last.Digest is not null);
         var parameters = EvaluateParameters(instance, node, last);
         if (MatchesDigest(parameters, last.Digest) || MatchesSecureDigest(parameters, last)) return Change.None;
-        if (Operations.Find(instance, last.Task, intervalMs: 0) is { Parameters.Count: > 0 }) return Change.Restart;
-        if (last.RestartDigest is null) return Change.Restart;
+        var hasOwnParameters = Operations.Find(instance, last.Task, intervalMs: 0) is { Parameters.Count: > 0 };
+        if (hasOwnParameters || last.RestartDigest is null) return Change.Restart;
+
+        // If the record does not name the parameters that require a restart, all of them do.
         var restartParameterNames = last.RestartParameters?.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        return MatchesDigest(
-            parameters.Where(pair => restartParameterNames?.Contains(pair.Key) != false), last.RestartDigest)
-            ? Change.Reload : Change.Restart;
+        var restartParameters =
+            parameters.Where(pair => restartParameterNames is null || restartParameterNames.Contains(pair.Key));
+        return MatchesDigest(restartParameters, last.RestartDigest) ? Change.Reload : Change.Restart;
     }
 
     /// <summary>Whether an operation ran with different parameters than it would have now.</summary>
@@ -70,6 +85,9 @@ internal sealed class ParameterChangeDetector(ClusterState state)
         Invariant.That(instance.IsPrimitive);
         if (state.Input.Digest is null || instance.Definition.IsImplied) return false;
         if (FindLastFailure(instance, node) is not { } failure) return false;
+
+        // GetRequiredChange looks at neither orphans nor failed starts. So for a top-level orphan, and for a configured
+        // resource whose start has failed, compare with the checksum in the failure's own record.
         var usesFailureDigest = instance.IsOrphan ? instance.Parent is null : failure.Task == "start";
         if (failure.Digest is { } digest && usesFailureDigest)
             return !MatchesDigest(EvaluateParameters(instance, node, failure), digest);
@@ -83,6 +101,9 @@ internal sealed class ParameterChangeDetector(ClusterState state)
     public static bool IsMasked(KeyValuePair<string, string> parameter) =>
         parameter.Value.Length > 0 && parameter.Value.All(letter => letter == '*');
 
+    /// <summary>
+    /// Returns the extra record that Pacemaker keeps of the last failure, if that was a start or a monitor; else null.
+    /// </summary>
     private static OperationRecord? FindLastFailure(Instance instance, Node node)
     {
         if (instance.Records[node.Index] is not { } record) return null;

@@ -7,6 +7,11 @@ namespace Ocf.Resources;
 /// for any agent that asks for unfencing, whatever its name. If it were treated as a power switch, it would never
 /// unfence a node, and would then confirm each fencing without cutting anything.
 /// </summary>
+/// <remarks>
+/// A device's "scope" is what it cuts, such as power or storage. <c>ScopeSource</c> says where that knowledge comes
+/// from: <c>Configured</c> is the cluster file or the agent's name, and <c>MetaData</c> means that this class has
+/// changed the scope to storage. A heuristic is a device that only runs a test, and fences nothing.
+/// </remarks>
 internal static class AgentScopes
 {
     private const int QuickRetryCount = 60;
@@ -14,12 +19,13 @@ internal static class AgentScopes
     private static readonly TimeSpan MinRetryDelay = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(1);
 
-    /// <summary>
-    /// Returns how long a node waits before it asks again for meta-data that it could not read. The first retries are
-    /// quick: if the meta-data turn out to ask for unfencing, the node has no storage until it has restarted
+    /// <summary>Returns how long a node waits before it asks again for meta-data that it could not read.</summary>
+    /// <remarks>
+    /// The first retries are quick, because the meta-data may turn out to ask for unfencing. The node has then not
+    /// unfenced itself, and has no storage until it has restarted
     /// (a-node-unfences-itself-once-its-agent-gives-meta-data). Its clients have no lease either, so it must find out
-    /// within the lease that a peer waits for. Later retries are slower, because some agents never answer.
-    /// </summary>
+    /// within the lease time for which a peer waits. Later retries are slower, because some agents never answer.
+    /// </remarks>
     /// <param name="retries">How often the node has retried since it started.</param>
     public static TimeSpan GetRetryDelay(ClusterConfiguration cluster, long retries) => retries < QuickRetryCount
         ? new TimeSpan(Math.Clamp(cluster.Timing.Token.Ticks, MinRetryDelay.Ticks, MaxRetryDelay.Ticks))
@@ -42,10 +48,12 @@ internal static class AgentScopes
     /// meta-data, or the node would restart in a loop.
     /// </param>
     public static FenceAbilities ApplyRememberedUnfencing(
-        FenceAbilities declared, bool isRememberedAsUnfencing, bool isReported) =>
-        isReported || (isRememberedAsUnfencing && ReferenceEquals(declared, FenceAbilities.Unknown))
-            ? declared with { Unfences = true }
-            : declared;
+        FenceAbilities declared, bool isRememberedAsUnfencing, bool isReported)
+    {
+        var lacksMetaData = ReferenceEquals(declared, FenceAbilities.Unknown);
+        var unfences = isReported || (isRememberedAsUnfencing && lacksMetaData);
+        return unfences ? declared with { Unfences = true } : declared;
+    }
 
     /// <summary>Whether a device is only assumed to be a power switch, because no meta-data say otherwise.</summary>
     public static bool IsAssumedPowerSwitch(FencingDevice device) =>
@@ -61,8 +69,9 @@ internal static class AgentScopes
     /// Returns the configuration with which a node runs, in which devices that unfence are marked as cutting storage.
     /// </summary>
     /// <param name="running">
-    /// The current configuration, whose devices keep their scope. Otherwise an agent that was updated on one node would
-    /// make that node alone restart for some later change, and be fenced.
+    /// The current configuration; null at the node's start. Its devices keep their scope, whatever their meta-data say
+    /// now. Otherwise, if an agent was updated on one node, the next configuration change would alter the scope there
+    /// alone. That node would restart by itself, and be fenced.
     /// </param>
     public static ClusterConfiguration ApplyScopes(
         ClusterConfiguration next, ClusterConfiguration? running, Func<FencingDevice, FenceAbilities> getAbilities)
@@ -75,9 +84,12 @@ internal static class AgentScopes
                 .Select(level => new FencingLevel(level.Target, [.. level.Devices.Select(WithScope)]))],
         };
 
-        bool NeedsUnfencing(FencingDevice device) =>
-            IsAssumedPowerSwitch(device)
-                && (FindRunningDevice(device, running)?.LeavesPower ?? getAbilities(device).Unfences);
+        bool NeedsUnfencing(FencingDevice device)
+        {
+            if (!IsAssumedPowerSwitch(device)) return false;
+            if (FindRunningDevice(device, running) is { } runningDevice) return runningDevice.LeavesPower;
+            return getAbilities(device).Unfences;
+        }
 
         FencingDevice WithScope(FencingDevice device) =>
             NeedsUnfencing(device)
@@ -102,6 +114,10 @@ internal static class AgentScopes
             : $"'{level.Id}' leaves a node its power, and '{exposed.Id}' requires more; give it a power switch";
     }
 
+    /// <summary>
+    /// Returns the device in the current configuration that has the same id and agent, provided that its scope was also
+    /// left to the meta-data; otherwise null.
+    /// </summary>
     private static FencingDevice? FindRunningDevice(FencingDevice device, ClusterConfiguration? running) =>
         running?.Fencing.FirstOrDefault(each => each.Id == device.Id && each.Agent == device.Agent
             && (IsAssumedPowerSwitch(each) || each.ScopeSource == ScopeOrigin.MetaData));

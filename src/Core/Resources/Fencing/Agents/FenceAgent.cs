@@ -19,9 +19,13 @@ public sealed record FenceStep(string Action, bool IsStateless = false, bool For
 /// in the simulator.
 /// </summary>
 /// <remarks>
+/// A "plug" is the name under which a device knows a node. A "level" is a set of devices that fence a node together. An
+/// "action override" is a parameter such as <c>pcmk_off_action</c>, which replaces a standard action by another one.
+/// <para>
 /// This folder holds the conventions of fence agents. <c>FenceAgent</c> builds a call from <c>FenceParameters</c> and a
 /// <c>HostMap</c>. <c>FenceAbilities</c> holds what an agent's meta-data declare, and <c>AgentScopes</c> tells from
 /// them whether a device cuts power or storage.
+/// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
@@ -33,8 +37,8 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     public FenceAbilities Abilities => abilities;
 
     /// <summary>
-    /// Whether the node keeps running after <c>off</c>, whatever <c>cuts</c> says. Two cloud agents are listed by name,
-    /// because they do not declare this.
+    /// Whether the device cuts storage or network, so that the node keeps running after <c>off</c>, whatever the
+    /// setting <c>cuts</c> says. Two cloud agents are listed by name, because they do not declare this.
     /// </summary>
     public bool IsFabric
     {
@@ -47,10 +51,16 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     }
 
     /// <summary>The step that checks whether the device responds.</summary>
-    public FenceStep Monitor => new(
-        _parameters.GetActionOverride("monitor") ?? HealthCheckActions.FirstOrDefault(abilities.SupportsAction)
-            ?? "metadata",
-        IsStateless: !CanReportStatus);
+    public FenceStep Monitor
+    {
+        get
+        {
+            var action = _parameters.GetActionOverride("monitor");
+            action ??= HealthCheckActions.FirstOrDefault(abilities.SupportsAction);
+            // Every agent has the action "metadata", which at least shows that it can be run.
+            return new FenceStep(action ?? "metadata", IsStateless: !CanReportStatus);
+        }
+    }
 
     /// <summary>
     /// Whether the agent can report the state of a plug. The success of another query, such as <c>monitor</c>, does not
@@ -69,6 +79,7 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     private bool NeedsOwnReboot =>
         abilities.SupportsAction("reboot") && !IsFabric && (!CanSwitchOn || RebootsByCycling);
 
+    /// <summary>Whether the agent's reboot is a single operation, instead of off and then on.</summary>
     private bool RebootsByCycling =>
         (abilities.Cycles || device.Agent == "fence_sbd") && _parameters["method"] != "onoff";
 
@@ -80,14 +91,16 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
         _ when CanReportStatus => new FenceStep(_parameters.GetActionOverride("status") ?? "status"),
         _ when device.LeavesPower => new FenceStep(
             "status", Refusal: "the agent has no 'status', so no node can find out that it is fenced; use another one"),
+        // The agent cannot report a state, so the query only checks that the device responds.
         _ => _parameters.GetActionOverride("status") is { } customAction
             ? new FenceStep(customAction, IsStateless: true)
             : Monitor,
     };
 
     /// <summary>
-    /// Returns the step for a node's call. Refuses if the agent asks for unfencing and the node could not read that at
-    /// its start, because it has then not unfenced itself.
+    /// Returns the step for a call, like <see cref="StepFor"/>. Refuses if the agent asks for unfencing although the
+    /// device is treated as a power switch. This node could then not read the meta-data at its start, and so has not
+    /// unfenced itself.
     /// </summary>
     internal FenceStep GetStepOrRefusal(PowerCall call) =>
         abilities.Unfences && AgentScopes.IsAssumedPowerSwitch(device)
@@ -102,12 +115,15 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     /// </summary>
     public string InputFor(string action, string node)
     {
+        // The configured parameters that name the target are replaced by those of TargetOf.
         var configured = _parameters.ForAgent.Where(each => !IsTargetParameter(each.Key));
         var options = configured.Concat(GetTimeoutOptions()).Concat(TargetOf(node));
-        return $"action={action}\n" + string.Concat(
-            from option in options
+
+        // Leave out every option that the agent would read as its action.
+        var lines = from option in options
             where !abilities.ActionParameters.Any(name => FenceParameters.IsSameName(name, option.Key))
-            select $"{option.Key}={option.Value}\n");
+            select $"{option.Key}={option.Value}\n";
+        return $"action={action}\n" + string.Concat(lines);
     }
 
     /// <summary>
@@ -116,6 +132,7 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     /// </summary>
     public IEnumerable<KeyValuePair<string, string>> TargetOf(string node)
     {
+        // The node's name is always passed, unless "nodename" is itself the parameter that takes the plug.
         if (_parameters.PlugParameterNames is not ["nodename"])
             yield return new("nodename", _parameters["nodename"] ?? node);
         var mappedPlug = _parameters.MappedPlugOf(node);
@@ -128,7 +145,9 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     /// <summary>
     /// Returns the step that fences a node: the device's off action, or its own reboot where that is needed.
     /// </summary>
-    /// <param name="sharesLevel">See <see cref="PowerCall.SharesLevel"/>.</param>
+    /// <param name="sharesLevel">
+    /// Whether other devices fence the node together with this one. See <see cref="PowerCall.SharesLevel"/>.
+    /// </param>
     public FenceStep OffStep(bool sharesLevel)
     {
         if (device.IsHeuristic && !sharesLevel)
@@ -144,14 +163,19 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
         string? rebootAction = null;
         if (device.Reboots)
             rebootAction = _parameters.GetActionOverride("reboot") ?? (NeedsOwnReboot ? "reboot" : null);
+
+        // An override that maps the reboot to the off action means that the node is to stay off.
         var staysOff = rebootAction == "off" || rebootAction == offAction;
+
+        // The agent's own reboot is used only if the device is alone in its level.
         var action = rebootAction is null || staysOff || sharesLevel ? offAction : rebootAction;
         var isPlainOff = action == offAction && offAction != "reboot";
         if (isPlainOff)
             return new FenceStep(
                 offAction, IsStateless: !CanReportStatus, ForbidsOn: staysOff || IsFabric || !CanSwitchOn);
 
-        // Rebooting a storage or network path would reconnect the node, so such a path is only switched off.
+        // The remaining action reboots. That would reconnect a storage or network path, so such a path is only switched
+        // off. A real reboot leaves no state to verify, and the node needs no "on" afterwards.
         return IsFabric || device.LeavesPower
             ? new FenceStep("off", IsStateless: !CanReportStatus, ForbidsOn: true)
             : new FenceStep(action, IsStateless: true, ForbidsOn: true);

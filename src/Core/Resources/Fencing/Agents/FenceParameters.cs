@@ -8,6 +8,11 @@ namespace Ocf.Resources;
 /// could change which action the agent performs. The options that Pacemaker keeps for itself (<c>pcmk_*</c>) have the
 /// same names and meaning here, and are not passed to the agent.
 /// </summary>
+/// <remarks>
+/// An agent reads its options from standard input, one <c>name=value</c> on each line. A "plug" is the name under which
+/// the device knows a node. <c>pcmk_host_argument</c> names the parameter that takes the plug, and
+/// <c>pcmk_host_map</c> maps nodes to plugs.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FenceParameters(FencingDevice device)
 {
@@ -64,7 +69,8 @@ public sealed class FenceParameters(FencingDevice device)
     public string? WhyIgnored(string name, string value)
     {
         value = value.TrimEnd('\r', '\n');
-        // A parameter whose value comes from a file is judged by its name alone, with "1" in place of the value.
+        // A parameter such as password@file gets its value from a file, which is not read here. So it is judged by its
+        // name without the suffix, with "1" in place of the value.
         if (ParameterName.IsFromFile(name))
             return IsReadByCluster(ParameterName.ForAgent(name))
                 ? "the cluster itself needs its value; write that into the cluster file"
@@ -98,7 +104,10 @@ public sealed class FenceParameters(FencingDevice device)
         return IsQueryAction(normalized) || FencingActions.Contains(normalized) ? normalized : custom;
     }
 
-    /// <summary>The parameter that names the plug; null if the agent is to get none.</summary>
+    /// <summary>
+    /// Returns the parameter that names the plug; null if the agent is to get none. If the agent declares no such
+    /// parameter, the default one is used only if the host map has a plug for the node (<paramref name="isMapped"/>).
+    /// </summary>
     internal string? ChoosePlugParameter(FenceAbilities abilities, bool isMapped)
     {
         if (PlugParameterNames.Length == 0) return null;
@@ -136,6 +145,7 @@ public sealed class FenceParameters(FencingDevice device)
         _ => "Ocf has no such option; remove it",
     };
 
+    /// <summary>Whether Ocf itself needs a parameter's value, instead of only passing it to the agent.</summary>
     private bool IsReadByCluster(string name) =>
         device.IsWatchdog || name.StartsWith(PacemakerPrefix, StringComparison.Ordinal)
         || name is "plug" or "port" or "nodename"
@@ -159,14 +169,18 @@ public sealed class FenceParameters(FencingDevice device)
     private static bool IsEarlyExit(string name) => Normalize(name) is "help" or "version";
 
     /// <summary>
-    /// Whether an agent reads the option as one line. An overlong line is accepted only if it could not set an action
-    /// when it is split.
+    /// Whether an agent reads the option as one line. An agent may split an overlong line, and read its rest as another
+    /// option. So such a line is accepted only if it does not contain the name of an action parameter.
     /// </summary>
-    private static bool IsOneLine(string name, string value) =>
-        !value.AsSpan().ContainsAny("\n\r\0\v\f\u0085\u2028\u2029")
-        && (name.Length + Encoding.UTF8.GetByteCount(value) < MaxLineBytes
-            || !ActionParameterNames.Any(
-                action => $"{name}={value}".Contains(action, StringComparison.OrdinalIgnoreCase)));
+    private static bool IsOneLine(string name, string value)
+    {
+        var hasLineBreak = value.AsSpan().ContainsAny("\n\r\0\v\f\u0085\u2028\u2029");
+        if (hasLineBreak) return false;
+        var isShort = name.Length + Encoding.UTF8.GetByteCount(value) < MaxLineBytes;
+        if (isShort) return true;
+        return !ActionParameterNames.Any(
+            action => $"{name}={value}".Contains(action, StringComparison.OrdinalIgnoreCase));
+    }
 
     private static bool IsIdentifier(string text) =>
         text != "" && text.All(each => char.IsAsciiLetterOrDigit(each) || each is '_' or '-');

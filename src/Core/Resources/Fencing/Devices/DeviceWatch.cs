@@ -15,6 +15,11 @@ namespace Ocf.Resources;
 /// that fences only remote nodes is checked by the coordinator, to which they are attached, and which keeps the result
 /// to itself.
 /// <para>
+/// A "plug" is a device's outlet for one node, and a "check" asks one device about several plugs in turn. A "test" is a
+/// check that a client has requested. A node never queries its own plug, so in a test it delegates that to another
+/// member. Only "shared" devices can be checked, which are all but a plain watchdog.
+/// </para>
+/// <para>
 /// This folder checks fence devices before they are needed. <c>DeviceWatch</c> runs each <c>PlugCheck</c> on the plugs
 /// that <c>PlugRotation</c> chooses, and <c>DeviceHealthTable</c> keeps the results of all members. The status reads
 /// them through <c>IFenceDevices</c>.
@@ -46,7 +51,11 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
 
     // The tests that wait for another member to check this node's plug, by the id of that request.
     private readonly SortedDictionary<long, PlugCheck> _delegatedTests = [];
+
+    // Chooses the plugs for each periodic check.
     private readonly PlugRotation _rotation = new(self);
+
+    // The results of all members' checks.
     private DeviceHealthTable _table = new(configuration);
     private long _lastCallId;
     private View? _view;
@@ -165,9 +174,13 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     private void WithdrawProblemsOfLostNodes(View next, Effects effects)
     {
         if (_view is null) return;
+        var nextNodes = next.Nodes | next.Remotes;
         foreach (var node in (_view.Nodes | _view.Remotes) & configuration.AllNodes)
-            if (!(next.Nodes | next.Remotes).Contains(node) || next.LastLifeOf(node) != _view.LastLifeOf(node))
+        {
+            var isGoneOrRestarted = !nextNodes.Contains(node) || next.LastLifeOf(node) != _view.LastLifeOf(node);
+            if (isGoneOrRestarted)
                 _table.WithdrawProblems(PlugCheck.FormatOffPrefix(configuration.NameOf(node)), effects);
+        }
     }
 
     /// <summary>Starts a check of each device that it is this node's turn to check in the given round.</summary>
@@ -179,12 +192,11 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         var rank = (_view.Nodes & NodeSet.FirstNodes(self.Index)).Count;
         foreach (var device in configuration.Fencing.Where(each => each.IsShared))
         {
-            // A management board may be out of reach for the node that it belongs to.
+            // This node's own plug is left out, because a management board may be out of reach for its own node.
             var targets = (device.Targets & PresentNodes) - self;
             var fencesMembers = targets.Overlaps(_view.Nodes);
-            var isDue = fencesMembers
-                ? !_hasCheckedAllDevices || (round + device.Index) % memberCount == rank
-                : _view.Coordinator == self;
+            var isOwnTurn = (round + device.Index) % memberCount == rank;
+            var isDue = fencesMembers ? !_hasCheckedAllDevices || isOwnTurn : _view.Coordinator == self;
             if (isDue) TryQueryNextPlug(new PlugCheck(device, _rotation.ChoosePlugs(device, targets), _view), effects);
         }
 
@@ -222,17 +234,22 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
             return;
         }
 
-        // The plug of an absent node is reported to the client, but no periodic check would ever end its warning.
-        var lastingProblems =
-            check.Client is null ? problems : problems.FindAll(each => PresentNodes.Contains(each.Target));
+        // A test also queries the plugs of absent nodes. The client sees their problems, but they are not recorded,
+        // because periodic checks skip absent nodes and so would never clear the warning.
+        var isTest = check.Client is not null;
+        var lastingProblems = isTest ? problems.FindAll(each => PresentNodes.Contains(each.Target)) : problems;
         _rotation.RecordFailedPlugs(check.Device, lastingProblems);
         var problem = PlugCheck.SummarizeProblems(lastingProblems, check.QueriedNodes.Count(), configuration);
         _table.RecordCheck(now, self, check.Device.Id, problem, effects);
         var coversOnlyRemoteNodes = check.QueriedNodes.All(configuration.RemoteNodes.Contains);
-        if (_view?.Level >= FeatureLevel.DeviceChecks && (check.Client is not null || !coversOnlyRemoteNodes))
+        var mustShareResult = isTest || !coversOnlyRemoteNodes;
+        if (_view?.Level >= FeatureLevel.DeviceChecks && mustShareResult)
             effects.Send(_view.Nodes - self, new DeviceSeen(check.Device.Id, problem));
-        if (check.Client is not null && !TryDelegateOwnPlugCheck(check, effects))
-            AnswerTest(check, ownProblem: null, effects);
+        if (!isTest) return;
+
+        // If another member checks this node's own plug, the client is answered when that member responds.
+        var isDelegated = TryDelegateOwnPlugCheck(check, effects);
+        if (!isDelegated) AnswerTest(check, ownProblem: null, effects);
     }
 
     /// <summary>Tests every plug of each device that can fence a node which is up.</summary>
@@ -242,6 +259,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         foreach (var device in configuration.Fencing)
         {
             if (_view is null || !device.IsShared) continue;
+            // An empty name selects all devices.
             var isSelected = test.Device == "" || test.Device == device.Id;
             if (!isSelected) continue;
             // The plugs of present nodes are checked first.
@@ -250,7 +268,10 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 ? [.. others.Select(each => each).OrderBy(each => !PresentNodes.Contains(each))]
                 : [];
             var check = new PlugCheck(device, targets, _view) { Client = test.Call };
-            if (TryQueryNextPlug(check, effects) || TryDelegateOwnPlugCheck(check, effects)) hasStartedCheck = true;
+            var hasStarted = TryQueryNextPlug(check, effects);
+            // If there is no other plug to query, only this node's own is left.
+            if (!hasStarted) hasStarted = TryDelegateOwnPlugCheck(check, effects);
+            hasStartedCheck |= hasStarted;
         }
 
         if (hasStartedCheck) return;
@@ -296,7 +317,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     }
 
     /// <summary>Sends the result of testing one device to the client.</summary>
-    /// <param name="ownProblem">The result for this node's plug; null if that was not checked.</param>
+    /// <param name="ownProblem">The problem of this node's plug: empty if it has none, null if not checked.</param>
     private void AnswerTest(PlugCheck test, string? ownProblem, Effects effects)
     {
         Invariant.That(test.Client is not null);
@@ -306,6 +327,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         if (ownProblem is not (null or "")) problems.Add(new(self, ownProblem));
         string[] names = [.. asked.Select(configuration.NameOf)];
         var problem = PlugCheck.SummarizeProblems(problems, asked.Count, configuration);
+
+        // A client gets one answer for each device, and the last one is marked.
         var isLast = !_pendingChecks.Values.Concat(_delegatedTests.Values).Any(each => each.Client == test.Client);
         effects.Answer(test.Client.Value, new DeviceTested(test.Device.Id, names[0], problem, names), isLast);
     }
