@@ -7,13 +7,18 @@ namespace Ocf.Resources;
 /// Decides from the leases of arbitrated tickets which of this node's resources may start, and which must stop (paper
 /// 4.2.4).
 /// </summary>
+/// <remarks>
+/// An arbitrated ticket is one that a site holds by a lease. A "binding" says that one resource needs one such ticket,
+/// either to run at all or only to be promoted. An "orphan" is a deleted resource that has not stopped yet.
+/// </remarks>
 internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
 {
     // The numbers of the resources that may be promoted. A failed instance stays in the set until it is seen unpromoted
     // or stopped.
     private readonly SortedSet<int> _mayBePromoted = [];
 
-    // By resource number: the generation for which another probe has been scheduled.
+    // By resource number: the resource's Generation, which grows with each change of its state, when another probe was
+    // last scheduled. It limits the probes to one for each generation.
     private readonly SortedDictionary<int, long> _reprobeGenerations = [];
     private IReadOnlyList<TicketLease> _leases = [];
     private TicketBinding[] _bindings = [.. TicketBinding.ListAll(resources.Configuration)];
@@ -29,8 +34,10 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
     /// </summary>
     public Instant Now { get; set; }
 
+    /// <summary>Whether a lease of any arbitrated ticket has been reported, in whatever state.</summary>
     public bool AreConfigured => _leases.Count > 0;
 
+    /// <summary>Whether a resource may be active on this node in a role that needs a ticket.</summary>
     public bool AreInUse => _bindings.Any(each => FindActiveResource(each) is not null);
 
     public void ApplyLeases(TicketLeasesChanged changed) => _leases = changed.Leases;
@@ -58,14 +65,19 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
         return true;
     }
 
-    /// <summary>Returns the resources that may still be active although their lease has ended.</summary>
+    /// <summary>
+    /// Returns the resources that may still be active, and must give up the role that needs a ticket. Either their
+    /// lease has ended, or the daemon is leaving and would leave them running with no process to watch the lease.
+    /// </summary>
     public IEnumerable<(LocalResource Resource, bool IsPromotedOnly)> FindExpired(bool isLeaving)
     {
         foreach (var binding in _bindings)
-            if (FindActiveResource(binding) is { } resource
-                && (Now >= FindLease(binding)?.Until
-                    || TicketBinding.MustStopWithDaemon(isLeaving, resources.IsManaged(resource))))
+        {
+            if (FindActiveResource(binding) is not { } resource) continue;
+            var hasLeaseEnded = FindLease(binding) is { } lease && Now >= lease.Until;
+            if (hasLeaseEnded || TicketBinding.MustStopWithDaemon(isLeaving, resources.IsManaged(resource)))
                 yield return (resource, binding.IsPromotedOnly);
+        }
     }
 
     /// <summary>Tracks which resources may be promoted, and reports changes in the use of the tickets.</summary>
@@ -82,9 +94,18 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
         }
 
         ScheduleProbes(effects);
+        ReportTicketUse(isLeaving, effects);
+    }
+
+    /// <summary>Raises <see cref="TicketsIdle"/> if one of its three lists of tickets has changed.</summary>
+    private void ReportTicketUse(bool isLeaving, Effects effects)
+    {
+        // Idle: nothing is active, and nothing can start. A held ticket is never idle, because a start may be queued.
         var idle = _leases.Where(each => each.State != LeaseState.Held).Select(each => each.Ticket)
             .Where(AreAllResourcesStopped);
+        // Stopped: nothing is active, whether the ticket is held or not. This is reported only while the node leaves.
         var stopped = isLeaving ? _leases.Select(each => each.Ticket).Where(AreAllResourcesStopped) : [];
+        // Running: a resource runs although this node has yet to learn whether its site has the lease (Pending).
         var running = _leases.Where(each => each.State == LeaseState.Pending).Select(each => each.Ticket)
             .Where(ticket => _bindings.Any(each => each.Ticket == ticket && IsRunning(each)));
         if (idle.SequenceEqual(_reportedIdle) && running.SequenceEqual(_reportedRunning)
@@ -96,13 +117,16 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
     }
 
     /// <summary>
-    /// Under maintenance nothing stops a failed resource, so only another probe can show that its ticket may be
-    /// released (a-failed-probe-under-maintenance-does-not-keep-a-revoked-ticket).
+    /// Schedules another probe for each failed, unmanaged resource whose ticket is being revoked or handed over
+    /// (Draining). The ticket may be released only once the resource is known to be stopped. Under maintenance nothing
+    /// stops a failed resource, so only another probe can show that
+    /// (scenario a-failed-probe-under-maintenance-does-not-keep-a-revoked-ticket).
     /// </summary>
     private void ScheduleProbes(Effects effects)
     {
         foreach (var binding in _bindings)
         {
+            // A CallId of zero means that no agent call is in progress.
             if (FindResource(binding) is not { State: ResourceState.Failed, CallId: 0 } resource) continue;
             if (FindLease(binding) is not { State: LeaseState.Draining } || resources.IsManaged(resource)) continue;
             if (_reprobeGenerations.GetValueOrDefault(resource.Number) == resource.Generation) continue;

@@ -12,7 +12,8 @@ internal static class MonitorResultHandler
     {
         Invariant.That(resource.State.IsRunning() && resource.Health is not null);
         var health = resource.Health;
-        // The generation changes with the state. If it stays the same, the monitor is scheduled again.
+        // The generation grows with each change of the resource's state. If this result leaves it unchanged, the
+        // resource goes on as before, so the monitor is scheduled again.
         var generation = resource.Generation;
         var isRunning = AgentVerdict.IsRunning(reply);
         if (isRunning && resource.GetObservedState(reply) != resource.State)
@@ -22,16 +23,17 @@ internal static class MonitorResultHandler
             return;
         }
 
+        var isDegraded = reply.ExitCode is AgentVerdict.Degraded or AgentVerdict.DegradedPromoted;
         // What is wrong, as text; null if the resource is fully healthy.
-        var concern = isRunning && reply.ExitCode is not (AgentVerdict.Degraded or AgentVerdict.DegradedPromoted)
-            ? null
-            : AgentVerdict.Describe(AgentAction.Monitor, reply);
+        var concern = isRunning && !isDegraded ? null : AgentVerdict.Describe(AgentAction.Monitor, reply);
         // If the agent could not be launched, nothing is known, and that is no reason to stop a running resource.
         var hasFailed = !isRunning && reply.Outcome != AgentOutcome.CouldNotRun;
         health.IsUnmonitored = reply.Outcome == AgentOutcome.CouldNotRun;
+        // A resource may tolerate some bad results. This is true once the recent results include too many of them.
         var exceedsTolerance = health.RecordMonitorResult(resource.Monitors.Current, hasFailed, concern);
         var ban = AgentVerdict.BanFor(reply);
-        // Repeating the monitor would not change these results.
+        // Two results count as a failure at once, because repeating the monitor would not change them: an exit code
+        // that bans the resource, such as "not installed", and "not running" once the start-grace period is over.
         var isConclusive = ban != ResourceBan.None
             || (AgentVerdict.Exited(reply, AgentVerdict.NotRunning) && !health.IsInGrace);
         if (concern is not null && (exceedsTolerance || isConclusive))
@@ -52,6 +54,12 @@ internal static class MonitorResultHandler
         : "monitor found it no longer promoted";
 
     /// <summary>Applies the <c>on-fail</c> policy of a failed monitor.</summary>
+    /// <param name="resources">The resources of this node.</param>
+    /// <param name="resource">The running resource that has failed.</param>
+    /// <param name="reason">Why it has failed, as text.</param>
+    /// <param name="failed">The failed monitor call; null if something else, such as a health report, found it.</param>
+    /// <param name="ban">Where the failure forbids the resource to run.</param>
+    /// <param name="effects">Receives the reports and timers.</param>
     public static void ApplyMonitorFailure(
         LocalResources resources, LocalResource resource, string reason, FailedAction? failed, ResourceBan ban,
         Effects effects)
@@ -66,7 +74,8 @@ internal static class MonitorResultHandler
         }
 
         resource.RecordFailure(reason, failed, ban, effects);
-        // The coordinator first stops what depends on the promoted role.
+        // With on-fail=demote the instance stays Promoted for now and only reports its failure, because the
+        // coordinator must stop what depends on the promoted role before it orders the demotion.
         if (onFail == OnFail.Demote && resource.State == ResourceState.Promoted)
             resources.ReportStatus(resource, effects);
         else resources.EnterState(resource, ResourceState.Failed, effects);

@@ -9,11 +9,16 @@ namespace Ocf.Resources;
 /// their programs, and the exit of their processes. It is part of the executor, because a resource has only one agent
 /// call at a time.
 /// </summary>
+/// <remarks>
+/// An "instance" is one run of a resource, from a start to the next stop. A "trace" is the log of a resource's recent
+/// agent results and failures, which a client can read or follow. An "orphan" is a deleted resource that still runs.
+/// A resource's <c>CallId</c> is the id of its agent call in progress, or zero while its agent is free.
+/// </remarks>
 internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls, AutonomousStopRunner autonomousStops)
 {
     /// <summary>
-    /// The number of low bits of an instance number that count the instances; the high bits hold the incarnation. No
-    /// incarnation receives reports about more instances than fit.
+    /// An instance number has the node's incarnation in its high bits, and a counter in this many low bits, so no
+    /// number repeats after a restart. No incarnation receives reports about enough instances to overflow the counter.
     /// </summary>
     private const int InstanceBits = 24;
 
@@ -79,6 +84,7 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         var isAbsentAsExpected = !resource.State.IsRunning() && AgentVerdict.IsAbsent(reply);
         var hasSucceeded = AgentVerdict.Exited(reply, AgentVerdict.Success);
         var isHealthy = hasSucceeded || (isMonitor && (AgentVerdict.IsRunning(reply) || isAbsentAsExpected));
+        // The agent cannot reload changed parameters. That is no failure, so it is not traced.
         var isReloadDeclined = resource is { CallAction: AgentAction.Reload, IsOutdated: true }
             && AgentVerdict.Exited(reply, AgentVerdict.Unimplemented);
         if (resource.IsOrphan || isReloadDeclined) return;
@@ -99,8 +105,10 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
     {
         Invariant.That(resource.Health is not null || !resource.State.IsRunning());
         if (resource.IsOrphan) return;
+        // The concern is the reason why the resource is degraded. It has changed since the last status report.
         if (resource.HasUnreportedConcern) resources.ReportStatus(resource, effects);
         if (!resources.IsMonitored(resource.Definition.Index)) return;
+        // Apply the failure that QueueFailure has stored, now that the agent is free.
         if (resource is { CallId: 0, Health: { PendingFailure: { } failure } health })
         {
             health.PendingFailure = null;
@@ -118,8 +126,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         var (interval, timeout, depth, role) = resource.Monitors.DequeueNext();
         var isStopped = role == MonitorRole.Stopped;
         Invariant.That(isStopped ? resource.State == ResourceState.Stopped : resource.State.IsRunning());
-        // Skip the monitor, because migration, leaving and unfencing rely on a stopped resource having no call in
-        // progress.
+        // Skip the monitor of a stopped resource if it may be migrating here, the node is leaving, or the node is
+        // fenced from its storage. Migration, leaving and unfencing rely on such a resource having no call in progress.
         var mustStayIdle =
             resource.MayHaveUnrecordedMigration || resources.IsLeaving || resources.Storage == StorageAccess.Cut;
         if (isStopped && mustStayIdle)
@@ -128,8 +136,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
             return;
         }
 
-        // Agents treat a monitor without an interval as a probe, and only in a probe is an absent resource not an
-        // error.
+        // A stopped resource is monitored with an interval of zero. Agents treat that as a probe, and only in a probe
+        // is an absent resource not an error.
         calls.CallAgent(
             resource, AgentAction.Monitor, isStopped ? TimeSpan.Zero : interval, timeout, effects, depth: depth);
         Invariant.That(resource.CallId >= resource.LastChangingCallId);
@@ -163,16 +171,18 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
     private void OnProcessEnded(Instant now, LocalResource resource, ResourceProcessEnded ended, Effects effects)
     {
         Invariant.That(ended.Resource == resource.Definition.Id);
-        if (ended.Call < resource.LastChangingCallId || !resource.State.IsRunning()
-            || !resource.Definition.Watch.IsPassive
-            || !resources.IsMonitored(resource.Definition.Index)) return;
+        // The process was watched since an older call, and a later call may have replaced the resource's processes.
+        var mayBeCausedByAgent = ended.Call < resource.LastChangingCallId;
+        if (mayBeCausedByAgent || !resource.State.IsRunning()) return;
+        var watchesProcess = resource.Definition.Watch.IsPassive;
+        if (!watchesProcess || !resources.IsMonitored(resource.Definition.Index)) return;
         QueueFailure(now, new FailureNoticed(resource.Definition.Index, ended.Reason), effects);
         Advance(resource, effects);
     }
 
     /// <summary>
-    /// Returns a number that identifies the running instance. The fencing token cannot serve, because it is unknown for
-    /// an instance that a probe found running.
+    /// Returns a number that identifies the running instance, and assigns one on first use; zero if none runs. The
+    /// fencing token cannot serve, because it is unknown for an instance that a probe found running.
     /// </summary>
     private ulong GetInstanceNumber(string resource)
     {
@@ -189,6 +199,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         if (!resource.Definition.Watch.TakesReports) return HealthOutcome.NotAllowed;
         if (!resources.IsMonitored(resource.Definition.Index)) return HealthOutcome.NotWatched;
         Invariant.That(resource.StartFencingToken <= resource.FencingToken);
+        // A report may name its instance by fencing token (zero if it does not). A token below the one with which the
+        // running instance was started belongs to an earlier instance. Health is null while no instance runs.
         var isReplaced = report.Token != 0 && report.Token < resource.StartFencingToken;
         if (isReplaced || resource.Health is not { } health) return HealthOutcome.NotRunning;
         if (report.Instance is { } reportedInstance && reportedInstance != health.InstanceNumber)
@@ -197,7 +209,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         var reason = ResourceStatus.TruncateReason(line == "" ? "reported by its program" : $"reported: {line}");
         health.RecordHeartbeat(report.Health == ResourceHealth.Ok ? null : reason);
         var mustLeaveNode = report.Health == ResourceHealth.FailedHere;
-        if (report.Health > ResourceHealth.Degraded)
+        var reportsFailure = report.Health > ResourceHealth.Degraded; // Failed or FailedHere.
+        if (reportsFailure)
             QueueFailure(
                 now, new FailureNoticed(resource.Definition.Index, reason, report.Evidence, mustLeaveNode), effects);
         Advance(resource, effects);

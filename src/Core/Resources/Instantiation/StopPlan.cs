@@ -15,11 +15,12 @@ internal readonly record struct StopSubject(
 internal sealed class StopPlan(
     int resourceCount, Func<int, StopSubject> getSubject, Func<StopStep, IEnumerable<StopEdge>> getIncomingEdges)
 {
-    // By step index, with two steps for each resource: how urgently the step is required, and what it waits for
-    // (cached).
+    // Both arrays are indexed by StopStep.Index: 2 * resource for the stop, and 2 * resource + 1 for the demotion.
+    // They hold how urgently the step is required, and the cached result of GetWaitReason (null until computed).
     private readonly Urgency[] _urgencies = new Urgency[2 * resourceCount];
     private readonly WaitReason?[] _waits = new WaitReason?[2 * resourceCount];
 
+    /// <summary>How urgently a step is required, in ascending order. None means that it is not in the plan.</summary>
     private enum Urgency : byte
     {
         None,
@@ -27,11 +28,16 @@ internal sealed class StopPlan(
         Urgent,
     }
 
-    /// <summary>What a step waits for: nothing, only steps that are stuck, or a step that can still finish.</summary>
+    /// <summary>What a step waits for, in ascending order. Of several predecessors, the highest value counts.</summary>
     private enum WaitReason : byte
     {
+        /// <summary>Nothing, so the step may begin.</summary>
         None,
+
+        /// <summary>Only steps that are stuck (<see cref="StopSubject.IsStuck"/>). An urgent step may begin.</summary>
         ForFailed,
+
+        /// <summary>A step that can still finish.</summary>
         ForProgress,
     }
 
@@ -46,13 +52,17 @@ internal sealed class StopPlan(
     {
         var current = getSubject(step.Resource);
         var urgency = isUrgent ? Urgency.Urgent : Urgency.Normal;
-        if (_urgencies[step.Index] >= urgency || !(current.IsManaged || isUrgent)) return;
+        var isAlreadyPlanned = _urgencies[step.Index] >= urgency;
+        var mayBeStopped = current.IsManaged || isUrgent;
+        if (isAlreadyPlanned || !mayBeStopped) return;
         _urgencies[step.Index] = urgency;
         // Add the resource's other step too: a stop requires a demotion first, and only a stop proves that a failed
         // instance has given up its role.
         var hasFailed = current.State is ResourceState.Failed or ResourceState.StopFailed;
         if (!step.IsDemotion || hasFailed) Add(step with { IsDemotion = !step.IsDemotion }, isUrgent);
-        if (!(IsOutstanding(step) || hasFailed) || current.State == ResourceState.Unknown) return;
+        // Add the predecessors only if the step has work to do, and the resource's state is known.
+        var hasWork = IsOutstanding(step) || hasFailed;
+        if (!hasWork || current.State == ResourceState.Unknown) return;
         foreach (var edge in getIncomingEdges(step))
             if (edge.IsMandatory)
                 Add(edge.First, isUrgent);
@@ -66,7 +76,8 @@ internal sealed class StopPlan(
         {
             // Every planned stop implies a planned demotion, so checking the demotion covers both.
             if (_urgencies[2 * i + 1] == Urgency.None) continue;
-            var step = new StopStep(i, getSubject(i).MayBePromoted);
+            // The resource's next step is its demotion while it may be promoted, and then its stop.
+            var step = new StopStep(i, IsDemotion: getSubject(i).MayBePromoted);
             // An urgent step does not wait for steps that are stuck.
             var toleratedWait = IsUrgent(i) ? WaitReason.ForFailed : WaitReason.None;
             if (IsOutstanding(step) && GetWaitReason(step) <= toleratedWait) ready.Add(step);
@@ -75,14 +86,18 @@ internal sealed class StopPlan(
         return ready;
     }
 
-    /// <summary>Whether the step is required and has not been completed yet.</summary>
+    /// <summary>
+    /// Whether the step is required and has not been completed yet. A resource that is only expected to arrive by live
+    /// migration has nothing to stop, and one that cannot be promoted has nothing to demote.
+    /// </summary>
     private bool IsOutstanding(StopStep step) => _urgencies[step.Index] != Urgency.None
         && getSubject(step.Resource) is { State: not (ResourceState.Stopped or ResourceState.Expected) } current
         && (current.MayBePromoted || !step.IsDemotion);
 
     /// <summary>
     /// Returns what the step has to wait for, following the order also through resources that do not run here. The
-    /// orders of different revisions can form a cycle; the edge that closes it is ignored.
+    /// edges may come from different revisions of the configuration, and so form a cycle. To ignore the edge that
+    /// closes a cycle, <paramref name="path"/> holds the indexes of the steps that the recursion is visiting.
     /// </summary>
     private WaitReason GetWaitReason(StopStep step, SortedSet<int>? path = null)
     {
@@ -90,19 +105,22 @@ internal sealed class StopPlan(
         path ??= [];
         path.Add(step.Index);
         var wait = WaitReason.None;
+        // Besides its configured predecessors, a stop waits for the demotion of the same resource.
         var edges = step.IsDemotion
             ? getIncomingEdges(step)
             : getIncomingEdges(step).Append(new(new(step.Resource, IsDemotion: true), step, IsMandatory: true));
         foreach (var (first, _, isMandatory) in edges.Where(edge => !path.Contains(edge.First.Index)))
         {
-            // The predecessor passes on its own wait. If it can begin, this step waits for the predecessor itself.
+            // "first" is the predecessor. If it has to wait, or has nothing to do, this step inherits its wait. If it
+            // is outstanding and may begin, this step waits for the predecessor itself.
             var edgeWait = GetWaitReason(first, path);
             var mayFirstBegin =
                 edgeWait == WaitReason.None || (edgeWait == WaitReason.ForFailed && IsUrgent(first.Resource));
             if (IsOutstanding(first) && mayFirstBegin)
                 edgeWait = getSubject(first.Resource).IsStuck ? WaitReason.ForFailed : WaitReason.ForProgress;
             // An optional edge does not wait for a stuck step.
-            if (edgeWait > wait && (isMandatory || edgeWait == WaitReason.ForProgress)) wait = edgeWait;
+            var doesEdgeCount = isMandatory || edgeWait == WaitReason.ForProgress;
+            if (edgeWait > wait && doesEdgeCount) wait = edgeWait;
         }
 
         path.Remove(step.Index);

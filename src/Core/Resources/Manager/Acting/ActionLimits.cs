@@ -16,12 +16,17 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
 
     private readonly List<(PlannedAction Action, Urgency Urgency)> _inProgress = [];
 
-    // By node and urgency: the number of actions that are at least that urgent. The last row is for the whole cluster.
+    // A flat table with one row for each node and one column for each urgency. A cell counts the actions in progress
+    // that are at least that urgent. An extra last row counts them for the whole cluster.
     private readonly int[] _counts = new int[(configuration.Nodes.Count + 1) * UrgencyCount];
 
+    /// <summary>The urgency of an action, from the most urgent to the least.</summary>
     private enum Urgency
     {
+        /// <summary>A stop or a demotion.</summary>
         Stop,
+
+        /// <summary>Any other action on a group of which a resource has failed on that node.</summary>
         Restart,
         Normal,
     }
@@ -46,12 +51,14 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
     public List<PlannedAction> PrioritizeStops(List<PlannedAction> due)
     {
         var properties = configuration.Properties;
+        // A batch-limit of zero means no limit.
         var lowestLimit =
             Math.Min(properties.NodeActionLimit, properties.BatchLimit > 0 ? properties.BatchLimit : int.MaxValue);
         var mayReachLimit = _inProgress.Count + due.Count > lowestLimit;
         var hasStops = false;
         foreach (var action in due)
         {
+            // A resource with an "at-once" limit may be held back however few actions there are.
             mayReachLimit |= configuration.Resources[action.Resource].Process.AtOnce > 0;
             hasStops |= IsStop(action.Action);
         }
@@ -59,7 +66,10 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
         return mayReachLimit && hasStops ? [.. due.OrderBy(static each => !IsStop(each.Action))] : due;
     }
 
-    /// <summary>Returns the limit that holds the action back.</summary>
+    /// <summary>
+    /// Returns the limit that holds the action back. If the action is a clone notification, <paramref name="update"/>
+    /// is its content; otherwise it may be null.
+    /// </summary>
     /// <returns>The name of the setting; null if the action may begin.</returns>
     public string? FindReachedLimit(in PlannedAction action, PeerNews? update)
     {
@@ -70,6 +80,7 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
         if (IsAgentClassAtLimit(action.Resource, action.Node)) return "at-once";
         if (properties.MigrationLimit <= 0 || action is not { Action: AgentAction.MigrateTo, Peer: { } target })
             return null;
+        // A migration counts against the limit of both its source and its target.
         var migrations = Math.Max(CountMigrations(action.Node), CountMigrations(target));
         return migrations >= properties.MigrationLimit ? "migration-limit" : null;
     }
@@ -80,6 +91,7 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
         AdjustCounts(action.Node, _inProgress[^1].Urgency, change: 1);
     }
 
+    /// <summary>Removes the action on that resource and node, which must have been added.</summary>
     public void Remove(int resource, NodeId node)
     {
         var index = 0;
@@ -105,6 +117,7 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
 
     private int GetCount(int row, Urgency urgency) => _counts[row * UrgencyCount + (int)urgency];
 
+    /// <summary>Counts an action in the column of its urgency, and in those of all lower urgencies.</summary>
     private void AdjustCounts(NodeId node, Urgency urgency, int change)
     {
         for (var level = (int)urgency; level < UrgencyCount; level++)

@@ -11,6 +11,18 @@ namespace Ocf.Resources;
 /// a time, for one kind of action. Rounds do not survive a view: the next coordinator starts from the reported state,
 /// and notifies the agents again before it continues.
 /// </summary>
+/// <remarks>
+/// A round passes through these steps:
+/// 1. <see cref="TryPrepareAction"/> creates it for a planned action, and sends the "before" notifications.
+/// 2. Once those have finished, the action may begin on the round's nodes (<c>HasBegun</c>).
+/// 3. <see cref="Advance"/> finds that the actions have ended (<c>HasEnded</c>), and sends the "after" notifications.
+/// 4. Once those have finished, the round is removed.
+/// <para>
+/// A "transition" is the whole planned change of a clone, such as a demotion followed by a promotion. Its phases are
+/// its kinds of action, and each needs at least one round. Agents are sent the whole transition, so that they can
+/// distinguish a switchover from a failover. PAF is the PostgreSQL Automatic Failover agent, which relies on all this.
+/// </para>
+/// </remarks>
 internal sealed class CloneNotificationRounds(ManagerView view, MemberReports reports, PendingActionTracker actions)
 {
     /// <summary>The highest fail count of an instance for whose restart a promotion still waits.</summary>
@@ -23,6 +35,7 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
         (ResourceState.Starting, AgentAction.Start), (ResourceState.Promoting, AgentAction.Promote),
     ];
 
+    // By resource: the round in progress; null if there is none.
     private Round?[] _rounds = new Round?[view.Configuration.Resources.Count];
 
     // By resource: the nodes that were lost or restarted, and about which the agents have not been notified yet.
@@ -31,7 +44,7 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
     // The resources with notifications. Only these have rounds.
     private int[] _notifyingResources = FindNotifyingResources(view.Configuration);
 
-    // By resource: its last transition, and what should remain of it after the last round.
+    // By resource: its last transition, and the part of it that should remain once the latest round has completed.
     private readonly SortedDictionary<int, (CloneTransition Whole, CloneTransition Remainder)> _transitions = [];
 
     private View? _previousView;
@@ -69,8 +82,9 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
         [.. configuration.Resources.Where(each => each.CloneOptions is { Notifies: true }).Select(each => each.Index)];
 
     /// <summary>
-    /// Withdraws a held request (see <see cref="PendingActionTracker.TryWithdraw"/>). If it was a notification, all
-    /// agents of the round are notified again.
+    /// Withdraws a request that this node's slow disk has held back (see
+    /// <see cref="PendingActionTracker.TryWithdraw"/>). If it was a notification, all agents of the round are notified
+    /// again.
     /// </summary>
     public bool TryWithdraw(RunAction request)
     {
@@ -90,6 +104,7 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
         var resource = action.Resource;
         if (view.Configuration.Resources[resource].CloneOptions is not { Notifies: true }) return true;
         if (_rounds[resource] is null && (!IsIdle(resource) || MustWaitForStart(action, plan))) return false;
+        // The subjects of a round are all nodes for which the plan has this action on this resource.
         var subjects = NodeSet.Empty;
         foreach (var each in plan.Actions)
             if (each.Resource == resource && each.Action == action.Action)
@@ -97,6 +112,7 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
         Invariant.That(subjects.Contains(action.Node));
         var round = _rounds[resource] ?? PlanRound(resource, action.Action, subjects, plan);
         _rounds[resource] = round;
+        // The round may be an older one, for another action or other nodes. This action then waits for its end.
         if (!NotifyRemaining(resource, round, effects) || round.HasEnded) return false;
         var isPartOfRound = round.Action == action.Action && round.Subjects.Contains(action.Node);
         if (isPartOfRound) round.HasBegun = true;
@@ -125,10 +141,10 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
             }
 
             if (_rounds[i] is not { } round || !NotifyRemaining(i, round, effects)) continue;
-            // Keep the round of a held action, or two related clones would cancel each other's rounds forever
-            // (two-related-clones-are-notified-at-once).
-            var isAbandoned = !round.HasBegun && !IsPlanned(i, round, planned)
-                && plan.Scheduled?.WaitsForUnscheduledAction(i) != true;
+            // A round is abandoned if its action has left the plan before it began. But the plan also omits an action
+            // that merely waits, for example for the notifications of a related clone. That round is kept, or the two
+            // clones would cancel each other's rounds forever (scenario two-related-clones-are-notified-at-once).
+            var isAbandoned = !round.HasBegun && !IsPlanned(i, round, planned) && !IsActionDelayed(i, plan);
             if (round.HasEnded || isAbandoned)
             {
                 _rounds[i] = null;
@@ -144,16 +160,23 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
         Invariant.That(_rounds.Length == view.Configuration.Resources.Count);
     }
 
+    /// <summary>Whether the resource's steps wait for an action outside the schedule, such as a notification.</summary>
+    private static bool IsActionDelayed(int resource, Plan plan) =>
+        plan.Scheduled?.WaitsForUnscheduledAction(resource) == true;
+
     /// <summary>
-    /// Whether a promotion waits for a planned start. PAF elects among the running instances, and one that can still
-    /// start may have the newest data. A failed primary that returns with the best score would take the role back, and
-    /// its users would move twice (a-primary-that-restarts-is-not-replaced-for-a-moment). An instance that keeps
-    /// failing is not awaited, because it might restart forever.
+    /// Whether the action is a promotion that must wait for the planned start of another instance. There are two
+    /// reasons to wait. PAF elects among the running instances, and the one that is about to start may have the newest
+    /// data. And if that instance is a failed primary that returns with the best score, it would take the role back, so
+    /// its users would move twice (scenario a-primary-that-restarts-is-not-replaced-for-a-moment).
     /// </summary>
     private bool MustWaitForStart(PlannedAction action, Plan plan) => action.Action == AgentAction.Promote
         && plan.Actions.Exists(each => each.Resource == action.Resource && each.Action == AgentAction.Start
             && IsStartWorthAwaiting(reports.Table[each.Node, each.Resource]));
 
+    /// <summary>
+    /// An instance that keeps failing, or whose last failure was a start, is not awaited: it might restart forever.
+    /// </summary>
     private static bool IsStartWorthAwaiting(ResourceStatus status) =>
         status is { FailCount: 0 } or { FailCount: <= MaxAwaitedRestarts, Failed.Action: not AgentAction.Start };
 
@@ -163,6 +186,7 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
     /// </summary>
     private Round PlanRound(int resource, AgentAction action, NodeSet subjects, Plan plan)
     {
+        // What the schedule still has to do. An instance that awaits its stop counts as active, even if it has failed.
         var remaining = new CloneTransition(
             GetActiveNodes(resource) | GetPendingNodes(AgentAction.Stop), GetPromotedNodes(resource),
             GetPendingNodes(AgentAction.Demote),
@@ -171,11 +195,13 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
         var transition =
             _transitions.TryGetValue(resource, out var last) && last.Remainder == remaining ? last.Whole : remaining;
         _transitions[resource] = (transition, remaining.AfterCompleting(action, subjects));
-        // Agents treat the lists of earlier phases as done, so steps that this round overtakes move to a new
-        // transition.
+        // Agents assume that the phases run in a fixed order, so they treat every earlier phase as done. If this round
+        // overtakes steps of an earlier phase, those steps are removed from the transition that the agents see. The
+        // stored transition is dropped too, so that the overtaken steps later form a new one.
         foreach (var earlierPhase in CloneTransition.Phases.TakeWhile(phase => phase != action))
         {
             if (remaining.GetNodesFor(earlierPhase) is not { IsEmpty: false } pendingNodes) continue;
+            // An instance that awaits its stop and is not active has failed. Without that stop it is not listed at all.
             var failed = earlierPhase == AgentAction.Stop ? pendingNodes - GetActiveNodes(resource) : NodeSet.Empty;
             transition =
                 transition.WithoutAction(earlierPhase, pendingNodes) with { Active = transition.Active - failed };
@@ -199,10 +225,12 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
         // Until all members have reported, no instance is known to run (LostInstanceTests).
         if (!reports.AreComplete) return;
         var table = reports.Table;
+        // A node that is a member again has lost its instance only if it reports the instance as stopped.
         _unannouncedLosses[resource] -= view.Members - table.In(resource, ResourceState.Stopped);
         var stoppedNodes = _unannouncedLosses[resource] - notKnownOff;
         if (stoppedNodes.IsEmpty || !IsIdle(resource)) return;
         _unannouncedLosses[resource] -= stoppedNodes;
+        // The stop has already happened, so the round begins at its "after" notifications.
         var round = new Round(AgentAction.Stop, stoppedNodes) { HasBegun = true, HasEnded = true,
             NodesToNotify = GetActiveNodes(resource) };
         if (!NotifyRemaining(resource, round, effects)) _rounds[resource] = round;
@@ -256,13 +284,15 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
                 round.NodesToNotify -= node;
         }
 
+        // While the round's own actions run, the resource is busy with them. Before and after, it is busy only with
+        // notifications, which must finish first.
         var isActing = round is { HasBegun: true, HasEnded: false };
         return round.NodesToNotify.IsEmpty && (isActing || IsIdle(resource));
     }
 
     /// <summary>
-    /// Builds the round's notification. After an action, agents treat its whole list as done, so the nodes of later
-    /// rounds are omitted.
+    /// Builds the round's notification. In an "after" notification, agents assume that the action is done on every
+    /// node for which the transition lists it. So the nodes that get the action only in a later round are omitted.
     /// </summary>
     private PeerNews GetPeerUpdate(int resource, Round round) => new(
         !round.HasEnded, round.Action, round.Subjects, GetActiveNodes(resource), GetPromotedNodes(resource),
@@ -293,6 +323,7 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
 
         public NodeSet Subjects => subjects;
 
+        /// <summary>The whole planned change; null if this coordinator did not plan the action.</summary>
         public CloneTransition? Transition { get; init; }
 
         /// <summary>The nodes on which the transition has the same action in a later round.</summary>

@@ -17,7 +17,7 @@ internal sealed class LostNodeTracker(ManagerView view)
     private readonly NodeSet[] _possibleHosts =
         [.. Enumerable.Repeat(view.Configuration.AllNodes, view.Configuration.Resources.Count)];
 
-    // By resource: the members that did not run it when the last view began.
+    // By resource: the members that were known not to run it ("idle") when the last view began.
     private readonly NodeSet[] _idleMembers = new NodeSet[view.Configuration.Resources.Count];
     private View? _previousView = view.Current;
 
@@ -34,9 +34,12 @@ internal sealed class LostNodeTracker(ManagerView view)
             _previousView is { } last && last.Coordinator == view.Self && newView.After == last.Id.Packed;
         Invariant.That(_previousView is null || newView.Id.CompareTo(_previousView.Id) > 0);
         Invariant.That(_previousView is null || _previousView.Nodes.Contains(reports.Reported));
+        // The members of the previous view whose reports arrived in full.
         var reported = _previousView is null ? NodeSet.Empty : _previousView.Nodes & reports.Reported;
-        // An orphan may be any resource under a previous id.
+        // An orphan, which is a deleted resource that still runs, may be any resource under a previous id. So a member
+        // with an orphan never counts as idle.
         var withOrphans = reported.Where(reports.Orphans.HasAnyOn);
+        // The members that have not restarted since the previous view. Only these stay known as idle.
         var unchangedIncarnations = NodeSet.Empty;
         foreach (var node in newView.Nodes)
             if (_previousView?.IncarnationOf(node) == newView.IncarnationOf(node))
@@ -52,10 +55,12 @@ internal sealed class LostNodeTracker(ManagerView view)
             }
             _possibleHosts[i] |= newView.Nodes;
             if (!areHostsKnown) continue;
-            // A member that has not reported got no action, so it is still idle
-            // (lost-large-packets-are-found-before-a-failover). But the first part of its report may show that a probe
-            // found the resource.
+            // A member is idle if it has reported the resource as stopped. It is also idle if it was idle before and
+            // has not reported since, because no action is sent to a member before its report
+            // (scenario lost-large-packets-are-found-before-a-failover).
             var idle = (reports.Table.In(i, ResourceState.Stopped) & reported) | (_idleMembers[i] - reported);
+            // Exclude the members with a sign of activity. A report comes in parts, so even a member that has not
+            // reported in full may have shown that a probe found the resource.
             foreach (var node in idle)
                 if (actions.HasPendingAction(i, node) || withOrphans.Contains(node)
                     || reports.Table[node, i].State is not (ResourceState.Stopped or ResourceState.Unknown))
@@ -70,13 +75,19 @@ internal sealed class LostNodeTracker(ManagerView view)
     }
 
     /// <summary>
-    /// Whether the missing members may have started the resource, which is possible in a pair or where quorum is
-    /// ignored. They count each node of this view as one copy, which may leave them room for a clone instance
-    /// (a-split-pair-keeps-to-clone-max). They can also attach a lost remote node, and fencing them does not stop what
-    /// they have started there (a-remote-node-that-changes-sides-is-fenced-before-a-takeover).
+    /// Whether the nodes that are missing from the view may have started the resource in a partition of their own. Two
+    /// partitions can act at once in a pair, or where quorum is ignored. The other partition may then start it in two
+    /// cases:
+    /// 1. The resource is a clone. That partition counts each node of this view as one instance, which may leave it
+    /// room for another (scenario a-split-pair-keeps-to-clone-max).
+    /// 2. There are remote nodes. That partition can attach a lost remote node, and fencing the partition does not stop
+    /// what it has started there (scenario a-remote-node-that-changes-sides-is-fenced-before-a-takeover).
     /// </summary>
-    private bool MayStartElsewhere(Resource resource, View newView) =>
-        (resource.MaxActive > 1 || !view.Configuration.RemoteNodes.IsEmpty)
-        && Authority.MayHaveRival(view.Configuration)
-        && !newView.Nodes.Contains(view.Configuration.MemberNodes);
+    private bool MayStartElsewhere(Resource resource, View newView)
+    {
+        var isCloneOrHasRemoteNodes = resource.MaxActive > 1 || !view.Configuration.RemoteNodes.IsEmpty;
+        if (!isCloneOrHasRemoteNodes || !Authority.MayHaveRival(view.Configuration)) return false;
+        var hasAllConfiguredMembers = newView.Nodes.Contains(view.Configuration.MemberNodes);
+        return !hasAllConfiguredMembers;
+    }
 }

@@ -20,7 +20,7 @@ internal sealed class PendingActionTracker
     private ActionLimits? _limits;
     private int _nodeCount;
 
-    // One slot for each resource on each node.
+    // One slot for each resource on each node (see GetSlot); null while no action is pending there.
     private PendingAction?[] _pending;
 
     public PendingActionTracker(ManagerView view, MemberReports reports)
@@ -81,7 +81,10 @@ internal sealed class PendingActionTracker
         return true;
     }
 
-    /// <summary>Updates the progress of a pending action from a node's report of the resource.</summary>
+    /// <summary>
+    /// Updates the progress of a pending action from a node's report of the resource. An action is <c>Ordered</c> until
+    /// its node answers, then <c>TakenUp</c> (accepted) or <c>Refused</c>. It ends once the resource is at rest.
+    /// </summary>
     public void UpdateProgress(NodeId node, int resource, in ResourceStatus status, bool refused)
     {
         var slot = GetSlot(resource, node);
@@ -109,9 +112,10 @@ internal sealed class PendingActionTracker
     }
 
     /// <summary>
-    /// Handles a copy of a request that a slow disk held back. If every copy was held, the action is withdrawn and
-    /// planned again, and the result is true. Otherwise it stays pending, because its node may be executing it, and a
-    /// resource that was started elsewhere now would run twice.
+    /// Handles a request that was never transmitted, because this node's slow disk held it back. Each send or resend of
+    /// an action is one "copy", and <c>Copies</c> counts those that may have left this node. If none remains, the
+    /// action is withdrawn and planned again, and the result is true. Otherwise it stays pending, because its node may
+    /// be executing it, and a resource that was started elsewhere now would run twice.
     /// </summary>
     public bool TryWithdraw(RunAction request)
     {
@@ -121,12 +125,15 @@ internal sealed class PendingActionTracker
         var slot = resource * _nodeCount;
         var end = slot + _nodeCount;
         while (slot < end && _pending[slot]?.ActionId != request.ActionId) slot++;
-        if (request.View != _view.Current?.Id || slot == end) return false;
+        var isFromCurrentView = request.View == _view.Current?.Id;
+        var isFound = slot != end;
+        if (!isFromCurrentView || !isFound) return false;
         if (_pending[slot] is not { Progress: Progress.Ordered } pending) return false;
         Invariant.That(pending.Copies > 0);
         Invariant.That(pending.Action == request.Action);
         _pending[slot] = pending with { Copies = pending.Copies - 1 };
-        if (pending.Copies > 1) return false;
+        var mayAnotherCopyHaveLeft = pending.Copies > 1; // "pending" still has the count from before the decrement.
+        if (mayAnotherCopyHaveLeft) return false;
         RemoveAction(slot);
         return true;
     }

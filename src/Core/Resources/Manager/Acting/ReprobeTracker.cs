@@ -7,13 +7,22 @@ namespace Ocf.Resources;
 /// (paper 4.4.5). The coordinator learns of the command before the members do, and their last reports do not show what
 /// an operator has started by hand.
 /// </summary>
+/// <remarks>
+/// 1. <see cref="RecordUnmanaged"/> collects the groups that are unmanaged and the nodes that are under maintenance.
+/// 2. When a new operator state ends one of these, <see cref="ApplyOperatorState"/> asks all members to probe.
+/// 3. Until all have answered, <see cref="ExcludeAwaitingProbes"/> shows the groups to the planner as unmanaged.
+/// 4. After the last answer, the collection starts again from what the current state still leaves unmanaged.
+/// </remarks>
 internal sealed class ReprobeTracker(ManagerView view)
 {
     // The groups that some member may have left unmanaged since it last probed them.
     private readonly SortedSet<string> _unmanagedGroups = new(StringComparer.Ordinal);
 
-    // The operator state for which the current round of probes was requested, and the members that have yet to answer.
+    // The operator state that ApplyOperatorState has last handled. Null if another state or configuration has been
+    // seen since, which makes the next call begin a new round.
     private OperatorState? _requestedFor;
+
+    // The members that have yet to answer the current round, and the number of that round.
     private NodeSet _awaitedMembers;
     private long _round;
 
@@ -53,7 +62,8 @@ internal sealed class ReprobeTracker(ManagerView view)
     {
         if (ReferenceEquals(state, _requestedFor)) return;
         RecordUnmanaged(state);
-        var isManagedAgain = !state.Maintenance.Contains(Maintenance)
+        var hasMaintenanceEnded = !state.Maintenance.Contains(Maintenance); // Some recorded node is no longer in it.
+        var isManagedAgain = hasMaintenanceEnded
             || view.Configuration.Groups.Any(each => _unmanagedGroups.Contains(each.Id) && state.IsManaged(each));
         _requestedFor = state;
         _awaitedMembers = isManagedAgain ? view.Members : NodeSet.Empty;
@@ -80,6 +90,7 @@ internal sealed class ReprobeTracker(ManagerView view)
         if (!view.IsReportFor(from, begun.View) || begun.Round != _round || !IsInProgress) return false;
         _awaitedMembers -= from;
         if (IsInProgress) return false;
+        // If the state has changed during the round, keep the collected sets for the next round.
         if (_requestedFor is not { } state) return true;
         Clear();
         RecordUnmanaged(state);
@@ -87,13 +98,16 @@ internal sealed class ReprobeTracker(ManagerView view)
     }
 
     /// <summary>
-    /// Returns for each group whether it is managed and not waiting for probes. After the maintenance of a node all
-    /// groups wait, because that node's probe may find a resource gone before the member that now runs it has been
-    /// asked (a-service-that-was-moved-by-hand-waits-for-a-late-member).
+    /// Returns for each group whether it is managed and not waiting for probes. When the maintenance of a node ends,
+    /// all groups wait, because an operator may have moved any resource away from that node by hand. That node's probe
+    /// could find the resource gone before the member that now runs it has been asked to probe, and it would be started
+    /// twice (scenario a-service-that-was-moved-by-hand-waits-for-a-late-member).
     /// </summary>
     public IReadOnlyList<bool> ExcludeAwaitingProbes(IReadOnlyList<bool> isManaged)
     {
         if (!IsInProgress) return isManaged;
+        // True if every recorded node is still under maintenance. If the state is unknown, that is certain only when
+        // no node was recorded.
         var mayAct = _requestedFor?.Maintenance.Contains(Maintenance) ?? Maintenance.IsEmpty;
         return [.. view.Configuration.Groups
             .Select(group => mayAct && isManaged[group.Index] && !_unmanagedGroups.Contains(group.Id))];

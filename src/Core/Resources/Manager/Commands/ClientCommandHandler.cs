@@ -4,8 +4,12 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Validates the commands of clients, and resolves their names. A command about all instances of a unique clone or a
-/// bundle becomes a batch with one command for each, and has one answer.
+/// bundle becomes a "batch" with one command for each instance. The client gets one answer for the whole batch.
 /// </summary>
+/// <remarks>
+/// In requests and commands, the subject is the id of the resource or group, <c>Patience</c> is the timeout,
+/// <c>Once</c> is the idempotency key (empty for none), and <c>Life</c> is the incarnation that is to leave.
+/// </remarks>
 /// <param name="submit">Passes one command on; <see cref="OnAnswered"/> follows once for each.</param>
 internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorCommand, Effects> submit)
 {
@@ -25,11 +29,11 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
         var node = request.Node == "" ? view.Self : cluster.FindNode(request.Node);
         var subject = CommandSubjectResolver.FindIndex(kind, request.Subject, cluster);
         var isValidSubject = CommandSubjectResolver.IsValidSubject(kind, request.Subject, cluster);
-        // An id that is no subject itself may name a unique clone or a bundle. That makes no batch if the command has
-        // an idempotency key (Once), which cannot cover several commands, or is a move, since no node can run all
-        // instances.
-        var isBatch =
-            !isValidSubject && request.Once == "" && request.Action != OperatorAction.Move && !kind.IsSwitchover;
+        // An id that is no subject itself may name a unique clone or a bundle, and is then expanded to its instances.
+        // That is impossible with an idempotency key, which cannot cover several commands. It is also impossible for a
+        // move or a switchover, since no single node can run all instances.
+        var mayBeExpanded = request.Once == "" && request.Action != OperatorAction.Move;
+        var isBatch = !isValidSubject && mayBeExpanded && !kind.IsSwitchover;
         var instances =
             new Queue<string>(isBatch ? CommandSubjectResolver.ExpandInstances(kind, request.Subject, cluster) : []);
         string? notFoundReason = null;
@@ -46,6 +50,9 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
 
         // The lifetime of a move or ban in seconds, rounded up; zero for none.
         var lifetimeSeconds = (request.Lifetime.Ticks + TimeSpan.TicksPerSecond - 1) / TimeSpan.TicksPerSecond;
+        // A checked move is refused or withdrawn unless the group then runs as intended. Every move is checked unless
+        // it is forced, and a single ban is checked if the client asks for that.
+        var isCheckedMove = request is { Action: OperatorAction.Move, IsForced: false } || (request.IsMove && !isBatch);
         var command = new OperatorCommand(request.Action, node ?? view.Self, subject)
         {
             Subject = request.Subject,
@@ -57,13 +64,14 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
             IsForced = request.IsForced,
             Until = lifetimeSeconds == 0 ? 0 : request.Host.Date + lifetimeSeconds,
             Lifetime = lifetimeSeconds,
-            IsMove = request is { Action: OperatorAction.Move, IsForced: false } || (request.IsMove && !isBatch),
+            IsMove = isCheckedMove,
             Call = request.Call,
         };
         if (isBatch) _batches.Add(new Batch(request.Call, command, instances, now + request.Patience));
         else submit(command, effects);
     }
 
+    /// <summary>Submits a command without an action, which only waits until the cluster has settled.</summary>
     public void OnAwaitSettled(AwaitSettled request, Effects effects)
     {
         var wait = new OperatorCommand(Action: default, view.Self, Resource: 0)
@@ -105,6 +113,7 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
         return view.Current is null ? "this node has just started and knows no members yet; try again" : null;
     }
 
+    /// <summary>Passes a command's answer to its client, or collects it if the command is part of a batch.</summary>
     public void OnAnswered(ClientCall call, OrderAnswered answer, Effects effects)
     {
         if (_batches.Find(each => each.Call == call) is not { } batch) effects.Answer(call, answer);
@@ -125,6 +134,7 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
             }
 
             if (batch.Answers.Count < batch.SubmittedCount) continue;
+            // Every submitted command is answered. Subjects remain only if the deadline passed before their turn.
             if (batch.RemainingSubjects.Count > 0)
                 batch.Answers
                     .Add(new(OperatorOutcome.Refused, $"the time was over before '{batch.RemainingSubjects.Peek()}'"));
@@ -146,7 +156,9 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
     /// <summary>Returns why the command's options are invalid; null if they are valid.</summary>
     private static string? FindValidationError(OrderGiven request, OperatorActionKind kind)
     {
-        if (!kind.TakesKey && (request.Once != "" || request is { Life: 0, IsForAnyLife: false }))
+        // Only a leave takes no key. It must name the incarnation instead, or state that any incarnation will do.
+        var lacksIncarnation = request is { Life: 0, IsForAnyLife: false };
+        if (!kind.TakesKey && (request.Once != "" || lacksIncarnation))
             return $"'{kind.Word}' takes no key, but the incarnation of the node";
         if (request.IsRetry && request.Once == "") return "a retry needs the key of the first attempt";
         if (kind.IsSwitchover && request.Node == "") return "name the node that is to be promoted";

@@ -7,10 +7,14 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Stores the <see cref="OperatorState"/> as entries of the replicated state: one for each group, and a head entry with
-/// the rest. Only the coordinator writes them, so it knows their future values without reading them back. The node that
-/// commits a configuration change adds its <see cref="Regrouping"/>, which the coordinator removes once it has been
-/// applied to the state.
+/// the rest, including the state's version. Only the coordinator writes these entries, so it knows their future values
+/// without reading them back.
 /// </summary>
+/// <remarks>
+/// A third kind of entry holds a <see cref="Regrouping"/>: the ids that a configuration change renames or moves between
+/// groups. The node that commits the change adds that entry. The coordinator removes it once the operator state has
+/// been adapted to the new ids. In the order of their keys, the regroupings come first, then the groups, then the head.
+/// </remarks>
 internal sealed class DecisionLog(ManagerView view)
 {
     private const string HeadKey = ClusterEntry.Decisions + "head";
@@ -20,10 +24,12 @@ internal sealed class DecisionLog(ManagerView view)
     /// <summary>The number of maximum-size entries that fit into one command.</summary>
     private const int MaxEntriesPerCommand = 4;
 
+    // The log's last report. WholeIn is the view for which the log has caught up (default if none), and IsAgreed says
+    // that the entries are committed.
     private DecisionsLogged _logged = new(Entries: [], WholeIn: default, IsAgreed: true);
     private bool _hasRequestedCatchUp;
 
-    // What the entries are once the commands of this view are applied; null before the first of them.
+    // The group and head entries as they will be once this view's writes are applied; null before the first write.
     private IReadOnlyList<ClusterEntry>? _expectedEntries;
 
     /// <summary>The operator state at the end of this node's log; null if the log has none.</summary>
@@ -45,6 +51,7 @@ internal sealed class DecisionLog(ManagerView view)
         IsResponsePending = false;
     }
 
+    /// <summary>Whether the log holds this version of the state, and no later leader can undo it.</summary>
     public bool IsCommitted(OperatorState state) => IsCaughtUp && _logged.IsAgreed && State?.Version == state.Version;
 
     public void OnLogged(DecisionsLogged logged)
@@ -54,7 +61,8 @@ internal sealed class DecisionLog(ManagerView view)
         IsResponsePending = false;
         State = ReadState(logged);
         Regroupings = [.. logged.Entries.Where(IsRegrouping).Select(each => DecodePayload(each).Unpack<Regrouping>())];
-        Invariant.That(State is null || State.Epoch > 0); // Else a copy without decisions would count as equal.
+        // Epoch zero is that of the initial state. A node that holds no decisions would otherwise seem up to date.
+        Invariant.That(State is null || State.Epoch > 0);
     }
 
     /// <summary>Assembles the operator state from the log's entries. Returns null if the log has none.</summary>
@@ -90,7 +98,9 @@ internal sealed class DecisionLog(ManagerView view)
         effects.Raise(new DecisionsWanted(view.Id));
     }
 
-    /// <summary>Writes the entries that differ. The head is written last, so its number covers all of them.</summary>
+    /// <summary>
+    /// Writes the entries that differ. The head is written last, so a log that has the new version also has the rest.
+    /// </summary>
     public void Write(OperatorState state, Effects effects)
     {
         Invariant.That(view.IsCoordinator && IsCaughtUp && state.Epoch >= view.Id.Packed);
@@ -98,21 +108,27 @@ internal sealed class DecisionLog(ManagerView view)
         foreach (var entry in _expectedEntries ?? _logged.Entries.Where(each => !IsRegrouping(each)))
             previousEntries.Add(entry.Key, entry.Value);
         _expectedEntries = [.. BuildEntries(state)];
-        // The query removes each current entry from the previous ones, which leaves only the entries to delete.
-        StateAction[] changed =
-        [
-            .. from entry in _expectedEntries
-               where !previousEntries.Remove(entry.Key, out var value) || value != entry.Value
-               select new StateAction(StateActionKind.Set, entry.Key, entry.Value ?? ""),
-        ];
+        // Each current entry is removed from the previous ones, which leaves only the entries to delete.
+        var writes = new List<StateAction>();
+        foreach (var entry in _expectedEntries)
+        {
+            var existed = previousEntries.Remove(entry.Key, out var value);
+            if (!existed || value != entry.Value)
+                writes.Add(new StateAction(StateActionKind.Set, entry.Key, entry.Value ?? ""));
+        }
+
+        StateAction[] changed = [.. writes];
+        // Every change gives the state a new version, so the last write is that of the head.
         Invariant.That(changed is [.., { Key: HeadKey }] || changed.Length + previousEntries.Count == 0);
         IsResponsePending |= changed.Length > 0;
         var removed = previousEntries.Keys.Select(key => new StateAction(StateActionKind.Remove, key));
-        // Remove the regroupings that the state has applied. They sort first among the entries, so the lists line up.
+        // Remove the regroupings that the state has applied, which are those up to the revision state.Followed. They
+        // sort first among the entries, so Zip pairs each entry (First) with its decoded regrouping (Second).
         var appliedRegroupings = _logged.Entries.Zip(Regroupings)
             .Where(each => changed.Length > 0 && each.Second.Revision <= state.Followed)
             .Select(each => new StateAction(StateActionKind.Remove, each.First.Key));
-        // The log may end after any command, so a renamed group's new entry is written before the old one is removed.
+        // The order is: group writes, group removals, the head, the regroupings. A crash may cut the log after any
+        // command, so a renamed group's new entry must be written before its old one is removed.
         var allActions = changed.SkipLast(1).Concat(removed).Concat(changed.TakeLast(1)).Concat(appliedRegroupings);
         foreach (var actions in allActions.Chunk(MaxEntriesPerCommand))
             effects.Raise(new ComponentCommand(StateCommand.Of(actions)) { OnlyIn = view.Id });
@@ -139,6 +155,7 @@ internal sealed class DecisionLog(ManagerView view)
 
     /// <summary>
     /// Validates writes, so that the log never holds an entry that the nodes could not read, now or after a restart.
+    /// It derives from <see cref="StateProcedure"/> only for that hook: it owns no keys and accepts no calls.
     /// </summary>
     internal sealed class WriteValidator : StateProcedure
     {
@@ -152,9 +169,11 @@ internal sealed class DecisionLog(ManagerView view)
         internal override bool IsWriteAllowed(StateAction write)
         {
             if (!ClusterEntry.IsOperatorCommandKey(write.Key)) return true;
+            // Besides Set, only a removal is allowed, and never that of the head.
             if (write.Kind != StateActionKind.Set) return write is { Kind: StateActionKind.Remove, Key: not HeadKey };
             if (!Base64.IsValid(write.Value)) return false;
             var payload = new Payload(Convert.FromBase64String(write.Value));
+            // Each heir of a regrouping must name the new id that inherits the commands.
             if (write.Key.StartsWith(RegroupingKeyPrefix, StringComparison.Ordinal))
                 return payload.DecodesAs<Regrouping>(change => change.Heirs.All(each => each.To != ""));
             return payload.DecodesAs<OperatorState>(part => part.IsPlausible && FitsKey(part, write.Key));

@@ -7,8 +7,15 @@ namespace Ocf.Resources;
 /// once no crash can undo it. That node may then ask to be notified when the cluster has settled.
 /// </summary>
 /// <remarks>
-/// The idempotency key of a command such as a restart is stored only after the members have received the command. A key
-/// that was stored earlier could outlive the command, and the next coordinator would confirm what no node has done.
+/// There are two kinds of command. A decision, such as standby, changes the replicated operator state. A command such
+/// as a restart or a cleanup is sent to the members instead. The steps are:
+/// 1. <see cref="TryAccept"/> recognises repetitions, and executes a new command.
+/// 2. <see cref="OnReport"/> notes which members have applied a command of the second kind.
+/// 3. <see cref="ConfirmDurable"/> stores its idempotency key (<c>Once</c>, empty for none), and confirms the command.
+/// <para>
+/// The key of a command of the second kind is stored only after the members have received the command. A key that was
+/// stored earlier could outlive the command, and the next coordinator would confirm what no node has done.
+/// </para>
 /// </remarks>
 /// <param name="replicateState">Persists and replicates the newest operator state.</param>
 /// <param name="admitMove">
@@ -27,7 +34,11 @@ internal sealed class OperatorCommandExecutor(
 
     // By sender: the id of the last command that was accepted in this view.
     private long[] _acceptedUpTo = new long[view.Configuration.Nodes.Count];
+
+    // The nodes that wait to be notified when the cluster has settled.
     private NodeSet _awaitingSettled;
+
+    // The number of the last request sent to the members in this view. Their reports echo the last that they applied.
     private ulong _lastRequestNumber;
 
     public void Clear()
@@ -67,12 +78,14 @@ internal sealed class OperatorCommandExecutor(
         if (view.Current is null || !view.IsCoordinator || !view.IsReportFor(from, request.View)) return false;
         // Before every member has reported, a newer state than ours may be known to one of them.
         if (!reports.AreComplete || _unconfirmed.Count == MaxUnconfirmed) return false;
-        // The preceding command arrived too early to be accepted, and will be resent.
+        // The sender's preceding command (After) has not been accepted yet. Both will be resent, in order.
         if (request.After > _acceptedUpTo[from.Index]) return false;
+        // A command can be a repetition in two ways. Its node has resent it, with the same id, so it is not new. Or its
+        // client has submitted it again, with a new id and the same key, so it is a duplicate.
         var isNew = request.Id > _acceptedUpTo[from.Index];
-        // Once is the command's idempotency key, or empty.
         var original = request.Once == "" ? null : _unconfirmed.Find(each => each.IdempotencyKey == request.Once);
         var isDuplicate = original is not null || decisions.HasAcceptedKey(request.Once);
+        // Old keys are evicted. If this one may have been, the command might run twice, so its outcome is unknown.
         if (!isDuplicate && decisions.State.MayHaveLostKeyOf(request))
         {
             if (isNew) _acceptedUpTo[from.Index] = request.Id;
@@ -83,11 +96,12 @@ internal sealed class OperatorCommandExecutor(
         var shouldExecute = isNew && !isDuplicate;
         if (shouldExecute && request.Once != "" && !decisions.TryEnsureAllKeysKnown(MayCountAsOff, effects))
             return false;
-        // The sender found room for this command, but others have used it up since.
+        // The operator state has a size limit. The sender found room for this command, but others have used it since.
         if (shouldExecute && !decisions.State.HasRoomFor(request.Action, request.Node, request.Subject, request.Until))
             return false;
         if (isNew) _acceptedUpTo[from.Index] = request.Id;
-        // The refusal is sent reliably, so it arrives before the confirmation of a repetition.
+        // A move may end here with a refusal, or with "" if it is already in effect. That outcome is sent reliably, so
+        // it arrives before the confirmation that a resent copy of the request would get.
         if (shouldExecute && request.IsMove && admitMove(request, effects) is { } refusal)
             effects.Send(from, new MoveOutcome(view.Id, request.Id, refusal));
         else changesState = Execute(from, request, shouldExecute, original, effects);
@@ -119,6 +133,7 @@ internal sealed class OperatorCommandExecutor(
         }
 
         Invariant.That(!changesState || request.Once == "" || decisions.HasAcceptedKey(request.Once));
+        // A resent command is already queued.
         if (_unconfirmed.Exists(each => each.From == from && each.Id == request.Id)) return changesState;
         // A repetition waits for the same members as the original.
         var awaitedMembers =
@@ -150,17 +165,20 @@ internal sealed class OperatorCommandExecutor(
     {
         Invariant.That(view.IsHead);
         foreach (var each in _unconfirmed)
-            if (each.Subject == report.Resource && report.Heard >= each.RequestNumber
-                && HasTakenEffect(each.Action, report.Status))
-                each.AwaitedMembers -= from;
+        {
+            // Heard is the number of the last request that the member has applied.
+            var hasAppliedRequest = each.Subject == report.Resource && report.Heard >= each.RequestNumber;
+            if (hasAppliedRequest && HasTakenEffect(each.Action, report.Status)) each.AwaitedMembers -= from;
+        }
     }
 
     /// <summary>Whether a member's status shows that the requested action has taken effect there.</summary>
     private static bool HasTakenEffect(OperatorAction action, in ResourceStatus status) => action switch
     {
+        // The node has marked the instance for recovery (Demands), or the instance no longer runs.
         OperatorAction.Restart => status.Demands != OnFail.Ignore || !status.State.IsRunning(),
         OperatorAction.Reload => true, // A node reports nothing about the resource until the reload has ended.
-        _ => status.FailCount == 0,
+        _ => status.FailCount == 0, // A cleanup or a refresh.
     };
 
     private static Message BuildMemberRequest(OperatorRequest request, string id, ulong number) => request.Action switch
@@ -210,6 +228,7 @@ internal sealed class OperatorCommandExecutor(
         _awaitingSettled = NodeSet.Empty;
     }
 
+    /// <summary>An executed command whose sender has not been sent its confirmation yet.</summary>
     private sealed record UnconfirmedCommand(NodeId From, long Id, string Subject, OperatorAction Action)
     {
         /// <summary>Members that have yet to do what the command asks of them.</summary>

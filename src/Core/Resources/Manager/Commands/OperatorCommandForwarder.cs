@@ -9,6 +9,12 @@ namespace Ocf.Resources;
 /// decision, or when it times out.
 /// </summary>
 /// <remarks>
+/// <para>
+/// A command is first sent, and then "confirmed", which means that no crash can undo it. It then waits for one of three
+/// things. A leave waits until its node is off. A "checked move", which the coordinator withdraws unless the group then
+/// runs as intended, waits for its outcome. Any other command waits until the cluster has settled. In a command,
+/// <c>Once</c> is the idempotency key (empty for none), and <c>Patience</c> is the timeout.
+/// </para>
 /// This folder takes an operator's command from a client to a stored decision. <c>ClientCommandHandler</c> validates
 /// it, <c>OperatorCommandForwarder</c> forwards it, and <c>OperatorCommandExecutor</c> executes it on the coordinator.
 /// <c>OperatorDecisions</c> holds the result, which <c>DecisionLog</c> writes to the replicated state.
@@ -91,6 +97,7 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         _waiting.Add(waiting);
         Invariant.That(_waiting.Count <= OperatorCommand.MaxWaiting);
         effects.After(command.Patience, new CommandOverdue(waiting.Id));
+        // A wait-only command has no action to send. Forwarding all commands also asks to be notified of the settling.
         if (command.IsWaitOnly) Forward(effects);
         else Forward(waiting, effects);
         ArmResendTimer(effects);
@@ -148,6 +155,8 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         confirmed.IsConfirmed = true;
         // The state that the coordinator found may be the result of this same command in an earlier view.
         confirmed.WasAlreadyInEffect = done.WasSoAlready && confirmed.FirstSentIn == done.View;
+        // A veto of a leave is a refusal. For any other command it means that the coordinator cannot determine whether
+        // an earlier attempt was carried out. Without IsToBeCarriedOut, the client waits only for the confirmation.
         if (done.Veto != "")
             Complete(
                 confirmed, confirmed.IsLeave ? OperatorOutcome.Refused : OperatorOutcome.Unknown, done.Veto, effects);
@@ -160,9 +169,12 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
     private void OnMoveOutcome(MoveOutcome outcome, Effects effects)
     {
         if (_waiting.Find(each => each.Id == outcome.Id) is not { IsCheckedMove: true } move) return;
-        // What an earlier coordinator has accepted and not confirmed may still be committed.
+        // If the move was first sent in an earlier view, that view's coordinator may have accepted it, and it may still
+        // be committed. A refusal by this coordinator therefore leaves the outcome unknown.
         var isInDoubt = !move.IsConfirmed && move.FirstSentIn != outcome.View;
         var failure = isInDoubt ? OperatorOutcome.Unknown : OperatorOutcome.Refused;
+        // An outcome without a confirmation means that the coordinator did not execute the move. If that outcome is a
+        // success, the move was already in effect.
         move.WasAlreadyInEffect |= !move.IsConfirmed && !isInDoubt;
         Complete(move, outcome.Failure == "" ? OperatorOutcome.Done : failure, outcome.Failure, effects);
     }
@@ -240,18 +252,26 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         effects.After(view.Configuration.Timing.Token, new ForwardAgainDue());
     }
 
-    /// <summary>
-    /// Sends a command, or asks for the outcome of a committed move. Ends a command that the cluster's protocol level
-    /// cannot carry. <c>Once</c> is the command's idempotency key.
-    /// </summary>
+    /// <summary>Sends a command that is not confirmed yet, or asks for the outcome of a confirmed move.</summary>
     private void Forward(WaitingCommand waiting, Effects effects)
     {
-        if (waiting.IsLeave) ForwardLeave(waiting, effects);
-        else if (waiting is { IsConfirmed: true, IsCheckedMove: true, Command: var move } && view.IsQuorate)
+        if (waiting.IsLeave)
+        {
+            ForwardLeave(waiting, effects);
+            return;
+        }
+
+        if (!view.IsQuorate) return;
+        if (!waiting.IsConfirmed) ForwardUnconfirmed(waiting, effects);
+        else if (waiting is { IsCheckedMove: true, Command: var move })
             effects.Send(view.Coordinator, new MoveOutcomeWanted(
                 view.Id, waiting.Id, waiting.Subject, move.Node, IsAway: move.Action == OperatorAction.Ban));
-        else if (waiting.IsConfirmed || !view.IsQuorate) return;
-        else if (view.Current?.Level < GetRequiredLevel(waiting))
+    }
+
+    /// <summary>Sends a command to the coordinator, or ends it if the cluster's protocol level is too low.</summary>
+    private void ForwardUnconfirmed(WaitingCommand waiting, Effects effects)
+    {
+        if (view.Current?.Level < GetRequiredLevel(waiting))
             GiveUp(waiting, TooNewMessage, effects);
         else if (waiting.Command.IsRetry && view.Current?.Level < FeatureLevel.CommandRetries)
             Complete(
@@ -262,7 +282,10 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
             waiting, OperatorOutcome.TakesNoKey, "a member runs an earlier release, which keeps no keys", effects);
     }
 
-    /// <summary>Returns the protocol level that the cluster needs for the command.</summary>
+    /// <summary>
+    /// Returns the protocol level that the cluster needs for the command. A later level is needed for an unusual
+    /// subject: one resource of a group for enable and disable, or a whole group for cleanup, refresh and restart.
+    /// </summary>
     private int GetRequiredLevel(WaitingCommand waiting) =>
         OperatorActionKind.Of(waiting.Command.Action).AcceptsAsOtherSubject(waiting.Subject, view.Configuration)
             ? FeatureLevel.MemberCommands
@@ -290,7 +313,9 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         var incarnation = view.Current?.IncarnationOf(node) ?? 0;
         if (node != view.Self && incarnation == 0)
         {
-            if (!(view.Standings.Current.Off | _detached).Contains(node)) return;
+            // The node is not in the view. The leave is complete once it is known to be off or to have detached.
+            var isGone = (view.Standings.Current.Off | _detached).Contains(node);
+            if (!isGone) return;
             waiting.WasAlreadyInEffect = !waiting.IsSent;
             Complete(waiting, OperatorOutcome.Done, reason: "", effects);
             return;
@@ -309,6 +334,7 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         waiting.FirstSentIn ??= view.Id;
         waiting.IsCheckedMove = OperatorActionKind.Of(command.Action).IsSwitchover
             || (command.IsMove && view.Current?.Level >= FeatureLevel.CheckedMoves);
+        // State.Taken lists the idempotency keys that the cluster has accepted, the oldest first.
         if (command.Once != "")
             waiting.NewestKeyAtFirstSend ??= decisions.State.Taken is [.., var newest] ? newest : "";
         // No coordinator would answer it otherwise.
@@ -319,6 +345,8 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         var seconds = Math.Clamp(command.Patience.Ticks / TimeSpan.TicksPerSecond, 1, OperatorRequest.MaxSeconds);
         var mayBeVetoed = waiting.IsLeave && !command.IsForced;
         var leaveSeconds = waiting.IsLeave ? seconds : 0;
+        // The cluster evicts keys oldest first. So a later coordinator that still has the key which was the newest at
+        // the first send cannot have evicted this command's own key.
         var keyBefore = waiting.FirstSentIn == view.Id ? null : waiting.NewestKeyAtFirstSend;
         var lifetime = view.Current?.Level >= FeatureLevel.Countdowns ? command.Lifetime : 0;
         effects.Send(to, new OperatorRequest(
@@ -338,6 +366,7 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         Invariant.That((outcome == OperatorOutcome.Done) == (reason == ""));
         var wasWaiting = _waiting.Remove(waiting);
         Invariant.That(wasWaiting);
+        // A move that fails after its confirmation was in force for a while, and the coordinator has withdrawn it.
         var isWithdrawn = outcome == OperatorOutcome.Refused && waiting is { IsCheckedMove: true, IsConfirmed: true };
         var wasAlreadyInEffect = outcome == OperatorOutcome.Done && waiting.WasAlreadyInEffect;
         Answer(waiting.Command, outcome, reason, effects, wasAlreadyInEffect, isWithdrawn);
@@ -370,6 +399,7 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         /// </summary>
         public bool IsSent => FirstSentIn is not null;
 
+        /// <summary>The view in which the command was first sent; null until then.</summary>
         public ViewId? FirstSentIn { get; set; }
 
         /// <summary>Whether the command is a move that ends with a <see cref="MoveOutcome"/>.</summary>

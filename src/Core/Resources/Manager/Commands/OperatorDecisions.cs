@@ -10,8 +10,14 @@ namespace Ocf.Resources;
 /// replicated state (<see cref="DecisionLog"/>), and only the coordinator changes them.
 /// </summary>
 /// <remarks>
+/// <see cref="State"/> is normally the state in this node's log. It runs ahead of the log when this node has just made
+/// a decision, or has received a newer state from another node. States are ordered by their version, which consists of
+/// the epoch of the view that made the last change, and a counter. The "record" is a plain copy on this node's disk,
+/// used where there is no log. The "head" of a view is its oldest member, which coordinates if the view has quorum.
+/// <para>
 /// The log may have no leader for a long time. Until its own log has caught up, a coordinator uses the newest copy in
 /// its members' reports, because one of them has whatever was confirmed in an earlier view.
+/// </para>
 /// </remarks>
 internal sealed class OperatorDecisions
 {
@@ -30,7 +36,11 @@ internal sealed class OperatorDecisions
 
     // This node has changed the state in this view, so the log cannot hold anything newer.
     private bool _hasDecided;
+
+    // What the executor was last sent about unmanaged groups and maintenance.
     private CareChanged _managementState;
+
+    // The tables by group index that RebuildGroupTables derives from the state.
     private bool[] _shouldRun = [];
     private int[] _enabledMembers = [];
     private bool[] _isManaged = [];
@@ -129,14 +139,18 @@ internal sealed class OperatorDecisions
         ReportManagementState(effects, isForced: true);
     }
 
+    /// <summary>Handles the log's report, and chooses between the logged state and the current one.</summary>
     public void OnLogged(DecisionsLogged logged, Effects effects)
     {
         _log.OnLogged(logged);
         Invariant.That(!_hasDecided || !StoredState.IsNewerThan(State)); // Else the next write would undo a decision.
         Invariant.That(!IsRemote || logged.IsAgreed); // No leader could undo a remote node's record.
         if (IsRemote && StoredState != _recordedState) WriteRecord(StoredState, effects);
+        // A member acknowledges a stored state to the head only if that state makes something unmanaged.
         if (_view is { IsHead: false, Current: { } view } && OperatorStateAckTracker.HasUnmanagedParts(StoredState))
             effects.Send(view.Coordinator, new OperatorStateKept(view.Id, StoredState.Epoch, StoredState.Change));
+        // Keep the current state if this node has decided it. A received state is kept only while it is newer than the
+        // stored one, and the log may still lack it.
         _isAheadOfLog = _hasDecided || (_isAheadOfLog && !IsLogAuthoritative && State.IsNewerThan(StoredState));
         SetState(_isAheadOfLog ? State : StoredState, effects);
     }
@@ -159,6 +173,7 @@ internal sealed class OperatorDecisions
         if (received.IsNewerThan(State) && received.Epoch == _view.Id.Packed) Adopt(received, effects);
     }
 
+    /// <summary>At protocol level 1, which has no log: stores the coordinator's state, and acknowledges it.</summary>
     public void OnStateChosen(NodeId from, OperatorStateChosen chosen, Effects effects)
     {
         if (!_acknowledgements.IsProtocolLevelOne || !_view.IsFromCoordinator(from, chosen.View)) return;
@@ -185,7 +200,10 @@ internal sealed class OperatorDecisions
         Decide(next.PruneOrNull(_view.Configuration) ?? next, effects);
     }
 
-    /// <summary>Keeps the move of a group that is <see cref="GroupOverride.Moving"/>, or withdraws it.</summary>
+    /// <summary>
+    /// Ends a group's open move (<see cref="GroupOverride.Moving"/>). A successful move stays in force. A failed one is
+    /// withdrawn, which removes its preferred node or its ban.
+    /// </summary>
     public void EndMove(GroupOverride groupOverride, bool hasSucceeded, Effects effects)
     {
         var next = State.WithNextVersion(_view.Id.Packed, idempotencyKey: "")
@@ -205,9 +223,10 @@ internal sealed class OperatorDecisions
     }
 
     /// <summary>
-    /// Whether this node knows the idempotency keys of all confirmed commands. False while absent nodes may have
-    /// confirmed commands that no member knows: the other half of a split pair, or the peers of a node that has quorum
-    /// by a rule before it has caught up. Only a log that has caught up has all their keys.
+    /// Whether this node knows the idempotency keys of all confirmed commands. Absent nodes may have confirmed commands
+    /// that no member knows, if quorum does not need a majority: in a pair, where each half may have run alone, or
+    /// under special quorum rules. In those cases, unless all nodes are present, only a log that has caught up has all
+    /// keys. So the method asks the log to catch up, and returns false until it has.
     /// </summary>
     /// <param name="mayCountAsOff">
     /// This node has almost finished leaving. Its peer may then confirm commands alone, even in a pair without fencing
@@ -219,8 +238,9 @@ internal sealed class OperatorDecisions
         var mayLackKeys = PairRules.MayPeerHaveRunAlone(cluster)
             ? cluster.Properties.FencingEnabled || mayCountAsOff
             : Electorate.IsNeededBy(cluster);
-        if (!mayLackKeys || _acknowledgements.IsProtocolLevelOne || _view.Members.Contains(cluster.MemberNodes))
-            return true;
+        if (!mayLackKeys || _acknowledgements.IsProtocolLevelOne) return true;
+        var areAllNodesPresent = _view.Members.Contains(cluster.MemberNodes);
+        if (areAllNodesPresent) return true;
         _log.RequestCatchUp(effects);
         return _log.IsCaughtUp;
     }
@@ -236,6 +256,7 @@ internal sealed class OperatorDecisions
     public bool TryStoreKey(string idempotencyKey, Effects effects)
     {
         Invariant.That(idempotencyKey != "");
+        // State.Taken lists the accepted idempotency keys.
         var isInState = State.Taken.Contains(idempotencyKey);
         if (isInState && _hasDecided) return false;
         if (!HasAcceptedKey(idempotencyKey)) _executedKeys.Enqueue(idempotencyKey);
@@ -255,9 +276,11 @@ internal sealed class OperatorDecisions
     {
         if (State.Lifetimes.Count == 0) return false;
         Countdowns.Update(State.Lifetimes, now, due.Date);
+        // The timer is stale, because it was armed for another version of the state.
         if ((due.Epoch, due.Change) != State.Version) return false;
         var remainingSeconds = State.Lifetimes.Min(Countdowns.GetRemainingSeconds);
-        // Merely recording the remaining time must not give an uncommitted state a newer number.
+        // Expiry is decided at once. Merely recording the remaining time waits until the state is committed, because it
+        // must not give an uncommitted state a newer version.
         var shouldUpdate = _view.IsCoordinator && isNewest && (remainingSeconds <= 0 || TryConfirmForRecord(effects));
         if (shouldUpdate) Decide(Countdowns.Apply(State.WithNextVersion(_view.Id.Packed, idempotencyKey: "")), effects);
         else ArmLifetimeTimer(Math.Clamp(remainingSeconds, 1, DateRules.RecheckSeconds), effects);
@@ -282,7 +305,8 @@ internal sealed class OperatorDecisions
         Invariant.That(_view.IsHead);
         if (_view.IsCoordinator && State.Epoch > 0 && State.PruneOrNull(_view.Configuration) is { } pruned)
             Decide(pruned.WithNextVersion(_view.Id.Packed, idempotencyKey: ""), effects);
-        // Applying a regrouping has changed the state without giving it a new number, so give it one now.
+        // Followed is the last configuration revision whose renames a state includes. Applying renames has changed the
+        // state without giving it a new version, so give it one now, or it would never be written.
         else if (_view.IsCoordinator && State.Followed > StoredState.Followed && !State.IsNewerThan(StoredState))
             Decide(State.WithNextVersion(_view.Id.Packed, idempotencyKey: ""), effects);
         if (_acknowledgements.IsProtocolLevelOne)
@@ -292,8 +316,9 @@ internal sealed class OperatorDecisions
     }
 
     /// <summary>
-    /// Whether a remote node has received a state older than its record, which a new coordinator may send before it has
-    /// caught up. An older number is accepted only if the views have restarted from empty disks.
+    /// Whether this is a remote node that has received a state older than its record. A new coordinator may send such a
+    /// state before it has caught up, and it is then ignored. The exception is a record whose epoch is later than the
+    /// current view's: the members have restarted from empty disks, so their lower version is the valid one.
     /// </summary>
     private bool IsOlderThanRecord(OperatorState state) =>
         IsRemote && _recordedState.IsNewerThan(state) && _recordedState.Epoch <= _view.Id.Packed;
@@ -303,7 +328,8 @@ internal sealed class OperatorDecisions
         Invariant.That(!IsRemote);
         _log.RequestCatchUp(effects);
         if (!_log.IsCaughtUp) return;
-        // The decisions of protocol level 1 move into the log.
+        // If this node has decided nothing, the state dates from protocol level 1 and the log has none. It moves into
+        // the log as a decision of this view.
         Invariant.That(_hasDecided || _log.State is null);
         if (!_hasDecided) Decide(State.WithNextVersion(_view.Id.Packed, idempotencyKey: ""), effects);
         _log.Write(State, effects);
@@ -332,7 +358,9 @@ internal sealed class OperatorDecisions
         effects.Write(new OperatorRecord(state));
     }
 
-    /// <summary>Returns the state after the pending regroupings (<see cref="Regrouping"/>).</summary>
+    /// <summary>
+    /// Returns the state adapted to the group ids that configuration changes have renamed (<see cref="Regrouping"/>).
+    /// </summary>
     private OperatorState ApplyRegroupings(OperatorState state) =>
         _log.Regroupings.Count == 0 ? state : Regrouping.ApplyPending(state, _log.Regroupings, _view.Configuration);
 
@@ -340,6 +368,7 @@ internal sealed class OperatorDecisions
     {
         state = ApplyRegroupings(state);
         if (state == State) return;
+        // The lifetime timer belongs to one version of the state, so it is still valid if the version stays the same.
         var isTimerArmed = state.Version == State.Version && State.Lifetimes.Count > 0;
         State = state;
         RebuildGroupTables();

@@ -39,8 +39,8 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
     public Situation PartialSituation => coordinator.BuildSituation(Reports);
 
     /// <summary>
-    /// The current situation; null without quorum, or while a member has not reported. A dry run does not wait for the
-    /// replicated state.
+    /// The planner's input for a dry run; null without quorum, or while a member has not reported. A dry run does not
+    /// wait for the replicated state to catch up, so that state is marked as current unless it is known to be stale.
     /// </summary>
     public Situation? CurrentSituation
     {
@@ -83,6 +83,7 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
             return;
         }
 
+        // A call during a round only repeats the requests to the members that have yet to report.
         if (!IsGathering)
         {
             _requestedReports.BeginView(view.Current);
@@ -96,17 +97,20 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
         _requestedReports.RequestMissingReports(view.Current, effects);
     }
 
+    /// <summary>Records one part of a member's report of its resources.</summary>
     public void OnNodeReport(NodeId from, NodeReport report, Effects effects)
     {
         Invariant.That(!view.IsHead);
         if (!IsGathering || !view.IsFromMember(from, report.View) || !_requestedReports.IsNextPart(from, report))
             return;
         for (var i = 0; i < report.Statuses.Count; i++)
+            // A negative index means that the entry matches no configured resource.
             if (_requestedReports.FindResourceIndex(report, i) is >= 0 and var resource)
                 _requestedReports.Table.Set(from, resource, report.Statuses[i].Status);
         if (_requestedReports.RecordPart(from, report)) NotifyIfComplete(effects);
     }
 
+    /// <summary>Records a member's report about itself, such as whether it is leaving.</summary>
     public void OnMemberReport(NodeId from, MemberReport report, Effects effects)
     {
         Invariant.That(!view.IsHead);
@@ -120,6 +124,7 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
     {
         Invariant.That(view.Configuration.Groups[group.Index] == group);
         if (view.IsCoordinator) return coordinator.Plan.Obstacles[group.Index];
+        // A head that is not the coordinator has no quorum.
         if (view.IsHead || !view.IsQuorate) return Obstacle.Of(ObstacleKind.NoQuorum);
         return HasAllReports ? Plan.Obstacles[group.Index] : Obstacle.Of(ObstacleKind.NotCoordinator);
     }
@@ -145,6 +150,7 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
         if (why != "") return why;
         var situation = coordinator.BuildSituation(Reports);
         if (situation.Preferred[group.Index] is not { } preferredNode) return "";
+        // The nodes on which the group runs or, for a clone with roles, is promoted.
         var currentNodes = situation.HomesOf(group);
         return currentNodes.IsEmpty || currentNodes.Contains(preferredNode)
             ? ""
@@ -174,6 +180,7 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
         var situation = coordinator.BuildSituation(Reports);
         var limits =
             view.IsCoordinator ? coordinator.Actions.Limits : _limits ??= ActionLimits.FromSituation(situation);
+        // Expect is the first step of a live migration, so the text calls it "migration".
         foreach (var action in Plan.Scheduled?.GetDueActions(group) ?? [])
             if (situation.UnderWay(action.Resource, action.Node) is null
                 && limits.FindReachedLimit(action, update: null) is { } limit)

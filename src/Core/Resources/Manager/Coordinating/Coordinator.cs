@@ -12,6 +12,11 @@ namespace Ocf.Resources;
 /// new plan is made at the end of the step. On every other node this class only stands by.
 /// </summary>
 /// <remarks>
+/// <para>
+/// The "head" of a view is its oldest member. All members report to it, and it is the coordinator if the view has
+/// quorum. In each view the steps are: <see cref="OnViewBegun"/> requests the reports, <see cref="OnNodeReport"/>
+/// records them, <see cref="MakePlan"/> plans, and <see cref="SendNextActions"/> sends the actions that are due.
+/// </para>
 /// This folder holds the control loop and the services that read its state. <c>ReportRouter</c> routes the members'
 /// reports to the <c>Coordinator</c>, or to the <c>ClusterOverview</c> that any member shows to clients.
 /// <c>OpenMoveTracker</c> settles accepted moves. <c>SurvivalSurvey</c>, <c>TicketUseReporter</c> and
@@ -30,7 +35,7 @@ internal sealed class Coordinator
     // The members that the last plan wanted fenced.
     private NodeSet _membersToFence;
 
-    // The nodes that were known off when this node last had a real quorum.
+    // The nodes that were known off when this node last had quorum by votes, and not merely by no-quorum-policy.
     private NodeSet _knownOffWithQuorum;
 
     // Whether orphans (resources that run, but are no longer configured) have yet to be stopped.
@@ -69,6 +74,7 @@ internal sealed class Coordinator
 
     public MemberReports Reports { get; }
 
+    /// <summary>The nodes that this node remembers from before a restart of its daemon.</summary>
     public RememberedNodes RememberedNodes { get; }
 
     public PendingActionTracker Actions { get; }
@@ -79,8 +85,10 @@ internal sealed class Coordinator
     /// <summary>Decides whether planning must wait for the replicated state to catch up.</summary>
     public StateCurrencyTracker StateCatchUp { get; }
 
+    /// <summary>Tracks the nodes that are known to run no resource of another zone.</summary>
     public ConfinementTracker Confinement { get; }
 
+    /// <summary>Makes the members probe the resources that become managed again.</summary>
     public ReprobeTracker Reprobes { get; }
 
     /// <summary>Tracks the degraded nodes; null unless the configuration moves resources away from them.</summary>
@@ -93,8 +101,10 @@ internal sealed class Coordinator
     /// <inheritdoc cref="LaggingNodesChanged"/>
     public NodeSet LaggingNodes { get => field & Configuration.AllNodes; set; }
 
+    /// <summary>This node's own leave or detach.</summary>
     public Departure Departure { get; }
 
+    /// <summary>The coordinator's side of leaving: it decides when a leaving member may go.</summary>
     public DepartureGrants DepartureGrants { get; }
 
     /// <summary>The nodes whose daemons have ended and left their resources running.</summary>
@@ -133,13 +143,15 @@ internal sealed class Coordinator
     /// <summary>Whether the replicated state is current enough to plan with.</summary>
     private StateFreshness Currency => StateCatchUp.GetCurrency(_attributes.Tickets.AreKnown);
 
+    /// <summary>What fencing has proved about the nodes outside the view, such as which are off.</summary>
     private Standings Standings => _view.Standings.Current;
 
     private ClusterConfiguration Configuration => _view.Configuration;
 
     public void OnReconfigured(ClusterConfiguration previous, Reconfigured changed, Effects effects)
     {
-        // Only the coordinator sees the cluster settle, so the other nodes keep the order of the last change alone.
+        // Keep the stop order of the last settled configuration. The coordinator carries it over several changes. The
+        // other nodes never see the cluster settle, so they keep only the order from before this change.
         var unsettled = _view.IsCoordinator ? _previousOrder : null;
         _previousOrder = unsettled?.WithConfiguration(Configuration) ?? new PreviousOrder(previous, Configuration);
         RequestAllReportsAgain(previous, effects);
@@ -156,8 +168,9 @@ internal sealed class Coordinator
     }
 
     /// <summary>
-    /// Starts over from full reports, as in a new view, because this node or a member has a different configuration. A
-    /// revocation voids the actions that are still in transit, as a new view id otherwise would.
+    /// Starts over from full reports, as in a new view, because this node or a member has a different configuration.
+    /// The view id stays the same, so it cannot void the actions that are still in transit. Instead, all actions up to
+    /// the last one sent are revoked explicitly.
     /// </summary>
     private void RequestAllReportsAgain(ClusterConfiguration previous, Effects effects)
     {
@@ -264,19 +277,25 @@ internal sealed class Coordinator
         if (Reports.AreComplete) ReplicateOperatorState(effects);
         Actions.ResendUnaccepted(effects);
         Reprobes.SendRequests(effects);
+        // The next plan then repeats the stops of orphans that have not been answered.
         Reports.Orphans.ForgetSentStops();
-        if (Actions.Count == 0 || Plan.Scheduled?.ConsumeProgress() != true) InvalidatePlan();
+        // Replan, unless a long schedule is making progress. Replanning it at every timer would cost quadratic time.
+        var isScheduleAdvancing = Actions.Count != 0 && Plan.Scheduled?.ConsumeProgress() == true;
+        if (!isScheduleAdvancing) InvalidatePlan();
         if (Actions.Count > 0 || !Reports.AreComplete || !_decisions.LaggingMembers.IsEmpty) _resendTimer.Arm(effects);
     }
 
     public void OnOperatorRequest(NodeId from, OperatorRequest request, Effects effects)
     {
+        // A fresh request is for this view, and its idempotency key (Once) is not known yet. A fresh cleanup or refresh
+        // first releases the resource's placement lock. The sender then repeats the request, and it is accepted.
         var isFresh = _view.IsReportFor(from, request.View) && !_decisions.HasAcceptedKey(request.Once);
         if (isFresh && Locks.TryReleaseFor(request, effects)) return;
         if (!Requests.TryAccept(from, request, effects, out var isDecision)) return;
         Invariant.That(_view.IsCoordinator && Reports.AreComplete);
         if (isDecision) ReplicateOperatorState(effects);
         Requests.ConfirmDurable(effects);
+        // If a write to the log is pending, OnLogged replans once the decision is on disk.
         if (!_decisions.IsBeingLogged) InvalidatePlan();
     }
 
@@ -357,12 +376,15 @@ internal sealed class Coordinator
 
         if (Reports.AreComplete) Reprobes.ApplyOperatorState(_decisions.State, effects);
         if (Reprobes.IsInProgress) _resendTimer.Arm(effects);
+        // A member can rejoin after it was fenced from its storage, with stale instances of resources that now run
+        // elsewhere. The report of a member that is unaware of its fencing does not count. The instances on a member
+        // that is only suspected of it are marked as failed, so that their successors keep running.
         var (unaware, suspected) = _fencing.Members;
         for (var i = 0; i < Configuration.Resources.Count; i++) Reports.Table.FailFencedCopies(i, suspected);
         var situation = BuildSituation(Reports) with { Reported = Reports.Reported - unaware };
         Planner.Make(situation, Plan);
         _lastTargets.Record(situation, Plan);
-        // A node that was lost and is back is asked first what it runs.
+        // Remember only the members. A lost node that comes back is first asked what it runs, instead of being fenced.
         _membersToFence = Plan.Fence & view.Nodes;
         if (Plan.Fence != NodesToFence) RequestFencing(Plan.Fence, situation, effects);
         Locks.Update(situation, Standings.Fenced, effects);
@@ -393,18 +415,25 @@ internal sealed class Coordinator
         Requests.ReportSettled(effects);
     }
 
+    /// <summary>Whether the resource is being stopped or demoted.</summary>
     private bool IsEnding(int resource) => Plan.Scheduled?.IsStoppingOrDemoting(resource) == true;
 
-    /// <summary>Requests the due actions for orphans, and removes the steps that wait for them from the plan.</summary>
+    /// <summary>
+    /// Requests the due actions for orphans, and removes the steps that wait for them from the plan. Returns true if
+    /// no orphan has to be waited for.
+    /// </summary>
     private bool TrySettleOrphans(Effects effects)
     {
         if (Plan.Scheduled is null) return false;
-        // When a maintenance ends, its orphans hold their successors back at once, and are stopped after the probes.
+        // BuildSituation treats a node whose maintenance has ended as still in maintenance until the probes have begun.
+        // Use the operator's actual setting here, so that its orphans hold back the steps that wait for them at once.
+        // The orphans themselves are stopped only after the probes.
         var orphans =
             new OrphanStopPlanner(BuildSituation(Reports) with { Maintenance = _decisions.State.Maintenance }, Plan);
         orphans.ExplainBlockedStops();
         orphans.RemoveStepsWaitingForOrphans();
         if (Reprobes.IsInProgress) return false;
+        // A configuration change can make the stops of an orphan and its neighbours wait for each other.
         orphans.BreakCycle();
         foreach (var orphan in orphans.GetDueOrphans())
         {
@@ -426,10 +455,12 @@ internal sealed class Coordinator
         Reported = reports.Reported,
         KnownOff = GetTrustedKnownOff(reports) & Configuration.AllNodes,
         Detached = _fencing.Detached,
+        // The nodes that resources avoid if they can: often fenced, degraded, short of disk space, or lagging.
         Unsteady = _fencing.Unsteady | (DegradedNodes?.Nodes ?? NodeSet.Empty) | Disks.Avoided | LaggingNodes,
         Seen = reports.Seen, SeenBeforeRestart = reports.Remembered,
         Missed = FencingGrace.GraceExpired, Flapping = FencingGrace.Flapping, Rejoining = FencingGrace.Rejoining,
         DeadtimeOver = FencingGrace.IsDeadtimeOver, IsRegrouping = FencingGrace.IsRegrouping,
+        // Emptied holds the nodes that are in standby or locked.
         Standby = _decisions.State.Emptied | DrainingNodes, Locked = _decisions.State.Locked,
         Maintenance = _decisions.State.Maintenance | (Reprobes.IsInProgress ? Reprobes.Maintenance : NodeSet.Empty),
         IsManaged = Reprobes.ExcludeAwaitingProbes(_decisions.IsManaged),
@@ -456,13 +487,15 @@ internal sealed class Coordinator
 
     /// <summary>
     /// Returns the known-off nodes that the plan may rely on. Only a quorum knows whether a node has run again since it
-    /// was off, so a partition that acts without one trusts no fact from before its own start (see the scenario
-    /// <c>a-restarted-minority-does-not-take-the-others-for-off</c>).
+    /// was off. So a partition that acts without the votes for one, by <c>no-quorum-policy</c>, trusts only recent
+    /// facts: that a node is off which a member has seen since it started, or which was off when this node last had
+    /// quorum (scenario <c>a-restarted-minority-does-not-take-the-others-for-off</c>).
     /// </summary>
-    private NodeSet GetTrustedKnownOff(MemberReports reports) =>
-        _view is { IsQuorate: true, LastQuorumDecision.Quorate: false }
-            ? Standings.Off & (reports.Seen | _knownOffWithQuorum)
-            : Standings.Off;
+    private NodeSet GetTrustedKnownOff(MemberReports reports)
+    {
+        var actsWithoutVotes = _view is { IsQuorate: true, LastQuorumDecision.Quorate: false };
+        return actsWithoutVotes ? Standings.Off & (reports.Seen | _knownOffWithQuorum) : Standings.Off;
+    }
 
     /// <summary>
     /// Builds this node's report about itself for the coordinator of a view. Its resources are reported separately.

@@ -7,10 +7,16 @@ namespace Ocf.Resources;
 /// Handles the commands that ask this node to leave. Its clients are consulted first, and may veto
 /// (<see cref="LeaveWatch"/>). The senders repeat their commands meanwhile.
 /// </summary>
+/// <remarks>
+/// A leave begins by raising <see cref="LeaveProposed"/>, and <see cref="OnClientsDecided"/> receives the result.
+/// <c>Departure.Restarts</c> says whether the daemon begins a new incarnation after the leave instead of exiting, as it
+/// does if it leaves only because the quorum ends or its disk is full. A leave by command always wins over that.
+/// <see cref="LeaveWithoutVeto"/> clears the flag, so its callers compute the value first and set it afterwards.
+/// </remarks>
 internal sealed class LeaveCommandHandler(ManagerView view, Coordinator coordinator)
 {
-    // The newest command of each sender. A resent command may cross its veto in transit, and must not consult the
-    // clients again, because the operator was told that nothing will be done.
+    // The newest command of each sender, with its veto. A sender may resend a command while the veto is on its way.
+    // That copy must get the same veto, without a new consultation, because the operator has been shown a refusal.
     private readonly List<Order> _commands = [];
 
     // True from the proposal to leave until the clients have decided.
@@ -32,10 +38,12 @@ internal sealed class LeaveCommandHandler(ManagerView view, Coordinator coordina
         coordinator.Departure.Restarts = false;
         if (request.StopsCluster) coordinator.Departure.ClusterStopView = request.View;
         IsAwaitedByLowerNode |= !request.MayBeVetoed && from.Index < view.Self.Index;
+        // Drop the commands of earlier views, and this sender's older command.
         _commands.RemoveAll(each => each.View != view.Id || (each.From == from && each.Id < request.Id));
         var existing = _commands.Find(each => each.From == from);
         // Repeat the veto that this command has already received, if any. An empty veto means consent.
         var veto = request.MayBeVetoed && !coordinator.Departure.IsLeaving ? existing?.Veto ?? "" : "";
+        // Answer at once if the outcome is known: the command was vetoed, or this node is already leaving.
         if (veto != "" || coordinator.Departure.IsLeaving)
         {
             effects.Send(from, new OperatorRequestDone(view.Id, request.Id, veto));
@@ -115,13 +123,16 @@ internal sealed class LeaveCommandHandler(ManagerView view, Coordinator coordina
     }
 
     /// <summary>
-    /// Answers the coordinator's roll call. A member that may soon be gone does not answer, and is asked again.
+    /// Answers the coordinator's roll call, which asks whether this member stays, so that its vote can be counted on
+    /// after a locked member has left. A member that may soon be gone does not answer, and is asked again.
     /// </summary>
     public void OnRollCall(NodeId from, RollCall call, Effects effects)
     {
         Invariant.That(!_isConsultingClients || !coordinator.Departure.IsLeaving);
         if (!view.IsFromCoordinator(from, call.View) || _isConsultingClients || coordinator.Departure.IsLeaving) return;
-        if (coordinator.FencingGrace.Reachable.Contains(view.Members & view.Configuration.MemberNodes))
+        var nonRemoteMembers = view.Members & view.Configuration.MemberNodes;
+        var reachesAllMembers = coordinator.FencingGrace.Reachable.Contains(nonRemoteMembers);
+        if (reachesAllMembers)
             effects.Send(from, new MemberStays(call.View, call.Number));
     }
 

@@ -9,6 +9,8 @@ namespace Ocf.Resources;
 /// otherwise happen at some later cleanup or reboot, when no operator expects the interruption.
 /// </summary>
 /// <remarks>
+/// A switchover is a move of a database's primary role to another node, which is called the candidate. A group's
+/// "override" holds the operators' decisions about it, and <c>WordOn</c> looks that up.
 /// A move is "open" from its acceptance until it is kept or withdrawn. It is marked in the operator state, so its
 /// outcome depends neither on the client nor on one coordinator. A "permit" is the entry in a database's record that
 /// lets a node be promoted by force, although writes may be lost.
@@ -24,7 +26,7 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
     // The switchovers whose candidate this node has seen in the state Promoting.
     private readonly List<GroupOverride> _promotingSwitchovers = [];
 
-    // By database: the revision of its record that this node has last tried to replace.
+    // By database: the view and the revision of its record at this node's last attempt to write that record.
     private readonly SortedDictionary<string, (ViewId View, ulong Revision)> _lastWrittenRevisions =
         new(StringComparer.Ordinal);
 
@@ -47,6 +49,7 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
 
     public void OnOutcomeQuery(NodeId from, MoveOutcomeWanted query)
     {
+        // Drop the queries of earlier views, and an earlier copy of this query.
         _pendingQueries.RemoveAll(pending => pending.Move.View != view.Id || pending == (from, query));
         if (view.IsReportFor(from, query.View) && _pendingQueries.Count < MaxPendingQueries)
             _pendingQueries.Add((from, query));
@@ -66,26 +69,32 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
         if (!hasWork || !coordinator.IsStable) return;
         if (view.Current?.Level < FeatureLevel.CheckedMoves || decisions.IsBeingLogged) return;
         var situation = coordinator.BuildSituation(coordinator.Reports);
-        if (decisions.HasOpenMoves)
-        {
-            if (!decisions.TryConfirm(effects) || decisions.State.Overrides.Any(IsAwaitingPermit)) return;
-            foreach (var groupOverride in decisions.State.Overrides)
-            {
-                if (groupOverride.Moving is not { } node) continue;
-                var hasSucceeded =
-                    MoveValidator.WhyNotMoved(situation, groupOverride.Group, node, groupOverride.IsMovingAway) is null;
-                decisions.EndMove(groupOverride, hasSucceeded, effects);
-            }
+        // Queries wait until no move is open. TryConfirm is true once the operator state is committed.
+        if (decisions.HasOpenMoves) EndOpenMoves(situation, effects);
+        else if (decisions.TryConfirm(effects)) AnswerQueries(situation, effects);
+    }
 
-            RevokeUnusedPermits(effects);
-            coordinator.OnOperatorStateChanged(effects);
-        }
-        else if (decisions.TryConfirm(effects))
+    /// <summary>Keeps each open move whose group runs as intended, and withdraws the others.</summary>
+    private void EndOpenMoves(Situation situation, Effects effects)
+    {
+        if (!decisions.TryConfirm(effects) || decisions.State.Overrides.Any(IsAwaitingPermit)) return;
+        foreach (var groupOverride in decisions.State.Overrides)
         {
-            foreach (var (from, move) in _pendingQueries.Where(each => each.Move.View == view.Id))
-                effects.Send(from, new MoveOutcome(view.Id, move.Id, DescribeFailure(move, situation)));
-            _pendingQueries.Clear();
+            if (groupOverride.Moving is not { } node) continue;
+            var hasSucceeded =
+                MoveValidator.WhyNotMoved(situation, groupOverride.Group, node, groupOverride.IsMovingAway) is null;
+            decisions.EndMove(groupOverride, hasSucceeded, effects);
         }
+
+        RevokeUnusedPermits(effects);
+        coordinator.OnOperatorStateChanged(effects);
+    }
+
+    private void AnswerQueries(Situation situation, Effects effects)
+    {
+        foreach (var (from, move) in _pendingQueries.Where(each => each.Move.View == view.Id))
+            effects.Send(from, new MoveOutcome(view.Id, move.Id, DescribeFailure(move, situation)));
+        _pendingQueries.Clear();
     }
 
     /// <summary>
@@ -94,6 +103,7 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
     /// </summary>
     private void WithdrawDeclinedSwitchover(Effects effects)
     {
+        // Forget the switchovers that have ended, or that another command has changed.
         _promotingSwitchovers.RemoveAll(each => decisions.State.WordOn(each.Group) != each);
         foreach (var groupOverride in decisions.State.Overrides)
         {
@@ -122,6 +132,7 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
     /// </summary>
     private void RevokeUnusedPermits(Effects effects)
     {
+        // The list is indexed by resource, and is null if there is no database. Record.Forced is the permit.
         var databases = coordinator.PromotionScores.Databases;
         for (var i = 0; i < databases?.Count; i++)
         {
@@ -146,16 +157,17 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
     }
 
     /// <summary>
-    /// Whether a write of the database's record is pending. The revision changes even if that write fails, since only
-    /// another write can make it fail.
+    /// Whether this node's write of the database's record is still pending, which is so while the record has the same
+    /// revision as when it was written. The write is a compare-and-set, so the revision changes either way: by this
+    /// write if it succeeds, or by the other write that makes it fail.
     /// </summary>
     private bool IsRecordWritePending(string resource, DatabaseState state) =>
         _lastWrittenRevisions.TryGetValue(resource, out var last) && last == (view.Id, state.Revision);
 
     /// <summary>
-    /// Whether the switchover's permit has yet to arrive. If both are committed together, the manager learns of the
-    /// open move first. The cluster then seems to have settled without a primary, and the command would be withdrawn
-    /// before it is tried.
+    /// Whether the switchover's permit has yet to arrive. If the open move and its permit are committed together, this
+    /// node learns of the move first. Without the permit no copy can be promoted, so the cluster would seem to have
+    /// settled without a primary, and the switchover would be withdrawn before it is tried.
     /// </summary>
     private bool IsAwaitingPermit(GroupOverride groupOverride) =>
         groupOverride.IsSwitchover && FindDatabase(groupOverride.Group) is { } database
@@ -163,8 +175,8 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
         && IsRecordWritePending(database.Id, state);
 
     /// <summary>
-    /// Returns why a move has failed, or "" if it has not. A move that is still in force has succeeded, whatever has
-    /// happened to the group since.
+    /// Returns why a move has failed, or "" if it has not. It is called when no move is open, so a failed move has been
+    /// withdrawn. A move that is still in force has therefore succeeded, whatever has happened to the group since.
     /// </summary>
     private string DescribeFailure(MoveOutcomeWanted move, Situation situation)
     {

@@ -8,6 +8,11 @@ namespace Ocf.Resources;
 /// copy of the coordinator's <see cref="SurvivalSurvey"/>, so that all members agree. The copy is revalidated with the
 /// coordinator after each request arrives. Only one query is in flight at a time, however many clients wait.
 /// </summary>
+/// <remarks>
+/// A "request" comes from a client, and a "query" goes to the coordinator. A query names the survey that this node has
+/// copied, and how many of its results. The coordinator's report repeats the query's number, names the survey that is
+/// valid now, and carries at most one further result (<c>Next</c>). Queries continue while any request is pending.
+/// </remarks>
 internal sealed class SurvivalRequestHandler(ManagerView view)
 {
     /// <summary>If more requests wait, the oldest is answered as if it had timed out.</summary>
@@ -64,6 +69,7 @@ internal sealed class SurvivalRequestHandler(ManagerView view)
 
         AnswerPendingRequests(input.Now, effects);
         if (_pendingRequests.Count == 0 || (_nextQueryAt is { } until && input.Now < until)) return;
+        // Send the next query. If no report arrives within a token, another query may follow.
         _nextQueryAt = input.Now + view.Configuration.Timing.Token;
         _lastQueryNumber++;
         effects.Send(
@@ -80,6 +86,7 @@ internal sealed class SurvivalRequestHandler(ManagerView view)
 
     private void OnReport(SurvivalReport report, Effects effects)
     {
+        // Start the copy over if the coordinator has begun another survey, or can make none.
         if (report.Survey != _lastReport.Survey || report.WhyUnknown != "") _results.Clear();
         if (report.Next is { } next) _results.Add(next);
         _lastReport = report;
@@ -91,15 +98,17 @@ internal sealed class SurvivalRequestHandler(ManagerView view)
 
     private void AnswerPendingRequests(Instant now, Effects effects)
     {
+        // Visit each request once, the oldest first. A request that goes on waiting is enqueued again.
         for (var remaining = _pendingRequests.Count; remaining > 0; remaining--)
         {
             var request = _pendingRequests.Dequeue();
             // The copy is valid for a request only if the coordinator has answered a query sent after that request.
             var isConfirmed = _lastReport.Number > request.PrecedingQuery;
+            var mayKeepWaiting = now < request.Deadline && remaining <= MaxPendingRequests;
             if (UnavailableReason is { } why) SendResults(request.Call, knownCount: 0, why, effects);
             else if (isConfirmed && IsComplete)
                 SendResults(request.Call, _results.Count, _lastReport.WhyUnknown, effects);
-            else if (now < request.Deadline && remaining <= MaxPendingRequests) _pendingRequests.Enqueue(request);
+            else if (mayKeepWaiting) _pendingRequests.Enqueue(request);
             else if (isConfirmed)
                 SendResults(request.Call, _results.Count, "it is still being computed; ask again", effects);
             else SendResults(request.Call, knownCount: 0, "the coordinator has not answered in time", effects);

@@ -18,8 +18,11 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
     /// <summary>The delay before a survey. One millisecond is added for each resource.</summary>
     private const int BaseDelayMilliseconds = 250;
 
-    // By ticket: the sum of its fail counts, and how often that has grown since its resources last ran.
+    // By ticket: the sum of its resources' fail counts at the last survey, and the number of surveys that have found
+    // that sum grown since the resources last all ran. Each such survey counts as one failed attempt.
     private readonly SortedDictionary<string, (long Sum, int Attempts)> _failures = new(StringComparer.Ordinal);
+
+    // The last result, with one element for each ticket. Empty if this node could not evaluate them; null at first.
     private TicketUse[]? _lastReported;
 
     // The views in which the release of the tickets has begun, and has finished.
@@ -33,6 +36,7 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
     public void ScheduleSurvey(Effects effects)
     {
         if (view.Configuration.ArbitratedTickets.Count == 0) return;
+        // Report "no result" at the first call, and whenever this node is not the coordinator.
         if (_lastReported is null || !view.IsCoordinator) ReportIfChanged(uses: [], effects);
         if (_isTimerSet || !view.IsCoordinator) return;
         _isTimerSet = true;
@@ -43,6 +47,7 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
     public void RunSurvey(Effects effects)
     {
         _isTimerSet = false;
+        // The plan has no schedule while quorum, reports or the replicated state are missing.
         var canEvaluate =
             view.IsCoordinator && coordinator.Reports.AreComplete && coordinator.Plan.Scheduled is not null;
         ReportIfChanged(canEvaluate ? [.. TicketIds.Select(EvaluateTicket)] : [], effects);
@@ -57,6 +62,7 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
         if (view.Configuration.ArbitratedTickets.Count == 0 || _releaseFinishedIn == view.Id) return true;
         if (_releaseStartedIn == view.Id || !coordinator.Reports.AreComplete) return false;
         _releaseStartedIn = view.Id;
+        // Release only the tickets of which no resource stays active once the quorum has ended.
         effects.Raise(new SiteClosing(view.Id, [.. TicketIds.Where(each => CreateOutlook(each).StopsWithoutQuorum)]));
         return false;
     }

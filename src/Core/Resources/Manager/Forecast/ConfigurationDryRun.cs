@@ -28,7 +28,7 @@ internal sealed class ConfigurationDryRun(
 {
     private readonly ClusterConfiguration _current = situation.Configuration;
 
-    // Maps new ids to previous ones.
+    // Maps the new id of each renamed resource to its id in the current configuration.
     private readonly ILookup<string, string> _previousIds =
         RenameDetector.FindRenames(situation.Configuration.Resources, next.Resources)
             .ToLookup(each => each.Value, each => each.Key);
@@ -39,22 +39,27 @@ internal sealed class ConfigurationDryRun(
     {
         Invariant.That(situation.Quorate && situation.Reported.Contains(situation.Members));
         Invariant.That(attributes.IsWhole);
+        // 1. Under the current configuration: stop the groups that the client disables, and let the cluster settle.
         var before = DryRun.SimulateSituation(situation with
         {
             IsWanted = [.. _current.Groups.Select((group, i) => situation.IsWanted[i] && !IsDisabled(group))],
         });
         var settled = before.After.Table;
+        // 2. Stop what depends on the deleted resources. This also marks those stops as done in the settled table.
         var userStops = StopUsersOfDeleted(before.After);
+        // 3. Convert the settled state to the next configuration, and let the cluster settle again.
         var nextSituation = BuildNextSituation(ConvertTable(settled, toStop)) with { Orphans = before.After.Orphans };
         var after = DryRun.SimulateSituation(nextSituation, KeepsQuorum());
         PlannedAction[] stops = [.. before.Actions, .. userStops, .. GetStopsOfDeleted(settled)];
         return new ForeseenChange(stops, after.Actions) { Run = after };
 
+        // An id that also names a resource means a restart of that resource, and not a disabled group.
         bool IsDisabled(ResourceGroup group) => toStop.Contains(group.Id) && _current.FindResource(group.Id) < 0;
     }
 
     /// <summary>
-    /// Whether quorum survives the change, by the same rule that decides whether the change must be forced.
+    /// Whether quorum survives the change, by the same rule that decides whether the change must be forced. A change
+    /// that involves a pair, or that leaves the votes as they are, never counts as a loss of quorum.
     /// </summary>
     private bool KeepsQuorum() => PairRules.ChangeInvolvesPair(_current, next)
         || !VoteChange.IsBetween(_current, next)
@@ -74,11 +79,15 @@ internal sealed class ConfigurationDryRun(
     private List<PlannedAction> StopUsersOfDeleted(Situation settled)
     {
         var table = PlanSimulator.CompletePendingActions(settled);
+        // The users are the resources that stay configured, and depend on a deleted one that the cluster will stop.
+        // A user with IsPromoted needs that resource only for its promoted role, so it is demoted and not stopped.
         var users = DeletedResources
             .Where(resource => GetManagedNodes(resource).Overlaps(table.RunningOn(resource.Index)))
             .SelectMany(resource => Dependencies.ForResource(resource, _current).FindUsers(_current))
             .Where(user => next.FindResource(_current.Resources[user.Resource].Id) >= 0).ToList();
         if (users.Count == 0) return [];
+        // Mark each user for recovery in a scratch table, so that the planner yields the steps in the right order.
+        // Demotions are marked first, so that a stop of the same instance overwrites the mark.
         foreach (var (resource, isPromoted) in users.OrderByDescending(user => user.IsPromoted))
         {
             var hosts = isPromoted ? table.In(resource, ResourceState.Promoted) : table.RunningOn(resource);
@@ -115,8 +124,9 @@ internal sealed class ConfigurationDryRun(
     }
 
     /// <summary>
-    /// Returns the resource's index in the current configuration; negative if it is new. A renamed resource is assumed
-    /// to be found under its new id.
+    /// Returns the index in the current configuration of a resource of the next one; negative if it is new. A renamed
+    /// resource is matched by its previous id, on the assumption that a probe finds the running instance under the new
+    /// id. If the rename requires a restart, the resource counts as new instead.
     /// </summary>
     private int PreviousIndexOf(Resource resource) => _current.FindResource(
         RenameDetector.RequiresRestart(resource) ? resource.Id : _previousIds[resource.Id].FirstOrDefault(resource.Id));
@@ -148,6 +158,7 @@ internal sealed class ConfigurationDryRun(
 
         return table;
 
+        // A resource with a new definition keeps only its state, and is marked for a restart if it is in toStop.
         ResourceStatus ConvertStatus(ResourceStatus status, NodeId node, Resource previous, Resource resource)
         {
             if (resource.HasSameDefinition(previous)) return status;
@@ -161,7 +172,9 @@ internal sealed class ConfigurationDryRun(
     private Situation BuildNextSituation(ResourceTable table)
     {
         var placement = new PlacementAttributes(next);
-        // A renamed resource inherits the promotion scores that were set under its previous id.
+        // A renamed resource inherits the promotion scores that were set under its previous id. For each rename and
+        // node, pair each attribute's name under the old id (First) with its name under the new id (Second), and copy
+        // the attributes that exist.
         var inheritedScores =
             from renamed in _previousIds
             from node in next.Names
@@ -170,6 +183,7 @@ internal sealed class ConfigurationDryRun(
             join attribute in attributes.Changes on names.First equals attribute.Name
             select attribute with { Name = names.Second };
         placement.Apply(attributes with { Changes = [.. attributes.Changes, .. inheritedScores] });
+        // The operators' decisions follow the renamed and regrouped ids too.
         var nextDecisions = Regrouping.InheritCommands(decisions, Regrouping.ComputeHeirs(_current, next));
         var added = next.AllNodes - _current.AllNodes;
         Invariant.That(!added.Overlaps(situation.Members));
@@ -188,6 +202,7 @@ internal sealed class ConfigurationDryRun(
             PromotionScores = placement.Scores.All, Databases = placement.Scores.Databases,
             Facts = placement.Facts.ByNode,
             FailedBefore = placement.Failures.Bans,
+            // Granted tickets come from the attributes. Arbitrated ones are held by lease, so they are carried over.
             Tickets =
                 [.. placement.Tickets.All,
                     .. situation.Tickets.Where(each => _current.FindArbitratedTicket(each.Id) is not null)],

@@ -35,6 +35,13 @@ internal sealed record DatabaseCommandResult(
 /// Decides whether a database procedure may begin, and lists what it would do. The safety of writes does not depend on
 /// this check, since the database's agent on each node decides each step from the replicated database record.
 /// </summary>
+/// <remarks>
+/// A "procedure" is a restart, restore, upgrade or undo of an upgrade. It is stored in the database's record, and is
+/// "open" until it is done or has failed. It begins in the stage <c>Checking</c>, and ends with <c>Following</c>, in
+/// which it only waits for the standbys to stream. A "copy" is the database's instance on one node. A "place" is a
+/// PostgreSQL version with the paths of its programs and files. <c>Record.Former</c> describes the data from before
+/// the last upgrade, and <c>Record.Restored</c> the last restore that has replaced the data.
+/// </remarks>
 internal sealed class DatabaseCommandValidator(
     Situation now, OperatorState decisions, DatabaseCopies copies, DatabaseOrder order)
 {
@@ -50,6 +57,7 @@ internal sealed class DatabaseCommandValidator(
 
     private DatabaseRecord Record => copies.State.Record;
 
+    /// <summary>The node of the serving primary, if its copy has that role now; otherwise null.</summary>
     private NodeId? Primary =>
         copies.State.ServingPrimary is { Node: var node } && copies.SummarizeCopy(node).Role == CopyRole.Primary
             ? node
@@ -61,6 +69,7 @@ internal sealed class DatabaseCommandValidator(
     /// </summary>
     private NodeId? RequestedNode => order.Node == "" ? null : now.Configuration.FindNode(order.Node);
 
+    /// <summary>Checks the command, and returns its refusal, or its consequences and the record to commit.</summary>
     public DatabaseCommandResult Validate()
     {
         if (now.StateFreshness != StateFreshness.Current)
@@ -72,6 +81,8 @@ internal sealed class DatabaseCommandValidator(
             return new(Next: null, [HarmlessStep($"go on with the {copies.Procedure?.Name}")]);
         if (order.Node != "" && !(RequestedNode is { } requestedNode && copies.RunningNodes.Contains(requestedNode)))
             return RefuseWithStatusHint($"no copy runs on '{order.Node}'");
+        // An open procedure normally blocks another. The exception is stranded data: the copies run with the parameters
+        // of an upgrade that has ended without new data, and an undo must be able to repair that.
         if (Record.Procedure is { IsOpen: true, IsCheckOnly: false } open && copies.StrandedDataPlace is null)
         {
             if (IsSameGoal(requested, open.Goal) && !order.IsCheckOnly) return ContinueProcedure(open);
@@ -94,6 +105,7 @@ internal sealed class DatabaseCommandValidator(
         };
     }
 
+    /// <summary>Whether the goals are equal. A path that the request leaves empty matches any.</summary>
     private static bool IsSameGoal(DatabaseGoal requested, DatabaseGoal open) => requested.Task == open.Task
         && requested.Time == open.Time && requested.Target == open.Target
         && (requested.Place is not { } place || MergePlaces(place, open.Place) == open.Place);
@@ -105,6 +117,7 @@ internal sealed class DatabaseCommandValidator(
 
     private static string ValueOrFallback(string given, string? fallback) => given != "" ? given : fallback ?? "";
 
+    /// <summary>Whether this is an unfinished upgrade that is past its checks, so that an undo applies.</summary>
     private static bool IsUndoable(DatabaseProcedure procedure) =>
         procedure is { Goal.Task: DatabaseTask.Upgrade, Stage: DatabaseStage.Ready or DatabaseStage.Working };
 
@@ -121,6 +134,8 @@ internal sealed class DatabaseCommandValidator(
             return OperatorCommandForwarder.UnmanagedMessage;
         if ((copies.RunningNodes & now.Maintenance) is { IsEmpty: false } inMaintenance)
             return $"{FormatNodes(inMaintenance)} is in maintenance";
+        // An agent is outdated if it reports no version, because it knows no procedures. A restore to a target other
+        // than a time also needs an agent of a later protocol level.
         var requiredLevel = goal.Target is null ? 0 : FeatureLevel.VerifiedRestores;
         var outdatedNodes = copies.RunningNodes.Where(node =>
             copies.State.ReportOf(node) is { Copy: var copy } && (copy.Version == 0 || copy.Level < requiredLevel));
@@ -141,6 +156,8 @@ internal sealed class DatabaseCommandValidator(
     /// </summary>
     private bool IsRepetitionOf(DatabaseProcedure restore, DatabaseGoal requested)
     {
+        // Watch is None once a client has reported the outcome, Detached for --no-wait, and Waiting otherwise. The end
+        // was missed if the first command was interrupted while waiting, or did not wait and this command does.
         var hasMissedEnd = (restore.Watch, order.Watch)
             is (CommandWatch.Waiting, not CommandWatch.None) or (CommandWatch.Detached, CommandWatch.Waiting);
         var hasData = copies.State.Reports.Any(each => copies.State.HasCopy(each.Name));
@@ -175,8 +192,10 @@ internal sealed class DatabaseCommandValidator(
         return new(Record with { Restored = restored with { Procedure = unwatched } }, Consequences: []);
     }
 
+    /// <summary>Cancels the open procedure, or cleans up after one that has failed or was cancelled in part.</summary>
     private DatabaseCommandResult PlanCancel()
     {
+        // An undo was cancelled after it had set the old version's parameters, so only those remain to be set back.
         if (copies.UndoneInPart is { } place)
             return new(Next: null, [HarmlessStep($"set {place.Parameters[0]} again")]);
         if (Record.Procedure is { Stage: DatabaseStage.Failed, IsCheckOnly: false } && Primary is not null)
@@ -209,6 +228,8 @@ internal sealed class DatabaseCommandValidator(
         if (WhyNotStreaming(copies.RunningNodes - primary) is { } why)
             return RefuseWithStatusHint($"{why}; 'ocf resource restart {copies.Id}' restarts all copies at once");
         var check = new SwitchoverValidator(now, decisions, OperatorAction.Switchover, copies.Id);
+        // The restart applies a lower server limit. A standby can lower a limit only after its primary has, so the
+        // primary must restart in place, without a switchover.
         var lowersLimits = copies.GetReportedCopy(primary).Facts is { LowersLimits: true };
         var nextPrimary = RequestedNode ?? (lowersLimits ? primary : check.ChooseCandidate());
         if (nextPrimary != primary && lowersLimits)
@@ -216,6 +237,7 @@ internal sealed class DatabaseCommandValidator(
                 $"a limit can be lowered only in place; name {NameOf(primary)} or no node");
         if (nextPrimary != primary && check.WhyRefused(nextPrimary) is { } refusal)
         {
+            // Refuse only if the operator has named the node. Otherwise fall back to a restart in place.
             if (RequestedNode is not null) return DatabaseCommandResult.Refused(refusal);
             nextPrimary = primary;
         }
@@ -265,7 +287,9 @@ internal sealed class DatabaseCommandValidator(
         if (Record.Restored is not { Procedure: var last })
             return DatabaseCommandResult.Refused(
                 "the cluster knows of no restore whose former data it could return to");
+        // The last restore was itself an undo, so there is nothing to do.
         if (last.Goal.UndoesRestore) return new(Next: null, Consequences: []);
+        // FormerEnd is the position of the furthest copy before that restore. Timeline zero means that there was none.
         if (last.FormerEnd.Timeline == 0)
             return DatabaseCommandResult.Refused("no copy had data before the last restore");
         // Prefer the node of the last restore. Another node recreates the same data from a backup.
@@ -284,12 +308,14 @@ internal sealed class DatabaseCommandValidator(
     private DatabaseCommandResult BeginRestore(DatabaseGoal goal, NodeId? chosen, string loss)
     {
         if (copies.RunningNodes.IsEmpty) return RefuseWithStatusHint("no copy runs");
+        // Among copies with equal WAL, the last primary wins.
         var node = chosen ?? Primary ?? copies.RunningNodes.Select(each => each)
             .MaxBy(each => (GetWalPosition(each).Rank, each == Record.Primary?.Node));
         if (WhyCannotRestore(node) is { } why) return DatabaseCommandResult.Refused(why);
         var procedure = new DatabaseProcedure(
             order.Id, goal, DatabaseStage.Checking, node, copies.RunningNodes, NodeSet.Of(node), Watch: order.Watch);
         var history = KnownWal.ForRestore(copies.State, procedure, copies.Nodes);
+        // The timeline to replay: the one on which the known WAL ends or, if that is unknown (zero), the record's.
         var timeline = history.End.Timeline == 0 ? Record.Timeline : history.End.Timeline;
         return BeginProcedure(
             procedure with { Timeline = timeline },
@@ -369,9 +395,11 @@ internal sealed class DatabaseCommandValidator(
         var verdict = BeginProcedure(
             CreateUndoProcedure(previous.Place, previous.Primary.Node) with { Unchecked = copies.RunningNodes },
             [DescribeRestart(previous.Place), new(DataTopic, "lose all commits since the upgrade", IsHarmful: true)]);
-        if (copies.IsConfiguredFor(previous.Place) || verdict.Next is not { } next) return verdict;
+        var isAlreadyConfigured = copies.IsConfiguredFor(previous.Place);
+        if (isAlreadyConfigured || verdict.Next is not { } next) return verdict;
 
-        // A cancellation returns to these parameters.
+        // The undo is going to change the parameters. Record the present ones as Successor, so that cancelling the undo
+        // can return to them.
         var version = copies.RunningNodes.Select(node => copies.GetReportedCopy(node).Version).Max();
         var currentPlace = ServerPlace.FromParameters(version, DatabaseSettings.CreateParameterLookup(_resource));
         return verdict with { Next = next with { Former = previous with { Successor = currentPlace } } };

@@ -9,10 +9,18 @@ namespace Ocf.Resources;
 /// Simulates one command in a running cluster with a <see cref="Forecast"/>, and records the resulting steps, for
 /// previews and checks of commands. Invariant L9 checks that it matches what the command then does.
 /// </summary>
+/// <remarks>
+/// Each <c>Simulate…</c> method builds the situation just after its command, and calls <see cref="RunToEnd"/>. The
+/// forecast reports its steps to this object through <see cref="IForecastLog"/>.
+/// </remarks>
 internal sealed class DryRun : IForecastLog
 {
     private readonly Forecast _forecast;
+
+    // False if the simulation has no quorum from the start, whichever members remain.
     private readonly bool _isQuorate;
+
+    // The instances that are still active on the nodes that detach in this simulation.
     private readonly List<(int Resource, NodeId Node)> _leftRunning = [];
 
     // The members that leave cleanly, which affects the quorum differently from a failure.
@@ -27,7 +35,8 @@ internal sealed class DryRun : IForecastLog
         _leaving = before.Leaving;
         var start = CompletePendingActions(afterCommand);
         var table = start.Table;
-        // Only its node can find out whether a reload is enough for a change that has waited, so assume a restart.
+        // An instance with changed parameters is reloaded if its agent can do that, and restarted otherwise. Only its
+        // node can find out which, so assume a restart.
         foreach (var group in Cluster.Groups)
         foreach (var index in group.Members.Select(member => member.Index))
         foreach (var node in start.GetReloadingNodes(group, index))
@@ -35,6 +44,7 @@ internal sealed class DryRun : IForecastLog
         // A group that becomes managed again on a node is probed there, and a dead instance is then found stopped.
         foreach (var group in Cluster.Groups.Where(each => start.IsManaged[each.Index]))
         {
+            // Where the group was unmanaged before: on the nodes in maintenance, or else on all members.
             var unmanagedOn = before.IsManaged[group.Index] ? before.Maintenance : start.Members;
             foreach (var node in unmanagedOn - start.Maintenance)
             foreach (var index in group.Members.Select(member => member.Index))
@@ -102,9 +112,11 @@ internal sealed class DryRun : IForecastLog
     {
         var kind = OperatorActionKind.Of(action);
         var next = CompletePendingActions(situation);
+        // The nodes that are being removed count as in standby without an operator's decision, and must stay so.
         var draining = situation.Standby - decisions.Emptied;
         foreach (var subject in subjects)
         {
+            // Change is null for a command that is not stored in the operator state, such as a restart.
             decisions = kind.Change?.Invoke(decisions, node, subject) ?? decisions;
             next = PlanSimulator.ApplyResourceCommand(kind, subject, next);
         }
@@ -126,6 +138,7 @@ internal sealed class DryRun : IForecastLog
     /// <summary>Simulates the leave of all members at once. See <see cref="StopCluster"/>.</summary>
     public static DryRun SimulateClusterStop(Situation situation)
     {
+        // The constructor requires a quorate situation, so the real quorum state is passed separately.
         var quorate = situation with { Quorate = true };
         var run = new DryRun(
             quorate, quorate with { IsShuttingDown = true }, situation.Quorate) { _leaving = situation.Members };
@@ -193,7 +206,8 @@ internal sealed class DryRun : IForecastLog
         var gone = (Before.Members & Cluster.MemberNodes) - members;
         if (!_isQuorate) return false;
         if (gone.IsEmpty) return true;
-        return _leaving.Contains(gone)
+        var haveAllLeftCleanly = _leaving.Contains(gone);
+        return haveAllLeftCleanly
             ? Before.Quorum.WouldHaveQuorumAfterLeave(Cluster, members & Cluster.MemberNodes)
             : Before.Quorum.WouldHaveQuorum(Cluster, members);
     }
@@ -221,6 +235,7 @@ internal sealed class DryRun : IForecastLog
     /// </summary>
     private DryRun RunToEnd()
     {
+        // Without quorum, the members that have a watchdog and are not leaving are reset.
         if (!KeepsQuorum && SelectNodesWithWatchdog(After.Members - After.Leaving) is { IsEmpty: false } reset)
         {
             Fenced |= reset;
@@ -260,7 +275,10 @@ internal sealed class DryRun : IForecastLog
         return this;
     }
 
-    /// <summary>Adds what follows when the locks of the nodes that leave with this command have expired.</summary>
+    /// <summary>
+    /// Adds the steps that follow later. A shutdown lock keeps the resources of a node that has left from moving, until
+    /// the <c>shutdown-lock-limit</c> (zero for none) expires. This simulates that expiry for the nodes that leave now.
+    /// </summary>
     private void AddStepsAfterShutdownLocks()
     {
         if (Cluster.Properties.ShutdownLockLimit == TimeSpan.Zero || !KeepsQuorum) return;

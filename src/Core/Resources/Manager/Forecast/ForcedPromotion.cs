@@ -7,6 +7,11 @@ namespace Ocf.Resources;
 /// <summary>
 /// Explains why a database elects no primary, and what data an operator loses by forcing the promotion of a copy.
 /// </summary>
+/// <remarks>
+/// A "copy" is the database's instance on one node, and each copy reports its position in the write-ahead log (WAL).
+/// A position consists of a timeline and an LSN, and its <c>Rank</c> sorts by both, in that order. A "foreign" copy
+/// holds a different database than the cluster's. Forcing a copy lets it win the election although it may lack writes.
+/// </remarks>
 internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopies copies)
 {
     private const int MaxNodesListed = 3;
@@ -22,6 +27,7 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
             if (Succession.IsAmbiguous(State, copies.RunningNodes))
                 return "its copies are different databases, or one was promoted by hand, so an operator must choose";
             if (MissingNodes.IsEmpty) return DelayReason;
+            // No primary has ever been elected.
             if (State.Record.Primary is not { Node: var lastPrimary })
                 return $"any node may have its newest data, so it waits for {FormatNodes(MissingNodes)}";
             return $"the copy of the last primary on {NameOf(lastPrimary)} is "
@@ -49,12 +55,14 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
             if ((FindMissingNodes(copies.RunningNodes) & copies.StartingNodes) is { IsEmpty: false } starting)
                 return $"the election waits for its start on {FormatNodes(starting)}";
             if (!State.Record.IsElecting) return null;
+            // A copy that is being promoted, and has an upstream, is fetching the WAL that it lacks from that node.
             var fetching = copies.PromotingNodes.Where(node => copies.GetReportedCopy(node).Upstream is not null);
             var answered = copies.RunningNodes.Where(State.HasAnswered) | fetching;
             if ((FindMissingNodes(answered) & copies.RunningNodes) is { IsEmpty: false } silent)
                 return $"the election waits for an answer from {FormatNodes(silent)}";
             if (!fetching.IsEmpty)
                 return $"the election waits for {FormatNodes(fetching)} to fetch WAL from another copy";
+            // The successors are the copies that are being promoted or, before any is, those that could be.
             var eligible = copies.RunningNodes.Where(
                 node => Succession.GetPromotionScore(State, copies.Nodes, copies.RunningNodes, node) > 0);
             var successors = copies.PromotingNodes.IsEmpty ? eligible : copies.PromotingNodes;
@@ -85,7 +93,9 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
     {
         var candidate = copies.GetReportedCopy(node);
         var name = NameOf(node);
+        // Only a Whole copy has usable data.
         if (candidate.Data != CopyData.Whole) return $"create an empty database on {name}, and give up any other";
+        // The peers are the copies that hold some database: complete ones, and incomplete ones whose database is known.
         var peers = State.Reports
             .Where(report => report.Copy is { Data: CopyData.Whole } or { IsIncomplete: true, System: not 0 }).ToList();
         // System is PostgreSQL's system identifier, which differs between unrelated databases.
@@ -95,7 +105,9 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
             return $"go on with the database {candidate.System} of {name}, and give up all data of any other";
 
         peers.RemoveAll(report => report.Copy.System != candidate.System);
-        // A copy that was promoted by hand has the highest timeline, and lacks what the primary has written since.
+        // Find the copy with the most WAL, against which the loss is measured. A candidate that was promoted by hand
+        // has the highest timeline, yet lacks what the real primary has written since. So it is compared only with the
+        // copies on timelines that the cluster has assigned.
         var wasPromotedByHand = State.Record.Primary is not null && candidate.Position.Timeline > State.Record.Timeline;
         var newestReport =
             peers.Where(report => !wasPromotedByHand || report.Copy.Position.Timeline <= State.Record.Timeline)
@@ -106,7 +118,8 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
             return $"lose all writes {unfetchedText} ({NameOf(newestReport.Node)} is on timeline {newest.Timeline}, "
                 + "and no report shows where their histories fork)";
 
-        // The candidate first fetches WAL from the copies whose history continues its own.
+        // Before its promotion the candidate fetches WAL from the running copies whose history continues its own. It
+        // therefore keeps as much of the newest history as the best of those sources has, or else up to the fork.
         var sources = peers.Where(report => copies.RunningNodes.Contains(report.Node) && report.Copy.IsSource)
             .Where(report => FindCommonWalEnd(candidate, report.Copy) == candidate.Position);
         var keptLsn = sources.Max(report => FindCommonWalEnd(report.Copy, newestReport.Copy)?.Lsn) ?? fork.Lsn;
@@ -119,7 +132,9 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
     }
 
     /// <summary>
-    /// Returns the end of the WAL that both copies have; null if their reported forks do not show it.
+    /// Returns the end of the WAL that both copies have; null if their reported forks do not show it. A copy's history
+    /// lists where it left each timeline, followed by its position. The result is the earlier of the two ends on the
+    /// last timeline that both histories contain.
     /// </summary>
     private static WalPosition? FindCommonWalEnd(LocalCopy first, LocalCopy second)
     {

@@ -56,6 +56,7 @@ internal sealed class Forecast(Situation initial)
     public void SimulateLoss(NodeSet nodes)
     {
         var members = _situation.Members - nodes;
+        // No time passes, so every absent node counts at once as past its grace period (Missed).
         var missed = _configuration.AllNodes - (_situation.Members - nodes);
         var hadMembers = _situation.Members.Overlaps(nodes);
         _situation = _situation with { Members = members, Reported = members, Leaving = _situation.Leaving - nodes,
@@ -65,8 +66,10 @@ internal sealed class Forecast(Situation initial)
 
     /// <summary>
     /// Runs the forecast lazily, with at most one plan for each element. The last element is the stable situation.
+    /// Each round decides on quorum, plans until the resources are stable, and then removes the nodes that are fenced
+    /// or have finished leaving. A round without quorum simulates the <c>no-quorum-policy</c>, and ends the forecast.
     /// </summary>
-    /// <param name="hasQuorum">Null if the votes of the members decide.</param>
+    /// <param name="hasQuorum">Overrides the quorum. If null, <see cref="HasQuorum"/> or else the votes decide.</param>
     public IEnumerable<Situation> RunRounds(bool? hasQuorum = null, IForecastLog? log = null)
     {
         _log = log;
@@ -83,6 +86,7 @@ internal sealed class Forecast(Situation initial)
                 if (!reset.IsEmpty) SimulateLoss(reset);
             }
 
+            // Remote nodes alone can manage nothing.
             var hasMembers = _situation.Members.Overlaps(_configuration.MemberNodes);
             if (!hasMembers || !Authority.MayManage(isQuorate, _configuration))
             {
@@ -90,12 +94,13 @@ internal sealed class Forecast(Situation initial)
                 break;
             }
 
+            // Without quorum this point is reached only if the policy ignores quorum. Leases still end.
             if (!isQuorate) ExpireTickets();
             var losses = _situation.Quorate ? FencingNeed.FindLosses(_situation) : default;
             // The nodes that this round removes: the fenced ones or, if there are none, the drained leaving ones.
             var removed = isQuorate ? SelectFenceable(losses.Fence) : NodeSet.Empty;
             if (removed.IsEmpty) _log?.OnPlacing(_situation);
-            // The coordinator goes on while the fence devices work.
+            // The coordinator does not wait for the fence devices, so the plans are logged before the fencing.
             _log?.OnNodesLost(_situation, losses.NotKnownOff);
             var planningRounds = PlanSimulator.RunRounds(
                 _situation, (before, plan) => _log?.Add(before, plan), step => Readiness?.WouldRefuse(step) == true);
@@ -141,26 +146,32 @@ internal sealed class Forecast(Situation initial)
         return nodes;
     }
 
+    /// <summary>Returns the given nodes that have a fence device and, if faults are known, one that works.</summary>
     private NodeSet SelectFenceable(NodeSet nodes)
     {
         foreach (var node in nodes)
-            if (Readiness?.GetWorkingLevels(node, _situation.Members).Any() == false)
+            if (Readiness is { } readiness && !readiness.GetWorkingLevels(node, _situation.Members).Any())
                 nodes -= node;
         return SelectNodesWithFenceDevice(nodes);
     }
 
     /// <summary>
-    /// Returns the members that their watchdogs reset, because they get no lease (<see cref="SelfFencing"/>) and cannot
-    /// read a poison-pill disk.
+    /// Returns the members that their watchdogs reset. Members get no watchdog lease (<see cref="SelfFencing"/>) if
+    /// they lack quorum, or are one half of a pair. A member with a watchdog then survives only if that is a
+    /// poison-pill device whose disk it can read.
     /// </summary>
     private NodeSet FindWatchdogResets(bool isQuorate, RecoveryReadiness readiness)
     {
         var nodes = NodeSet.Empty;
         if (isQuorate && !PairRules.IsHalfOfPair(_configuration, _situation.Members)) return nodes;
         foreach (var node in _situation.Members)
-            if (_configuration.FindWatchdog(node) is { } device
-                && !(device.IsPoisonPill && readiness.SelectDeviceUsers(device, _situation.Members).Contains(node)))
-                nodes += node;
+        {
+            if (_configuration.FindWatchdog(node) is not { } device) continue;
+            var canReadPoisonPillDisk =
+                device.IsPoisonPill && readiness.SelectDeviceUsers(device, _situation.Members).Contains(node);
+            if (!canReadPoisonPillDisk) nodes += node;
+        }
+
         return nodes;
     }
 
@@ -188,6 +199,7 @@ internal sealed class Forecast(Situation initial)
         ExpireTickets();
         if (properties.NoQuorumPolicy != NoQuorumPolicy.Fence) return;
         var selfFenced = NodeSet.Empty;
+        // A member can fence itself only with a fencing level in which every device cuts the power.
         foreach (var node in _situation.Members - _situation.Leaving)
             if (_configuration.LevelsOf(node).Any(level => !level.Devices.Any(device => device.LeavesPower)))
                 selfFenced += node;
@@ -251,6 +263,10 @@ internal sealed class Forecast(Situation initial)
         }
     }
 
+    /// <summary>
+    /// Returns what the node does with the group when the cluster has no quorum. A group that is scoped to a zone needs
+    /// only that zone's quorum, and keeps running while it has that, which is expressed here as Freeze.
+    /// </summary>
     private NoQuorumPolicy GetNoQuorumPolicy(ResourceGroup group, NodeId node)
     {
         if (_situation.Leaving.Contains(node)) return NoQuorumPolicy.Stop;

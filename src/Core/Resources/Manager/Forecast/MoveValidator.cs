@@ -13,12 +13,14 @@ internal static class MoveValidator
     {
         var groupOverride = decisions.WordOn(move.Subject);
         var isAway = move.Action == OperatorAction.Ban;
-        // An earlier view has accepted this move, so it can no longer be refused, only withdrawn.
+        // The same move is already open (Moving), because an earlier view has accepted it. It can no longer be refused,
+        // only withdrawn.
         if (groupOverride.Moving == move.Node && groupOverride.IsMovingAway == isAway) return null;
-        // Refuse, because withdrawing the move would otherwise remove a ban that existed before.
+        // A ban on that node already exists. If this command were tried and then withdrawn, that ban would be lost.
         if (groupOverride.Banned.Contains(move.Node))
             return $"it is banned from {situation.Configuration.NameOf(move.Node)}; "
                 + $"'ocf resource clear {move.Subject}' ends that";
+        // A dry run on an outdated replicated state could be wrong, so the move is tried without one.
         if (situation.StateFreshness != StateFreshness.Current) return null;
         var after = DryRun.SimulateCommand(situation, decisions, move.Action, move.Node, [move.Subject]).After;
         return WhyNotMoved(after, move.Subject, move.Node, isAway);
@@ -32,9 +34,12 @@ internal static class MoveValidator
         if (cluster.FindGroup(groupId) < 0 || !cluster.AllNodes.Contains(node))
             return "it or the node has been deleted";
         var group = cluster.Groups[cluster.FindGroup(groupId)];
+        // A move needs the group on the node or, for a clone with roles, promoted there (HomesOf). A ban needs the
+        // group to run somewhere, but not on the node.
         var hosts = isAway ? settled.Table.RunningOn(group.Members[0].Index) : settled.HomesOf(group);
-        var runsAsIntended = !hosts.IsEmpty && hosts.Contains(node) != isAway;
+        var runsAsIntended = !hosts.IsEmpty && (isAway ? !hosts.Contains(node) : hosts.Contains(node));
         if (runsAsIntended) return null;
+        // The move has failed. Name the first cause that applies.
         if (!settled.IsWanted[group.Index]) return $"it is disabled; start it with 'ocf resource enable {groupId}'";
         if (!settled.IsManaged[group.Index] || cluster.Properties.MaintenanceMode)
             return OperatorCommandForwarder.UnmanagedMessage;

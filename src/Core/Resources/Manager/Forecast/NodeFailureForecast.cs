@@ -7,6 +7,11 @@ namespace Ocf.Resources;
 /// Determines which of the running services would stay down after one node fails, by running a <see cref="Forecast"/>.
 /// </summary>
 /// <param name="before">The stable situation, as the coordinator knows it.</param>
+/// <remarks>
+/// A "loss" is one group that would be down or without a primary. An "outage" is the set of losses with the same
+/// diagnosis. <c>readiness</c> holds the known faults that make a fencing or a start fail. <c>doubtful</c> holds the
+/// members on which a start may or may not fail, so the verdict is unknown if the recovery depends on one of them.
+/// </remarks>
 internal sealed class NodeFailureForecast(
     Situation before, NodeId failedNode, NodeId coordinator, RecoveryReadiness readiness, DoubtfulNodes doubtful)
 {
@@ -17,7 +22,8 @@ internal sealed class NodeFailureForecast(
     private const int ElectedScore = 1000;
 
     /// <summary>
-    /// The limit on distinct outages. Further ones are merged by cause, and the limit leaves room for each cause.
+    /// The limit on outages with their own diagnosis. Further losses are merged into one outage for each cause, so the
+    /// limit leaves room in the message for one more per <see cref="OutageCause"/>, of which Ticket is the last.
     /// </summary>
     private const int MaxDistinctOutages = NodeSurvival.MaxOutages - ((int)OutageCause.Ticket + 1);
 
@@ -26,6 +32,7 @@ internal sealed class NodeFailureForecast(
     /// <summary>Yields null after each unit of work that takes about as long as a plan, and then the result.</summary>
     public IEnumerable<NodeSurvival?> Predict()
     {
+        // Do not count on the witness for the members that reach it but would be refused its vote.
         var quorum = before.Quorum with { MembersReachingWitness =
             before.Quorum.MembersReachingWitness - readiness.WithoutVote };
         var assumed = before with { MayRun = PredictPossibleHosts(), PromotionScores = PredictPromotionScores(),
@@ -42,6 +49,7 @@ internal sealed class NodeFailureForecast(
         bool[] isLost = [.. Cluster.Groups.Select(group => IsDown(group, after) || LosesPrimary(group, after))];
         var causes = new OutageDiagnoser(after, failedNode, isLost, readiness);
         var losses = new List<Loss>();
+        // A cause that prevents every recovery, such as the loss of quorum; null if each group needs its own diagnosis.
         var commonCause = causes.DiagnoseCluster(before.Members - failedNode);
         foreach (var group in Cluster.Groups.Where(each => isLost[each.Index]))
         {
@@ -70,6 +78,7 @@ internal sealed class NodeFailureForecast(
     private static IEnumerable<Outage> Summarize(List<Loss> losses)
     {
         var distinct = losses.Select(loss => loss.Diagnosis).Distinct().Take(MaxDistinctOutages).ToList();
+        // One budget of service names is shared by all outages. Services beyond it are counted, but not named.
         var remainingNames = Outage.MaxListedServices;
         foreach (var sameDiagnosis in losses.GroupBy(
             loss => distinct.Contains(loss.Diagnosis) ? loss.Diagnosis : ToGenericDiagnosis(loss.Diagnosis)))
@@ -115,8 +124,9 @@ internal sealed class NodeFailureForecast(
             .Any(each => IsActive(after, each.Members[0], isPromoted: true));
 
     /// <summary>
-    /// Returns what <see cref="LostNodeTracker"/> would know after the failure; null if the coordinator fails, because
-    /// its successor knows nothing.
+    /// Returns for each resource the lost nodes that may still run it, as <see cref="LostNodeTracker"/> would know them
+    /// after the failure: the failed node is excluded where it has reported the resource stopped. Returns null, which
+    /// means any node, if the coordinator itself fails, because its successor does not have its reports.
     /// </summary>
     private NodeSet[]? PredictPossibleHosts()
     {
@@ -137,15 +147,15 @@ internal sealed class NodeFailureForecast(
     }
 
     /// <summary>
-    /// Returns a fence device that awaits its first check, if every working level of the node has one; otherwise null.
+    /// Returns the id of a fence device that awaits its first check, if fencing the failed node depends on such a
+    /// device; otherwise null. One working fencing level whose devices have all been checked is enough.
     /// </summary>
     private string? FindUncheckedDevice()
     {
         var uncheckedByLevel = readiness.GetWorkingLevels(failedNode, before.Members)
             .Select(level => level.Devices.FirstOrDefault(readiness.IsAwaitingFirstCheck)?.Id).ToList();
-        return Cluster.Properties.FencingEnabled && !uncheckedByLevel.Contains(null)
-            ? uncheckedByLevel.FirstOrDefault()
-            : null;
+        var hasFullyCheckedLevel = uncheckedByLevel.Contains(null);
+        return Cluster.Properties.FencingEnabled && !hasFullyCheckedLevel ? uncheckedByLevel.FirstOrDefault() : null;
     }
 
     /// <summary>A group that the failure would take down or, if not <c>IsDown</c>, leave without a primary.</summary>

@@ -27,6 +27,7 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
 
     private ClusterConfiguration Cluster => after.Configuration;
 
+    /// <summary>The nodes that were already missing before the failure, or that the forecast has removed.</summary>
     private NodeSet Absent => Cluster.AllNodes - after.Members - failedNode;
 
     /// <summary>Returns the cause that prevents every recovery; null if there is none.</summary>
@@ -62,7 +63,9 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
                 $"if no other site holds it, run 'ocf ticket grant {ticket}'");
         if (GetDependencies(group, Cluster).FirstOrDefault(each => IsCauseFor(each, group)) is { } needed)
             return new(OutageCause.Dependency, $"it depends on {needed.Id}", $"keep {needed.Id} available");
-        return (isDown ? null : DiagnoseReplicas(group)) ?? DiagnosePlacement(group);
+        // A group that runs, and only lacks a primary, may have no instance that can be promoted.
+        var replicaDiagnosis = isDown ? null : DiagnoseReplicas(group);
+        return replicaDiagnosis ?? DiagnosePlacement(group);
     }
 
     /// <summary>Returns the groups that the group depends on through a mandatory colocation or order.</summary>
@@ -84,7 +87,8 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
         var remedy = absent.IsEmpty ? "add a node or an arbiter" : DescribeHowToBringBack(absent);
         if (!survivors.Overlaps(Cluster.MemberNodes))
             return new(OutageCause.Quorum, "no member would be left", absent.IsEmpty ? "add a node" : remedy);
-        // The default forecast knows of no failure of the witness. If it wins, only the witness's vote is missing.
+        // A default QuorumForecast assumes that the witness works. If the survivors would have quorum by that forecast,
+        // then only the witness's vote is missing.
         var lacksOnlyWitness =
             Cluster.Quorum.Witness is not null && default(Nodes.QuorumForecast).WouldHaveQuorum(Cluster, survivors);
         return lacksOnlyWitness
@@ -98,6 +102,7 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
     {
         var name = Cluster.NameOf(failedNode);
         var executors = survivors & Cluster.MemberNodes;
+        // A device is unreliable if at least one of the surviving members cannot use it.
         var unreliableDevices = Cluster.LevelsOf(failedNode).SelectMany(level => level.Devices)
             .Where(device => readiness.SelectDeviceUsers(device, executors) != executors).Select(device => device.Id)
             .Distinct().ToList();
@@ -111,7 +116,8 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
     }
 
     /// <summary>
-    /// Whether the loss of a needed group explains this group's loss. It does not if the two need each other.
+    /// Whether a needed group explains this group's loss, because it is lost too or does not run. It does not if the
+    /// two need each other, since each would then be named as the cause of the other.
     /// </summary>
     private bool IsCauseFor(ResourceGroup needed, ResourceGroup group) =>
         (isLost[needed.Index] || after.Table.RunningOn(needed.Members[0].Index).IsEmpty)
@@ -135,6 +141,7 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
     /// </summary>
     private Diagnosis DiagnosePlacement(ResourceGroup group)
     {
+        // The nodes from which the configuration alone does not ban the group, whether or not they are available.
         var allowed = NodeSet.Empty;
         foreach (var node in Cluster.AllNodes - failedNode)
             if (!Explainer.Schedule.GetBanReasonIfAvailable(group, node).IsConfigured)
@@ -150,6 +157,7 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
                 $"{remedyPrefix}raise clone-node-max or replicas-per-host");
         if (bans.Contains(ReasonKind.Capacity))
             return new(OutageCause.Capacity, "no other node has room for it", $"{remedyPrefix}add capacity");
+        // Some member has no ban at all, so only the constraints between resources can keep the group from it.
         if (bans.Contains(ReasonKind.None))
             return new(
                 OutageCause.Constraint, "its constraints cannot be met on the other nodes",
@@ -191,11 +199,13 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
                     OutageCause.Fencing,
                     $"{name} {(readiness.WithoutLease.Contains(node) ? "cannot use its watchdog" : "is not unfenced")}",
                     $"see the warnings of 'ocf status' on {name}");
+            // The resource's failures ban it from the node, keep it stopped or blocked, or its stop has failed.
             if (Explainer.Schedule.GetBanReasonIfAvailable(group, node) == new Reason(ReasonKind.Failures, id)
                 || status.Demands is OnFail.Stop or OnFail.Block || status.State == ResourceState.StopFailed)
                 return CreateFailureDiagnosis(id, $"{id} has failed on {name}");
         }
 
+        // The last possible fault: another resource has failed there with on-fail=standby.
         if (Explainer.Schedule.GetBanReason(group, node).Kind != ReasonKind.StandbyByFailure) return null;
         var culprit = Cluster.Resources.First(each => after.Table[node, each.Index].Demands == OnFail.Standby).Id;
         return CreateFailureDiagnosis(culprit, $"{name} is in standby after a failure of {culprit}");
@@ -204,6 +214,10 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
             new(OutageCause.Failures, reason, $"fix the cause, then run 'ocf resource cleanup {id}'");
     }
 
+    /// <summary>
+    /// Advises to start the nodes. Nodes that a cluster recovery has declared lost must not start with their old data,
+    /// so they are left out, or are to be replaced if all of the nodes are such.
+    /// </summary>
     private string DescribeHowToBringBack(NodeSet nodes) => readiness.DeclaredLost.Contains(nodes)
         ? $"replace {FormatNodes(nodes)}, with no data directory from before the recovery"
         : $"start {FormatNodes(nodes - readiness.DeclaredLost)}";

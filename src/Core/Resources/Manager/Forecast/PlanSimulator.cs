@@ -21,10 +21,11 @@ internal static class PlanSimulator
         if (command.Subject != OperatorSubject.Resource) return situation;
         var groups = situation.Configuration.Groups;
         var table = situation.Table;
+        // By resource: the nodes that it avoids because of remembered failures.
         var bans = situation.FailedBefore?.ToArray();
         var clearsFailures = command.Action is OperatorAction.Cleanup or OperatorAction.Refresh;
         foreach (var resource in command.GetTargetResources(subject, situation.Configuration)
-            .Select(node => node.Index))
+            .Select(each => each.Index))
         {
             if (command.Action == OperatorAction.Restart)
                 foreach (var node in table.RunningOn(resource))
@@ -36,6 +37,7 @@ internal static class PlanSimulator
 
         return situation with
         {
+            // A cleanup or refresh also releases the placement lock of the resource's group.
             Locks =
                 clearsFailures ? [.. situation.Locks.Where(held => !groups[held.Group].Has(subject))] : situation.Locks,
             FailedBefore = bans,
@@ -78,10 +80,12 @@ internal static class PlanSimulator
             Pending = new PendingAction?[situation.Pending.Count], LastTargets = lastTargets, PromotionScores = scores,
             IsRegrouping = false, Orphans = [.. situation.Orphans.Where(each => !each.IsBusy)],
         };
+        // Whether the last plan's schedule has accepted the completed steps, and so has supplied the next actions.
         var isOnSchedule = false;
         for (var round = 0; round < MaxRounds; round++)
         {
-            // A coordinator keeps its schedule while all goes as planned, and a new one may break ties differently.
+            // A coordinator keeps its schedule while all goes as planned. Do the same here, because a new plan may
+            // break ties differently.
             if (!isOnSchedule || plan.Actions.Count == 0)
             {
                 situation = situation with { Locks = PlacementLock.PredictLocks(situation) };
@@ -127,9 +131,10 @@ internal static class PlanSimulator
     }
 
     /// <summary>
-    /// Applies <c>batch-limit</c> if a unique clone is involved. A stopped instance replaces one that is still
-    /// stopping, unless the limit delays its start until that one is free. In other cases the limit affects only the
-    /// timing, and applying it would cost extra rounds.
+    /// Applies <c>batch-limit</c> (zero for none) if an instance of a unique clone is involved, because only there does
+    /// the limit change which actions happen. While one instance is still stopping, the planner starts another, stopped
+    /// instance in its place. But if the limit delays that start until the first has stopped, no replacement is needed.
+    /// In other cases the limit affects only the timing, and applying it would cost extra rounds.
     /// </summary>
     private static void ApplyBatchLimit(in Situation situation, List<PlannedAction> actions)
     {
@@ -151,6 +156,7 @@ internal static class PlanSimulator
         var resource = configuration.Resources[done.Resource];
         var nodeIndex = done.Node.Index;
         if (!resource.IsPromotable || done.Action is not (AgentAction.Start or AgentAction.Demote)) return;
+        // The scores of this resource on all nodes and, for a unique clone, those of its sibling instances.
         var peerScores = from peer in configuration.Resources
             where peer.Index == resource.Index
                 || (resource.Instance is { Owner.Id: var id } && peer.Instance?.Owner.Id == id)
@@ -161,7 +167,8 @@ internal static class PlanSimulator
     }
 
     /// <summary>
-    /// Advances a database restart after a promotion: the election ends the stage in which the primary must step down.
+    /// Advances a database's rolling restart after a promotion. In the stage Switching the old primary has no promotion
+    /// score. The promotion ends that stage, and the restart goes on to Following, where it waits for the standbys.
     /// </summary>
     private static Situation AdvanceDatabaseRestart(in Situation situation, int resource)
     {
@@ -182,13 +189,14 @@ internal static class PlanSimulator
         for (var i = 0; i < resourceCount; i++)
         {
             var status = situation.Table[node, i];
+            // Complete what the node reports as in progress. A failed primary is still failed after its demotion.
             var settled = status is { IsFailedPrimary: true, State: ResourceState.Demoting }
                 ? GetStatusAfterSuccess(status, AgentAction.Demote)
                 : status with { State = GetStateAfterTransition(status.State) };
             table.Set(node, i, settled);
         }
 
-        // Pending has an equal number of consecutive slots for each resource.
+        // Complete the actions that were sent. Pending has an equal number of consecutive slots for each resource.
         for (var i = 0; i < situation.Pending.Count; i++)
         {
             if (situation.Pending[i] is not { } pending) continue;
@@ -228,6 +236,7 @@ internal static class PlanSimulator
             AgentAction.Demote when status.IsFailedPrimary || status.State == ResourceState.Failed =>
                 ResourceState.Failed,
             AgentAction.Start or AgentAction.Demote or AgentAction.MigrateFrom => ResourceState.Started,
+            // The only monitor that is planned is a probe, which is assumed to find the resource stopped.
             AgentAction.Stop or AgentAction.Monitor => ResourceState.Stopped,
             AgentAction.Expect => ResourceState.Expected,
             AgentAction.MigrateTo => ResourceState.Departed,
@@ -237,6 +246,7 @@ internal static class PlanSimulator
         return status with
         {
             State = state, Demands = AgentVerdict.GetRemainingRecovery(action, status.Demands),
+            // Any action except a notification ends the promoted role of a failed primary.
             IsFailedPrimary = status.IsFailedPrimary && action == AgentAction.Notify,
         };
     }
